@@ -12,7 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from . import loader
-from .processes import BenchError, lasting_port
+from .processes import BenchError, kept_port
 from .systems import Context, System, Usher
 
 NODES = 3
@@ -22,26 +22,14 @@ WRITE_SECONDS_MAX = 60
 READS = 3                   # more than what nodes ask each other of their own accord meanwhile
 
 
-class Node(Usher):
-    """It keeps its port, so that clients find it again."""
-
-    def __init__(self, context: Context):
-        super().__init__(context)
-        self.lasting_port = lasting_port()
-
-    def launch(self, folder: Path) -> None:
-        self.port = self.lasting_port
-        super().launch(folder)
-
-
 class UsherCluster(System):
     name = "usher-cluster"
     size = NODES
 
     def __init__(self, context: Context):
         super().__init__(context)
-        addresses = ",".join(f"127.0.0.1:{lasting_port()}" for _ in range(self.size))
-        self.nodes = [Node(replace(context, usher_options=[
+        addresses = ",".join(f"127.0.0.1:{kept_port()}" for _ in range(self.size))
+        self.nodes = [Usher(replace(context, usher_options=[
             *context.usher_options, f"--set=cluster.first_nodes={addresses}",
             f"--set=cluster.node={number}"])) for number in range(1, self.size + 1)]
         self.asked = self.nodes
@@ -56,13 +44,13 @@ class UsherCluster(System):
         self.folder = folder
         self.start_nodes(self.nodes)
 
-    def start_nodes(self, nodes: list[Node]) -> None:
+    def start_nodes(self, nodes: list[Usher]) -> None:
         """All at once, as none is ready without the others."""
         with ThreadPoolExecutor(self.size) as pool:
             list(pool.map(lambda node: node.start(self.folder / f"node-{self.nodes.index(node) + 1}"),
                           nodes))
 
-    def kill(self, nodes: list[Node]) -> None:
+    def kill(self, nodes: list[Usher]) -> None:
         for node in nodes:
             os.kill(node.pids[0], signal.SIGKILL)
         for node in nodes:

@@ -2,7 +2,6 @@
 import contextlib
 import os
 import pwd
-import random
 import shutil
 import signal
 import socket
@@ -20,19 +19,19 @@ class BenchError(Exception):
     """Something that makes a measurement impossible; the message says what."""
 
 
-def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
+_kept: list[socket.socket] = []  # bound, and not listening
 
 
-def lasting_port() -> int:
-    """Below those that the system gives to connections: it is still free when its server comes back."""
-    while True:
-        port = random.randrange(10_000, 30_000)
-        with socket.socket() as probe, contextlib.suppress(OSError):
-            probe.bind(("127.0.0.1", port))
-            return port
+def kept_port() -> int:
+    """Ours until this program ends, also while no server is there: the system gives it to no
+    connection and to nobody who asks for any port. A server that names it may listen there."""
+    keeper = socket.socket()
+    keeper.bind(("127.0.0.1", 0))
+    # Only now: who says so before may be given a port that is shared already.
+    for sharing in (socket.SO_REUSEADDR, socket.SO_REUSEPORT):  # servers say one or the other
+        keeper.setsockopt(socket.SOL_SOCKET, sharing, 1)
+    _kept.append(keeper)
+    return keeper.getsockname()[1]
 
 
 def find_program(name: str, *folders: str) -> str | None:

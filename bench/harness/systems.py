@@ -7,7 +7,7 @@ import sys
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from .processes import (BenchError, Process, as_user, find_program, free_port, give_to, run_once)
+from .processes import (BenchError, Process, as_user, find_program, give_to, kept_port, run_once)
 
 BENCH = Path(__file__).resolve().parent.parent
 ROOT = BENCH.parent
@@ -46,7 +46,7 @@ class System:
 
     def __init__(self, context: Context):
         self.context = context
-        self.port = 0
+        self.port = kept_port()  # clients find it again behind a restart
         self.processes: list[Process] = []
 
     def missing(self) -> str | None:
@@ -62,7 +62,6 @@ class System:
     def start(self, folder: Path) -> "System":
         folder.mkdir(parents=True, exist_ok=True)
         folder.chmod(0o711)
-        self.port = free_port()
         try:
             self.launch(folder)
         except BaseException:
@@ -155,7 +154,7 @@ def start_standby(system: System, folder: Path, primary: dict[str, str]) -> None
     run_once(as_user("postgres", [find_program("pg_basebackup", *POSTGRES_FOLDERS), "-D", str(data),
                                   "--write-recovery-conf", "--checkpoint=fast"]),
              env={**os.environ, **primary}, cwd="/")
-    standby = launch_postgres(system, data, {**primary, "PGPORT": str(free_port())})
+    standby = launch_postgres(system, data, {**primary, "PGPORT": str(kept_port())})
     query_postgres(primary, "ALTER SYSTEM SET synchronous_standby_names = '*'")
     query_postgres(primary, "SELECT pg_reload_conf()")
     standby.wait_until(lambda: query_postgres(
