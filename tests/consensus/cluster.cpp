@@ -1,6 +1,7 @@
 #include "tests/consensus/cluster.hpp"
 
 #include <algorithm>
+#include <numeric>
 #include <utility>
 
 namespace usher::consensus::sim {
@@ -41,15 +42,21 @@ Cluster::Cluster(Plan wanted) : plan(std::move(wanted)), trace(plan.seed), truth
 Cluster::~Cluster() = default;
 
 void Cluster::found(GroupNr group, int voters) {
+  std::vector<int> numbers(static_cast<std::size_t>(voters));
+  std::iota(numbers.begin(), numbers.end(), 1);
+  found_on(group, numbers);
+}
+
+void Cluster::found_on(GroupNr group, const std::vector<int>& numbers) {
   Stored first;
   first.term = 1;
-  first.commit = static_cast<Index>(voters);
-  for (int nr = 1; nr <= voters; ++nr)
+  first.commit = numbers.size();
+  for (const int nr : numbers)
     first.log.push_back({1, EntryKind::add_voter, new_replica(group, nr)});
-  for (int nr = 1; nr <= voters; ++nr) {
-    const auto i = static_cast<std::size_t>(nr);
-    nodes[i]->disk[group] = first;
-    nodes[i]->disk[group].replica = first.log[i - 1].value;
+  for (const Entry& voter : first.log) {
+    Stored& stored = node_of(voter.value).disk[group];
+    stored = first;
+    stored.replica = voter.value;
     note_log(group, first, 1);
   }
 }

@@ -30,6 +30,7 @@ struct Plan {
   CoreKind kind = CoreKind::cluster;
   std::filesystem::path library{};
   std::uint32_t election_ticks = 10;
+  std::uint32_t heartbeat_ticks = 1;
   u64 patience = 150;  // ticks that a leader's sync may last until it falls silent
   Mutant mutant = Mutant::none;
   // Of the weather.
@@ -83,6 +84,7 @@ class Node {
   void propose(GroupNr group, std::vector<u64> payloads);
   void change(GroupNr group, EntryKind kind, ReplicaId replica);
   void read(GroupNr group);
+  bool receive(const Packet& packet);  // false: it is for no replica that is here
 
   [[nodiscard]] bool is_up() const { return core_ != nullptr; }
   [[nodiscard]] bool leads(GroupNr group) const {
@@ -108,12 +110,14 @@ class Node {
   void take_reads(GroupNr group, const std::vector<ReadIndex>& reads);
   bool complete(Packet& packet, const Message& message);
   void advance_to(GroupNr group, Index index);
+  void release_payloads();
 
   Cluster& cluster_;
   std::unique_ptr<ConsensusCore> core_;
   Ticket tickets_ = 0;
   Operations turning_;
   Message message_;
+  std::vector<GroupNr> holding_;  // that may hold payloads: a turn can't look at thousands
 };
 
 // What is true of a group, whoever says so.
@@ -143,6 +147,7 @@ class Cluster {
   // The first voters of a group, on nodes 1 to `voters`: their additions are committed before
   // anybody starts.
   void found(GroupNr group, int voters);
+  void found_on(GroupNr group, const std::vector<int>& numbers);  // or on these
   ReplicaId new_replica(GroupNr group, int node);
   [[nodiscard]] Node& node_of(ReplicaId id) {
     return *nodes[static_cast<std::size_t>(node_nr.at(id))];

@@ -33,6 +33,7 @@ void Node::start() {
   CoreConfig config;
   config.seed = cluster_.plan.seed * 1000 + static_cast<u64>(nr) * 100 + life++;
   config.election_ticks = cluster_.plan.election_ticks;
+  config.heartbeat_ticks = cluster_.plan.heartbeat_ticks;
   config.message_entries = 8;
   config.messages_in_flight = 16;
   config.on_failure = [this](std::string_view why) {
@@ -227,20 +228,33 @@ void Node::sync() {
 }
 
 void Node::arrive(const Packet& packet) {
+  if (receive(packet)) turn();
+}
+
+bool Node::receive(const Packet& packet) {
   auto& me = replica[packet.group];
   if (!me || me->id != packet.addressee) {
     const bool is_late = packet.addressee <= memory[packet.group].tombstone;
     cluster_.count_one(!is_late ? "messages before the opening"
                        : me     ? "stale messages ignored, replica came back"
                                 : "stale messages ignored");
-    return;
+    return false;
   }
   if (!parse_message(packet.bytes, message_)) cluster_.fail("a message can't be read");
   for (std::size_t i = 0; i < packet.entries.size(); ++i)
     me->held[{packet.first + i, packet.entries[i].term}] = packet.entries[i];
+  if (!packet.entries.empty()) holding_.push_back(packet.group);
   if (packet.type == MessageType::snapshot) me->staged[packet.base] = packet.state;
   in.arrived(packet.group, message_);
-  turn();
+  return true;
+}
+
+void Node::release_payloads() {
+  std::erase_if(holding_, [&](GroupNr group) {
+    auto& me = replica[group];
+    if (me && !me->waits) me->held.clear();
+    return !me || me->held.empty();
+  });
 }
 
 void Node::turn() {
@@ -263,8 +277,7 @@ void Node::turn() {
     else
       take(result);
   });
-  for (auto& group : replica)
-    if (group && !group->waits) group->held.clear();
+  release_payloads();
   if (!batch.changes.empty() || !batch.synced.empty()) enqueue(std::move(batch));
   if (cluster_.is(Mutant::early_synced)) {
     bool has_synced = false;
@@ -286,6 +299,7 @@ void Node::take(const Answer& answer) {
   me.proposals.pop_front();
   if (payloads.empty()) cluster_.count_one(answer.taken ? "changes proposed" : "changes refused");
   if (!answer.taken) return;
+  holding_.push_back(answer.group);
   for (std::size_t i = 0; i < payloads.size(); ++i) {
     const std::pair at{answer.first + i, answer.term};
     me.held[at] = {answer.term, EntryKind::payload, payloads[i]};
