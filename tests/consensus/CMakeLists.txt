@@ -13,8 +13,15 @@ set_tests_properties(consensus PROPERTIES TIMEOUT 120)
 if(TARGET usher_raft)
   get_target_property(library usher_raft USHER_LIBRARY)
 
+  # The study of docs/scale.md. Of the runtime it takes one file, for next_change: the whole of it
+  # takes minutes to compile.
+  add_library(usher_consensus_scale STATIC fleet.cpp placement.cpp repair.cpp scale.cpp
+              scale_table.cpp ${CMAKE_SOURCE_DIR}/actors/runtime/members.cpp)
+  target_link_libraries(usher_consensus_scale PUBLIC usher_consensus_simulation
+                        PRIVATE usher_persistence)
+
   add_executable(usher-consensus-sim main.cpp)
-  target_link_libraries(usher-consensus-sim PRIVATE usher_consensus_simulation dep_cli)
+  target_link_libraries(usher-consensus-sim PRIVATE usher_consensus_scale dep_cli)
   target_compile_definitions(usher-consensus-sim PRIVATE USHER_RAFT_LIBRARY="${library}")
   add_dependencies(usher-consensus-sim usher_raft)
 
@@ -31,6 +38,14 @@ if(TARGET usher_raft)
   add_dependencies(consensus_sim_tests usher_raft)
   add_test(NAME consensus_sim COMMAND consensus_sim_tests)
   set_tests_properties(consensus_sim PROPERTIES TIMEOUT 600 PROCESSORS 4)
+
+  add_executable(consensus_scale_tests placement_test.cpp scale_test.cpp
+                 $<TARGET_OBJECTS:usher_test_main>)
+  target_link_libraries(consensus_scale_tests PRIVATE usher_consensus_scale dep_doctest)
+  target_compile_definitions(consensus_scale_tests PRIVATE USHER_RAFT_LIBRARY="${library}")
+  add_dependencies(consensus_scale_tests usher_raft)
+  add_test(NAME consensus_scale COMMAND consensus_scale_tests)
+  set_tests_properties(consensus_scale PROPERTIES TIMEOUT 120)
 
   # A build of its own of the library, in which defects can be switched on; a process has one.
   usher_raft_library(usher_raft_mutants libusher_raft_mutants -tags=mutants)

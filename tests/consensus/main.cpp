@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "tests/consensus/campaign.hpp"
+#include "tests/consensus/scale.hpp"
 #include "tests/consensus/scenes.hpp"
 
 namespace {
@@ -41,6 +42,54 @@ void print(const Report& report) {
   std::cout << '\n';
 }
 
+template <class Number>
+void add_number(CLI::App& app, const char* name, Number& number, long least, long most,
+                const char* what) {
+  app.add_option(name, number, what)->check(CLI::Range(least, most))->capture_default_str();
+}
+
+void add_domain(CLI::App& app, const char* name, Domain& domain, const char* what) {
+  static const std::map<std::string, Domain> domains = {
+      {"node", Domain::node}, {"rack", Domain::rack}, {"region", Domain::region}};
+  const auto take = [&domain](const std::string& word) { domain = domains.at(word); };
+  app.add_option_function<std::string>(name, take, what)->check(CLI::IsMember(domains));
+}
+
+CLI::App& add_scale(CLI::App& app, Study& study) {
+  CLI::App& scale = *app.add_subcommand(
+      "scale", "many nodes with a part of the shards each, a loss, its repair (docs/scale.md)");
+  // The other options mean nothing to it, and should not seem to.
+  for (CLI::Option* option : app.get_options())
+    if (option->get_name() != "--library") scale.excludes(option);
+  add_number(scale, "--seed", study.seed, 0, 1'000'000'000'000, "of time-outs, ticks and writes");
+  add_number(scale, "--nodes", study.layout.nodes, 3, 200, "nodes");
+  add_number(scale, "--racks", study.layout.racks, 1, 200, "racks, in all regions together");
+  add_number(scale, "--regions", study.layout.regions, 1, 200, "regions");
+  add_number(scale, "--shards", study.shards, 1, 16'384, "shards");
+  add_number(scale, "--replicas", study.replicas, 3, 9, "replicas of each shard");
+  add_domain(scale, "--apart", study.apart, "the largest that placement knows of (region)");
+  add_domain(scale, "--lose", study.lost, "what is lost (rack)");
+  add_number(scale, "--near-ms", study.delays.near_ms, 1, 100, "one way, within a region");
+  add_number(scale, "--far-ms", study.delays.far_ms, 1, 100, "one way, between regions");
+  add_number(scale, "--writes", study.writes_per_second, 0, 100'000, "a second, in all");
+  add_number(scale, "--moves", study.moves_at_once, 1, 1'000, "to one node at a time");
+  return scale;
+}
+
+int study_scale(const Study& study) {
+  if (study.replicas > static_cast<std::size_t>(study.layout.nodes)) {
+    std::cerr << "more replicas than nodes\n";
+    return 2;
+  }
+  try {
+    print(std::cout, measure(study));
+    return 0;
+  } catch (const Finding& finding) {
+    std::cout << finding.what() << '\n';
+    return 1;
+  }
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -72,7 +121,12 @@ int main(int argc, char** argv) {
   app.add_flag("--trace", is_traced, "print each seed's trace hash");
   app.add_flag("--scenes", plays_scenes, "play the directed scenes instead");
   app.add_option("--library", campaign.plan.library, "another build of the library");
+  Study study;
+  const CLI::App& scale = add_scale(app, study);
   CLI11_PARSE(app, argc, argv);
+
+  study.library = campaign.plan.library;
+  if (scale.parsed()) return study_scale(study);
 
   Plan& plan = campaign.plan;
   if (is_alone) {
