@@ -415,77 +415,123 @@ void add_explain(CommandSet& all, CLI::App* cluster) {
   explain->add_flag("--json", told.json, "As JSON");
 }
 
-void add_add(CommandSet& all, CLI::App* cluster) {
-  struct Told {
-    std::string node, address;
+CLI::Option* take_wait(CLI::App* command, std::int64_t& wait_ms, const char* what_for) {
+  const auto read = [&wait_ms](const std::string& text) {
+    constexpr std::int64_t day_ms =
+        86'400'000;  // far more would be no moment of the clock any more
+    const auto ms = parse_duration_ms(text);
+    if (!ms || *ms > day_ms)
+      throw CLI::ValidationError{"--wait " + text, "must be such as 90s or 10m, and at most 1d"};
+    wait_ms = *ms;
   };
-  auto [add, told] =
-      all.add<Told>(cluster, "add", "Take in a further node, which was started with cluster.join",
-                    [](const Told& it) { return add_node(it.node, it.address); });
-  add->add_option("address", told.address, "Where it knocks from, as its log says")
+  return command->add_option_function<std::string>("--wait", read, what_for)
+      ->option_text("DURATION");
+}
+
+CLI::Option* take_number(CLI::App* command, const char* name, std::uint16_t& number,
+                         const char* which) {
+  return command->add_option(name, number, which)
+      ->option_text("NUMBER")
+      ->check(CLI::Range(1, 65'535))
+      ->transform(as_decimal);
+}
+
+// Of all commands that change a cluster; each takes some of it.
+struct ToldChange : Changing {
+  std::string name;  // an address, or a shard
+  std::uint16_t number = 0;
+  bool accepts_loss = false;
+};
+
+std::pair<CLI::App*, ToldChange&> add_change(CommandSet& all, CLI::App* cluster, const char* name,
+                                             const char* help, int (*run)(const ToldChange&)) {
+  auto [command, told] = all.add<ToldChange>(cluster, name, help, run);
+  take_node(command, told.node, any_node);
+  take_wait(command, told.wait_ms_max, "Say how far it is until it is done, at most so long");
+  command->add_flag("--json", told.json, "As JSON");
+  return {command, told};
+}
+
+void add_changes_of_nodes(CommandSet& all, CLI::App* cluster) {
+  auto [add, added] =
+      add_change(all, cluster, "add", "Take in a further node, which was started with cluster.join",
+                 [](const ToldChange& it) { return add_node(it, it.name); });
+  add->add_option("address", added.name, "Where it knocks from, as its log says")
       ->option_text("HOST:PORT")
       ->required()
       ->check(is_named);
-  take_node(add, told.node, any_node);
+  auto [drain, drained] =
+      add_change(all, cluster, "drain", "Have other nodes lead all that one leads",
+                 [](const ToldChange& it) { return drain_node(it, it.number); });
+  take_number(drain, "number", drained.number, "Which one")->required();
+  drain->add_flag("--undo", drained.undo, "Let it lead its share again");
+  auto [remove, removed] =
+      add_change(all, cluster, "remove", "Have a node leave for ever, whether it is there or not",
+                 [](const ToldChange& it) { return remove_node(it, it.number); });
+  take_number(remove, "number", removed.number, "Which one")->required();
+  auto [replace, replaced] =
+      add_change(all, cluster, "replace",
+                 "Give a node whose disk is lost its place again, with the empty one it has now",
+                 [](const ToldChange& it) { return replace_node(it, it.number); });
+  take_number(replace, "number", replaced.number, "Which one: its place in cluster.first_nodes")
+      ->required();
 }
 
-struct ToldNumber {
-  std::string node;
-  std::uint16_t number = 0;
-  bool undo = false;  // drain
-};
+int run_move(const ToldChange& told) {
+  if (told.number == 0 && !told.undo) return wrong_usage("say where to: --to NUMBER; or --undo");
+  return move_shard(told, told.name, told.number);
+}
 
-std::pair<CLI::App*, ToldNumber&> add_of_number(CommandSet& all, CLI::App* cluster,
-                                                const char* name, const char* help,
-                                                const char* which, int (*run)(const ToldNumber&)) {
-  auto added = all.add<ToldNumber>(cluster, name, help, run);
-  added.first->add_option("number", added.second.number, which)
-      ->option_text("NUMBER")
+void add_changes_of_leads(CommandSet& all, CLI::App* cluster) {
+  auto [balance, balanced] = add_change(
+      all, cluster, "balance", "Have each node lead its share of the shards, and undo all moves",
+      [](const ToldChange& it) { return balance_leads(it); });
+  balance->add_flag("--undo", balanced.undo, "Let one node lead all again, until it is busy");
+  auto [move, moved] =
+      add_change(all, cluster, "move", "Have a certain node lead one shard", run_move);
+  move->add_option("shard", moved.name, "Its number, from 0 on; or the id of a ticket in it")
+      ->option_text("SHARD")
       ->required()
-      ->check(CLI::Range(1, 65'535))
-      ->transform(as_decimal);
-  take_node(added.first, added.second.node, any_node);
-  return added;
+      ->check(is_named);
+  take_number(move, "--to", moved.number, "The node that is to lead it, whenever it can")
+      ->excludes(move->add_flag("--undo", moved.undo, "Let it be led as the others are"));
 }
 
-struct ToldRoll {
-  Rolling rolling;
-  std::string wait = "10m";
-};
+void add_force(CommandSet& all, CLI::App* cluster) {
+  auto [force, told] = all.add<ToldChange>(
+      cluster, "force", "Have one node go on alone, when most others are lost for good",
+      [](const ToldChange& it) { return force_node(it, it.accepts_loss); });
+  take_node(force, told.node,
+            "The node that is left: http://127.0.0.1:3000; USHER_OPERATOR_TOKEN must be set");
+  force->add_flag("--accept-loss", told.accepts_loss,
+                  "Do it; without this it only says what may be lost");
+  force->add_flag("--json", told.json, "As JSON");
+}
 
-int run_roll(const ToldRoll& told) {
-  constexpr std::int64_t day_ms = 86'400'000;  // far more would be no moment of the clock any more
-  const auto wait_ms_max = parse_duration_ms(told.wait);
-  if (!wait_ms_max || *wait_ms_max > day_ms)
-    return wrong_usage("--wait " + told.wait + ": must be such as 90s or 10m, and at most 1d");
+int run_roll(const Rolling& rolling) {
   const auto names_node = [](const std::string& word) {
     return word.find("{node}") != std::string::npos || word.find("{host}") != std::string::npos;
   };
-  const auto& command = told.rolling.command;
+  const auto& command = rolling.command;
   if (std::none_of(command.begin(), command.end(), names_node))
     return wrong_usage(
         "the command has neither {host} nor {node}: it would restart one node alone");
-  auto rolling = told.rolling;
-  rolling.wait_ms_max = *wait_ms_max;
   return roll(rolling);
 }
 
 void add_roll(CommandSet& all, CLI::App* cluster) {
-  auto [roll, told] = all.add<ToldRoll>(
+  auto [roll, told] = all.add<Rolling>(
       cluster, "roll", "Restart or upgrade all nodes, one after the other, while the others serve",
       run_roll);
-  take_node(roll, told.rolling.node, any_node);
-  roll->add_option("command", told.rolling.command,
+  take_node(roll, told.node, any_node);
+  roll->add_option("command", told.command,
                    "Restarts one: ssh {host} systemctl restart usher; {node} is its number")
       ->option_text("-- COMMAND...")
       ->required()
       ->take_all();
-  roll->add_option("--from", told.rolling.from,
-                   "Begin with this one, as after a roll that has stopped")
-      ->option_text("NUMBER [1]")
-      ->check(CLI::Range(1, 65'535))
-      ->transform(as_decimal);
-  roll->add_option("--wait", told.wait, "How long each may take until it is back and has all data")
+  take_number(roll, "--from", told.from, "Begin with this one, as after a roll that has stopped")
+      ->option_text("NUMBER [1]");
+  take_wait(roll, told.wait_ms_max, "How long each may take until it is back and has all data")
       ->option_text("DURATION [10m]");
 }
 
@@ -512,17 +558,9 @@ void add_cluster(CommandSet& all) {
   cluster->require_subcommand(1);
   add_status(all, cluster);
   add_explain(all, cluster);
-  add_add(all, cluster);
-  auto [drain, drained] =
-      add_of_number(all, cluster, "drain", "Have other nodes lead all that one leads", "Which one",
-                    [](const ToldNumber& it) { return drain_node(it.node, it.number, it.undo); });
-  drain->add_flag("--undo", drained.undo, "Let it lead its share again");
-  add_of_number(all, cluster, "remove", "Have a node leave for ever, whether it is there or not",
-                "Which one", [](const ToldNumber& it) { return remove_node(it.node, it.number); });
-  add_of_number(all, cluster, "replace",
-                "Give a node whose disk is lost its place again, with the empty one it has now",
-                "Which one: its place in cluster.first_nodes",
-                [](const ToldNumber& it) { return replace_node(it.node, it.number); });
+  add_changes_of_nodes(all, cluster);
+  add_changes_of_leads(all, cluster);
+  add_force(all, cluster);
   add_roll(all, cluster);
   add_verify_nodes(all, cluster);
 }

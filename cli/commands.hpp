@@ -63,16 +63,28 @@ int cluster_status(const std::string& address, bool json);
 // What its nodes have in their logs about one request, by time. Likewise.
 int explain_request(const std::string& address, const std::string& id, bool json);
 // What an operator wants of the nodes of a cluster (actors/links/node_changes.hpp).
-int add_node(const std::string& address, const std::string& added);
-int replace_node(const std::string& address, std::uint16_t number);
-int drain_node(const std::string& address, std::uint16_t number, bool undo);
-int remove_node(const std::string& address, std::uint16_t number);
+struct Changing {
+  std::string node;  // its address: who is asked
+  bool undo = false;
+  bool json = false;
+  std::int64_t wait_ms_max =
+      0;  // until it is done, saying how far it is; 0: until it is agreed upon
+};
+int add_node(const Changing& changing, const std::string& added);
+int replace_node(const Changing& changing, std::uint16_t number);
+int drain_node(const Changing& changing, std::uint16_t number);
+int remove_node(const Changing& changing, std::uint16_t number);
+int balance_leads(const Changing& changing);
+// `shard`: its number, or the id of a ticket in it.
+int move_shard(const Changing& changing, const std::string& shard, std::uint16_t to);
+// The node that is asked goes on without the others (service/forcing.hpp).
+int force_node(const Changing& changing, bool accepts_loss);
 // Restarts its nodes one after the other, by number.
 struct Rolling {
-  std::string node;                  // its address: who says how the others are
-  std::vector<std::string> command;  // restarts one: {node} is its number, {host} its machine
-  std::uint16_t from = 1;            // the first
-  std::int64_t wait_ms_max = 0;      // for each
+  std::string node;                    // its address: who says how the others are
+  std::vector<std::string> command;    // restarts one: {node} is its number, {host} its machine
+  std::uint16_t from = 1;              // the first
+  std::int64_t wait_ms_max = 600'000;  // for each
 };
 int roll(const Rolling& rolling);
 // Whether they hold the same records. Of one: all that are beside it.

@@ -210,6 +210,8 @@ void add_replicas(Figures& figures, const Runtime& runtime, const Gauges& g,
           "usher_records_unlike_total",
           "Times that another node held other records, or that this one could not read its own",
           around.records_unlike)
+      .gauge("usher_vital_zones", "Zones without which the cluster would have no majority",
+             around.vital_zones)
       .gauge("usher_clock_ahead_seconds", "This machine's clock, before that of most nodes",
              static_cast<double>(ahead_us) / 1e6);
 }

@@ -21,6 +21,7 @@ struct Surroundings {
   std::int64_t certificate_ends_s = 0;  // since 1970; 0: there is none
   std::int64_t backup_taken_s = 0;      // the newest; likewise
   std::uint64_t records_unlike = 0;     // Comparison
+  std::size_t vital_zones = 0;          // actors/links/zones.hpp
 };
 
 // `links`: of a node in a cluster.

@@ -86,10 +86,8 @@ class Roll {
   }
 
   bool look() {
-    auto answer = ask_cluster(rolling_.node);
-    if (!answer) return complaint_ = std::move(answer.error()), false;
-    auto seen = cluster_in(*answer);
-    if (!seen) return complaint_ = rolling_.node + " answered what is no cluster", false;
+    auto seen = look_at_cluster(rolling_.node);
+    if (!seen) return complaint_ = std::move(seen.error()), false;
     seen_ = *std::move(seen);
     return true;
   }

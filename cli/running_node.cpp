@@ -215,148 +215,48 @@ int revoke_token(const std::string& node, const std::string& id_or_token) {
   });
 }
 
-// Likewise, of what only a node among others has.
-static std::string complaint_of_cluster(const httplib::Result& answer, const std::string& node) {
-  constexpr int not_found = 404;
+// Of what only a node among others has. `send` asks for the target, once.
+using Send = std::function<httplib::Result(Client&, const char* target, const httplib::Headers&)>;
+static tl::expected<std::string, std::string> answer_of_cluster(const std::string& node,
+                                                                const std::string& path,
+                                                                const Send& send) {
+  constexpr int tries_max = 60, not_found = 404, too_many_requests = 429;
+  const auto asker = asker_of(node);
+  if (!asker) return tl::unexpected(asker.error());
+  const auto target = "/api/admin/cluster" + path;
+  auto answer = send(*asker->client, target.c_str(), asker->headers);
+  // To compare a thousand shards takes more questions than a client may ask in a second.
+  for (int tries = 1; answer && answer->status == too_many_requests && tries < tries_max; ++tries) {
+    std::this_thread::sleep_for(std::chrono::seconds{1});
+    answer = send(*asker->client, target.c_str(), asker->headers);
+  }
   if (answer && answer->status == not_found)
-    return "the node at " + node + " is in no cluster, or older than this command";
-  return complaint(answer, node);
+    return tl::unexpected("the node at " + node + " is in no cluster, or older than this command");
+  if (auto why = complaint(answer, node); !why.empty()) return tl::unexpected(std::move(why));
+  return answer->body;
 }
 
 tl::expected<std::string, std::string> ask_cluster(const std::string& node,
                                                    const std::string& path) {
-  const auto asker = asker_of(node);
-  if (!asker) return tl::unexpected(asker.error());
-  const auto target = "/api/admin/cluster" + path;
-  auto answer = asker->client->Get(target.c_str(), asker->headers);
-  // To compare a thousand shards takes more questions than a client may ask in a second.
-  constexpr int tries_max = 60, too_many_requests = 429;
-  for (int tries = 1; answer && answer->status == too_many_requests && tries < tries_max; ++tries) {
-    std::this_thread::sleep_for(std::chrono::seconds{1});
-    answer = asker->client->Get(target.c_str(), asker->headers);
-  }
-  if (auto why = complaint_of_cluster(answer, node); !why.empty())
-    return tl::unexpected(std::move(why));
-  return answer->body;
-}
-
-// Throws when it is something else's.
-static std::string text_of_cluster(const Json& status) {
-  std::string text;
-  const std::string shards = status.at("shards").dump();
-  const int spoken_by_all = status.value("version", 0);
-  for (const auto& node : status.at("nodes")) {
-    const std::string behind = node.at("behind").dump();
-    const std::string state = node.value("state", "member");
-    text += "node " + node.at("node").dump() + "  " + node.at("address").get<std::string>() + "  " +
-            (state == "member" ? "" : state + ", ") +
-            (node.at("isConnected").get<bool>() ? "connected" : "NOT CONNECTED") + ", leads " +
-            node.at("leads").dump() + " and votes in " + node.at("votesIn").dump() + " of " +
-            shards + " shards" + (behind == "0" ? "" : ", " + behind + " entries behind");
-    const int version = node.value("version", 0);
-    text += version > spoken_by_all ? ", speaks version " + std::to_string(version) + "\n" : "\n";
-    const Json others = node.value("otherSettings", Json::object());
-    for (const auto& [name, value] : others.items())
-      text += "        has other settings than the node that was asked: " + name + " = " +
-              value.get<std::string>() + "\n";
-  }
-  for (const auto& knocking : status.value("knocking", Json::array())) {
-    const auto from = knocking.get<std::string>();
-    text += from + "  knocks: `usher cluster add " + from + "`\n";
-  }
-  if (const auto missing = status.at("shardsWithoutLeader").dump(); missing != "0")
-    text += missing + " shards have no leader\n";
-  return text;
-}
-
-// Likewise.
-static std::string text_of_request(const Json& request) {
-  std::string text;
-  for (const auto& line : request.at("lines")) {
-    auto what = line.at("text").get<std::string>();
-    what.resize(std::min(what.rfind(" id="), what.size()));  // it is known whose it is
-    text += line.at("time").get<std::string>() + "  node " + line.at("node").dump() + "  " +
-            line.at("level").get<std::string>() + "  " + what + "\n";
-  }
-  if (text.empty())
-    text = "no node remembers it: they keep their newest lines, so look for it in their logs\n";
-  for (const auto& node : request.at("silent"))
-    text += "node " + node.dump() + " can't be asked: look for it in its log\n";
-  return text;
-}
-
-// As the node answers it, or in words.
-static int print_of_cluster(const std::string& node, const std::string& path, bool json,
-                            std::string (*text_of)(const Json&)) {
-  const auto answer = ask_cluster(node, path);
-  if (!answer) return fail(answer.error());
-  if (json) return print_only(*answer + "\n");
-  try {
-    return print_only(text_of(Json::parse(*answer)));
-  } catch (const Json::exception&) {
-    return fail(node + " answered what is no cluster");
-  }
-}
-
-int cluster_status(const std::string& address, bool json) {
-  return print_of_cluster(address, "", json, text_of_cluster);
-}
-
-int explain_request(const std::string& address, const std::string& id, bool json) {
-  return print_of_cluster(address, "/requests/" + percent_encoded(id), json, text_of_request);
-}
-
-namespace {
-
-enum class Verb : std::uint8_t { post, remove };
-
-// `told`: of the node's number.
-int change_nodes(const std::string& address, Verb verb, const std::string& path, const Json& body,
-                 const std::function<std::string(const std::string&)>& told) {
-  return ask(address, [&](Client& client, const httplib::Headers& headers) {
-    const std::string to = "/api/admin/cluster/nodes" + path;
-    const auto answer = verb == Verb::post
-                            ? client.Post(to.c_str(), headers, body.dump(), "application/json")
-                            : client.Delete(to.c_str(), headers);
-    if (const auto why = complaint_of_cluster(answer, address); !why.empty()) return fail(why);
-    const auto changed = Json::parse(answer->body, nullptr, /*allow_exceptions=*/false);
-    if (!changed.is_object()) return fail(address + " answered what is no node");
-    return print_only(told("node " + changed.value("node", Json{}).dump()) + "\n");
+  return answer_of_cluster(node, path, [](Client& client, const char* target, const auto& headers) {
+    return client.Get(target, headers);
   });
 }
 
-const std::string shows_how_far = "; `usher cluster status` shows how far it is";
+tl::expected<std::string, std::string> post_to_cluster(const std::string& node,
+                                                       const std::string& path,
+                                                       const std::string& body) {
+  return answer_of_cluster(node, path,
+                           [&](Client& client, const char* target, const auto& headers) {
+                             return client.Post(target, headers, body, "application/json");
+                           });
+}
 
-}  // namespace
-
-int add_node(const std::string& address, const std::string& added) {
-  return change_nodes(address, Verb::post, "", {{"address", added}}, [&](const std::string& node) {
-    return added + " is " + node + ", and gets the data from the others" + shows_how_far;
+tl::expected<std::string, std::string> delete_of_cluster(const std::string& node,
+                                                         const std::string& path) {
+  return answer_of_cluster(node, path, [](Client& client, const char* target, const auto& headers) {
+    return client.Delete(target, headers);
   });
-}
-
-int replace_node(const std::string& address, std::uint16_t number) {
-  return change_nodes(address, Verb::post, "/" + std::to_string(number) + "/replace",
-                      Json::object(), [](const std::string& node) {
-                        return node + " gets the data from the others" + shows_how_far;
-                      });
-}
-
-int drain_node(const std::string& address, std::uint16_t number, bool undo) {
-  const std::string path = "/" + std::to_string(number) + "/drain";
-  return change_nodes(address, undo ? Verb::remove : Verb::post, path, Json::object(),
-                      [&](const std::string& node) {
-                        return node + (undo ? " leads its share again"
-                                            : " gives what it leads to the others" + shows_how_far);
-                      });
-}
-
-int remove_node(const std::string& address, std::uint16_t number) {
-  return change_nodes(address, Verb::remove, "/" + std::to_string(number), Json::object(),
-                      [](const std::string& node) {
-                        return node + " leaves, and ends when the others can do without it" +
-                               shows_how_far;
-                      });
 }
 
 int settle(const Settlement& settlement) {

@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "actors/links/small_file.hpp"
+#include "actors/market/projections/restored_shop.hpp"
 #include "actors/market/ticket_shop.hpp"
 #include "base/hex.hpp"
 #include "base/log/log.hpp"
@@ -29,6 +30,7 @@
 #include "http/routes/page.hpp"
 #include "persistence/rocksdb_store.hpp"
 #include "persistence/unfinished_directory.hpp"
+#include "service/forcing.hpp"
 #include "service/output.hpp"
 #include "service/service_manager.hpp"
 #include "service/serving.hpp"
@@ -164,7 +166,10 @@ tl::expected<OpenShop, std::string> open_shop(const Checked& checked, const Cloc
                                               const std::filesystem::path& data,
                                               UnfinishedDirectory& unfinished) {
   const Config& config = checked.sized.config;
-  auto store = RocksdbStore::open(data, rocksdb_options(checked.sized));
+  const RocksdbOptions store_options = rocksdb_options(checked.sized);
+  if (const auto forced = finish_forcing(data, store_options, begin_restored_shop); !forced)
+    return tl::unexpected{forced.error()};
+  auto store = RocksdbStore::open(data, store_options);
   if (!store) return tl::unexpected{store.error()};
   // Until somebody can be answered nothing in it is promised.
   if ((*store)->is_new()) unfinished.remove_unless_completed();
@@ -192,9 +197,12 @@ void look_at_clock(const Clock& clock, const Journal& journal) {
               {{"minutes", minutes}});
 }
 
-void log_stop(int status, const Shop& shop, const RocksdbStore& store, const Config& config) {
+void log_stop(int status, const Shop& shop, const NodePlace& place, const RocksdbStore& store,
+              const Config& config) {
   if (status != exit_needs_restart)
     return log::info("stopping", {{"time_ms", config.server.shutdown_time_ms}});
+  if (place.cluster && place.cluster->is_forced())
+    return log::warn("stopping, so that a restart goes on without the others");
   if (shop.journal_has_failed())
     return log::error(
         "the journal failed: stopping, so that a restart finds out what is on the disk",
@@ -292,7 +300,7 @@ int serve(const ServeArguments& arguments) {
   const int status = shop.wait_until_over();
   signals.begin_stop(status);
   tell_stopping(config.server.shutdown_time_ms);
-  log_stop(status, shop, *open->store, config);
+  log_stop(status, shop, *place, *open->store, config);
   const bool finished = shop.stop();
   if (!finished) log::warn("not everything in flight was finished");
   log::info("stopped", {{"status", status}});

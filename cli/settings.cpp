@@ -62,6 +62,7 @@ ClusterOptions cluster_options(const Config& config, std::string key) {
   options.listen = cluster.listen;
   options.join = cluster.join;
   options.advertise = cluster.advertise;
+  options.zone = cluster.zone;
   options.version_max = static_cast<std::uint16_t>(cluster.version_max);
   options.heartbeat_ms = cluster.heartbeat_ms;
   options.election_ms = cluster.election_ms;

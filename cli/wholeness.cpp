@@ -15,7 +15,7 @@ std::string not_there(const ClusterSeen& seen) {
     if (node.state == "leaving") return name + " is leaving";
     if (!node.is_connected) return name + " is not connected";
     if (node.starts == 0) return name + " was not heard yet";
-    if (node.votes_in < seen.shards)
+    if (node.state != "learner" && node.votes_in < seen.shards)
       return name + " votes in " + std::to_string(node.votes_in) + " of " +
              std::to_string(seen.shards) + " shards";
   }
@@ -33,7 +33,9 @@ std::optional<ClusterSeen> cluster_in(const std::string& json) {
     for (const auto& node : all.at("nodes"))
       seen.nodes.push_back({node.at("node"), node.at("address"), node.at("state"),
                             node.at("isConnected"), node.at("votesIn"), node.at("applied"),
-                            node.at("starts")});
+                            node.at("starts"), node.value("leads", 0u)});
+    seen.asked = all.value("node", 0u);
+    seen.leaders = all.value("leaders", seen.leaders);
     return seen;
   } catch (const nlohmann::json::exception&) {
     return std::nullopt;

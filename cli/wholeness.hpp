@@ -18,12 +18,15 @@ struct NodeSeen {
   std::uint64_t votes_in = 0;  // shards
   std::uint64_t applied = 0;   // entries, of all shards
   std::uint64_t starts = 0;    // another number: it was restarted; 0: not heard of yet
+  std::uint64_t leads = 0;     // shards
 };
 
 struct ClusterSeen {
   std::uint64_t shards = 0;
   std::uint64_t without_leader = 0;  // shards
   std::vector<NodeSeen> nodes;
+  std::uint64_t asked = 0;                  // the node that shows it
+  std::vector<std::uint64_t> leaders = {};  // by shard; an older node names none
 };
 // nullopt: that is none.
 [[nodiscard]] std::optional<ClusterSeen> cluster_in(const std::string& json);

@@ -200,6 +200,7 @@ struct ClusterSettings {
   std::vector<std::string> join;         // nodes of a cluster that runs
   std::string listen;                    // empty: as the list says
   std::string advertise;                 // empty: as `listen` says
+  std::string zone;                      // empty: nobody says
   std::size_t version_max = 0;           // of what it says to the others; 0: the newest
   std::int64_t heartbeat_ms = 100;
   std::int64_t election_ms = 300;

@@ -378,6 +378,10 @@ std::vector<Setting> all_settings() {
       text(SETTING(cluster, advertise), is_peer_address_or_empty, "HOST:PORT, or empty",
            "Where the others find this node, if that is neither what first_nodes nor what listen "
            "says."),
+      text(SETTING(cluster, zone), is_one_line, "a name such as \"eu-west-1a\", or empty",
+           "What this node may be lost with: its rack, its room, its provider's zone. When all "
+           "nodes say it, and there are three zones or more, votes are given so that the shop goes "
+           "on without any one of them."),
       count(SETTING(cluster, version_max), 0, 65'535,
             "The newest version that this node speaks to the others, as `usher cluster status` "
             "shows it. While one node has it, all can go back to the program that spoke no newer "

@@ -136,6 +136,13 @@ groups:
         annotations:
           summary: "{{ $value }} shards have no leader, as {{ $labels.instance }} sees it: their tickets can't be sold"
           action: "Too few nodes are there or connected: /readyz of each says who is missing."
+      - alert: UsherZoneIsVital
+        expr: usher_vital_zones > 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "The cluster of {{ $labels.instance }} would have no majority without one of its zones"
+          action: "`usher cluster status` names it. It takes nodes in three zones: cluster.md, Zones."
       - alert: UsherLeadsMove
         expr: increase(usher_shards_deposed_total[15m]) > 3 * usher_shards
         labels: {severity: ticket}

@@ -1099,8 +1099,8 @@ paths:
       tags: [operations]
       operationId: getCluster
       summary: The nodes of the cluster, who leads, and who lags.
-      description: All of `/api/admin/cluster` is 404 on a node that is alone.
-      security: [{operator: []}]
+      description: All of `/api/admin/cluster` is 404 on a node that is alone. A service token needs the scope `cluster`, and a majority.
+      security: [{operator: []}, {service: []}]
       responses:
         '200':
           description: As the node that is asked sees them.
@@ -1137,7 +1137,7 @@ paths:
       tags: [operations]
       operationId: countRecords
       summary: How many records this node has, by shard.
-      security: [{operator: []}]
+      security: [{operator: []}, {service: []}]
       responses:
         '200':
           description: Those of a shard are numbered from 0 on, the same on all nodes.
@@ -1161,7 +1161,7 @@ paths:
       tags: [operations]
       operationId: hashRecords
       summary: What tells these records of this node from others, as `usher cluster verify` compares them.
-      security: [{operator: []}]
+      security: [{operator: []}, {service: []}]
       responses:
         '200':
           description: Of all from the first number up to, and without, the last; or of some MiB of them.
@@ -1182,7 +1182,7 @@ paths:
       tags: [operations]
       operationId: addNode
       summary: Take in the node that knocks from this address.
-      security: [{operator: []}]
+      security: [{operator: []}, {service: []}]
       requestBody:
         required: true
         content:
@@ -1207,7 +1207,7 @@ paths:
       tags: [operations]
       operationId: removeNode
       summary: Have a node leave for ever, whether it is there or not.
-      security: [{operator: []}]
+      security: [{operator: []}, {service: []}]
       responses:
         '200': {$ref: '#/components/responses/NodeChanged'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
@@ -1223,7 +1223,7 @@ paths:
       tags: [operations]
       operationId: drainNode
       summary: Have other nodes lead all that this one leads.
-      security: [{operator: []}]
+      security: [{operator: []}, {service: []}]
       responses:
         '200': {$ref: '#/components/responses/NodeChanged'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
@@ -1236,7 +1236,7 @@ paths:
       tags: [operations]
       operationId: undrainNode
       summary: Let it lead its share again.
-      security: [{operator: []}]
+      security: [{operator: []}, {service: []}]
       responses:
         '200': {$ref: '#/components/responses/NodeChanged'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
@@ -1252,9 +1252,101 @@ paths:
       tags: [operations]
       operationId: replaceNode
       summary: Give a node whose disk is lost its place again, with the empty one it has now.
-      security: [{operator: []}]
+      security: [{operator: []}, {service: []}]
       responses:
         '200': {$ref: '#/components/responses/NodeChanged'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/NodeUnchanged'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/cluster/balance:
+    post:
+      tags: [operations]
+      operationId: balanceLeads
+      summary: Have each node lead its share of the shards, and undo all moves.
+      security: [{operator: []}, {service: []}]
+      responses:
+        '200': {$ref: '#/components/responses/LeadsChanged'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/NodeUnchanged'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [operations]
+      operationId: unbalanceLeads
+      summary: Let one node lead all until it is busy, and undo all moves.
+      security: [{operator: []}, {service: []}]
+      responses:
+        '200': {$ref: '#/components/responses/LeadsChanged'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/NodeUnchanged'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/cluster/shards/{shard}/move:
+    parameters:
+      - name: shard
+        in: path
+        required: true
+        description: Its number, from 0 on; or the id of a ticket or an order in it.
+        schema: {type: string}
+    post:
+      tags: [operations]
+      operationId: moveShard
+      summary: Have a certain node lead this shard, whenever it can.
+      security: [{operator: []}, {service: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [node]
+              properties: {node: {type: integer, minimum: 1, maximum: 9}}
+      responses:
+        '200': {$ref: '#/components/responses/LeadsChanged'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/NodeUnchanged'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [operations]
+      operationId: unmoveShard
+      summary: Let it be led as the others are.
+      security: [{operator: []}, {service: []}]
+      responses:
+        '200': {$ref: '#/components/responses/LeadsChanged'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/NodeUnchanged'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/cluster/force:
+    post:
+      tags: [operations]
+      operationId: forceNode
+      summary: Have this node go on alone, as most others are lost for good.
+      security: [{operator: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [acceptLoss]
+              properties: {acceptLoss: {type: boolean, description: 'False: the 409 says what may be lost.'}}
+      responses:
+        '200': {$ref: '#/components/responses/NodeForced'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -1525,6 +1617,25 @@ components:
             type: object
             required: [node]
             properties: {node: {type: integer, minimum: 1, maximum: 9}}
+    LeadsChanged:
+      description: Most nodes know of it, now or from before; how far it is shows getCluster.
+      content:
+        application/json:
+          schema:
+            type: object
+            properties:
+              shard: {type: integer, description: That it was about.}
+              node: {type: integer, description: That is to lead it.}
+    NodeForced:
+      description: The node ends, and is a new cluster when it is started again.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [node, loss]
+            properties:
+              node: {type: integer}
+              loss: {type: string, description: 'What it has, and so what may be lost; for people.'}
     NodeUnchanged:
       description: It would be wrong now; the message says why.
       content:
@@ -1589,6 +1700,7 @@ components:
         version: {type: integer, description: 'That all nodes speak, and write.'}
         shards: {type: integer}
         shardsWithoutLeader: {type: integer}
+        hasMajority: {type: boolean, description: 'False: too few nodes are connected to sell.'}
         nodes:
           type: array
           items:
@@ -1597,7 +1709,8 @@ components:
             properties:
               node: {type: integer}
               address: {type: string}
-              state: {type: string, enum: [founding, joining, member, drained, leaving]}
+              zone: {type: string, description: 'Its `cluster.zone`, if it has one.'}
+              state: {type: string, enum: [founding, joining, member, drained, learner, leaving]}
               isConnected: {type: boolean}
               leads: {type: integer, description: Shards.}
               votesIn: {type: integer, description: Shards.}
@@ -1613,6 +1726,22 @@ components:
           type: array
           items: {type: string}
           description: Addresses of nodes that could be added.
+        leaders:
+          type: array
+          items: {type: integer}
+          description: 'By shard: the node that leads it; 0: none.'
+        isBalanced: {type: boolean, description: Each node is to lead its share.}
+        moved:
+          type: array
+          items:
+            type: object
+            required: [shard, node]
+            properties: {shard: {type: integer}, node: {type: integer}}
+          description: Shards that a certain node is to lead.
+        vitalZones:
+          type: array
+          items: {type: string}
+          description: Those without which there would be no majority.
     RequestLines:
       type: object
       required: [lines, silent]
@@ -1957,7 +2086,7 @@ components:
       properties:
         service: {$ref: '#/components/schemas/Name'}
         subjects: {type: array, minItems: 1, maxItems: 16, items: {$ref: '#/components/schemas/SubjectPattern'}, description: What it sees; all without it.}
-        scopes: {type: array, minItems: 1, uniqueItems: true, items: {type: string, enum: [subscriptions, events]}, description: 'What it is for: subscriptions, or to read `GET /api/events` with all orders and payments. Subscriptions without it.'}
+        scopes: {type: array, minItems: 1, uniqueItems: true, items: {type: string, enum: [subscriptions, events, cluster]}, description: 'What it is for: subscriptions; to read `GET /api/events` with all orders and payments; to look at the cluster and change it. Subscriptions without it.'}
         expiresInMs: {type: integer, format: int64, minimum: 1000, maximum: 315360000000, default: 7776000000}
     ServiceToken:
       type: object

@@ -1,6 +1,7 @@
 #include "service/cluster.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <random>
 #include <set>
 #include <thread>
@@ -15,7 +16,6 @@
 #include "base/bytes.hpp"
 #include "base/hex.hpp"
 #include "base/host_port.hpp"
-#include "base/json_writer.hpp"
 #include "base/log/kept_lines.hpp"
 #include "base/log/log.hpp"
 #include "consensus/factory.hpp"
@@ -88,6 +88,15 @@ std::string contents_of(const Journal& journal) {
   std::string contents;
   for (const std::uint8_t byte : hash_of(ends.view())) append_hex(contents, byte);
   return contents;
+}
+
+// As clouds and Kubernetes name them; or none.
+bool is_zone_name(std::string_view name) {
+  constexpr std::size_t characters_max = 64;
+  const auto is_plain = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; };
+  const auto is_allowed = [&](char c) { return is_plain(c) || c == '.' || c == '_' || c == '-'; };
+  return name.empty() || (name.size() <= characters_max && is_plain(name.front()) &&
+                          std::all_of(name.begin(), name.end(), is_allowed));
 }
 
 bool is_removed(const Membership& membership) {
@@ -202,6 +211,9 @@ std::vector<ClusterFault> faults_of(const ClusterOptions& cluster, const fs::pat
     faults.push_back({"version_max", std::to_string(cluster.version_max),
                       "this program speaks versions " + std::to_string(link_version_min) + " to " +
                           std::to_string(newest_link_version()) + "; 0: the newest"});
+  if (!is_zone_name(cluster.zone))
+    faults.push_back({"zone", cluster.zone,
+                      "at most 64 letters, digits, and . _ -, beginning with a letter or digit"});
   if (!cluster.join.empty()) {
     const std::string at = own_address(cluster);
     const auto numbers = resolve(at, Names::not_looked_up);
@@ -280,6 +292,8 @@ tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
   part->first_nodes_ = static_cast<NodeNumber>(
       cluster.join.empty() ? cluster.first_nodes.size() : membership->standing.stores.size());
   part->data_ = data;
+  part->name_ = cluster.name;
+  part->zone_ = cluster.zone;
   part->comparison_.emplace(cluster.compare_every_ms);
   // Before anybody hears of this store.
   if (const auto kept = write_membership(data, *membership); !kept)
@@ -356,6 +370,7 @@ bool ClusterPart::begin_start(const Runtime& runtime) {
   NodeStores stores;
   stores.cluster = links_->standing().stores.front();
   stores.replicas = [links = links_.get()] { return replicas_of(links->standing()); };
+  stores.homes = [links = links_.get()] { return links->standing().leads.homes; };
   stores.busy = [this] { return processor_use_.percent(); };
   stores.keep_past = [this](const StorePast& newer) {
     const std::lock_guard lock{mutex_};
@@ -381,14 +396,18 @@ void ClusterPart::tell_when_joined(const Runtime& runtime) {
   log::info("this node takes part in its cluster", {{"node", self_}});
 }
 
-// Who was added counts for its cluster when it votes in all shards, and is the first to know that.
-void ClusterPart::ask_to_count(const Runtime& runtime) {
-  if (is_asking_to_count_ || !place_at(links_->standing(), self_).is_joining ||
-      votes_in_all()[self_ - 1u] < runtime.journal.shard_count())
-    return;
-  is_asking_to_count_ = true;
-  links_->change({NodeChange::What::admit, self_},
-                 [this](const auto&) { is_asking_to_count_ = false; });
+void ClusterPart::speak_for_itself(const Runtime& runtime) {
+  if (is_speaking_) return;
+  const bool has_all_votes = votes_in_all()[self_ - 1u] >= runtime.journal.shard_count();
+  auto change =
+      own_change(links_->standing(), {self_, zone_, has_all_votes, links_->are_connected()});
+  if (!change) return;
+  is_speaking_ = true;
+  links_->change(*std::move(change), [this](const auto&) { is_speaking_ = false; });
+}
+
+void ClusterPart::note_majority() {
+  if (!links_->not_joined_because()) had_majority_us_ = steady_us_of_machine();
 }
 
 // Who stays says so when none of its shards counts a leaving node any more.
@@ -405,77 +424,6 @@ std::vector<std::size_t> ClusterPart::votes_in_all() const {
   const std::vector<bool> are_there = links_->are_connected();
   const std::lock_guard lock{mutex_};
   return usher::votes_in_all(shown_, are_there);
-}
-
-void ClusterPart::change(const NodeChange& change, Links::Done done) {
-  const std::vector<bool> are_there = links_->are_connected();
-  const bool is_there = change.node > 0 && change.node <= nodes_max && are_there[change.node - 1u];
-  // Without a majority nobody shows who votes, and it is refused for that.
-  if (change.what == NodeChange::What::remove && is_majority(links_->standing(), are_there))
-    if (auto why = why_not_remove(links_->standing(), change.node, votes_in_all(), is_there))
-      return done(tl::unexpected(Refusal{Failure::unavailable, 0, *std::move(why)}));
-  links_->change(change, [this, what = change.what, done = std::move(done)](auto changed) {
-    if (changed && what == NodeChange::What::replace) {  // what was shown was of the lost disk
-      const std::lock_guard lock{mutex_};
-      shown_.clear();
-    }
-    done(std::move(changed));
-  });
-}
-
-std::string ClusterPart::status(const Runtime& runtime) const {
-  std::vector<NodeFigures> shown;
-  std::vector<std::uint32_t> starts;
-  {
-    const std::lock_guard lock{mutex_};
-    shown = shown_;
-    starts = starts_;
-  }
-  shown.resize(nodes_max);
-  starts.resize(nodes_max);
-  const auto votes = votes_in_all();
-  const Standing standing = links_->standing();
-  const auto addresses = links_->addresses();
-  std::uint64_t most = 0;
-  for (const NodeFigures& one : shown) most = std::max(most, one.applied);
-  std::vector<std::size_t> leads(nodes_max + std::size_t{1});
-  for (const auto& leader : runtime.leaders)
-    ++leads[std::min<std::size_t>(leader.load(), nodes_max)];
-  const std::vector<bool> is_there = links_->are_connected();
-  std::vector<std::uint16_t> versions(nodes_max);
-  versions[self_ - 1u] = version_;
-  for (const auto& peer : links_->figures().peers) versions[peer.node - 1u] = peer.version;
-  // A shard that has just changed its leader is counted for nobody.
-  const std::size_t whole = *std::max_element(votes.begin(), votes.end());
-  const auto state_of = [&](std::size_t i) -> std::string_view {
-    const Placement place = place_at(standing, static_cast<NodeNumber>(i + 1));
-    if (place.role == Role::leaving) return "leaving";
-    if (standing.phase != Phase::founded) return "founding";
-    if (votes[i] < whole || place.is_joining) return "joining";
-    return place.role == Role::drained ? "drained" : "member";
-  };
-  std::string text;
-  JsonWriter json{text};
-  json.begin_object().field("node", self_).field("shards", runtime.leaders.size());
-  json.field("version", standing.version);
-  json.field("shardsWithoutLeader", leads[0]).key("nodes").begin_array();
-  for (std::size_t i = 0; i < addresses.size(); ++i) {
-    if (addresses[i].empty()) continue;
-    json.begin_object().field("node", i + 1).field("address", addresses[i]);
-    json.field("state", state_of(i)).field("isConnected", static_cast<bool>(is_there[i]));
-    json.field("leads", leads[i + 1]).field("votesIn", std::min(votes[i], runtime.leaders.size()));
-    json.field("applied", shown[i].applied).field("behind", most - shown[i].applied);
-    json.field("starts", starts[i]).field("version", versions[i]);
-    json.key("otherSettings").begin_object();
-    for (const auto& [name, value] :
-         other_settings(settings_, links_->settings_of(static_cast<NodeNumber>(i + 1))))
-      json.field(name, value);
-    json.end_object().end_object();
-  }
-  json.end_array().key("knocking").begin_array();
-  for (const std::string& address : links_->newcomers()) json.value(address);
-  json.end_array().end_object();
-  return text;
 }
 
 std::optional<std::string> ClusterPart::not_ready_because(const Runtime& runtime) const {

@@ -42,6 +42,7 @@ struct ClusterOptions {
   std::string listen;                    // HOST:PORT; empty: as the list says
   std::vector<std::string> join;         // HOST:PORT of nodes of a cluster that runs
   std::string advertise;                 // HOST:PORT where the others find it; empty: at `listen`
+  std::string zone;                      // what it may be lost with; empty: nobody says
   std::uint16_t version_max = 0;         // of the links, for the others; 0: the newest
   DurationMs heartbeat_ms = 100;         // whole ticks, as the next one
   DurationMs election_ms = 300;
@@ -56,8 +57,8 @@ struct ClusterOptions {
   [[nodiscard]] bool is_on() const { return !first_nodes.empty() || !join.empty(); }
 };
 
-// For a program without a file of settings: --first-nodes, --node, --join and --advertise. The key
-// is JWT_KEY of the environment.
+// For a program without a file of settings: --first-nodes, --node, --join, --advertise and --zone.
+// The key is JWT_KEY of the environment.
 void add_cluster_options(CLI::App& command, ClusterOptions& options);
 
 // What can't work on this machine. Names must be found until the cluster is founded, and from then
@@ -93,18 +94,22 @@ class ClusterPart {
   template <class Node>
   void look_after(Node& node) {
     keep_past();
+    note_majority();
     let_go_of_leavers(node.runtime());
     if (!has_started_ && links_->is_founded() && begin_start(node.runtime())) {
       node.start();
       links_->listen(node.listener());
     }
     if (has_started_ && told_ != links_->cuts() + 1) tell_when_joined(node.runtime());
-    if (has_started_) ask_to_count(node.runtime());
+    if (has_started_) speak_for_itself(node.runtime());
     if (has_started_) comparison_->look(node.runtime());
   }
-  // The disk has not taken what the others were to rely on, or the links are gone: end, and start
-  // again.
-  [[nodiscard]] bool has_failed() const { return has_failed_.load() || links_->has_failed(); }
+  // End, and start again: it was forced, the disk has not taken what the others were to rely on, or
+  // the links are gone.
+  [[nodiscard]] bool needs_restart() const {
+    return is_forced() || has_failed_.load() || links_->has_failed();
+  }
+  [[nodiscard]] bool is_forced() const { return is_forced_.load(); }
   // It was removed from the cluster, and ends for good.
   [[nodiscard]] bool is_removed() const { return links_->is_removed(); }
   // In words; nullopt: this node takes part. Any thread.
@@ -114,17 +119,24 @@ class ClusterPart {
   [[nodiscard]] std::uint32_t history() const { return history_.load(); }
   [[nodiscard]] LinkFigures figures() const { return links_->figures(); }
   [[nodiscard]] std::uint64_t records_unlike() const { return comparison_->unlike(); }
+  [[nodiscard]] std::size_t vital_zones() const;  // zones.hpp
   // For `usher cluster status`, as JSON; any thread.
   [[nodiscard]] std::string status(const Runtime& runtime) const;
   // Links::change.
   void change(const NodeChange& change, Links::Done done);
+  // This node goes on alone from its next start on (forcing.hpp). Gives what may be lost by that,
+  // or why not, in words. Any thread; waits for the disk.
+  [[nodiscard]] tl::expected<std::string, std::string> force(const Runtime& runtime,
+                                                             bool accepts_loss);
   // Behind the stop of the node: the others hear at once that it is gone.
   void close() { links_->close(); }
 
  private:
   ClusterPart() = default;
   void tell_when_joined(const Runtime& runtime);
-  void ask_to_count(const Runtime& runtime);
+  void speak_for_itself(const Runtime& runtime);
+  void note_majority();
+  [[nodiscard]] std::optional<std::string> why_not_force() const;
   [[nodiscard]] bool begin_start(const Runtime& runtime);  // false: it has failed
   void keep_past();
   void let_go_of_leavers(const Runtime& runtime);
@@ -136,12 +148,16 @@ class ClusterPart {
   NodeNumber self_ = 0;
   NodeNumber first_nodes_ = 0;  // how many
   std::uint16_t version_ = 0;   // that this node speaks
+  std::string name_, zone_;
   Settings settings_;
   std::shared_ptr<consensus::ConsensusCore> core_;
   bool has_started_ = false;
   std::uint64_t told_ = 0;  // the log, that it takes part: as Joined::whole
   bool is_removal_told_ = false;
-  std::atomic<bool> is_asking_to_count_{false};
+  std::atomic<bool> is_speaking_{false};                               // for itself
+  std::atomic<std::int64_t> had_majority_us_{steady_us_of_machine()};  // last; or it has begun then
+  std::mutex forcing_;
+  std::atomic<bool> is_forced_{false};
   mutable std::mutex mutex_;             // guards the next three
   std::vector<NodeFigures> shown_;       // by number - 1
   std::vector<std::uint32_t> starts_;    // likewise: how many each node's store has seen

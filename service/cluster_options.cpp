@@ -18,6 +18,7 @@ void add_cluster_options(CLI::App& command, ClusterOptions& options) {
       ->delimiter(',');
   command.add_option("--advertise", options.advertise,
                      "HOST:PORT where the others find a node that joins");
+  command.add_option("--zone", options.zone, "what this node may be lost with: a rack, a room");
   if (const char* key = std::getenv("JWT_KEY")) options.key = key;
 }
 

@@ -74,7 +74,7 @@ int wait_until_over(Signals& signals, const RocksdbStore& store, Node& node, con
     if (cluster) cluster->look_after(node);
     if (cluster && cluster->is_removed()) signals.begin_stop(0);
     if (also) also();
-    return !cluster || !cluster->has_failed();
+    return !cluster || !cluster->needs_restart();
   };
   return wait_until_over(signals, store, node.gauges(), look, reload);
 }

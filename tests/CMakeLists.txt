@@ -55,6 +55,7 @@ usher_tests(delivery TIMEOUT 120 LINK usher_actors dep_httplib)  # subscriptions
 # What turns settings into options; the commands are tested by tests/integration.
 usher_tests(cli TIMEOUT 60 LINK usher_http usher_config)
 target_sources(cli_tests PRIVATE ${CMAKE_SOURCE_DIR}/cli/certificate.cpp
+               ${CMAKE_SOURCE_DIR}/cli/goal.cpp
                ${CMAKE_SOURCE_DIR}/cli/sales.cpp ${CMAKE_SOURCE_DIR}/cli/settings.cpp
                ${CMAKE_SOURCE_DIR}/cli/told_settings.cpp ${CMAKE_SOURCE_DIR}/cli/wholeness.cpp)
 usher_tests(tidy TIMEOUT 60 LINK usher_flags)

@@ -29,8 +29,10 @@ Ballot::Next Ballot::next(const Founding& founding, const NodesSeen& seen, std::
   const bool has_ballots = own.version >= link_version_of_ballots;
   const bool is_latest = !has_ballots || (number_ != 0 && own.ballot == number_);
   // Without ballots two stores may be given one place, and the other one has it now.
-  if (word_ && place_at(own, word_->node).store != word_->store) word_.reset();
-  if (is_latest && word_ && founding.is_settled(*word_)) return {{}, word_->node};
+  const auto* place = word_ ? std::get_if<Placement>(&*word_) : nullptr;
+  if (place && place_at(own, place->node).store != place->store) word_.reset();
+  const auto is_settled = [&](const auto& word) { return founding.is_settled(word); };
+  if (is_latest && word_ && std::visit(is_settled, *word_)) return {{}, about_};
   if (now_ms >= due_ms_)
     return has_spoken_ ? no(Failure::unknown,
                             "too few nodes have answered in time, so it may hold or not: repeat it")
@@ -43,7 +45,11 @@ Ballot::Next Ballot::next(const Founding& founding, const NodesSeen& seen, std::
   auto changed = change_nodes(own, change_, seen);
   if (!changed) return no(Failure::unavailable, std::move(changed.error()));
   if (!is_latest) return begin(own, seen.self, now_ms);
-  word_ = place_at(changed->standing, changed->node);
+  about_ = changed->node;
+  if (change_.is_of_leads())
+    word_ = changed->standing.leads;
+  else
+    word_ = place_at(changed->standing, about_);
   if (changed->standing == own) return next(founding, seen, now_ms);  // it was said before
   has_spoken_ = true;
   return {std::move(changed->standing), {}};

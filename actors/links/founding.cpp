@@ -46,6 +46,7 @@ Standing together(Standing member, const Standing& theirs) {
   for (const Placement& one : theirs.places) add(member.places, one);
   member.version = std::max(member.version, theirs.version);
   member.ballot = std::max(member.ballot, theirs.ballot);
+  member.leads = std::max(member.leads, theirs.leads);
   return member;
 }
 
@@ -132,8 +133,10 @@ bool is_majority(const Standing& cluster, const std::vector<bool>& nodes, NodeNu
   int leaving = 0, joining = 0, joining_here = 0;
   for (NodeNumber node = 1; node <= nodes_max; ++node) {
     if (store_at(cluster, node) == 0 || node == but_for) continue;
+    const Placement place = place_at(cluster, node);
+    if (place.role == Role::learner) continue;
     const bool is_there = nodes[node - 1u];
-    if (place_at(cluster, node).is_joining) {
+    if (place.is_joining) {
       ++joining;
       joining_here += is_there ? 1 : 0;
       continue;
@@ -160,6 +163,11 @@ Standing with_word(Standing member, Placement word) {
   word.count = std::max(member.ballot, 1u);
   for (const Placement& place : member.places) word.count = std::max(word.count, place.count + 1);
   add(member.places, word);
+  return member;
+}
+
+Standing with_word(Standing member, WantedHomes homes) {
+  member.leads = {member.ballot, std::move(homes)};
   return member;
 }
 
@@ -256,6 +264,10 @@ bool Founding::is_settled(const Placement& word) const {
   return most_have(
       [&](const Standing& told) { return rank(place_at(told, word.node)) >= rank(word); },
       word.node);
+}
+
+bool Founding::is_settled(const Leads& word) const {
+  return most_have([&](const Standing& told) { return told.leads >= word; }, 0);
 }
 
 std::optional<Standing> Founding::next() const {

@@ -13,7 +13,7 @@
 // another node has come, that one is to leave. Most of them agree on each such word before it
 // counts (ballot.hpp), and of two on one place the later one holds. What it means for the data is
 // for the shards' logs to say (actors/runtime/members.hpp), so nothing that counts hangs on when a
-// node hears of it.
+// node hears of it. One more word, agreed upon alike, says who is to lead.
 //
 // Who leaves has gone when all who stay have taken its votes away in every shard: before that one
 // of them could need it to elect a leader.
@@ -58,7 +58,15 @@ struct Placement {
   // It was added, and gets its data and its votes. Its cluster does not count on it yet: it may
   // never have them.
   bool is_joining = false;
+  std::string zone = {};  // what it may be lost with (zones.hpp); empty: nobody knows
   bool operator==(const Placement&) const = default;
+};
+
+// The last word on who is to lead.
+struct Leads {
+  std::uint32_t count = 0;  // of its ballot; 0: nothing was said
+  WantedHomes homes = {};
+  auto operator<=>(const Leads&) const = default;
 };
 
 // How far a store is. But for `contents` that is what its disk knows, and what its node tells.
@@ -72,6 +80,7 @@ struct Standing {
   std::vector<Placement> places = {};  // of nodes of whom anything was said since, by node
   std::uint16_t version = 0;           // that all its nodes speak (greeting.hpp); 0: nobody knows
   std::uint32_t ballot = 0;            // the latest one that it has heard of; 0: of none
+  Leads leads = {};
   bool operator==(const Standing&) const = default;
 };
 
@@ -87,8 +96,9 @@ struct Standing {
 // Whether these nodes, by number - 1, can decide for their cluster: more than half of those who
 // stay; or just half of them, and more than half of those who leave, as these still know and vote.
 // So any two such sets have a node in common, and who leaves can replace one of those who stay.
-// Who is joining counts for nothing, but where just half are there, nobody leaves and nobody else
-// joins: it may have all its votes already, while the other half is lost. `but_for` does not count.
+// A learner counts for nothing. Nor does who is joining, but where just half are there, nobody
+// leaves and nobody else joins: it may have all its votes already, while the other half is lost.
+// `but_for` does not count.
 [[nodiscard]] bool is_majority(const Standing& cluster, const std::vector<bool>& nodes,
                                NodeNumber but_for = 0);
 // Whose store that is; 0: nobody's.
@@ -96,6 +106,8 @@ struct Standing {
 [[nodiscard]] bool has_let_go(const Placement& place, NodeNumber node);
 // With another word on that node, to be treated as Founding::next().
 [[nodiscard]] Standing with_word(Standing member, Placement word);
+// Likewise, on who is to lead. Only by a ballot.
+[[nodiscard]] Standing with_word(Standing member, WantedHomes homes);
 // With `by`'s word that none of its shards counts that node any more, if that one leaves. No other
 // word, and treated alike.
 [[nodiscard]] Standing with_let_go(Standing member, NodeNumber node, NodeNumber by);
@@ -129,6 +141,7 @@ class Founding {
   // Or that they have that word, or a later one: no ballot to come can miss it. Where the node is
   // away that it is about, most of the others do.
   [[nodiscard]] bool is_settled(const Placement& word) const;
+  [[nodiscard]] bool is_settled(const Leads& word) const;
 
   // In a greeting that is refused there may still be the news that this node was removed. To be
   // treated as next().

@@ -13,7 +13,7 @@ constexpr std::size_t text_bytes_max = 1'024;
 constexpr std::size_t agreements_max = 32;
 constexpr std::size_t settings_max = 128;
 constexpr std::size_t places_max = 1'024;
-// Behind those of Role; of versions that know of it.
+// Among those of Role; of versions that know of it.
 constexpr std::uint8_t role_of_joining = 4;
 
 // Older versions know of first nodes alone, and of their lost disks.
@@ -58,13 +58,13 @@ Standing read_standing(ByteReader& in) {
 // Behind all that older versions read.
 void write_places(ByteWriter& out, const Standing& standing) {
   out.varint(standing.places.size());
-  for (const auto& [node, count, role, store, address, let_go_by, is_joining] : standing.places)
-    out.u16(node)
-        .u32(count)
-        .u8(is_joining ? role_of_joining : static_cast<std::uint8_t>(role))
-        .u64(store)
-        .text(address)
-        .u16(let_go_by);
+  for (const Placement& one : standing.places)
+    out.u16(one.node)
+        .u32(one.count)
+        .u8(one.is_joining ? role_of_joining : static_cast<std::uint8_t>(one.role))
+        .u64(one.store)
+        .text(one.address)
+        .u16(one.let_go_by);
 }
 
 void read_places(ByteReader& in, Standing& standing) {
@@ -77,13 +77,33 @@ void read_places(ByteReader& in, Standing& standing) {
     one.count = in.u32();
     const std::uint8_t role = in.u8();
     one.is_joining = role == role_of_joining;
-    if (one.node == 0 || one.node > nodes_max ||
-        (!one.is_joining && role > static_cast<std::uint8_t>(Role::gone)))
+    if (one.node == 0 || one.node > nodes_max || role > static_cast<std::uint8_t>(Role::learner))
       in.fail();
     if (!one.is_joining) one.role = static_cast<Role>(role);
     one.store = in.u64();
     one.address = in.text(text_bytes_max);
     one.let_go_by = in.u16();
+  }
+}
+
+// Behind all that versions before link_version_of_placement read.
+void write_placement(ByteWriter& out, const Standing& standing) {
+  for (const Placement& one : standing.places) out.text(one.zone);
+  const auto& [count, homes] = standing.leads;
+  out.u32(count).boolean(homes.are_spread).varint(homes.moved.size());
+  for (const auto& [shard, node] : homes.moved) out.u16(shard).u16(node);
+}
+
+void read_placement(ByteReader& in, Standing& standing) {
+  for (Placement& one : standing.places) one.zone = in.text(text_bytes_max);
+  auto& [count, homes] = standing.leads;
+  count = in.u32();
+  homes.are_spread = in.boolean();
+  const std::uint64_t moved = in.varint();
+  if (moved > WantedHomes::moved_max) in.fail();
+  for (std::uint64_t i = 0; i < moved && in.ok(); ++i) {
+    const ShardNumber shard = in.u16();
+    homes.moved[shard] = in.u16();
   }
 }
 
@@ -172,6 +192,7 @@ std::string encode(const Greeting& greeting) {
   if (greeting.version >= link_version_of_versions) out.u16(greeting.standing.version);
   if (greeting.version >= link_version_of_ballots) out.u32(greeting.standing.ballot);
   if (greeting.version >= link_version_of_settings) write(out, greeting.settings);
+  if (greeting.version >= link_version_of_placement) write_placement(out, greeting.standing);
   return out.take();
 }
 
@@ -200,6 +221,7 @@ std::optional<Greeting> decode_greeting(std::string_view bytes) {
   if (greeting.version >= link_version_of_ballots) greeting.standing.ballot = in.u32();
   if (greeting.version >= link_version_of_settings)
     greeting.settings = read_settings(in, settings_max);
+  if (greeting.version >= link_version_of_placement) read_placement(in, greeting.standing);
   // A newer version may have more to say behind it.
   if (!in.ok() || (greeting.version <= link_version && !in.done())) return std::nullopt;
   return greeting;
@@ -218,7 +240,9 @@ std::string encode(const StandingTold& told) {
   write(out, told.standing);
   out.boolean(told.is_listening);
   write_places(out, told.standing);
-  return out.u16(told.standing.version).u32(told.standing.ballot).take();
+  out.u16(told.standing.version).u32(told.standing.ballot);
+  write_placement(out, told.standing);
+  return out.take();
 }
 
 std::optional<StandingTold> decode_standing(std::string_view bytes) {
@@ -229,6 +253,7 @@ std::optional<StandingTold> decode_standing(std::string_view bytes) {
   if (!in.rest().empty()) read_places(in, told.standing);
   if (!in.rest().empty()) told.standing.version = in.u16();
   if (!in.rest().empty()) told.standing.ballot = in.u32();
+  if (!in.rest().empty()) read_placement(in, told.standing);
   if (!in.ok()) return std::nullopt;
   return told;
 }

@@ -16,7 +16,7 @@ namespace usher {
 // Nodes of neighbouring versions talk, so that a cluster is upgraded node by node: raise the first
 // when a frame or a record changes, and the other when this program no longer speaks as that one
 // did.
-inline constexpr std::uint16_t link_version = 9;
+inline constexpr std::uint16_t link_version = 10;
 inline constexpr std::uint16_t link_version_min = 2;
 // Who speaks less knows of no nodes but the first ones.
 inline constexpr std::uint16_t link_version_of_changes = 3;
@@ -28,6 +28,8 @@ inline constexpr std::uint16_t link_version_of_ballots = 6;
 inline constexpr std::uint16_t link_version_of_joining = 8;
 // Nor does it tell its settings.
 inline constexpr std::uint16_t link_version_of_settings = 8;
+// Who speaks less knows of no zones, learners, and words on who is to lead.
+inline constexpr std::uint16_t link_version_of_placement = 10;
 // What this program speaks: link_version. The tests of upgrades link a program of the next release,
 // with another link_version.cpp.
 [[nodiscard]] std::uint16_t newest_link_version();

@@ -2,6 +2,7 @@
 // store. It is no part of a backup: what is restored is another store.
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
 #include <optional>
 #include <string>
@@ -18,15 +19,23 @@ struct Membership {
   bool operator==(const Membership&) const = default;
 };
 
+enum class Belonging : std::uint8_t {
+  now,
+  forced,  // from its next start on (service/forcing.hpp)
+};
+[[nodiscard]] std::filesystem::path membership_file(const std::filesystem::path& data,
+                                                    Belonging when);
+
 // nullopt: the directory belongs to none. An error, in words, when the file can't be read or is
 // damaged.
 [[nodiscard]] tl::expected<std::optional<Membership>, std::string> read_membership(
-    const std::filesystem::path& data);
+    const std::filesystem::path& data, Belonging when = Belonging::now);
 
 // On the disk when it returns. Whatever happens meanwhile, the old one or the new one is there,
 // whole.
 [[nodiscard]] tl::expected<void, std::string> write_membership(const std::filesystem::path& data,
-                                                               const Membership& membership);
+                                                               const Membership& membership,
+                                                               Belonging when = Belonging::now);
 
 // Drawn at random.
 [[nodiscard]] StoreId new_store_id();

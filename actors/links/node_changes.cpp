@@ -1,9 +1,11 @@
 #include "actors/links/node_changes.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
 #include "actors/links/greeting.hpp"
+#include "actors/links/zones.hpp"
 
 namespace usher {
 namespace {
@@ -11,6 +13,19 @@ namespace {
 using Answer = tl::expected<Changed, std::string>;
 
 tl::unexpected<std::string> no(std::string why) { return tl::unexpected(std::move(why)); }
+
+// The role that the zones want for that node; nullopt: the one it has, for now. A vote is given up
+// only when it counts, and while nobody is missing whose place it may have to fill.
+std::optional<Role> wanted_role(const Standing& own, NodeNumber node,
+                                const std::vector<bool>& are_connected) {
+  const auto voters = wanted_voters(own, are_connected);
+  const bool is_wanted = std::binary_search(voters.begin(), voters.end(), node);
+  if (is_wanted && place_at(own, node).role == Role::learner) return Role::member;
+  if (is_wanted || !counts(own, node)) return std::nullopt;
+  for (const NodeNumber voter : voters)
+    if (!counts(own, voter) || !are_connected[voter - 1u]) return std::nullopt;
+  return Role::learner;
+}
 
 class Changer {
  public:
@@ -24,8 +39,9 @@ class Changer {
       if (!is_new) return Changed{node, own_};  // once more
       if (is_connected(node)) return no(name_of(node) + " has that address, and is there");
       if (auto why = minority()) return no(*why);
-      return said(node, found->second, address,
-                  place_at(own_, node).is_joining);  // it had lost its disk
+      Placement word = with_new_disk(node, found->second);
+      word.address = address;
+      return said(std::move(word));
     }
     if (found == seen_.newcomers.end()) return no(nobody_at(address));
     if (auto why = minority()) return no(*why);
@@ -33,8 +49,13 @@ class Changer {
     if (node == 0)
       return no("a cluster has at most " + std::to_string(nodes_max) +
                 " nodes, as each keeps all data: remove one before");
-    const bool is_known_to_join = own_.version >= link_version_of_joining;
-    return said(node, found->second, address, is_known_to_join);
+    Placement word{.node = node, .store = found->second, .address = address};
+    // Whether it is to vote shows when it has said where it is.
+    if (has_zones(own_))
+      word.role = Role::learner;
+    else
+      word.is_joining = own_.version >= link_version_of_joining;
+    return said(std::move(word));
   }
 
   [[nodiscard]] Answer replace(NodeNumber node) const {
@@ -55,8 +76,7 @@ class Changer {
       return no(name_of(node) +
                 " does not knock: start it with an empty data directory, and repeat this");
     if (store_at(own_, node) == store) return Changed{node, own_};
-    const Placement lost = place_at(own_, node);
-    return said(node, store, lost.address, lost.is_joining);
+    return said(with_new_disk(node, store));
   }
 
   [[nodiscard]] Answer set_role(NodeNumber node, Role role) const {
@@ -67,6 +87,8 @@ class Changer {
       return no(name_of(node) + " is being removed: to have it back, add it when it has gone");
     if (word.is_joining && role == Role::drained)
       return no(name_of(node) + " is joining, and leads nothing yet");
+    if (word.role == Role::learner && role != Role::leaving)
+      return no(name_of(node) + " is a learner, and leads nothing");
     if (auto why = minority()) return no(*why);
     if (role != Role::member)
       if (auto why = too_few_without(node, role)) return no(*why);
@@ -82,6 +104,52 @@ class Changer {
     if (auto why = minority()) return no(*why);
     word.is_joining = false;
     return Changed{node, with_word(own_, std::move(word))};
+  }
+
+  [[nodiscard]] Answer locate(NodeNumber node, const std::string& zone) const {
+    if (auto why = no_placement()) return no(*why);
+    Placement word = place_at(own_, node);
+    if (word.zone == zone || word.role == Role::leaving || word.role == Role::gone)
+      return Changed{node, own_};
+    word.zone = zone;
+    return Changed{node, with_word(own_, std::move(word))};
+  }
+
+  [[nodiscard]] Answer revote(NodeNumber node) const {
+    if (auto why = no_placement()) return no(*why);
+    const auto role = wanted_role(own_, node, seen_.are_connected);
+    if (!role) return Changed{node, own_};
+    if (role == Role::learner)
+      if (auto why = too_few_without(node, *role)) return no(*why);
+    Placement word = place_at(own_, node);
+    word.role = *role;
+    word.is_joining = role == Role::member;
+    return Changed{node, with_word(own_, std::move(word))};
+  }
+
+  [[nodiscard]] Answer move(ShardNumber shard, NodeNumber node) const {
+    if (auto why = nobody(node)) return no(*why);
+    if (!counts(own_, node) || place_at(own_, node).role != Role::member)
+      return no(name_of(node) + " leads nothing, as `usher cluster status` shows: choose a member");
+    if (!is_connected(node)) return no(name_of(node) + " is not connected");
+    WantedHomes homes = own_.leads.homes;
+    homes.moved[shard] = node;
+    if (homes.moved.size() > WantedHomes::moved_max)
+      return no("at most " + std::to_string(WantedHomes::moved_max) +
+                " shards can be moved: undo another move, or all by `usher cluster balance`");
+    return lead(std::move(homes), node);
+  }
+
+  [[nodiscard]] Answer unmove(ShardNumber shard) const {
+    WantedHomes homes = own_.leads.homes;
+    homes.moved.erase(shard);
+    return lead(std::move(homes));
+  }
+
+  [[nodiscard]] Answer lead(WantedHomes homes, NodeNumber about = 0) const {
+    if (auto why = no_placement()) return no(*why);
+    if (homes == own_.leads.homes) return Changed{about, own_};
+    return Changed{about, with_word(own_, std::move(homes))};
   }
 
  private:
@@ -106,8 +174,14 @@ class Changer {
   [[nodiscard]] std::optional<std::string> minority() const {
     if (is_majority(own_, seen_.are_connected)) return std::nullopt;
     return "too few nodes are connected: a majority has to agree, and has what others may have "
-           "lost. If the disks of too many are lost for ever, what is left becomes a new cluster: "
-           "docs/cluster.md, \"Lose two of three, and recover\"";
+           "lost. If the disks of too many are lost for ever, `usher cluster force` goes on with "
+           "what is left: docs/cluster.md, \"Lose two of three, and recover\"";
+  }
+
+  [[nodiscard]] std::optional<std::string> no_placement() const {
+    if (own_.version >= link_version_of_placement) return minority();
+    return "not all nodes speak version " + std::to_string(link_version_of_placement) +
+           " yet: upgrade them first";
   }
 
   // Who stays must be able to go on, and somebody has to lead.
@@ -156,14 +230,17 @@ class Changer {
     return left;
   }
 
-  // Who comes later finds the others by what stands there.
-  [[nodiscard]] Changed said(NodeNumber node, StoreId store, const std::string& address,
-                             bool is_joining) const {
-    Placement word;
-    word.node = node;
-    word.is_joining = is_joining;
+  [[nodiscard]] Placement with_new_disk(NodeNumber node, StoreId store) const {
+    Placement word = place_at(own_, node);
     word.store = store;
-    word.address = address;
+    word.let_go_by = 0;
+    if (word.role != Role::learner) word.role = Role::member;
+    return word;
+  }
+
+  // Who comes later finds the others by what stands there.
+  [[nodiscard]] Changed said(Placement word) const {
+    const NodeNumber node = word.node;
     Standing now = with_word(own_, std::move(word));
     for (const NodeNumber each : nodes())
       if (!address_of(each).empty()) now = with_address(std::move(now), each, address_of(each));
@@ -192,8 +269,48 @@ tl::expected<Changed, std::string> change_nodes(const Standing& own, const NodeC
       return changer.set_role(change.node, Role::leaving);
     case NodeChange::What::admit:
       return changer.admit(change.node);
+    case NodeChange::What::locate:
+      return changer.locate(change.node, change.zone);
+    case NodeChange::What::revote:
+      return changer.revote(change.node);
+    case NodeChange::What::balance:
+      return changer.lead({.are_spread = true, .moved = {}});
+    case NodeChange::What::unbalance:
+      return changer.lead({});
+    case NodeChange::What::move:
+      return changer.move(change.shard, change.node);
+    case NodeChange::What::unmove:
+      return changer.unmove(change.shard);
   }
   return no("nobody knows that change");
+}
+
+std::optional<NodeChange> own_change(const Standing& own, const OwnFacts& facts) {
+  using What = NodeChange::What;
+  const Placement place = place_at(own, facts.self);
+  if (place.role == Role::leaving || place.role == Role::gone) return std::nullopt;
+  const bool has_placement = own.version >= link_version_of_placement;
+  if (has_placement && place.zone != facts.zone)
+    return NodeChange{.what = What::locate, .node = facts.self, .zone = facts.zone};
+  if (place.is_joining && facts.votes_in_all) return NodeChange{What::admit, facts.self};
+  if (has_placement && wanted_role(own, facts.self, facts.are_connected))
+    return NodeChange{What::revote, facts.self};
+  return std::nullopt;
+}
+
+Standing forced(const Standing& own, NodeNumber self, const std::function<StoreId()>& draw) {
+  Standing alone{.phase = Phase::founded, .stores = {}, .contents = {}, .version = own.version};
+  for (NodeNumber node = 1; node <= nodes_max; ++node) {
+    const Placement was = place_at(own, node);
+    if (was.store == 0) continue;
+    const bool is_leaving = was.role == Role::leaving || was.role == Role::gone;
+    const Role role = node == self ? Role::member : is_leaving ? Role::gone : Role::learner;
+    const StoreId store = draw();
+    alone.places.push_back({node, 1, role, store, was.address, 0, false, was.zone});
+    if (node <= own.stores.size()) alone.stores.push_back(store);
+    if (node == self) alone.store = store;
+  }
+  return alone;
 }
 
 }  // namespace usher

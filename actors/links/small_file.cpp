@@ -77,4 +77,9 @@ tl::expected<void, std::string> write_small_file(const fs::path& path, const std
   return replace_file(path, text + sum_of(text));
 }
 
+tl::expected<void, std::string> remove_file(const fs::path& path) {
+  if (::unlink(path.c_str()) != 0 || !sync_folder(path.parent_path())) return failure(path);
+  return {};
+}
+
 }  // namespace usher

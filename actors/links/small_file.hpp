@@ -19,5 +19,7 @@ namespace usher {
 // Likewise; `text` ends with its last line.
 [[nodiscard]] tl::expected<void, std::string> write_small_file(const std::filesystem::path& path,
                                                                const std::string& text);
+// For good when it returns.
+[[nodiscard]] tl::expected<void, std::string> remove_file(const std::filesystem::path& path);
 
 }  // namespace usher

@@ -12,7 +12,9 @@ constexpr std::size_t newcomers_max = 32;
 constexpr std::size_t changes_max = 16;
 
 // For the log.
-std::string words_for(const NodeChange& change, NodeNumber node) {
+std::string words_for(const NodeChange& change, const Placement& place) {
+  const NodeNumber node = place.node;
+  const std::string shard = "shard " + std::to_string(change.shard);
   switch (change.what) {
     case NodeChange::What::add:
       return change.address + " is " + name_of(node) + " from now on";
@@ -24,6 +26,20 @@ std::string words_for(const NodeChange& change, NodeNumber node) {
       return name_of(node) + " leads again";
     case NodeChange::What::admit:
       return name_of(node) + " has joined the cluster";
+    case NodeChange::What::locate:
+      return name_of(node) + " is in " + (place.zone.empty() ? "no zone" : "zone " + place.zone);
+    case NodeChange::What::revote:
+      return name_of(node) + (place.role == Role::learner
+                                  ? " is a learner from now on: its zone has enough votes"
+                                  : " gets a vote");
+    case NodeChange::What::balance:
+      return "each node leads its share from now on";
+    case NodeChange::What::unbalance:
+      return "one node leads all shards from now on, until it is busy";
+    case NodeChange::What::move:
+      return shard + " is moved to " + name_of(node);
+    case NodeChange::What::unmove:
+      return shard + " is led as the others are";
     case NodeChange::What::remove:
       break;
   }
@@ -151,7 +167,7 @@ void Switchboard::hold_ballots() {
     changes_.pop_front();
     if (*outcome) newcomers_.erase(ended.ballot.change().address);
     if (*outcome && ended.ballot.has_spoken() && options_.inform)
-      options_.inform(words_for(ended.ballot.change(), **outcome));
+      options_.inform(words_for(ended.ballot.change(), place_at(founding_.own(), **outcome)));
     ended.done(*std::move(outcome));
   }
 }

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/runtime/roles.hpp"
-
 namespace usher {
 namespace {
 
@@ -45,6 +43,14 @@ HomeWord Homes::look(std::uint8_t busy, bool is_fit) {
   ++looks_;
   decide();
   return {busy, is_fit, are_spread_};
+}
+
+NodeNumber Homes::of(ShardNumber shard) const {
+  if (const auto moved = wanted_.moved.find(shard); moved != wanted_.moved.end()) {
+    const NodeNumber node = moved->second;
+    if (std::binary_search(nodes_.begin(), nodes_.end(), node) && can_lead(node)) return node;
+  }
+  return are_spread_ || wanted_.are_spread ? nodes_[shard % nodes_.size()] : first_;
 }
 
 bool Homes::can_lead(NodeNumber node) const {

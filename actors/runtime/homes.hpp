@@ -3,7 +3,8 @@
 // One node leads all, as long as it has processor time to spare. Then what is asked has one way
 // less to go, and the logs of all shards travel and are synced together: three nodes need a quarter
 // less time for a reservation than where each leads its share (docs/decisions/0032). When that node
-// is busy, each leads its share.
+// is busy, each leads its share. An operator may want that at all times, or a shard at a certain
+// node.
 //
 // The first node that is there and fit decides, and tells the others each second. If each decided
 // for itself, two of them could send a lead to and fro. Nothing that counts hangs on it: until all
@@ -14,9 +15,11 @@
 
 #include <cstdint>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "actors/runtime/peers.hpp"
+#include "actors/runtime/roles.hpp"
 #include "persistence/journal.hpp"
 
 namespace usher {
@@ -36,14 +39,13 @@ class Homes {
 
   // Those that may lead, by number. Never none.
   void know(std::vector<NodeNumber> nodes);
+  void want(WantedHomes wanted) { wanted_ = std::move(wanted); }
   void hear(NodeNumber node, const HomeWord& word);
   void lose(NodeNumber node);
   // To be called each second; gives what the others are to hear.
   [[nodiscard]] HomeWord look(std::uint8_t busy, bool is_fit);
 
-  [[nodiscard]] NodeNumber of(ShardNumber shard) const {
-    return are_spread_ ? nodes_[shard % nodes_.size()] : first_;
-  }
+  [[nodiscard]] NodeNumber of(ShardNumber shard) const;
 
  private:
   struct Node {
@@ -59,6 +61,7 @@ class Homes {
   const NodeNumber self_;
   const std::uint8_t spread_at_;
   std::vector<NodeNumber> nodes_;
+  WantedHomes wanted_;
   std::vector<Node> known_;  // by number, this node among them
   NodeNumber first_;         // that can lead
   bool are_spread_;

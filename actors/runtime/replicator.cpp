@@ -129,6 +129,7 @@ tl::expected<StorePast, StorageError> Replicator::begin_start(StorePast past, st
   rounds_.begin(id);
   stores_ = std::move(stores);
   if (stores_.replicas) know(stores_.replicas());
+  if (stores_.homes) homes_.want(stores_.homes());
   own_ = replica_at(options_.self);
   return past;
 }

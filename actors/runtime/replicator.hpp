@@ -85,6 +85,7 @@ struct NodeStores {
   std::function<void(const Witnesses&)> show = {};
   // Likewise: how much of its processors this node uses, in percent. Empty: nothing.
   std::function<std::uint8_t()> busy = {};
+  std::function<WantedHomes()> homes = {};  // likewise. Empty: nobody wants anything
 };
 
 class Replicator {

@@ -308,6 +308,7 @@ void Replicator::look_at_homes() {
   const bool is_fit = !must_lead_nothing() && !was_late;
   if (ticks_ % options_.home_interval != 0 && is_fit == was_fit_) return;
   was_fit_ = is_fit;
+  if (stores_.homes) homes_.want(stores_.homes());
   word_ = homes_.look(stores_.busy ? stores_.busy() : std::uint8_t{0}, is_fit);
 }
 

@@ -141,8 +141,8 @@ Validated<ServiceToken::Grant> read_grant(const nlohmann::json& body, TimeMs now
     for (const auto& [scope, known] : scope_names)
       if (known == name && !is_there(scope)) grant.scopes.push_back(scope);
   if (!names || names->empty() || grant.scopes.size() != names->size())
-    complaints.push_back(complain("Scopes must be a list of them: subscriptions, events", "scopes",
-                                  code::invalid_grant));
+    complaints.push_back(complain("Scopes must be a list of them: subscriptions, events, cluster",
+                                  "scopes", code::invalid_grant));
   auto expires = read_number(body, "expiresInMs", second, expires_in_ms_max, expires_in_ms);
   if (!expires) expires.error().front().code = code::invalid_grant;
   grant.expires_at = now + value_or_complaint(std::move(expires), complaints);

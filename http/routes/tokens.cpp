@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/market/codec/subscription_codec.hpp"
 #include "base/hex.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
@@ -53,7 +54,7 @@ asio::awaitable<Response> list_tokens(Context& context, const Request& request) 
 }
 
 // POST /api/admin/tokens {service, subjects?, scopes?, expiresInMs?}  ->  201 | 400 | 401 | 404 |
-// 503. The only answer that has the token.
+// 409 | 503. The only answer that has the token.
 asio::awaitable<Response> post_token(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   if (!door_of(context)) co_return not_found();
@@ -63,6 +64,8 @@ asio::awaitable<Response> post_token(Context& context, const Request& request) {
   if (!body) co_return problem(body.error());
   auto grant = read_grant(*body, context.market.now());
   if (!grant) co_return problem(grant.error());
+  if (!is_read_by_all_nodes(*grant))
+    co_return error_response(409, "Not all nodes know the scope cluster yet: upgrade them first");
   const auto secret = draw_secret(token_prefix);
   if (secret.empty()) co_return internal_error();
   const TokenId id = id_of_token(secret);

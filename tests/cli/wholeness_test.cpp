@@ -36,6 +36,8 @@ TEST_CASE("a cluster can do without a node when all are there, vote everywhere a
   seen = healthy();
   seen.nodes[2].votes_in = 63;
   CHECK(missing(seen) == "node 3 votes in 63 of 64 shards");
+  seen.nodes[2].state = "learner";
+  CHECK(missing(seen).empty());
   seen = healthy();
   seen.nodes[0].state = "leaving";
   CHECK(missing(seen) == "node 1 is leaving");

@@ -149,3 +149,16 @@ tests:
             exp_annotations:
               summary: "The newest backup is older than two days"
               action: "Look at what runs `usher backup`, and at the log of the node that it asks."
+
+  - interval: 10m
+    input_series:
+      - {series: 'usher_vital_zones{job="usher", instance="a"}', values: '1x9'}
+      - {series: 'usher_vital_zones{job="usher", instance="b"}', values: '1 1 0x7'}
+    alert_rule_test:
+      - eval_time: 70m
+        alertname: UsherZoneIsVital
+        exp_alerts:
+          - exp_labels: {job: usher, instance: a, severity: ticket}
+            exp_annotations:
+              summary: "The cluster of a would have no majority without one of its zones"
+              action: "`usher cluster status` names it. It takes nodes in three zones: cluster.md, Zones."

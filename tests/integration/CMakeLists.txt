@@ -39,6 +39,7 @@ integration(disk_full TIMEOUT 180 SOURCES disk_full_test.cpp)
 if(TARGET usher_raft)
   integration(cluster TIMEOUT 900 SOURCES cluster_test.cpp cluster_away_test.cpp
               cluster_upgrade_test.cpp)
+  integration(cluster_placement TIMEOUT 600 SOURCES cluster_placement_test.cpp)
   # COST: ctest begins with the longest, so that none is left alone at the end.
   set_tests_properties(integration_cluster PROPERTIES LABELS integration_cluster COST 260)
   # The next release, for upgrades. Beside the core of consensus.

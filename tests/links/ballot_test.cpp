@@ -311,3 +311,21 @@ TEST_CASE("given what would be wrong, then no ballot is held for it") {
   CHECK(answer->error().detail == "there is no node 9: they are 1, 2, 3, 4, 5");
   CHECK(nodes.standing(1).ballot == 0);
 }
+
+TEST_CASE("given two shards are moved at the same moment through two nodes, both stay moved") {
+  for (test::Seed seed = 1; seed <= 50; ++seed) {
+    CAPTURE(seed);
+    Nodes nodes{seed};
+    nodes.settle();
+    nodes.say(1, {.what = What::move, .node = 4, .shard = 10});
+    nodes.say(2, {.what = What::move, .node = 5, .shard = 20});
+    for (int i = 0; i < 40; ++i) {
+      nodes.settle();
+      nodes.pass(50);
+    }
+    CHECK(nodes.answer(1).value().value() == 4);
+    CHECK(nodes.answer(2).value().value() == 5);
+    for (const NodeNumber node : nodes.numbers())
+      CHECK(nodes.standing(node).leads.homes == WantedHomes{false, {{10, 4}, {20, 5}}});
+  }
+}

@@ -191,6 +191,26 @@ TEST_CASE("a greeting is read back, and nothing else is taken for one") {
   CHECK_FALSE(decode_greeting(bytes + "x"));
 }
 
+TEST_CASE("zones, learners and who is to lead are told and kept") {
+  Greeting greeting = greeting_of(2);
+  Standing& standing = greeting.standing;
+  standing = {12, Phase::founded, {11, 12, 13}, {}};
+  standing.places = {{2, 17, Role::member, 12, "", 0, false, "eu-west-1a"},
+                     {4, 33, Role::learner, 44, "10.0.0.4:4100", 0, false, ""}};
+  standing.version = link_version;
+  standing.ballot = 49;
+  standing.leads = {49, {true, {}}};
+  for (ShardNumber shard = 0; shard < WantedHomes::moved_max; ++shard)
+    standing.leads.homes.moved[shard] = 2;
+  CHECK(encode(greeting).size() < greeting_bytes_max / 4);
+  CHECK(decode_greeting(encode(greeting)).value().standing == standing);
+  CHECK(decode_standing(encode(StandingTold{standing, true})).value().standing == standing);
+  const Folder folder;
+  const Membership membership{"shop", 2, standing};
+  REQUIRE(write_membership(folder.path, membership));
+  CHECK((read_membership(folder.path).value() == membership));
+}
+
 TEST_CASE("neighbouring versions talk, others say which they are") {
   const Greeting ours = greeting_of(1);
   Greeting theirs = greeting_of(2);

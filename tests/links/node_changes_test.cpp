@@ -288,3 +288,56 @@ TEST_CASE("given a dead node was removed, when both others are at once, then one
   CHECK(place_at(*now, 1).role == Role::leaving);
   CHECK(place_at(*now, 2).role == Role::member);
 }
+
+TEST_CASE("a shard is moved to a node that can lead, until that is undone or leads are balanced") {
+  Three cluster;
+  cluster.own.version = link_version;
+  const auto move = [&](ShardNumber shard, NodeNumber to) {
+    ++cluster.own.ballot;
+    return cluster.change({.what = What::move, .node = to, .shard = shard});
+  };
+  const WantedHomes& homes = cluster.own.leads.homes;
+  CHECK(move(7, 4) == "there is no node 4: they are 1, 2, 3");
+  REQUIRE(cluster.change({What::drain, 3}) == "node 3");
+  CHECK(move(7, 3).starts_with("node 3 leads nothing"));
+  CHECK(move(7, 2) == "node 2");
+  const Standing before = cluster.own;
+  CHECK(move(7, 2) == "node 2");  // once more
+  CHECK(cluster.own.leads == before.leads);
+  CHECK(move(8, 1) == "node 1");
+  (void)cluster.change({.what = What::unmove, .shard = 7});
+  CHECK(homes == WantedHomes{false, {{8, 1}}});
+  (void)cluster.change({What::balance});
+  CHECK(homes == WantedHomes{true, {}});
+  for (ShardNumber shard = 0; shard < WantedHomes::moved_max; ++shard)
+    REQUIRE(move(shard, 2) == "node 2");
+  CHECK(move(WantedHomes::moved_max, 2).starts_with("at most 256 shards can be moved"));
+  cluster.seen.are_connected[1] = false;
+  CHECK(move(0, 2) == "node 2 is not connected");
+}
+
+TEST_CASE("a node that is forced is a majority, and no former store is ever let in again") {
+  Three cluster;
+  cluster.own.version = link_version;
+  REQUIRE(cluster.add(at_4, 44) == "node 4");
+  REQUIRE(cluster.change({What::remove, 3}) == "node 3");
+  const Standing before = cluster.own;
+  StoreId drawn = 100;
+  cluster.own = forced(before, 2, [&] { return ++drawn; });
+  cluster.seen.self = 2;
+  cluster.seen.are_connected.assign(nodes_max, false);
+  cluster.seen.are_connected[1] = true;
+  CHECK(is_majority(cluster.own, cluster.seen.are_connected));
+  CHECK(cluster.own.store == store_at(cluster.own, 2));
+  CHECK(store_at(cluster.own, 3) == 0);
+  for (const NodeNumber node : {NodeNumber{1}, NodeNumber{4}}) {
+    Standing former = before;
+    former.store = store_at(before, node);
+    CHECK(Founding{2, 3, cluster.own}.refusal(node, former));
+    CHECK(Founding{node, 3, former}.refusal(2, cluster.own));
+  }
+  cluster.seen.returning[0] = 21;
+  CHECK(cluster.change({What::replace, 1}) == "node 1");
+  CHECK(is_majority(cluster.own, cluster.seen.are_connected));  // it has nothing yet
+  CHECK(cluster.change({What::remove, 4}) == "node 4");
+}

@@ -1,14 +1,15 @@
 // Who belongs to a cluster. Operators remove nodes, asking any node for it, and a disk is lost
-// meanwhile. Every node goes by what it has heard so far, and all hear late. The rules are the
-// product's: what is said (node_changes), what all make of it (founding), how a shard's members
-// follow (members), and who has gone (shard_members). Raft is a few lines, of one shard whose log
-// has changes of its members alone; what it sends comes behind the words that its sender knew.
+// meanwhile; where there are zones, nodes give up votes and ask for them. Every node goes by what
+// it has heard so far, and all hear late. The rules are the product's: what is said (node_changes),
+// what all make of it (founding), how a shard's members follow (members), and who has gone
+// (shard_members). Raft is a few lines, of one shard whose log has changes of its members alone;
+// what it sends comes behind the words that its sender knew.
 //
 // Checked after every step:
 //   a majority of the shard's voters is there, and one of them leads or can be elected;
 //   somebody is there who stays;
 // and from everywhere the cluster gets whole, if operators only replace the lost disk: who leaves
-// has gone, and all others are there and vote.
+// has gone, and all others are there and vote, as far as the zones want it.
 #include <doctest/doctest.h>
 
 #include <array>
@@ -17,13 +18,17 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
+#include <string_view>
 #include <unordered_map>
 #include <utility>
 #include <vector>
 
+#include "actors/links/greeting.hpp"
 #include "actors/links/node_changes.hpp"
 #include "actors/links/shard_members.hpp"
+#include "actors/links/zones.hpp"
 #include "persistence/memory_store.hpp"
 #include "tests/models/explorer.hpp"
 
@@ -46,16 +51,17 @@ struct Plan {
   std::size_t nodes = 3;
   int removals = 2, losses = 1;
   Mutant mutant = Mutant::none;
+  std::string_view zones = {};  // a letter for each node
 };
 
 constexpr std::size_t nodes_at_most = 4;
-constexpr std::size_t entries_max = 4;
+constexpr std::size_t entries_max = 7;  // that a node may lag behind, also while it is no member
 constexpr ShardNumber shard = 0;
 
 // ---- what a node has heard of the places, in some bits for each of them
 
 using Words = std::uint64_t;
-constexpr unsigned place_bits = 10;
+constexpr unsigned place_bits = 12;
 
 // A lost disk is replaced by another store.
 StoreId store_id(std::size_t node, bool is_second) {
@@ -64,25 +70,28 @@ StoreId store_id(std::size_t node, bool is_second) {
 
 NodeNumber number_of(std::size_t node) { return static_cast<NodeNumber>(node + 1); }
 
-Standing standing_of(Words words, std::size_t nodes) {
+Role role_in(Words words, std::size_t node) {
+  return static_cast<Role>(words >> (place_bits * node + 3) & 7u);
+}
+
+Standing standing_of(Words words, const Plan& plan) {
   Standing standing{1, Phase::founded, {}, {}};
-  for (std::size_t node = 0; node < nodes; ++node) {
+  if (!plan.zones.empty()) standing.version = link_version;
+  for (std::size_t node = 0; node < plan.nodes; ++node) {
     standing.stores.push_back(store_id(node, false));
     const Words bits = words >> (place_bits * node);
-    if ((bits & 7u) == 0) continue;  // nothing was said of it
+    if ((bits & 7u) == 0 && plan.zones.empty()) continue;  // nothing was said of it
     Placement word;
     word.node = number_of(node);
     word.count = bits & 7u;
-    word.role = static_cast<Role>(bits >> 3 & 3u);
-    word.store = store_id(node, (bits >> 5 & 1u) != 0);
-    word.let_go_by = static_cast<std::uint16_t>(bits >> 6 & 15u);
+    word.role = role_in(words, node);
+    word.store = store_id(node, (bits >> 6 & 1u) != 0);
+    word.let_go_by = static_cast<std::uint16_t>(bits >> 7 & 15u);
+    word.is_joining = (bits >> 11 & 1u) != 0;
+    if (!plan.zones.empty()) word.zone = plan.zones[node];
     standing.places.push_back(word);
   }
   return standing;
-}
-
-Role role_in(Words words, std::size_t node) {
-  return static_cast<Role>(words >> (place_bits * node + 3) & 3u);
 }
 
 Words words_of(const Standing& standing) {
@@ -90,8 +99,8 @@ Words words_of(const Standing& standing) {
   for (const Placement& word : standing.places) {
     REQUIRE(word.count < 8);
     const bool is_second = word.store != word.node;
-    words |= (Words{word.count} | static_cast<Words>(word.role) << 3 | Words{is_second} << 5 |
-              Words{word.let_go_by} << 6)
+    words |= (Words{word.count} | static_cast<Words>(word.role) << 3 | Words{is_second} << 6 |
+              Words{word.let_go_by} << 7 | Words{word.is_joining} << 11)
              << (place_bits * (word.node - 1u));
   }
   return words;
@@ -141,7 +150,6 @@ struct World {
   std::uint8_t leader = 0;  // its number; 0: nobody
   std::uint8_t gone = 0;    // a bit for each node that has ended for good
   std::uint8_t removals = 0, losses = 0;
-  std::array<std::uint8_t, 6> unused{};
 };
 
 // What the product says to a question, which is asked again and again.
@@ -193,6 +201,7 @@ class Members {
         let_go(world, node);
         visit(world, {"# hears #", number_of(node), number_of(other)});
       }
+      if (!plan_.zones.empty()) speak_for_itself(from, node, visit);
       if (from.removals < plan_.removals) remove(from, node, visit);
       if (from.losses < plan_.losses) lose(from, node, visit);
       elect(from, node, visit);
@@ -212,10 +221,14 @@ class Members {
 
   [[nodiscard]] bool is_done(const World& now) const {
     const Words words = all_words(now);
-    for (std::size_t node = 0; node < plan_.nodes; ++node)
+    Mask learners = 0;
+    for (std::size_t node = 0; node < plan_.nodes; ++node) {
       if (role_in(words, node) == Role::leaving) return false;
+      if (role_in(words, node) == Role::learner) learners |= replica_at(now, node);
+    }
     const Entry& members = now.log[now.committed - 1u];
-    return members.learners == 0 && members.voters == stay(now) && (members.voters & ~up(now)) == 0;
+    if (members.learners != learners || members.voters != stay(now)) return false;
+    return ((members.voters | learners) & ~up(now)) == 0 && are_zones_right(words);
   }
 
   // What all know that are there is forgotten, and so is what nobody will hear.
@@ -266,10 +279,18 @@ class Members {
     const Words words = all_words(world);
     return stay_.once({words, 0}, [&] {
       std::vector<ReplicaId> ids;
-      for (const Replica& replica : replicas_of(standing_of(words, plan_.nodes)))
+      for (const Replica& replica : replicas_of(standing_of(words, plan_)))
         if (replica.has_vote()) ids.push_back(replica.id);
       return mask_of(ids);
     });
+  }
+
+  // Where three are left, each can be done without.
+  [[nodiscard]] bool are_zones_right(Words words) const {
+    std::set<char> left;
+    for (std::size_t node = 0; node < plan_.zones.size(); ++node)
+      if (role_in(words, node) != Role::gone) left.insert(plan_.zones[node]);
+    return left.size() < 3 || vital_zones(standing_of(words, plan_)).empty();
   }
 
   // ---- words
@@ -278,15 +299,15 @@ class Members {
     return together_.once({own, theirs}, [&] {
       if (plan_.mutant == Mutant::keeps_nobody)
         if (const auto all = all_leave(own, theirs)) return *all;
-      Founding founding{1, static_cast<NodeNumber>(plan_.nodes), standing_of(own, plan_.nodes)};
-      founding.hear(2, standing_of(theirs, plan_.nodes));
+      Founding founding{1, static_cast<NodeNumber>(plan_.nodes), standing_of(own, plan_)};
+      founding.hear(2, standing_of(theirs, plan_));
       while (auto next = founding.next()) founding.stored(*std::move(next));
       return words_of(founding.own());
     });
   }
   // Of whoever is to leave by one of them, if that is everybody.
   [[nodiscard]] std::optional<Words> all_leave(Words own, Words theirs) const {
-    const Standing one = standing_of(own, plan_.nodes), other = standing_of(theirs, plan_.nodes);
+    const Standing one = standing_of(own, plan_), other = standing_of(theirs, plan_);
     Standing all = one;
     all.places.clear();
     for (std::size_t node = 0; node < plan_.nodes; ++node) {
@@ -319,7 +340,7 @@ class Members {
         plan_.mutant == Mutant::lets_go_blind ? Mask{0} : world.log[applied - 1u].voters;
     const Words words = let_go_.once({world.words[node], node << 8 | voters}, [&] {
       MemoryStore store{std::make_shared<MemoryDisk>()};
-      Standing standing = standing_of(world.words[node], plan_.nodes);
+      Standing standing = standing_of(world.words[node], plan_);
       const StoreId cluster = standing.stores.front();
       WriteBatch batch;
       put_members(batch, shard, {ids_of(voters), {}}, cluster);
@@ -334,6 +355,16 @@ class Members {
   // ---- operators
 
   using What = NodeChange::What;
+  // Where there are zones there are ballots: who speaks may lack a word, but his own is a later
+  // one.
+  [[nodiscard]] std::uint32_t next_ballot(const World& world) const {
+    std::uint32_t most = 0;
+    for (const Words words : world.words)
+      for (std::size_t node = 0; node < plan_.nodes; ++node)
+        most = std::max<std::uint32_t>(most, words >> (place_bits * node) & 7u);
+    return most + 1;
+  }
+
   // By that node. nullopt: it refuses, or knows it already.
   [[nodiscard]] std::optional<Words> say(const World& world, std::size_t at, What what,
                                          std::size_t node) const {
@@ -343,8 +374,11 @@ class Members {
                              Words{up(world)} << 8 | voters;
     for (std::size_t each = 0; each < plan_.nodes; ++each)
       if (world.disk[each] == Disk::lost) question |= std::uint64_t{1} << (16 + each);
+    const std::uint32_t ballot = plan_.zones.empty() ? 0 : next_ballot(world);
+    question |= std::uint64_t{ballot} << 40;
     const Words now = said_.once({world.words[at], question}, [&] {
-      const Standing own = standing_of(world.words[at], plan_.nodes);
+      Standing own = standing_of(world.words[at], plan_);
+      own.ballot = ballot;
       std::vector<std::size_t> votes(nodes_max);
       NodesSeen seen{number_of(at),
                      std::vector<bool>(nodes_max),
@@ -360,7 +394,12 @@ class Members {
       if (what == What::remove &&
           why_not_remove(own, number_of(node), votes, seen.are_connected[node]))
         return world.words[at];
-      auto changed = change_nodes(own, {what, number_of(node), {}}, seen);
+      const auto change = what == What::revote
+                              ? own_change(own, {seen.self, place_at(own, seen.self).zone,
+                                                 votes[at] > 0, seen.are_connected})
+                              : NodeChange{what, number_of(node)};
+      if (!change) return world.words[at];
+      auto changed = change_nodes(own, *change, seen);
       if (changed && plan_.mutant == Mutant::keeps_the_first)
         for (Placement& word : changed->standing.places) word.count = 1 + (word.store != word.node);
       return changed ? words_of(changed->standing) : world.words[at];
@@ -381,6 +420,16 @@ class Members {
       hear(world, at, *words);
       visit(world, {"# is told to remove #", number_of(at), number_of(node), false});
     }
+  }
+
+  // Whatever that is. By a ballot, so it knows all that was said before (words_test.cpp).
+  void speak_for_itself(const World& from, std::size_t node, const Visit<World>& visit) const {
+    if (from.words[node] != all_words(from)) return;
+    const auto words = say(from, node, What::revote, node);
+    if (!words) return;
+    World world = from;
+    hear(world, node, *words);
+    visit(world, {"# speaks of its vote", number_of(node)});
   }
 
   void replace(const World& from, std::size_t node, const Visit<World>& visit) const {
@@ -493,10 +542,9 @@ class Members {
         for (const ReplicaId id : ids_of(is_learner ? members.learners : members.voters))
           progress.peers.push_back({id, (whole & mask_of({id})) != 0 ? end : 0, is_learner,
                                     replicated_to, (active & mask_of({id})) != 0});
-      const auto change =
-          next_change(progress, replicas_of(standing_of(from.words[leader], plan_.nodes)),
-                      ids_of(replica_at(from, leader)).front())
-              .change;
+      const auto change = next_change(progress, replicas_of(standing_of(from.words[leader], plan_)),
+                                      ids_of(replica_at(from, leader)).front())
+                              .change;
       return change ? Entry{mask_of(change->after.voters), mask_of(change->after.learners)}
                     : Entry{};
     });
@@ -525,6 +573,15 @@ TEST_CASE("whoever is removed while a disk is lost, the shop goes on, and gets w
     const Explored explored = explore(Members{plan});
     CHECK(explored.wrong == "");
     MESSAGE(plan.nodes << " nodes: " << explored.states << " states");
+  }
+}
+
+TEST_CASE("whoever is removed or loses a disk while votes follow the zones, the shop goes on") {
+  for (const Plan& plan : {Plan{.nodes = 4, .removals = 1, .losses = 0, .zones = "aabc"},
+                           Plan{.nodes = 4, .removals = 0, .losses = 1, .zones = "aabc"}}) {
+    const Explored explored = explore(Members{plan});
+    CHECK(explored.wrong == "");
+    MESSAGE(explored.states << " states");
   }
 }
 

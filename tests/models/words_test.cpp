@@ -1,7 +1,8 @@
 // What operators say of a node, at two others at once, while links break and nodes end. A ballot
 // has three steps (actors/links/ballot.hpp); when most have heard of it, and when most have a word,
 // is what the product says (founding). Three nodes, and a word on one of them: whether it is
-// drained. Each hears the others late, and forgets what they said when a session ends.
+// drained; or the word on who is to lead. Each hears the others late, and forgets what they said
+// when a session ends.
 //
 // Checked after every step: who decides knows all that was answered before his ballot began.
 #include <doctest/doctest.h>
@@ -53,10 +54,13 @@ struct World {
   std::uint8_t has_missed = 0;  // who decided did not know what had been answered
 };
 
-Standing standing_of(const Told& told) {
+enum class Subject : std::uint8_t { node, leads };
+
+Standing standing_of(const Told& told, Subject subject) {
   Standing standing{1, Phase::founded, {1, 2, 3}, {}};
   standing.ballot = told.ballot;
-  if (told.count == 0) return standing;
+  if (subject == Subject::leads) standing.leads = {told.count, {told.is_drained != 0, {}}};
+  if (subject == Subject::leads || told.count == 0) return standing;
   Placement word = place_at(standing, about);
   word.count = told.count;
   word.role = told.is_drained ? Role::drained : Role::member;
@@ -66,8 +70,9 @@ Standing standing_of(const Told& told) {
 
 Told told_of(const Standing& standing) {
   const Placement word = place_at(standing, about);
-  return {static_cast<std::uint8_t>(standing.ballot), static_cast<std::uint8_t>(word.count),
-          static_cast<std::uint8_t>(word.role == Role::drained)};
+  const auto& [count, homes] = standing.leads;  // nothing is said of one of the two
+  return {static_cast<std::uint8_t>(standing.ballot), static_cast<std::uint8_t>(word.count + count),
+          static_cast<std::uint8_t>(word.role == Role::drained || homes.are_spread)};
 }
 
 NodeNumber number_of(std::size_t node) { return static_cast<NodeNumber>(node + 1); }
@@ -76,7 +81,8 @@ class Words {
  public:
   using State = World;
 
-  explicit Words(Mutant mutant = Mutant::none) : mutant_(mutant) {}
+  explicit Words(Subject subject, Mutant mutant = Mutant::none)
+      : subject_(subject), mutant_(mutant) {}
 
   [[nodiscard]] World first() const { return {}; }
 
@@ -103,21 +109,21 @@ class Words {
     world.heard[one][other] = world.heard[other][one] = {};
   }
 
-  static Founding founding_of(const World& world, std::size_t node) {
-    Founding founding{number_of(node), nodes, standing_of(world.disk[node])};
+  [[nodiscard]] Founding founding_of(const World& world, std::size_t node) const {
+    Founding founding{number_of(node), nodes, standing_of(world.disk[node], subject_)};
     for (std::size_t other = 0; other < nodes; ++other)
       if (world.is_open[node][other])
-        founding.hear(number_of(other), standing_of(world.heard[node][other]));
+        founding.hear(number_of(other), standing_of(world.heard[node][other], subject_));
     return founding;
   }
 
-  static void hear(World& world, std::size_t node, std::size_t from) {
+  void hear(World& world, std::size_t node, std::size_t from) const {
     world.heard[node][from] = world.disk[from];
     while (const auto next = founding_of(world, node).next()) world.disk[node] = told_of(*next);
   }
 
-  static void meet(const World& from, std::size_t node, std::size_t other,
-                   const Visit<World>& visit) {
+  void meet(const World& from, std::size_t node, std::size_t other,
+            const Visit<World>& visit) const {
     World world = from;
     const int who = number_of(node), whom = number_of(other);
     if (!from.is_open[node][other]) {
@@ -158,37 +164,46 @@ class Words {
       if (mutant_ != Mutant::asks_nobody && !founding.is_ballot_known()) return;
       world.has_missed = own.count < asked.answered ? 1 : 0;
       const bool is_drained = node == 0;
-      if (own.is_drained != is_drained) {
-        Placement word = place_at(founding.own(), about);
-        word.role = is_drained ? Role::drained : Role::member;
-        own = told_of(with_word(founding.own(), word));
-      }
+      if (own.is_drained != is_drained) own = told_of(with(founding.own(), is_drained));
       asked.stage = Stage::has_said;
       return visit(world, {"# says its word", who});
     }
-    if (mutant_ != Mutant::answers_early && !founding.is_settled(place_at(founding.own(), about)))
-      return;
+    const bool is_settled = subject_ == Subject::leads
+                                ? founding.is_settled(founding.own().leads)
+                                : founding.is_settled(place_at(founding.own(), about));
+    if (mutant_ != Mutant::answers_early && !is_settled) return;
     world.answered = std::max(from.answered, own.count);
     asked = {};
     visit(world, {"the operator at # is answered", who});
   }
 
+  [[nodiscard]] Standing with(const Standing& own, bool is_drained) const {
+    if (subject_ == Subject::leads) return with_word(own, WantedHomes{is_drained, {}});
+    Placement word = place_at(own, about);
+    word.role = is_drained ? Role::drained : Role::member;
+    return with_word(own, word);
+  }
+
+  const Subject subject_;
   const Mutant mutant_;
 };
 
 }  // namespace
 
 TEST_CASE("what an operator was answered is known to whoever decides next") {
-  const Explored explored = explore(Words{});
-  CHECK(explored.wrong == "");
-  MESSAGE(explored.states << " states");
+  for (const Subject subject : {Subject::node, Subject::leads}) {
+    const Explored explored = explore(Words{subject});
+    CHECK(explored.wrong == "");
+    MESSAGE(explored.states << " states");
+  }
 }
 
 TEST_CASE("given a step of a ballot that is left out, then that is noticed") {
-  for (const Mutant mutant : {Mutant::asks_nobody, Mutant::answers_early}) {
-    CAPTURE(static_cast<int>(mutant));
-    const Explored explored = explore(Words{mutant});
-    CHECK(explored.wrong != "");
-    MESSAGE(explored.wrong);
-  }
+  for (const Subject subject : {Subject::node, Subject::leads})
+    for (const Mutant mutant : {Mutant::asks_nobody, Mutant::answers_early}) {
+      CAPTURE(static_cast<int>(mutant));
+      const Explored explored = explore(Words{subject, mutant});
+      CHECK(explored.wrong != "");
+      MESSAGE(explored.wrong);
+    }
 }

@@ -130,3 +130,26 @@ TEST_CASE("given 0 percent, then each leads its share at all times") {
     REQUIRE(Leaders{node.of(0), node.of(1), node.of(2)} == spread);
   }
 }
+
+TEST_CASE("given an operator wants it, then each leads its share though one could do all") {
+  Nodes nodes;
+  for (Homes& node : nodes.all) node.want({true, {}});
+  nodes.pass(100);
+  CHECK(nodes.all_see(spread));
+  for (Homes& node : nodes.all) node.want({});
+  CHECK(nodes.all_see(by(1)));
+}
+
+TEST_CASE("given a shard that was moved, then it is at home there whenever that node can lead") {
+  Nodes nodes;
+  for (Homes& node : nodes.all) node.want({false, {{1, 3}}});
+  CHECK(nodes.all_see({1, 3, 1}));
+  nodes.are_fit[2] = false;
+  nodes.pass(1);
+  CHECK(nodes.all_see(by(1)));
+  nodes.are_fit[2] = true;
+  nodes.pass(1);
+  CHECK(nodes.all_see({1, 3, 1}));
+  for (Homes& node : nodes.all) node.know({1, 2});  // it is drained
+  CHECK(nodes.all_see(by(1)));
+}

@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/links/ballot.hpp"
 #include "actors/links/founding.hpp"
 #include "actors/links/greeting.hpp"
 #include "actors/market/node.hpp"
@@ -110,6 +111,7 @@ struct Member {
   // Its process was killed.
   void lose_store() {
     store.reset();
+    ballot.reset();
     if (has_lazy_disk) disk->forget_unflushed();
   }
 
@@ -151,6 +153,7 @@ struct Member {
   Standing standing;                 // what it knows of who belongs to the cluster; on the disk
   std::uint64_t standings = 0;       // how many it has had
   std::optional<Founding> founding;  // of this life: what was told in sessions
+  std::optional<Ballot> ballot;      // likewise: what it says of itself
   std::array<std::uint64_t, nodes_max> heard{};  // by number - 1: which of their standings
   std::vector<NodeFigures> shown;                // by number - 1: what each node says of itself
   std::vector<std::uint32_t> starts;             // likewise

@@ -77,7 +77,7 @@ TEST_CASE("a defect of nodes among others is noticed") {
 
 TEST_CASE("what never ends is noticed, and so is a backup of two moments") {
   for (const auto mutation : {Mutation::forget_drain, Mutation::keep_leaver, Mutation::torn_backup,
-                              Mutation::overdue_by_syncs}) {
+                              Mutation::overdue_by_syncs, Mutation::forget_move}) {
     CAPTURE(name_of(mutation));
     const auto report =
         run({.plan = {.seed = 1, .mutation = static_cast<int>(mutation), .nodes = 3, .minutes = 60},

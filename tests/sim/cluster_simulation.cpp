@@ -128,6 +128,7 @@ class ClusterSimulation {
         [&member](const StorePast& newer) { member.past = newer; },
         [&member](const Witnesses& witnesses) { member.see(witnesses); },
         [this, &member] { return member.busy(network_.step); }};
+    if (operators_) stores.homes = [this, &member] { return operators_->homes(member); };
     const auto past = member.node->runtime().replicator->begin_start(
         member.past, plan_.seed * 10'000 + dice_.below(1'000'000'000), std::move(stores));
     if (!past) return findings_.report("setup", "a start can't be written down");
@@ -511,6 +512,7 @@ class ClusterSimulation {
     hands.can_lose_disk = [this] { return !is_quiet() && are_members_right(); };
     hands.restore = [this](const Backup& backup) { try_out(backup); };
     hands.is_fair = [this] { return is_fair(); };
+    hands.has_zones = plan_.seed % 3 == 0;
     operators_ = std::make_unique<Operators>(members_, standings_, options_.shard_count,
                                              static_cast<Mutation>(plan_.mutation), trace_, dice_,
                                              findings_, std::move(hands));

@@ -66,6 +66,7 @@ std::string_view name_of(Mutation mutation) {
       "drop_held_ask",
       "retry_lost_ask",
       "overdue_by_syncs",
+      "forget_move",
   };
   return names.at(static_cast<std::size_t>(mutation));
 }

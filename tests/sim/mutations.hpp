@@ -63,8 +63,10 @@ enum class Mutation : int {
   drop_held_ask = 35,         // what a former leader has not done is forgotten
   retry_lost_ask = 36,        // what a silent node was asked counts as not done
   overdue_by_syncs = 37,      // while no sync runs, nobody hears that his time is over
+  // Of operators again.
+  forget_move = 38,  // a shard that was moved is led where it was
 };
-inline constexpr int mutation_count = 37;
+inline constexpr int mutation_count = 38;
 inline constexpr int node_mutation_count = 30;  // the first ones: of a node
 [[nodiscard]] std::string_view name_of(Mutation mutation);
 

@@ -97,6 +97,33 @@ Replicas Operators::replicas(const Member& member) const {
   return replicas;
 }
 
+WantedHomes Operators::homes(const Member& member) const {
+  WantedHomes homes = member.standing.leads.homes;
+  if (mutation_ == Mutation::forget_move) homes.moved.clear();
+  return homes;
+}
+
+// As its part in the cluster does it (service/cluster.cpp).
+void Operators::speak_for_itself(Member& member) {
+  if (!member.node || member.has_left) return;
+  if (!member.ballot) {
+    const std::string zone(hands_.has_zones ? 1 : 0, static_cast<char>('a' + member.number % 3));
+    const bool votes_in_all = standings_.votes(member)[member.number - 1u] >= shard_count_;
+    const auto change = own_change(member.standing, {member.number, zone, votes_in_all,
+                                                     standings_.seen_by(member, {}).are_connected});
+    if (!change) return;
+    member.ballot.emplace(*change, now_ms_);
+  }
+  const auto outcome = standings_.hold(*member.ballot, member, members_, {}, now_ms_, dice_);
+  if (!outcome) return;
+  const auto what = static_cast<std::uint64_t>(member.ballot->change().what);
+  trace_.note("own word", {member.number, what, outcome->has_value()}, [&] {
+    return name_of(member) + " says of itself " + std::to_string(what) + ": " +
+           (*outcome ? "yes" : outcome->error().detail);
+  });
+  member.ballot.reset();
+}
+
 std::optional<Replicas> Operators::agreed() const {
   std::optional<Replicas> all;
   for (const auto& member : members_) {
@@ -119,10 +146,12 @@ cli::ClusterSeen Operators::status(const Member& asked) const {
     const auto node = static_cast<NodeNumber>(i + 1);
     const std::string address = Standings::address_of(asked.standing, node);
     if (address.empty()) continue;
-    const bool leaves = place_at(asked.standing, node).role == Role::leaving;
+    const Role role = place_at(asked.standing, node).role;
+    const char* state = role == Role::leaving   ? "leaving"
+                        : role == Role::learner ? "learner"
+                                                : "member";
     const bool is_shown = i < asked.shown.size();
-    seen.nodes.push_back({node, address, leaves ? "leaving" : "member",
-                          standings_.is_connected(asked, node), votes[i],
+    seen.nodes.push_back({node, address, state, standings_.is_connected(asked, node), votes[i],
                           is_shown ? asked.shown[i].applied : 0, is_shown ? asked.starts[i] : 0});
   }
   return seen;
@@ -131,6 +160,13 @@ cli::ClusterSeen Operators::status(const Member& asked) const {
 std::string Operators::missing(Operation& operation) {
   const Member* asked = somebody();
   return asked ? operation.wholeness.missing(status(*asked)) : "nobody is there";
+}
+
+FeedSeq Operators::most_records() const {
+  FeedSeq most = 0;
+  for (const auto& member : members_)
+    if (member->node) most = std::max(most, member->journal->feed_end());
+  return most;
 }
 
 bool Operators::is_at_work_on(NodeNumber node) const {
@@ -168,12 +204,13 @@ void Operators::begin() {
     const Role role = place_at(known, node).role;
     ++nodes;
     voters += has_vote(role) ? 1u : 0u;
-    if (is_at_work_on(node) || !has_vote(role)) continue;
+    if (is_at_work_on(node) || (!has_vote(role) && role != Role::learner)) continue;
     free.push_back(node);
     if (role == Role::drained) drained.push_back(node);
   }
   if (free.empty()) return;
   operation.node = dice_.any_of(free);
+  operation.wanted = most_records();
   const bool may_one_go = voters > 2 && !is_under_way(Kind::replace);  // until that one votes
   switch (operation.kind) {
     case Kind::add:
@@ -191,9 +228,6 @@ void Operators::begin() {
       break;
     case Kind::kill:
       if (!at(operation.node).node) return;
-      for (const auto& member : members_)
-        if (member->node)
-          operation.wanted = std::max(operation.wanted, member->journal->feed_end());
       hands_.kill(at(operation.node));
       break;
     case Kind::replace: {
@@ -218,6 +252,14 @@ void Operators::begin() {
     case Kind::backup:
       operation.node = 0;
       break;
+    case Kind::balance:
+      operation.node = 0;
+      operation.of_leads = {dice_.one_in(2) ? What::balance : What::unbalance};
+      break;
+    case Kind::move:
+      operation.of_leads = {What::move, operation.node};
+      operation.of_leads.shard = static_cast<ShardNumber>(dice_.below(shard_count_));
+      break;
     case Kind::drain:
       break;
   }
@@ -231,6 +273,7 @@ void Operators::begin() {
 void Operators::look(DurationMs now_ms) {
   now_ms_ = now_ms;
   see_off();
+  for (auto& member : members_) speak_for_itself(*member);
   const bool is_fair = hands_.is_fair();
   for (std::size_t i = 0; i < operations_.size() && !findings_.any();) {
     Operation& operation = operations_[i];
@@ -289,11 +332,14 @@ std::string Operators::go_on(Operation& operation) {
     case Kind::restore:
       hands_.restore(*backup_);
       return {};
+    case Kind::balance:
+    case Kind::move:
+      return change_leads(operation);
   }
   return {};
 }
 
-// Of a store that knocks, until its node votes in all shards.
+// Of a store that knocks, until its node votes in all shards, or has the data as a learner.
 std::string Operators::give_place(Operation& operation) {
   const StoreId store = operation.newcomer.store;
   if (store != 0) {
@@ -317,11 +363,11 @@ std::string Operators::give_place(Operation& operation) {
   }
   const Member* asked = somebody();
   if (!asked) return "nobody is there";
+  const Placement place = place_at(asked->standing, operation.node);
+  if (place.role == Role::learner) return come_back(operation);
   const std::size_t votes = standings_.votes(*asked)[operation.node - 1u];
   if (votes < shard_count_) return "it votes in " + std::to_string(votes) + " shards";
-  if (!place_at(asked->standing, operation.node).is_joining) return {};
-  (void)say(operation, {What::admit, operation.node, {}});
-  return "it does not count yet";
+  return place.is_joining ? "it does not count yet" : "";
 }
 
 std::string Operators::change_role(Operation& operation, NodeChange::What what) {
@@ -335,7 +381,9 @@ std::string Operators::change_role(Operation& operation, NodeChange::What what) 
     return member.has_left || member.standing.store != operation.store ? "" : "it has not gone";
   if (!member.node) return what == What::drain ? "" : "it is down";
   const Role wanted = what == What::drain ? Role::drained : Role::member;
-  if (place_at(member.standing, member.number).role != wanted) return "it has not heard of it";
+  const Role role = place_at(member.standing, member.number).role;
+  if (role == Role::learner) return {};  // since
+  if (role != wanted) return "it has not heard of it";
   const std::size_t leads = member.node->runtime().replicator->led();
   if (what == What::drain) return leads == 0 ? "" : "it leads " + std::to_string(leads) + " shards";
   // Shards are at home by turns on those that lead: the first ones have some.
@@ -343,7 +391,31 @@ std::string Operators::change_role(Operation& operation, NodeChange::What what) 
   const Replicas replicas = replicas_of(member.standing);
   for (NodeNumber node = 1; node < member.number; ++node)
     before += replicas[node - 1u].has_leads() ? 1u : 0u;
-  return leads > 0 || before >= shard_count_ ? "" : "it leads nothing";
+  const bool may_have_none = before >= shard_count_ || !member.standing.leads.homes.moved.empty();
+  return leads > 0 || may_have_none ? "" : "it leads nothing";
+}
+
+// Until each shard is led where it is wanted, or something else is.
+std::string Operators::change_leads(Operation& operation) {
+  if (!operation.is_taken) {
+    if (!say(operation, operation.of_leads)) return operation.waits_for;
+    operation.leads = at(operation.asked).standing.leads;
+  }
+  const Member* asked = somebody();
+  if (!asked || asked->standing.leads < operation.leads) return "not all have heard of it";
+  if (asked->standing.leads != operation.leads) return {};
+  std::vector<NodeNumber> leading;
+  for (const Replica& replica : replicas_of(asked->standing))
+    if (replica.has_leads()) leading.push_back(node_of(replica.id));
+  const WantedHomes& homes = operation.leads.homes;
+  for (ShardNumber shard = 0; shard < shard_count_ && !leading.empty(); ++shard) {
+    NodeNumber home = homes.are_spread ? leading[shard % leading.size()] : NodeNumber{0};
+    if (const auto moved = homes.moved.find(shard); moved != homes.moved.end())
+      home = std::count(leading.begin(), leading.end(), moved->second) > 0 ? moved->second : home;
+    if (home != 0 && asked->node->runtime().leaders[shard] != home)
+      return "not all shards are led where they should be";
+  }
+  return {};
 }
 
 std::string Operators::come_back(const Operation& operation) const {

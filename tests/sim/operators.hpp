@@ -1,7 +1,7 @@
 // Those who run a simulated cluster, all day long: they add, drain, remove, kill, replace and
-// upgrade nodes, take backups, and try these in new clusters; several things at a time, and in any
-// weather. They go by docs/cluster.md, and what they say is taken or refused by the product's
-// rules. Whatever they have begun has to end: it is done, or was refused with a reason.
+// upgrade nodes, move leads, take backups, and try these in new clusters; several things at a time,
+// and in any weather. They go by docs/cluster.md, and what they say is taken or refused by the
+// product's rules. Whatever they have begun has to end: it is done, or was refused with a reason.
 #pragma once
 
 #include <array>
@@ -41,6 +41,7 @@ class Operators {
     std::function<bool()> can_lose_disk;
     std::function<void(const Backup&)> restore;  // in a new cluster
     std::function<bool()> is_fair;               // the weather
+    bool has_zones = false;                      // three, in which nodes stand by turns
   };
 
   Operators(Members& members, const Standings& standings, ShardNumber shard_count,
@@ -65,6 +66,7 @@ class Operators {
 
   // What that node's replicator is told of who is there.
   [[nodiscard]] Replicas replicas(const Member& member) const;
+  [[nodiscard]] WantedHomes homes(const Member& member) const;
   // What all nodes say of it; nullopt: not the same.
   [[nodiscard]] std::optional<Replicas> agreed() const;
 
@@ -86,6 +88,8 @@ class Operators {
     std::string waits_for = {};
     int looks = 0;  // in fair weather, since that changed
     FeedSeq wanted = 0;
+    NodeChange of_leads = {};
+    Leads leads = {};  // as they were said
     std::uint16_t version = 0;
     int handed_over = 0;  // looks since it was told to
     cli::Wholeness wholeness = {};
@@ -95,6 +99,7 @@ class Operators {
   std::string go_on(Operation& operation);
   std::string give_place(Operation& operation);
   std::string change_role(Operation& operation, NodeChange::What what);
+  std::string change_leads(Operation& operation);
   std::string come_back(const Operation& operation) const;
   std::string upgrade(Operation& operation);
   std::string restart_for(Operation& operation, Member& member);
@@ -103,6 +108,8 @@ class Operators {
 
   bool say(Operation& operation, const NodeChange& change);
   void see_off();
+  void speak_for_itself(Member& member);
+  [[nodiscard]] FeedSeq most_records() const;
   [[nodiscard]] std::string missing(Operation& operation);
   [[nodiscard]] cli::ClusterSeen status(const Member& at) const;
   [[nodiscard]] bool is_at_work_on(NodeNumber node) const;

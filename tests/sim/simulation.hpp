@@ -47,9 +47,12 @@ enum class OperationKind : std::uint8_t {
   upgrade,  // node by node, to the other version of the links
   backup,
   restore,  // in a new cluster
+  balance,  // or undo that
+  move,     // a shard's lead
 };
-inline constexpr std::array<std::string_view, 9> operation_names = {
-    "add", "drain", "undrain", "remove", "kill", "replace", "upgrade", "backup", "restore"};
+inline constexpr std::array<std::string_view, 11> operation_names = {
+    "add",     "drain",  "undrain", "remove",  "kill", "replace",
+    "upgrade", "backup", "restore", "balance", "move"};
 inline constexpr std::size_t operation_kinds = operation_names.size();
 constexpr std::string_view name_of(OperationKind kind) {
   return operation_names[static_cast<std::size_t>(kind)];

@@ -43,6 +43,7 @@ class Standings {
                                            DurationMs now_ms, Dice& dice) const;
   // In how many shards each votes, by number - 1, as that node shows it.
   [[nodiscard]] std::vector<std::size_t> votes(const Member& at) const;
+  [[nodiscard]] NodesSeen seen_by(const Member& at, const std::vector<Newcomer>& newcomers) const;
   [[nodiscard]] bool is_connected(const Member& at, NodeNumber node) const;
   [[nodiscard]] static std::string address_of(const Standing& standing, NodeNumber node);
 
@@ -52,7 +53,6 @@ class Standings {
   static bool tell(Member& one, Member& other);
   static void hear(Member& member, const Member& other);
   static void keep(Member& member, Standing standing);
-  [[nodiscard]] NodesSeen seen_by(const Member& at, const std::vector<Newcomer>& newcomers) const;
 
   const Network& network_;
   const NodeNumber nodes_;

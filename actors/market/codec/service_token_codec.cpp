@@ -1,5 +1,7 @@
 // The stored form of service tokens. Never change a list of event fields: add a schema version
 // (forms.hpp).
+#include <algorithm>
+
 #include "actors/market/codec/subscription_codec.hpp"
 #include "actors/runtime/codec/forms.hpp"
 #include "actors/runtime/codec/stream_name.hpp"
@@ -47,6 +49,12 @@ std::string encode_state(const ServiceToken::State& state) { return encode_state
 template <>
 tl::expected<ServiceToken::State, CodecError> decode_state<ServiceToken>(std::string_view bytes) {
   return decode_state_fields<ServiceToken::State>(bytes);
+}
+
+bool is_read_by_all_nodes(const ServiceToken::Grant& grant) {
+  constexpr std::uint16_t version_of_cluster_scope = 10;  // link_version of its release
+  return cluster_version >= version_of_cluster_scope ||
+         std::find(grant.scopes.begin(), grant.scopes.end(), Scope::cluster) == grant.scopes.end();
 }
 
 // ---- commands: never use a number again

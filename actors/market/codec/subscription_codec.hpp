@@ -62,4 +62,7 @@ tl::expected<Subscription::Command, CodecError> decode_command<Subscription>(std
 template <>
 tl::expected<ServiceToken::Command, CodecError> decode_command<ServiceToken>(std::string_view);
 
+// False: while a cluster is upgraded, as nodes of the release before do not know all of its scopes.
+[[nodiscard]] bool is_read_by_all_nodes(const ServiceToken::Grant& grant);
+
 }  // namespace usher

@@ -28,10 +28,13 @@ struct TokenId {
 enum class Scope : std::uint8_t {
   subscriptions = 1,  // to make and use them
   events = 2,         // to read the feed, of all users
+  cluster = 3,        // to look at the nodes, and to change them
 };
-constexpr Scope last_of(Scope) { return Scope::events; }
-inline constexpr std::array<std::pair<Scope, std::string_view>, 2> scope_names = {
-    {{Scope::subscriptions, "subscriptions"}, {Scope::events, "events"}}};
+constexpr Scope last_of(Scope) { return Scope::cluster; }
+inline constexpr std::array<std::pair<Scope, std::string_view>, 3> scope_names = {
+    {{Scope::subscriptions, "subscriptions"},
+     {Scope::events, "events"},
+     {Scope::cluster, "cluster"}}};
 
 struct ServiceToken {
   using Key = TokenId;

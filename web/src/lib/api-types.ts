@@ -726,7 +726,7 @@ export interface paths {
         };
         /**
          * The nodes of the cluster, who leads, and who lags.
-         * @description All of `/api/admin/cluster` is 404 on a node that is alone.
+         * @description All of `/api/admin/cluster` is 404 on a node that is alone. A service token needs the scope `cluster`, and a majority.
          */
         get: operations["getCluster"];
         put?: never;
@@ -873,6 +873,62 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/admin/cluster/balance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Have each node lead its share of the shards, and undo all moves. */
+        post: operations["balanceLeads"];
+        /** Let one node lead all until it is busy, and undo all moves. */
+        delete: operations["unbalanceLeads"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/cluster/shards/{shard}/move": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description Its number, from 0 on; or the id of a ticket or an order in it. */
+                shard: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Have a certain node lead this shard, whenever it can. */
+        post: operations["moveShard"];
+        /** Let it be led as the others are. */
+        delete: operations["unmoveShard"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/cluster/force": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Have this node go on alone, as most others are lost for good. */
+        post: operations["forceNode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/admin/backup": {
         parameters: {
             query?: never;
@@ -989,11 +1045,15 @@ export interface components {
             version?: number;
             shards: number;
             shardsWithoutLeader: number;
+            /** @description False: too few nodes are connected to sell. */
+            hasMajority?: boolean;
             nodes: {
                 node: number;
                 address: string;
+                /** @description Its `cluster.zone`, if it has one. */
+                zone?: string;
                 /** @enum {string} */
-                state: "founding" | "joining" | "member" | "drained" | "leaving";
+                state: "founding" | "joining" | "member" | "drained" | "learner" | "leaving";
                 isConnected: boolean;
                 /** @description Shards. */
                 leads: number;
@@ -1014,6 +1074,17 @@ export interface components {
             }[];
             /** @description Addresses of nodes that could be added. */
             knocking: string[];
+            /** @description By shard: the node that leads it; 0: none. */
+            leaders?: number[];
+            /** @description Each node is to lead its share. */
+            isBalanced?: boolean;
+            /** @description Shards that a certain node is to lead. */
+            moved?: {
+                shard: number;
+                node: number;
+            }[];
+            /** @description Those without which there would be no majority. */
+            vitalZones?: string[];
         };
         RequestLines: {
             lines: {
@@ -1358,8 +1429,8 @@ export interface components {
             service: components["schemas"]["Name"];
             /** @description What it sees; all without it. */
             subjects?: components["schemas"]["SubjectPattern"][];
-            /** @description What it is for: subscriptions, or to read `GET /api/events` with all orders and payments. Subscriptions without it. */
-            scopes?: ("subscriptions" | "events")[];
+            /** @description What it is for: subscriptions; to read `GET /api/events` with all orders and payments; to look at the cluster and change it. Subscriptions without it. */
+            scopes?: ("subscriptions" | "events" | "cluster")[];
             /**
              * Format: int64
              * @default 7776000000
@@ -1713,6 +1784,33 @@ export interface components {
             content: {
                 "application/json": {
                     node: number;
+                };
+            };
+        };
+        /** @description Most nodes know of it, now or from before; how far it is shows getCluster. */
+        LeadsChanged: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": {
+                    /** @description That it was about. */
+                    shard?: number;
+                    /** @description That is to lead it. */
+                    node?: number;
+                };
+            };
+        };
+        /** @description The node ends, and is a new cluster when it is started again. */
+        NodeForced: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": {
+                    node: number;
+                    /** @description What it has, and so what may be lost; for people. */
+                    loss: string;
                 };
             };
         };
@@ -3473,6 +3571,117 @@ export interface operations {
         requestBody?: never;
         responses: {
             200: components["responses"]["NodeChanged"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["NodeUnchanged"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    balanceLeads: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["LeadsChanged"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["NodeUnchanged"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    unbalanceLeads: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["LeadsChanged"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["NodeUnchanged"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    moveShard: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description Its number, from 0 on; or the id of a ticket or an order in it. */
+                shard: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    node: number;
+                };
+            };
+        };
+        responses: {
+            200: components["responses"]["LeadsChanged"];
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["NodeUnchanged"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    unmoveShard: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description Its number, from 0 on; or the id of a ticket or an order in it. */
+                shard: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["LeadsChanged"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["NodeUnchanged"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    forceNode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description False: the 409 says what may be lost. */
+                    acceptLoss: boolean;
+                };
+            };
+        };
+        responses: {
+            200: components["responses"]["NodeForced"];
+            400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];

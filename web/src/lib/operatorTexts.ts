@@ -34,11 +34,13 @@ export const operatorTexts = {
   nodes: {
     title: 'Nodes',
     head: ['Node', 'Address', 'State', 'Leads', 'Votes in', 'Entries behind'],
-    states: { member: 'Up', founding: 'Founding', joining: 'Joining', leaving: 'Leaving', drained: 'Drained' },
+    states: { member: 'Up', founding: 'Founding', joining: 'Joining', leaving: 'Leaving', drained: 'Drained', learner: 'Up, without a vote' },
     away: 'Not connected',
     here: (node: number) => `${node} (this one)`,
     of: (shards: number, all: number) => `${shards} of ${all}`,
     leaderless: (shards: number) => `${shards} shards have no leader: what is written to them waits.`,
+    inZone: (address: string, zone: string) => `${address} in ${zone}`,
+    vital: (zone: string) => `Without zone ${zone} there would be no majority.`,
   },
   subscription: {
     title: 'Subscriptions',

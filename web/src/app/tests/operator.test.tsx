@@ -84,6 +84,14 @@ test('the nodes of a cluster are shown, and which of them is away', async () => 
   expect(screen.getByText(/^32 shards have no leader/)).toBeInTheDocument();
 });
 
+test('zones are shown, who has no vote, and which zone must not be lost', async () => {
+  const learner = { node: 4, address: '10.0.0.4:4100', zone: 'west', state: 'learner', isConnected: true, leads: 0, votesIn: 0, behind: 0 };
+  await enter(token, [], { node: 1, shards: 64, shardsWithoutLeader: 0, nodes: [learner], vitalZones: ['east'] });
+  const table = within(await screen.findByRole('region', { name: 'Nodes' }));
+  expect(table.getByRole('row', { name: /^4 10.0.0.4:4100 in west Up, without a vote/ })).toBeInTheDocument();
+  expect(screen.getByText('Without zone east there would be no majority.')).toBeInTheDocument();
+});
+
 test('a dead letter is sent again, and dismissed', async () => {
   const told: string[] = [];
   const { user } = await enter(token, told);

@@ -16,15 +16,16 @@ export function Nodes({ token }: { token: string }) {
     refetchInterval: ({ state }) => !hasStatus(state.error, 404) && period_ms,
   });
   if (!data) return null;
-  const { title, head, states, away, here, of, leaderless } = operatorTexts.nodes;
+  const { title, head, states, away, here, of, leaderless, inZone, vital } = operatorTexts.nodes;
   return (
     <>
       {data.shardsWithoutLeader > 0 && <Notice tone="bad">{leaderless(data.shardsWithoutLeader)}</Notice>}
+      {data.vitalZones?.map((zone) => <Notice key={zone}>{vital(zone)}</Notice>)}
       <Table title={title} head={head}>
-        {data.nodes.map(({ node, address, state, isConnected, leads, votesIn, behind }) => (
+        {data.nodes.map(({ node, address, zone, state, isConnected, leads, votesIn, behind }) => (
           <tr key={node}>
             <th scope="row">{node === data.node ? here(node) : node}</th>
-            <td>{address}</td>
+            <td>{zone ? inZone(address, zone) : address}</td>
             <td data-bad={!isConnected}>{isConnected ? states[state] : away}</td>
             <td>{of(leads, data.shards)}</td>
             <td>{of(votesIn, data.shards)}</td>
