@@ -100,6 +100,11 @@ class FeedPublisher {
 // How often the core hears that time passes.
 constexpr std::chrono::milliseconds core_tick{50};
 
+// While other nodes store a turn's entries, what comes waits for that, and shares the next turn.
+// Each turn costs every node a sync and four wake-ups, whatever it holds (bench/log.md). But not
+// for longer than this: where others are far away, or a shard is stuck, turns follow each other.
+constexpr std::int64_t gathering_us_max = 5'000;
+
 // Who leads at the end hands over first, but does not wait for ever.
 constexpr int hand_over_ticks_max = 20;
 
@@ -323,7 +328,7 @@ class JournalActor {
   // While a sync runs nothing new is proposed; what comes meanwhile shares the next.
   void go_on() {
     const auto can_commit = [&] {
-      return !appends_.empty() && (has_failed() || !replicator().is_syncing());
+      return !appends_.empty() && (has_failed() || !(replicator().is_syncing() || is_gathering()));
     };
     if (!can_commit() || replicator().has_members_due()) {
       turn();
@@ -333,6 +338,22 @@ class JournalActor {
       commit();
       sync();
     }
+    if (!appends_.empty() && is_gathering()) look_again_at(gathering_ends_us());
+  }
+
+  [[nodiscard]] std::int64_t gathering_ends_us() const {
+    return waiting_.begin()->second.began_us + gathering_us_max;
+  }
+  [[nodiscard]] bool is_gathering() const {
+    return !waiting_.empty() && appends_.size() < runtime_->options.group_commit_appends_max &&
+           steady_us(*self_) < gathering_ends_us();
+  }
+  // One message at a time: an earlier one leads here again.
+  void look_again_at(std::int64_t us) {
+    const std::int64_t now = steady_us(*self_);
+    if (now < looks_again_us_) return;
+    looks_again_us_ = us;
+    self_->delayed_send(self_, std::chrono::microseconds{us - now}, Flush{});
   }
 
   void turn() {
@@ -586,6 +607,7 @@ class JournalActor {
   Rounds::Ticket tickets_ = 0;
   std::map<Rounds::Ticket, std::function<void(bool is_fresh)>> readers_;
   std::int64_t appends_came_us_ = 0;  // the first of them
+  std::int64_t looks_again_us_ = 0;
   CopyPace pace_;
   std::map<std::pair<NodeNumber, ShardNumber>, CopyAsk> copies_asked_;
   std::pair<NodeNumber, ShardNumber> gave_last_;

@@ -115,6 +115,24 @@ TEST_CASE("given appends that have come together, then one sync is for all of th
   CHECK(spec.feed == std::vector<FeedSeq>{1, 2, 3});
 }
 
+TEST_CASE(
+    "given a turn that others have not stored yet, then what comes shares the next, for a moment") {
+  WaitingSpec waiting;
+  JournalSpec& spec = waiting.spec;
+  const auto before = spec.syncs();
+  for (const auto* stream : {"b", "c", "d"}) {
+    spec.send(spec.append(stream, 0));
+    spec.turns.pass(1);
+  }
+  CHECK(spec.gauges.append_queue == 3);
+  spec.turns.pass(2);
+  CHECK(spec.gauges.append_queue == 0);
+  CHECK(spec.syncs() == before + 1);
+  spec.send(spec.append("e", 0));  // who has waited for so long is not waited for again
+  spec.turns.run();
+  CHECK(spec.gauges.append_queue == 0);
+}
+
 TEST_CASE("given the limit of one sync, when more have come, then it takes several") {
   RuntimeOptions options;
   options.group_commit_appends_max = 1;
