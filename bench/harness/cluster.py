@@ -12,7 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from . import loader
-from .processes import BenchError, kept_port
+from .processes import BenchError, kept_port, run_once
 from .systems import Context, System, Usher
 
 NODES = 3
@@ -28,11 +28,15 @@ class UsherCluster(System):
 
     def __init__(self, context: Context):
         super().__init__(context)
-        addresses = ",".join(f"127.0.0.1:{kept_port()}" for _ in range(self.size))
-        self.nodes = [Usher(replace(context, usher_options=[
-            *context.usher_options, f"--set=cluster.first_nodes={addresses}",
-            f"--set=cluster.node={number}"])) for number in range(1, self.size + 1)]
-        self.asked = self.nodes
+        self.links = ",".join(f"127.0.0.1:{kept_port()}" for _ in range(self.size))
+        self.nodes = [self.node_with(first_nodes=self.links, node=number)
+                      for number in range(1, self.size + 1)]
+        self.asked = list(self.nodes)
+
+    def node_with(self, **settings) -> Usher:
+        return Usher(replace(self.context, usher_options=[
+            *self.context.usher_options,
+            *(f"--set=cluster.{name}={value}" for name, value in settings.items())]))
 
     def missing(self) -> str | None:
         if (missing := self.nodes[0].missing()) is not None:
@@ -49,6 +53,25 @@ class UsherCluster(System):
         with ThreadPoolExecutor(self.size) as pool:
             list(pool.map(lambda node: node.start(self.folder / f"node-{self.nodes.index(node) + 1}"),
                           nodes))
+
+    def change(self, *words: str) -> None:
+        """`usher cluster ...`, until it is done. Nodes and this have one USHER_OPERATOR_TOKEN."""
+        first = self.nodes[0]
+        run_once([str(first.program), "cluster", *words, "--wait", "20m",
+                  "--node", f"127.0.0.1:{first.port}"])
+
+    def add_node(self) -> None:
+        """Until it votes in all shards. It is not asked."""
+        address = f"127.0.0.1:{kept_port()}"
+        node = self.node_with(join=self.links, listen=address)
+        self.nodes.append(node)
+        with ThreadPoolExecutor(1) as pool:
+            started = pool.submit(self.start_nodes, [node])
+            log = self.folder / f"node-{len(self.nodes)}" / "usher.log"
+            while not (started.done() or log.exists() and "usher cluster add" in log.read_text()):
+                time.sleep(PAUSE_SECONDS)
+            self.change("add", address)
+            started.result()
 
     def kill(self, nodes: list[Usher]) -> None:
         for node in nodes:
