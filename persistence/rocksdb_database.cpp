@@ -133,6 +133,19 @@ rocksdb::DBOptions database_options(const std::filesystem::path& folder,
   return db;
 }
 
+// Keys begin with their shard, so each flush has some of all ranges, and all of the first level is
+// written again with every few of them. So that level must be small where flushes are: behind a
+// short log, as a node among others has it (RocksDB's tuning guide: level 1 as large as level 0).
+// Its files are small then, and those of further levels grow, or there would be too many.
+void size_levels(rocksdb::ColumnFamilyOptions& column, const RocksdbOptions& options) {
+  constexpr std::uint64_t level_bytes_min = 16 << 20, files_of_level = 4;
+  const std::uint64_t level_bytes = std::max(2 * options.wal_bytes_max, level_bytes_min);
+  if (level_bytes >= column.max_bytes_for_level_base) return;
+  column.max_bytes_for_level_base = level_bytes;
+  column.target_file_size_base = level_bytes / files_of_level;
+  column.target_file_size_multiplier = 2;
+}
+
 rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Family family,
                                             const std::shared_ptr<rocksdb::Cache>& cache) {
   rocksdb::BlockBasedTableOptions table;
@@ -154,6 +167,7 @@ rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Famil
   column.memtable_insert_with_hint_prefix_extractor.reset(
       rocksdb::NewFixedPrefixTransform(family == Family::views ? view_bytes : shard_bytes));
   column.write_buffer_size = options.write_buffer_bytes;
+  size_levels(column, options);
   column.compression = rocksdb::kLZ4Compression;
   return column;
 }
