@@ -10,6 +10,7 @@
 #include <exception>
 #include <fstream>
 #include <memory>
+#include <random>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -156,6 +157,16 @@ tl::expected<void, std::string> check_directory(const ServeArguments& arguments)
   return {};
 }
 
+// Nodes of a cluster write the same. With logs of one length all would flush and compact at the
+// same moments, when a write can't find a majority that has time for it (bench/log.md).
+RocksdbOptions store_options_of(const Sized& sized) {
+  constexpr std::size_t shorter_by_at_most = 4;  // a quarter
+  RocksdbOptions options = rocksdb_options(sized);
+  if (sized.config.cluster.is_on())
+    options.wal_bytes_max -= std::random_device{}() % (options.wal_bytes_max / shorter_by_at_most);
+  return options;
+}
+
 struct OpenShop {
   std::unique_ptr<RocksdbStore> store;
   std::string key;  // signs sessions
@@ -166,7 +177,7 @@ tl::expected<OpenShop, std::string> open_shop(const Checked& checked, const Cloc
                                               const std::filesystem::path& data,
                                               UnfinishedDirectory& unfinished) {
   const Config& config = checked.sized.config;
-  const RocksdbOptions store_options = rocksdb_options(checked.sized);
+  const RocksdbOptions store_options = store_options_of(checked.sized);
   if (const auto forced = finish_forcing(data, store_options, begin_restored_shop); !forced)
     return tl::unexpected{forced.error()};
   auto store = RocksdbStore::open(data, store_options);
