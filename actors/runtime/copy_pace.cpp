@@ -34,18 +34,20 @@ void CopyPace::gave(std::size_t bytes) {
   has_given_ = true;
 }
 
-void CopyPace::tick() {
+void CopyPace::tick(std::size_t led, std::size_t shards) {
   credit_ = std::min(credit_ + rate_, rate_);
-  if (++ticks_ % options_.window == 0) end_window();
+  if (++ticks_ % options_.window != 0) return;
+  const auto part = static_cast<std::int64_t>(std::max<std::size_t>(led, 1));
+  end_window(options_.bytes_min * part / static_cast<std::int64_t>(shards));
 }
 
 // One window is a small sample, so what is usual follows slowly.
-void CopyPace::end_window() {
+void CopyPace::end_window(std::int64_t rate_min) {
   const std::size_t now = p99();
   if (!has_given_ && now > 0)
     usual_ = usual_ == 0 ? now : (3 * usual_ + now + 2) / 4;
   else if (has_given_ && usual_ > 0 && now > usual_ + half_as_long_again)
-    rate_ = std::max(rate_ / 2, options_.bytes_min);
+    rate_ = std::max(rate_ / 2, rate_min);
   else if (has_given_)
     rate_ = std::min(rate_ + rate_ / 4, options_.bytes_max);
   times_ = {};

@@ -2,7 +2,8 @@
 // processors, disks and links that clients need, too. How much is left shows in how long these
 // wait: so copies go faster until the p99 of this node's appends is half as long again as it is
 // without copies, and then at half the rate. They never stop, or a node that joins a busy cluster
-// would never have joined.
+// would never have joined. The least rate is that of all nodes together: each has the part of it
+// that it has of the leads.
 //
 // Belongs to the journal's actor. One thread.
 #pragma once
@@ -14,7 +15,7 @@
 namespace usher {
 
 struct CopyPaceOptions {  // by ticks of the replicator, 20 a second
-  std::int64_t bytes_min = 64 << 10;
+  std::int64_t bytes_min = 100 << 10;
   std::int64_t bytes_first = 200 << 10;
   std::int64_t bytes_max = 1'600 << 10;
   std::uint64_t window = 20;  // in which the p99 is taken
@@ -25,7 +26,8 @@ class CopyPace {
   explicit CopyPace(const CopyPaceOptions& options = {})
       : options_(options), rate_(options.bytes_first), credit_(options.bytes_first) {}
 
-  void tick();
+  // This node leads so many of the shards.
+  void tick(std::size_t led = 1, std::size_t shards = 1);
   // An append of a client, from when it came until it was answered.
   void took(std::int64_t us) { ++times_[place_of(us)]; }
   // A piece may leave; what it has beyond the credit the next ones wait for.
@@ -39,7 +41,7 @@ class CopyPace {
   static constexpr std::size_t places = 128;
   [[nodiscard]] static std::size_t place_of(std::int64_t us);
   [[nodiscard]] std::size_t p99() const;  // its place; 0: there were no appends
-  void end_window();
+  void end_window(std::int64_t rate_min);
 
   const CopyPaceOptions options_;
   std::int64_t rate_;

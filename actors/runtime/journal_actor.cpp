@@ -318,7 +318,7 @@ class JournalActor {
     });
     take(std::move(news), {});
     sync();
-    pace_.tick();
+    pace_.tick(replicator().led(), runtime_->journal.shard_count());
     give_copies();
     answer_if_handed_over();
   }

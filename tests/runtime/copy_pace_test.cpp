@@ -61,3 +61,14 @@ TEST_CASE("what a large piece has beyond the credit, the next ones wait for") {
   pace.tick();
   CHECK(pace.may_give());
 }
+
+TEST_CASE("given three nodes that lead a third each, then together they go as slowly as one") {
+  CopyPace pace;
+  pass_second(pace, 20'000, false);
+  for (std::uint64_t tick = 0; tick < 10 * options.window; ++tick) {
+    pace.took(40'000);
+    pace.gave(1);
+    pace.tick(20, 60);
+  }
+  CHECK(pace.bytes_per_tick() == options.bytes_min / 3);
+}
