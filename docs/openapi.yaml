@@ -1700,7 +1700,7 @@ components:
         version: {type: integer, description: 'That all nodes speak, and write.'}
         shards: {type: integer}
         shardsWithoutLeader: {type: integer}
-        hasMajority: {type: boolean, description: 'False: too few nodes are connected to sell.'}
+        hasMajority: {type: boolean, description: 'Once it is founded. False: too few nodes are connected to sell.'}
         nodes:
           type: array
           items:

@@ -133,7 +133,7 @@ std::string ClusterPart::status(const Runtime& runtime) const {
   JsonWriter json{text};
   json.begin_object().field("node", self_).field("shards", runtime.leaders.size());
   json.field("version", standing.version);
-  json.field("hasMajority", standing.phase != Phase::founded || is_majority(standing, is_there));
+  if (standing.phase == Phase::founded) json.field("hasMajority", is_majority(standing, is_there));
   json.field("shardsWithoutLeader", leads[0]).key("nodes").begin_array();
   for (std::size_t i = 0; i < addresses.size(); ++i) {
     if (addresses[i].empty()) continue;
