@@ -1045,7 +1045,7 @@ export interface components {
             version?: number;
             shards: number;
             shardsWithoutLeader: number;
-            /** @description False: too few nodes are connected to sell. */
+            /** @description Once it is founded. False: too few nodes are connected to sell. */
             hasMajority?: boolean;
             nodes: {
                 node: number;
