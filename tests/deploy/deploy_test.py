@@ -233,7 +233,8 @@ def metrics_in_cluster(binary, folder):
         return fetch(address, "/metrics")[1]
 
 
-IN_CLUSTERS = re.compile(r"usher_(link|shards?|replicated|records|clock)_")  # no others have them
+# No other nodes have them.
+IN_CLUSTERS = re.compile(r"usher_(link|shards?|replicated|records|clock|vital)_")
 
 
 def test_metrics(binary, folder, _):
