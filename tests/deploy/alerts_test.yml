@@ -150,10 +150,10 @@ tests:
               summary: "The newest backup is older than two days"
               action: "Look at what runs `usher backup`, and at the log of the node that it asks."
 
-  - interval: 10m
+  - interval: 1m
     input_series:
-      - {series: 'usher_vital_zones{job="usher", instance="a"}', values: '1x9'}
-      - {series: 'usher_vital_zones{job="usher", instance="b"}', values: '1 1 0x7'}
+      - {series: 'usher_vital_zones{job="usher", instance="a"}', values: '1x90'}
+      - {series: 'usher_vital_zones{job="usher", instance="b"}', values: '1x20 0x70'}
     alert_rule_test:
       - eval_time: 70m
         alertname: UsherZoneIsVital
