@@ -230,6 +230,9 @@ def metrics_in_cluster(binary, folder):
     first_nodes = ",".join(f"127.0.0.1:{free_port()}" for _ in range(2))
     with node(binary, folder / "cluster", "--set", f"cluster.first_nodes={first_nodes}",
               "--set", "cluster.node=1") as address:
+        # It answers before its links have shown themselves for the first time.
+        wait_for("the link to the other node is measured",
+                 lambda: "usher_link_dropped_frames_total{" in fetch(address, "/metrics")[1])
         return fetch(address, "/metrics")[1]
 
 
