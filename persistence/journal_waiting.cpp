@@ -12,32 +12,40 @@ namespace usher {
 
 // ---- a shard's
 
-void Journal::Waiting::Shard::push(Entry entry) {
-  for (const auto& [stream, version] : entry.versions)
-    versions[stream].emplace_back(entry.logged.index, version);
-  entries.push_back(std::move(entry));
-}
-
 void Journal::Waiting::Shard::drop_last() {
-  for (const auto& [stream, version] : entries.back().versions) {
-    const auto found = versions.find(stream);
-    found->second.pop_back();
-    if (found->second.empty()) versions.erase(found);
+  if (indexed_ == entries_.size()) {
+    --indexed_;
+    for (const auto& [stream, version] : entries_.back().versions) {
+      const auto found = versions_.find(stream);
+      found->second.pop_back();
+      if (found->second.empty()) versions_.erase(found);
+    }
   }
-  --entries.back().turn->left;
-  entries.pop_back();
+  --entries_.back().turn->left;
+  entries_.pop_back();
 }
 
 Journal::Waiting::Entry Journal::Waiting::Shard::take_first() {
-  Entry entry = std::move(entries.front());
-  entries.pop_front();
-  for (const auto& [stream, version] : entry.versions) {
-    const auto found = versions.find(stream);
-    found->second.erase(found->second.begin());
-    if (found->second.empty()) versions.erase(found);
+  Entry entry = std::move(entries_.front());
+  entries_.pop_front();
+  if (indexed_ > 0) {
+    --indexed_;
+    for (const auto& [stream, version] : entry.versions) {
+      const auto found = versions_.find(stream);
+      found->second.erase(found->second.begin());
+      if (found->second.empty()) versions_.erase(found);
+    }
   }
   --entry.turn->left;
   return entry;
+}
+
+std::optional<StreamVersion> Journal::Waiting::Shard::version_of(std::string_view stream) {
+  for (; indexed_ < entries_.size(); ++indexed_)
+    for (const auto& [name, version] : entries_[indexed_].versions)
+      versions_[std::string{name}].push_back(version);
+  const auto found = versions_.find(stream);
+  return found == versions_.end() ? std::nullopt : std::optional{found->second.back()};
 }
 
 RedoNumber Journal::Waiting::forget_done() {
@@ -57,13 +65,13 @@ std::vector<LoggedPromise> Journal::Waiting::take_promised() {
 bool Journal::anything_waits() const { return !waiting_->turns.empty(); }
 
 const keys::ShardTail& Journal::end_of(ShardNumber shard) const {
-  const auto& entries = waiting_->shards[shard].entries;
+  const auto& entries = waiting_->shards[shard].entries();
   return entries.empty() ? tails_[shard] : entries.back().tail;
 }
 
 // What is applied is never replaced.
 const keys::ShardTail& Journal::end_before(const LogPlace& entry) const {
-  const auto& entries = waiting_->shards[entry.shard].entries;
+  const auto& entries = waiting_->shards[entry.shard].entries();
   INVARIANT(entry.index > tails_[entry.shard].index &&
             entry.index <= end_of(entry.shard).index + 1);
   const std::size_t before = entry.index - tails_[entry.shard].index - 1;
@@ -82,7 +90,7 @@ const keys::ShardTail& Journal::applied_tail(ShardNumber shard) const { return t
 
 std::vector<LoggedEntry> Journal::waiting(ShardNumber shard) const {
   std::vector<LoggedEntry> entries;
-  for (const auto& entry : waiting_->shards[shard].entries) entries.push_back(entry.logged);
+  for (const auto& entry : waiting_->shards[shard].entries()) entries.push_back(entry.logged);
   return entries;
 }
 
@@ -94,9 +102,7 @@ LoggedPromise Journal::promise(ShardNumber shard) const {
 
 std::optional<StreamVersion> Journal::waiting_version(ShardNumber shard,
                                                       std::string_view stream) const {
-  const auto& versions = waiting_->shards[shard].versions;
-  const auto found = versions.find(stream);
-  return found == versions.end() ? std::nullopt : std::optional{found->second.back().second};
+  return waiting_->shards[shard].version_of(stream);
 }
 
 // ---- a turn on its way
@@ -163,6 +169,25 @@ void Journal::check_kept(const LoggedEntry& entry) const {
                               : entry.last_hash == before.last_hash);
 }
 
+namespace {
+
+// The newest of each stream.
+std::vector<std::pair<std::string_view, StreamVersion>> versions_in(const LoggedEntry& entry) {
+  std::vector<std::pair<std::string_view, StreamVersion>> versions;
+  for (const RedoChange& change : read_entry_changes(entry.changes)) {
+    if (change.family != Family::streams) continue;
+    const auto key = keys::read_stream_key(change.key);
+    INVARIANT(key.has_value());  // we made it
+    versions.emplace_back(key->stream, key->version);
+  }
+  std::sort(versions.rbegin(), versions.rend());
+  const auto of_one_stream = [](const auto& a, const auto& b) { return a.first == b.first; };
+  versions.erase(std::unique(versions.begin(), versions.end(), of_one_stream), versions.end());
+  return versions;
+}
+
+}  // namespace
+
 void Journal::keep(RedoNumber number, std::string record) {
   if (const auto part = copied_part_in(record)) {
     waiting_->last = number;
@@ -181,21 +206,14 @@ void Journal::keep(RedoNumber number, std::string record) {
   for (const LoggedEntry& logged : read_logged_entries(turn->record)) {
     Waiting::Shard& shard = waiting_->shards[logged.shard];
     const LogIndex first = logged.kind == LogKind::copied ? logged.since + 1 : logged.index;
-    while (!shard.entries.empty() && shard.entries.back().logged.index >= first) shard.drop_last();
+    while (!shard.entries().empty() && shard.entries().back().logged.index >= first)
+      shard.drop_last();
     check_kept(logged);
-    std::map<std::string, StreamVersion> versions;
-    for (const RedoChange& change : read_entry_changes(logged.changes)) {
-      if (change.family != Family::streams) continue;
-      const auto key = keys::read_stream_key(change.key);
-      INVARIANT(key.has_value());  // we made it
-      StreamVersion& version = versions[std::string{key->stream}];
-      version = std::max(version, key->version);
-    }
     ++turn->left;
     shard.push({turn,
                 logged,
                 {logged.next, logged.term, logged.stamp, logged.last_hash, logged.index},
-                {versions.begin(), versions.end()}});
+                versions_in(logged)});
     newest_stamp_ = std::max(newest_stamp_.load(), logged.stamp);
   }
   waiting_->turns.push_back(turn);
@@ -235,7 +253,7 @@ std::vector<AppliedEntry> Journal::apply(std::span<const LogPlace> committed,
   std::map<std::pair<RedoNumber, ShardNumber>, std::vector<Waiting::Entry>> taken;
   for (const LogPlace& place : committed) {
     Waiting::Shard& shard = waiting_->shards[place.shard];
-    while (!shard.entries.empty() && shard.entries.front().logged.index <= place.index) {
+    while (!shard.entries().empty() && shard.entries().front().logged.index <= place.index) {
       Waiting::Entry entry = shard.take_first();
       taken[{entry.turn->number, place.shard}].push_back(std::move(entry));
     }

@@ -5,7 +5,9 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -24,19 +26,27 @@ struct Journal::Waiting {
   };
   struct Entry {
     std::shared_ptr<Turn> turn;
-    LoggedEntry logged;                                           // points into the record
-    keys::ShardTail tail;                                         // where the shard ends with it
-    std::vector<std::pair<std::string, StreamVersion>> versions;  // that it brings streams to
+    LoggedEntry logged;    // points into the record
+    keys::ShardTail tail;  // where the shard ends with it
+    // That it brings streams to, each stream once. They point into the record, too.
+    std::vector<std::pair<std::string_view, StreamVersion>> versions;
   };
   // What is behind the applied end of one shard's log, in order.
-  struct Shard {
-    std::deque<Entry> entries;
-    // By stream: what each entry that is about it brings it to, in order. Never an empty one.
-    std::map<std::string, std::vector<std::pair<LogIndex, StreamVersion>>, std::less<>> versions;
-
-    void push(Entry entry);
+  class Shard {
+   public:
+    [[nodiscard]] const std::deque<Entry>& entries() const { return entries_; }
+    void push(Entry entry) { entries_.push_back(std::move(entry)); }
     void drop_last();
     Entry take_first();
+    // What the last entry that is about the stream brings it to.
+    [[nodiscard]] std::optional<StreamVersion> version_of(std::string_view stream);
+
+   private:
+    std::deque<Entry> entries_;
+    // By stream: what each entry that is about it brings it to, in order. Never an empty one. Made
+    // when it is asked: a follower never asks, and a leader's entries are mostly applied by then.
+    std::map<std::string, std::vector<StreamVersion>, std::less<>> versions_;
+    std::size_t indexed_ = 0;  // the first so many entries are in it
   };
 
   explicit Waiting(std::size_t shard_count) : shards(shard_count), promises(shard_count) {}

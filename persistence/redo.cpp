@@ -293,9 +293,8 @@ std::optional<LoggedEntry> parse_entry(std::string_view bytes) {
   ByteReader reader{bytes};
   const LoggedEntry entry = read_logged_entry(reader);
   if (!reader.done()) return std::nullopt;
-  std::vector<RedoChange> changes;
   ByteReader own{entry.changes};
-  read_changes(own, changes);
+  while (own.ok() && !own.rest().empty()) (void)read_change(own);
   return own.done() ? std::optional{entry} : std::nullopt;
 }
 
@@ -382,7 +381,9 @@ bool is_conditional(std::string_view record) {
 }
 
 std::vector<RedoChange> read_entry_changes(std::string_view changes) {
+  constexpr std::size_t changes_usual = 16;
   std::vector<RedoChange> read;
+  read.reserve(changes_usual);
   ByteReader reader{changes};
   read_changes(reader, read);
   return read;
