@@ -53,17 +53,21 @@ std::optional<keys::ShardTail> KeptLog::end_at(ShardNumber number, LogIndex inde
   return end_with(read_entry(*shard.entries[index - shard.base.index - 1].bytes));
 }
 
-std::vector<LogPlace> KeptLog::trim(const UpTo& applied, const UpTo& wanted) {
+bool KeptLog::may_forget(LogIndex index, const Bounds& bounds) const {
+  return index <= bounds.applied && (index <= bounds.offered || bytes_ > 2 * bytes_max_) &&
+         (index <= bounds.everywhere || bytes_ > bytes_max_);
+}
+
+std::vector<LogPlace> KeptLog::trim(const std::function<Bounds(ShardNumber)>& bounds_of) {
   std::map<ShardNumber, LogPlace> bases;
-  while (bytes_ > bytes_max_ && !ages_.empty()) {
+  while (!ages_.empty()) {
     const LogPlace oldest = ages_.front();
     Shard& shard = shards_[oldest.shard];
     // It was replaced, or has gone with others; the one in its place is younger.
     const bool is_there = oldest.index == shard.base.index + 1 && !shard.entries.empty() &&
                           shard.entries.front().term == oldest.term;
     if (is_there) {
-      if (oldest.index > applied(oldest.shard)) break;
-      if (oldest.index > wanted(oldest.shard) && bytes_ <= 2 * bytes_max_) break;
+      if (!may_forget(oldest.index, bounds_of(oldest.shard))) break;
       shard.base = end_with(read_entry(*shard.entries.front().bytes));
       bytes_ -= shard.entries.front().bytes->size();
       shard.entries.pop_front();

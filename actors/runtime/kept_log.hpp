@@ -31,11 +31,14 @@ class KeptLog {
   // Where the shard ends with the entry at that index; nullopt: it is not kept.
   [[nodiscard]] std::optional<keys::ShardTail> end_at(ShardNumber shard, LogIndex index) const;
 
-  // Forgets the oldest entries while there is too much of them; the places that logs begin behind
-  // from now on. Of each shard nothing behind what `applied` says, nor, up to twice the bound,
-  // behind what `wanted` says.
-  using UpTo = std::function<LogIndex(ShardNumber)>;
-  [[nodiscard]] std::vector<LogPlace> trim(const UpTo& applied, const UpTo& wanted);
+  // What may be forgotten of a shard's log: nothing behind
+  struct Bounds {
+    LogIndex applied = 0;     // this, however much there is;
+    LogIndex offered = 0;     // this, up to twice `bytes_max`: a copy that ends here is on its way;
+    LogIndex everywhere = 0;  // this, up to `bytes_max`: some other node may lack it.
+  };
+  // Forgets the oldest entries, as far as it may; the places that logs begin behind from now on.
+  [[nodiscard]] std::vector<LogPlace> trim(const std::function<Bounds(ShardNumber)>& bounds_of);
 
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
 
@@ -49,6 +52,7 @@ class KeptLog {
     std::deque<Entry> entries;
   };
   void drop_last(Shard& shard);
+  [[nodiscard]] bool may_forget(LogIndex index, const Bounds& bounds) const;
 
   const std::size_t bytes_max_;
   std::vector<Shard> shards_;

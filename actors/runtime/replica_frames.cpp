@@ -109,6 +109,13 @@ void read(ByteReader& in, HomeWord& frame) {
   frame.are_spread = in.boolean();
 }
 
+void write(ByteWriter& out, const AppliedWord& frame) {
+  for (const LogIndex end : frame.ends) out.varint(end);
+}
+void read(ByteReader& in, AppliedWord& frame) {
+  while (in.ok() && !in.rest().empty()) frame.ends.push_back(in.varint());
+}
+
 template <std::size_t What = 0>
 std::optional<ReplicaFrame> read_as(std::size_t what, ByteReader& in) {
   if constexpr (What < std::variant_size_v<ReplicaFrame>) {

@@ -7,6 +7,7 @@
 // none, for the rows that no record gives (persistence/kept_copies.hpp). And whoever answers for
 // all shards asks the others up to where what they lead is committed (a round). Before all that
 // they greet (witnesses.hpp), and each second they say what counts for where leads are (homes.hpp).
+// While logs grow they say how far they have applied them, so that the others keep no more.
 //
 // Parsing is strict: what is not exactly one such frame is nothing. What is parsed points into the
 // frame.
@@ -64,8 +65,11 @@ struct RoundAnswer {  // of the shards that are led there
   };
   std::vector<Committed> shards;
 };
+struct AppliedWord {           // nothing hangs on it: nodes of former releases pass over it
+  std::vector<LogIndex> ends;  // by shard
+};
 using ReplicaFrame = std::variant<CoreMessages, CopyOffer, CopyAsk, CopyPiece, CopyFailed, RoundAsk,
-                                  RoundAnswer, Hello, HomeWord>;
+                                  RoundAnswer, Hello, HomeWord, AppliedWord>;
 
 [[nodiscard]] std::string encode_frame(const ReplicaFrame& frame);
 [[nodiscard]] std::optional<ReplicaFrame> parse_frame(std::string_view bytes);

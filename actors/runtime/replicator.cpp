@@ -36,6 +36,7 @@ Replicator::Replicator(Journal& journal, std::shared_ptr<consensus::ConsensusCor
       groups_(journal.shard_count()),
       next_(std::make_unique<Record>()),
       kept_(journal.shard_count(), options.log_bytes_max),
+      applied_at_(nodes_max + std::size_t{1}, {std::vector<LogIndex>(journal.shard_count())}),
       rounds_(journal.shard_count(),
               {.self = options.self, .nodes = is_in_cluster() ? nodes_max : NodeNumber{1}}),
       copies_(options.copies),
@@ -199,7 +200,9 @@ Replicator::News Replicator::tick() {
   if (is_in_cluster()) look_at_homes();
   const bool is_due = ticks_ % options_.home_interval == 0;
   if (is_in_cluster() && (is_leaving_ || is_sync_late() || is_due)) give_leads_home();
-  return turn();
+  News news = turn();
+  if (is_in_cluster() && ticks_ % options_.applied_interval == 0) tell_applied(news);
+  return news;
 }
 
 Replicator::News Replicator::turn() {

@@ -43,6 +43,7 @@
 #include "actors/runtime/kept_log.hpp"
 #include "actors/runtime/members.hpp"
 #include "actors/runtime/peers.hpp"
+#include "actors/runtime/replica_frames.hpp"
 #include "actors/runtime/rounds.hpp"
 #include "actors/runtime/witnesses.hpp"
 #include "persistence/journal.hpp"
@@ -69,6 +70,7 @@ struct ReplicaOptions {
   std::uint64_t sync_patience = 35;       // who leads, and syncs for longer, lets others lead
   std::uint64_t sync_ticks_max = 600;     // then this node must end: what others send it piles up
   std::uint64_t home_interval = 20;       // how often leads are given back to their homes
+  std::uint64_t applied_interval = 4;     // how often the others hear how far logs are applied
   std::uint64_t greeting_patience = 100;  // at a start, for nodes that do not answer
   std::uint64_t fit_after = 1'200;        // since its last late sync a node may lead all
   std::uint8_t spread_leads_at = 0;       // Homes
@@ -262,6 +264,9 @@ class Replicator {
   void forget_held();
   void bring_in_copies();
   void look_after(News& news);
+  void tell_all(const ReplicaFrame& frame, News& news) const;
+  void tell_applied(News& news);
+  void trim_logs();
   void look_at_homes();
   void give_leads_home();
   void hand_over();
@@ -297,6 +302,7 @@ class Replicator {
   std::uint64_t sync_began_ = 0;       // tick
   bool was_part_ = false;              // the last that was taken, of a copy
   KeptLog kept_;
+  std::vector<AppliedWord> applied_at_;  // by node, this one too: the last that it has told
   Rounds rounds_;
   Copies copies_;
   Witnesses witnesses_;

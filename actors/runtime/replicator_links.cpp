@@ -157,6 +157,8 @@ void Replicator::hear(NodeNumber from, std::string_view bytes) {
           hear_messages(from, what);
         } else if constexpr (std::is_same_v<What, HomeWord>) {
           homes_.hear(from, what);
+        } else if constexpr (std::is_same_v<What, AppliedWord>) {
+          if (what.ends.size() == groups_.size()) applied_at_[from] = what;
         } else if constexpr (std::is_same_v<What, RoundAsk> || std::is_same_v<What, RoundAnswer>) {
           if (std::is_same_v<What, RoundAsk>) read_in_[from] = ticks_;
           rounds_.hear(from, what);
@@ -275,10 +277,7 @@ void Replicator::look_after(News& news) {
   tell_readers(news);
   for (const auto& [to, hello] : witnesses_.take_letters())
     news.letters.push_back({to, encode_frame(hello)});
-  if (const auto word = std::exchange(word_, std::nullopt))
-    for (NodeNumber node = 1; node <= nodes_max; ++node)
-      if (node != options_.self && replica_at(node) != 0 && witnesses_.knows(node))
-        news.letters.push_back({node, encode_frame(*word)});
+  if (const auto word = std::exchange(word_, std::nullopt)) tell_all(*word, news);
   if (const auto past = stores_.keep_past ? witnesses_.take_past() : std::nullopt)
     stores_.keep_past(*past);
   news.objection = witnesses_.objection();
@@ -292,12 +291,36 @@ void Replicator::look_after(News& news) {
   for (auto& wanted : std::exchange(wanted_, {})) news.wanted.push_back(wanted);
   for (const auto& [shard, to] : copies_.take_failed())
     if (replica_at(to) != 0) operations_->snapshot_result(shard, replica_at(to), false);
-  const auto forgotten =
-      kept_.trim([&](ShardNumber shard) { return journal_.applied_end(shard).index; },
-                 [&](ShardNumber shard) {
-                   return copies_.offered_from(shard).value_or(journal_.applied_end(shard).index);
-                 });
-  for (const LogPlace& base : forgotten) operations_->forget(base.shard, base.index);
+  trim_logs();
+}
+
+void Replicator::tell_all(const ReplicaFrame& frame, News& news) const {
+  for (NodeNumber node = 1; node <= nodes_max; ++node)
+    if (node != options_.self && replica_at(node) != 0 && witnesses_.knows(node))
+      news.letters.push_back({node, encode_frame(frame)});
+}
+
+// Who misses one keeps more than it has to, until the next.
+void Replicator::tell_applied(News& news) {
+  AppliedWord word;
+  for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
+    word.ends.push_back(journal_.applied_end(shard).index);
+  if (!is_open() || word.ends == applied_at_[options_.self].ends) return;
+  tell_all(word, news);
+  applied_at_[options_.self] = std::move(word);
+}
+
+// What a node has applied is on its disk, so its last word holds also while it is away.
+void Replicator::trim_logs() {
+  const auto bounds_of = [&](ShardNumber shard) {
+    const LogIndex applied = journal_.applied_end(shard).index;
+    KeptLog::Bounds bounds{applied, copies_.offered_from(shard).value_or(applied), applied};
+    for (NodeNumber node = 1; node <= nodes_max; ++node)
+      if (replica_at(node) != 0)
+        bounds.everywhere = std::min(bounds.everywhere, applied_at_[node].ends[shard]);
+    return bounds;
+  };
+  for (const LogPlace& base : kept_.trim(bounds_of)) operations_->forget(base.shard, base.index);
 }
 
 // ---- who leads where

@@ -205,6 +205,25 @@ TEST_CASE("given a replica that gets a copy while others write, then it needs no
   CHECK(late.journal->applied_end(0) == leader.journal->applied_end(0));
 }
 
+TEST_CASE("given nodes that keep up, then none keeps a log; for one that is away they do") {
+  Scene scene;
+  Scene::Node& late = scene.at(3);
+  scene.write(0, 50);
+  scene.pass(20);
+  for (NodeNumber node = 1; node <= 3; ++node) CHECK(scene.at(node).replicator->log_bytes() == 0);
+
+  late.is_away = true;
+  scene.write(0, 50);
+  scene.pass(100);
+  for (NodeNumber node = 1; node <= 2; ++node) CHECK(scene.at(node).replicator->log_bytes() > 0);
+
+  late.is_away = false;
+  scene.pass(200);
+  CHECK(late.journal->applied_end(0) == scene.at(1).journal->applied_end(0));
+  CHECK(late.copies == 0);
+  for (NodeNumber node = 1; node <= 3; ++node) CHECK(scene.at(node).replicator->log_bytes() == 0);
+}
+
 // Of four nodes three have to write something down, of three two. So all clients waited for one
 // that was busy with copies of other shards.
 TEST_CASE("given a fourth node that still gets copies, then it has no vote anywhere") {

@@ -22,9 +22,9 @@ struct KeptLogSpec {
   void append(LogIndex last) {
     for (; end < last; log.append(entry(end))) ++end;
   }
-  // The first entry that is left when so much is applied, and wanted.
-  LogIndex trim(LogIndex applied, LogIndex wanted) {
-    (void)log.trim([=](ShardNumber) { return applied; }, [=](ShardNumber) { return wanted; });
+  // The first entry that is left when so much is applied here, offered, and applied everywhere.
+  LogIndex trim(LogIndex applied, LogIndex offered, LogIndex everywhere = 0) {
+    (void)log.trim([=](ShardNumber) { return KeptLog::Bounds{applied, offered, everywhere}; });
     LogIndex first = 1;
     while (first <= end && !log.find({shard, first, 1})) ++first;
     return first;
@@ -52,4 +52,13 @@ TEST_CASE("given a copy under way, then what follows it is kept, up to twice the
   CHECK(spec.trim(20, 5) == 6);
   spec.append(28);
   CHECK(spec.trim(28, 5) == 9);
+}
+
+TEST_CASE("given entries that all nodes have applied, then they go, however few there are") {
+  KeptLogSpec spec;
+  spec.append(6);
+  CHECK(spec.trim(6, 6, 2) == 3);
+  CHECK(spec.trim(6, 3, 5) == 4);  // but not what follows a copy
+  CHECK(spec.trim(6, 6, 6) == 7);
+  CHECK(spec.log.bytes() == 0);
 }
