@@ -8,8 +8,8 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(Path(__file__).parent))
 
-from harness import svg  # noqa: E402
-from harness.report import Results  # noqa: E402
+from harness import machine, svg  # noqa: E402
+from harness.report import Results, stolen_line  # noqa: E402
 from harness.statistics import interval, is_different, ratios  # noqa: E402
 
 
@@ -17,6 +17,14 @@ def entry(system: str, round_number: int, speed: float, failures: tuple[str, ...
     return {"workload": "read_one", "system": system, "connections": 64, "rate": 0,
             "round": round_number,
             "result": {"operations_per_second": speed, "failures": list(failures)}}
+
+
+class Stolen(unittest.TestCase):
+    def test_it_is_a_share_of_the_time_with_work_and_much_of_it_is_warned_of(self):
+        share = machine.stolen_between("cpu 100 0 50 9000 7 0 0 10 0 0", "cpu 150 5 65 9900 9 0 5 35 0 0")
+        self.assertEqual(share, 0.25)
+        self.assertIn("disturbed", stolen_line(share))
+        self.assertNotIn("disturbed", stolen_line(0.01))
 
 
 class Ratios(unittest.TestCase):

@@ -7,6 +7,8 @@ from pathlib import Path
 
 from .systems import ROOT, System
 
+STAT_AT_START = Path("/proc/stat").read_text()
+
 
 def first_value(file: str, key: str) -> str:
     try:
@@ -37,6 +39,22 @@ def forget_cached(folder: Path) -> None:
             with open(path, "rb") as file:
                 os.fsync(file.fileno())
                 os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
+
+
+def ticks(stat: str) -> tuple[int, int]:
+    """Of the text of /proc/stat: how long processors had work, and how much of that was stolen."""
+    user, nice, system, _idle, _iowait, irq, softirq, steal = map(int, stat.split()[1:9])
+    return user + nice + system + irq + softirq + steal, steal
+
+
+def stolen_between(before: str, after: str) -> float:
+    wanted, stolen = (late - early for early, late in zip(ticks(before), ticks(after)))
+    return stolen / max(wanted, 1)
+
+
+def stolen_share() -> float:
+    """What the host of a virtual machine has kept of the processor time, since the bench began."""
+    return stolen_between(STAT_AT_START, Path("/proc/stat").read_text())
 
 
 def commit() -> str:

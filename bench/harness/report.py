@@ -7,6 +7,7 @@ from .workloads import BY_NAME
 
 OURS, PEER = "usher", "express-postgres"
 HEADLINE_CONNECTIONS = 64
+STOLEN_SHARE_MAX = 0.05
 
 
 class Results:
@@ -88,6 +89,12 @@ def write(document: dict, folder: Path, name: str) -> Path:
     return report
 
 
+def stolen_line(share: float) -> str:
+    line = f"The machine's host kept {share:.0%} of the processor time that was wanted."
+    return line + (" **So these figures are disturbed**, most of all those of several processes "
+                   "that wait for each other." if share > STOLEN_SHARE_MAX else "")
+
+
 def machine_lines(document: dict) -> list[str]:
     m = document["machine"]
     versions = "; ".join(m["versions"].values())
@@ -98,6 +105,8 @@ def machine_lines(document: dict) -> list[str]:
         "", f"Made by `{document['command']}`: {document['effort']}. The loader runs on the same "
         "cores as the system under test. Figures are medians over the rounds, in brackets the "
         "slowest and the fastest round; ratios are taken within each round."]
+    if "stolen_share" in document:
+        lines += ["", stolen_line(document["stolen_share"])]
     if document.get("skipped"):
         lines += ["", "Left out: " + "; ".join(document["skipped"]) + "."]
     return lines

@@ -12,6 +12,7 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
+from . import machine
 from .systems import BENCH, ROOT, Context
 
 RESULTS = BENCH / "results"
@@ -53,6 +54,7 @@ def result_name(arguments: argparse.Namespace, default: str) -> str:
 
 def save(document: dict, folder: Path, name: str) -> Path:
     folder.mkdir(parents=True, exist_ok=True)
+    document["stolen_share"] = round(machine.stolen_share(), 3)
     target = folder / f"{name}.json"
     partial = target.with_suffix(".partial")
     partial.write_text(json.dumps(document, indent=1) + "\n")
