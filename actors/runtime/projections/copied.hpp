@@ -4,11 +4,11 @@
 // alike.
 #pragma once
 
-#include <map>
 #include <optional>
 #include <span>
 #include <string>
 #include <type_traits>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -23,12 +23,13 @@ namespace usher {
 namespace detail {
 
 template <class A>
-using StatesBefore = std::map<std::string, Seen<A>>;  // by stream
+using StatesBefore = std::unordered_map<std::string, Seen<A>>;  // by stream
 
 struct CopyDerivation {
   const Journal& journal;
   ShardNumber shard;
-  std::map<std::string, std::optional<std::string>> rows, reminders, snapshots;  // by stored key
+  std::unordered_map<std::string, std::optional<std::string>> rows, reminders,
+      snapshots;  // by stored key
 
   template <class A>
   bool take(const Record& record, StatesBefore<A>& states) {
