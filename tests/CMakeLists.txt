@@ -61,7 +61,7 @@ target_sources(cli_tests PRIVATE ${CMAKE_SOURCE_DIR}/cli/certificate.cpp
 usher_tests(tidy TIMEOUT 60 LINK usher_flags)
 
 # Folders with build rules of their own.
-foreach(folder explore consensus replicas integration cluster sim blog fuzz soak deploy)
+foreach(folder explore consensus replicas integration cluster sim blog fuzz soak repeat deploy)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()
