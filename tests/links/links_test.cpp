@@ -34,6 +34,12 @@ bool are_connected(LinkCluster& cluster, NodeNumber one, NodeNumber other) {
   });
 }
 
+// One link of three says nothing about the others.
+bool are_all_connected(LinkCluster& cluster) {
+  return are_connected(cluster, 1, 2) && are_connected(cluster, 1, 3) &&
+         are_connected(cluster, 2, 3);
+}
+
 auto open_files() {
   return std::distance(std::filesystem::directory_iterator{"/proc/self/fd"}, {});
 }
@@ -279,7 +285,7 @@ TEST_CASE("a node whose disk was lost joins with an empty one when an operator s
     return options;
   };
   for (const NodeNumber node : all_three) cluster.start(node, with_holds_of(node, "15m"));
-  REQUIRE(are_connected(cluster, 1, 3));
+  REQUIRE(are_all_connected(cluster));
   const auto replace = [&](NodeNumber at, NodeNumber node) {
     auto told = std::make_shared<std::promise<std::string>>();
     auto answer = told->get_future();
@@ -293,7 +299,8 @@ TEST_CASE("a node whose disk was lost joins with an empty one when an operator s
   CHECK(replace(1, 4) == "there is no node 4: they are 1, 2, 3");
   cluster.stop(3);
   REQUIRE(eventually([&] { return !cluster[1].heard.is_connected_to(3); }));
-  CHECK(replace(1, 3).starts_with("node 3 does not knock"));
+  CHECK(replace(1, 3) ==
+        "node 3 does not knock: start it with an empty data directory, and repeat this");
   const StoreId lost = cluster.disks[2].standing.store;
   const Disk old = std::exchange(cluster.disks[2], {});
   cluster.start(3, with_holds_of(3, "1m"));  // it would be given a place, and not be let in
@@ -335,8 +342,7 @@ TEST_CASE("a further node knocks, is added, and another one leaves for ever") {
     return options;
   };
   for (const NodeNumber node : all_three) cluster.start(node, first_three(node));
-  REQUIRE(are_connected(cluster, 1, 3));
-  REQUIRE(are_connected(cluster, 2, 3));
+  REQUIRE(are_all_connected(cluster));
   const auto change = [&](NodeNumber at, const NodeChange& what) {
     auto told = std::make_shared<std::promise<std::string>>();
     auto answer = told->get_future();
@@ -405,9 +411,7 @@ TEST_CASE(
   auto older = cluster.options(3);
   older.version = link_version - 1;
   cluster.start(1), cluster.start(2), cluster.start(3, older);
-  REQUIRE(are_connected(cluster, 1, 2));
-  REQUIRE(are_connected(cluster, 1, 3));
-  REQUIRE(are_connected(cluster, 2, 3));
+  REQUIRE(are_all_connected(cluster));
   CHECK(cluster[1].links().standing().version < link_version);
   cluster.stop(3);
   cluster.start(3);
@@ -597,7 +601,7 @@ TEST_CASE("whoever has the key, and greets as nobody who belongs here, is told w
 TEST_CASE("idle links cost next to nothing") {
   LinkCluster cluster{3};
   for (const NodeNumber node : all_three) cluster.start(node);
-  REQUIRE(are_connected(cluster, 2, 3));
+  REQUIRE(are_all_connected(cluster));
   REQUIRE(eventually([&] { return cluster[3].links().figures().peers[0].ping_s > 0; }));
   for (const auto& peer : cluster[3].links().figures().peers) {
     CAPTURE(peer.node);
