@@ -406,9 +406,8 @@ std::vector<Setting> all_settings() {
       bytes(
           SETTING(cluster, log_bytes_max), 0, 1'024 * gib,
           "Memory for the newest writes, from which a node that was away for a moment gets what it "
-          "missed. What all nodes have is not kept. Up to twice as much while one copies whole "
-          "shards, as it missed more. 0: a "
-          "sixteenth of the memory, at most 64MiB."),
+          "missed; up to twice as much while one copies whole shards, as it missed more. What all "
+          "nodes have is not kept. 0: a sixteenth of the memory, at most 64MiB."),
       count(
           SETTING(cluster, spread_leads_at), 0, 100,
           "One node leads all shards, which costs the least, until it uses this percentage of its "

@@ -65,7 +65,8 @@ struct RoundAnswer {  // of the shards that are led there
   };
   std::vector<Committed> shards;
 };
-struct AppliedWord {           // nothing hangs on it: nodes of former releases pass over it
+// Nothing that counts hangs on it, and nodes of former releases pass over it.
+struct AppliedWord {
   std::vector<LogIndex> ends;  // by shard
 };
 using ReplicaFrame = std::variant<CoreMessages, CopyOffer, CopyAsk, CopyPiece, CopyFailed, RoundAsk,

@@ -28,8 +28,8 @@ using StatesBefore = std::unordered_map<std::string, Seen<A>>;  // by stream
 struct CopyDerivation {
   const Journal& journal;
   ShardNumber shard;
-  std::unordered_map<std::string, std::optional<std::string>> rows, reminders,
-      snapshots;  // by stored key
+  // By stored key.
+  std::unordered_map<std::string, std::optional<std::string>> rows, reminders, snapshots;
 
   template <class A>
   bool take(const Record& record, StatesBefore<A>& states) {
