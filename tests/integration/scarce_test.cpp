@@ -12,6 +12,7 @@
 #include "tests/integration/support/faults.hpp"
 #include "tests/integration/support/server_process.hpp"
 #include "tests/support/eventually.hpp"
+#include "tests/support/remove_running.hpp"
 
 using namespace usher::integration;
 using usher::testing::eventually;
@@ -130,7 +131,7 @@ TEST_CASE("a data directory that is deleted under the node is noticed, written t
       ServerProcess server{data};
       Client seller{server.port(), "seller"};
       REQUIRE_FALSE(seller.offer().empty());
-      fs::remove_all(data);
+      usher::testing::remove_running(data);
       if (writes) {
         const auto answer = seller.post("/api/tickets", offer_of(1));
         CHECK((answer.status == 503 || answer.status == 0));

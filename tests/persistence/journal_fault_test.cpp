@@ -5,11 +5,13 @@
 #include "persistence/verify.hpp"
 #include "tests/persistence/faulty_file_system.hpp"
 #include "tests/persistence/stores.hpp"
+#include "tests/support/remove_running.hpp"
 
 namespace usher {
 namespace {
 
 namespace fs = std::filesystem;
+using testing::remove_running;
 
 constexpr auto unavailable = tl::unexpected(StorageError::unavailable);
 
@@ -128,7 +130,6 @@ TEST_CASE("a table that can't be written ends writing and loses nothing") {
 
 // A node went on for 22,094 more answers of 201, into files that had no name any more.
 TEST_CASE("a data directory that goes away ends writing, whatever is left of it") {
-  const auto remove_all = [](const fs::path& dir) { fs::remove_all(dir); };
   const auto move_away = [](const fs::path& dir) { fs::rename(dir, dir.string() + ".away"); };
   const auto replace = [](const fs::path& dir) {
     copy_running(dir, dir.string() + ".copy");
@@ -136,14 +137,14 @@ TEST_CASE("a data directory that goes away ends writing, whatever is left of it"
     fs::rename(dir.string() + ".copy", dir);
   };
   const auto remove = [](const char* part) {
-    return [part](const fs::path& dir) { fs::remove_all(dir / part); };
+    return [part](const fs::path& dir) { remove_running(dir / part); };
   };
   const auto remove_logs = [](const fs::path& dir) {
     for (const auto& file : fs::directory_iterator(dir / "db"))
       if (file.path().extension() == ".log") fs::remove(file.path());
   };
   const std::vector<std::function<void(const fs::path&)>> ways{
-      remove_all,           move_away,      replace,    remove("db"), remove("acked"),
+      remove_running,       move_away,      replace,    remove("db"), remove("acked"),
       remove("db/CURRENT"), remove("lock"), remove_logs};
   for (std::size_t way = 0; way < ways.size(); ++way) {
     CAPTURE(way);
@@ -157,14 +158,14 @@ TEST_CASE("a data directory that goes away ends writing, whatever is left of it"
           std::string::npos);
     CHECK(disk.append(1) == unavailable);
     CHECK(disk.journal->read_stream(1, "s", 0, 100)->size() == 1);  // reads go on
-    fs::remove_all(disk.dir.string() + ".away");
+    remove_running(disk.dir.string() + ".away");
   }
 }
 
 TEST_CASE("what is written after the directory has gone is never acknowledged, looked at or not") {
   FailingDisk disk;
   REQUIRE(disk.append(0).has_value());
-  fs::remove_all(disk.dir);
+  remove_running(disk.dir);
   CHECK(disk.append(1) == unavailable);
   CHECK(disk.append(1) == unavailable);
   CHECK(disk.store->failure().has_value());
