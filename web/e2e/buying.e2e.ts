@@ -202,11 +202,12 @@ test('a price that changed between looking and clicking is told before anything 
 });
 
 test('on a small phone one sees at once that the ticket is still to be paid, and how much time is left, also sideways', async () => {
-  const [ada, client] = await house.signedIn('ada');
+  const [ada, client] = await house.signedIn('w'.repeat(50)); // however much room her address wants
   await ada.goto(`/orders/${(await client.order((await forSale('Small Screen', 15)).id)).id}`);
   const below = async (name: 'timer' | 'navigation') => (await ada.page.getByRole(name).boundingBox())?.y ?? Infinity;
   for (const viewport of [{ width: 320, height: 568 }, { width: 568, height: 320 }]) {
     await ada.page.setViewportSize(viewport);
     expect(await below('timer'), JSON.stringify(viewport)).toBeLessThan((await below('navigation')) - 40);
+    expect(await ada.page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
   }
 });
