@@ -39,6 +39,14 @@ class Repeat(unittest.TestCase):
         self.assertIn("20 runs in all, 1 failed", ran.stdout)
         self.assertIn("it broke", ran.stderr)
 
+    def test_a_failure_counts_until_the_count_begins_anew_and_is_kept_even_then(self):
+        self.given("flaky", "if mkdir once; then echo 'it broke'; exit 1; fi")
+        self.assertEqual(self.repeat("2").returncode, 1)
+        self.assertEqual(self.repeat("4", "--go-on").returncode, 1)
+        self.assertEqual(self.repeat("4").returncode, 0)
+        [kept] = (self.folder / "out" / "earlier").iterdir()
+        self.assertIn("it broke", kept.read_text())
+
     def test_a_test_that_hangs_fails(self):
         self.given("hangs", "sleep 100", "TIMEOUT 1")
         self.assertEqual(self.repeat("1").returncode, 1)
