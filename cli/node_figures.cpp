@@ -296,6 +296,8 @@ std::vector<http::Figure> node_figures(const Runtime& runtime, const MarketGauge
       .gauge("usher_shards", "Shards of this data directory", runtime.shards.count())
       .gauge("usher_journal_failed", "1: no more writes, restart the node",
              g.journal_failed.load() ? 1 : 0)
+      .counter("usher_disk_reads_failed_total", "Reads that found damage, or that the disk refused",
+               journal.store().failed_reads().count)
       .gauge("usher_journal_bytes", "Size of the store", journal.store().approximate_bytes())
       .gauge("usher_disk_free_bytes", "Left for it on its disk", unknown ? 0 : disk.available)
       .gauge("usher_disk_bytes", "Size of that disk", unknown ? 0 : disk.capacity)

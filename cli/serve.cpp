@@ -217,7 +217,7 @@ void log_stop(int status, const Shop& shop, const NodePlace& place, const Rocksd
   if (shop.journal_has_failed())
     return log::error(
         "the journal failed: stopping, so that a restart finds out what is on the disk",
-        {{"why", store.failure().value_or("not by the disk")}});
+        {{"why", why_failed(store)}});
   log::error(
       "an actor failed that nothing goes on without: stopping, so that a restart begins "
       "from the journal");

@@ -17,6 +17,12 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} has {{ $value | humanizePercentage }} left"
           action: "Make space before it is full, as the node ends then: old backups lie in DATA.backups."
+      - alert: UsherDataUnreadable
+        expr: usher_disk_reads_failed_total > 0
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} can't read a part of its data"
+          action: "Its log names the file: operations.md, When data can't be read."
       - alert: UsherCertificateEnds
         expr: usher_certificate_ends_seconds > 0 and usher_certificate_ends_seconds - time() < 7 * 86400
         labels: {severity: page}

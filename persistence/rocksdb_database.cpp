@@ -29,12 +29,14 @@ constexpr std::size_t deletions_max = 512;
 
 // A failed flush or compaction: RocksDB refuses writes from then on, and so do we, until a restart.
 struct StopOnBackgroundError final : rocksdb::EventListener {
-  explicit StopOnBackgroundError(std::shared_ptr<FirstFailure> failure)
-      : first_failure(std::move(failure)) {}
+  StopOnBackgroundError(std::shared_ptr<FirstFailure> failure, std::shared_ptr<ReadFailures> reads)
+      : first_failure(std::move(failure)), read_failures(std::move(reads)) {}
   void OnBackgroundError(rocksdb::BackgroundErrorReason, rocksdb::Status* status) override {
+    if (status->IsCorruption()) read_failures->count_if_failed(*status);
     first_failure->set(status->ToString());
   }
   std::shared_ptr<FirstFailure> first_failure;
+  std::shared_ptr<ReadFailures> read_failures;
 };
 
 // Reading alone must not leave even a log file behind.
@@ -104,7 +106,8 @@ bool is_looked_up_by_key(Family family) {
 
 rocksdb::DBOptions database_options(const std::filesystem::path& folder,
                                     const RocksdbOptions& options, OpenMode mode,
-                                    const std::shared_ptr<FirstFailure>& first_failure) {
+                                    const std::shared_ptr<FirstFailure>& first_failure,
+                                    const std::shared_ptr<ReadFailures>& read_failures) {
   rocksdb::DBOptions db;
   db.avoid_flush_during_shutdown = true;  // ~RocksdbDatabase has decided whether
   db.create_if_missing = db.create_missing_column_families = mode == OpenMode::create;
@@ -128,7 +131,7 @@ rocksdb::DBOptions database_options(const std::filesystem::path& folder,
     db.info_log = std::make_shared<SilentLogger>();
   } else {
     db.info_log = std::make_shared<LossyLogger>(folder, options);
-    db.listeners.push_back(std::make_shared<StopOnBackgroundError>(first_failure));
+    db.listeners.push_back(std::make_shared<StopOnBackgroundError>(first_failure, read_failures));
   }
   return db;
 }
@@ -184,7 +187,7 @@ rocksdb::ColumnFamilyOptions redo_options(const RocksdbOptions& options) {
 
 void RocksdbDatabase::abandon() {
   rocksdb::CancelAllBackgroundWork(db.get(), /*wait=*/true);
-  lock_keeper->unlock();
+  lock_keeper->let_go();
   // Reachable for ever: nothing that has been forgotten.
   struct Abandoned {
     std::unique_ptr<rocksdb::DB> db;
@@ -225,7 +228,8 @@ tl::expected<std::shared_ptr<RocksdbDatabase>, std::string> open_rocksdb(
   families.emplace_back(rocksdb::kDefaultColumnFamilyName, rocksdb::ColumnFamilyOptions{});
 
   auto database = std::make_shared<RocksdbDatabase>();
-  rocksdb::DBOptions db_options = database_options(folder, options, mode, first_failure);
+  rocksdb::DBOptions db_options =
+      database_options(folder, options, mode, first_failure, database->read_failures);
   database->env = options.env != nullptr ? options.env : rocksdb::Env::Default();
   database->lock_keeper = std::make_shared<LockKeeper>(database->env->GetFileSystem());
   database->own_env = rocksdb::NewCompositeEnv(database->lock_keeper);

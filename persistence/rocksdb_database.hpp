@@ -8,6 +8,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <shared_mutex>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -39,7 +40,25 @@ class FirstFailure {
   std::optional<std::string> reason_;
 };
 
-// Hands everything on, and knows RocksDB's own lock of its folder.
+// Of readers, and of RocksDB's background. Any thread.
+class ReadFailures {
+ public:
+  void count_if_failed(const rocksdb::Status& read) {
+    if (read.ok() || read.IsNotFound() || read.IsIncomplete()) return;
+    const std::lock_guard lock{mutex_};
+    if (failed_.count++ == 0) failed_.first = read.ToString();
+  }
+  [[nodiscard]] FailedReads get() const {
+    const std::lock_guard lock{mutex_};
+    return failed_;
+  }
+
+ private:
+  mutable std::mutex mutex_;
+  FailedReads failed_;
+};
+
+// Hands everything on, and knows RocksDB's own lock of its folder. Without that nothing is deleted.
 class LockKeeper final : public rocksdb::FileSystemWrapper {
  public:
   using FileSystemWrapper::FileSystemWrapper;
@@ -55,12 +74,24 @@ class LockKeeper final : public rocksdb::FileSystemWrapper {
     lock_ = nullptr;
     return FileSystemWrapper::UnlockFile(lock, options, debug);
   }
-  void unlock() {
+  rocksdb::IOStatus DeleteFile(const std::string& name, const rocksdb::IOOptions& options,
+                               rocksdb::IODebugContext* debug) override {
+    const std::shared_lock deleting{mutex_};
+    if (has_let_go_) return rocksdb::IOStatus::OK();  // whoever opens it next does
+    return FileSystemWrapper::DeleteFile(name, options, debug);
+  }
+  // For a database that is not closed. RocksDB can't be told to stop deleting old files, and their
+  // names may be somebody else's from now on.
+  void let_go() {
+    const std::lock_guard nobody_deletes{mutex_};
+    has_let_go_ = true;
     if (lock_ != nullptr) (void)UnlockFile(lock_, {}, nullptr);
   }
 
  private:
   rocksdb::FileLock* lock_ = nullptr;  // by the thread that opens and closes
+  std::shared_mutex mutex_;            // guards the next one
+  bool has_let_go_ = false;
 };
 
 struct RocksdbDatabase {
@@ -88,6 +119,7 @@ struct RocksdbDatabase {
   std::unique_ptr<rocksdb::DB> db;
   std::vector<rocksdb::ColumnFamilyHandle*> handles;  // by Family, then redo and RocksDB's default
   rocksdb::ColumnFamilyHandle* redo = nullptr;        // one of them
+  const std::shared_ptr<ReadFailures> read_failures = std::make_shared<ReadFailures>();
 };
 
 enum class OpenMode { read_only, existing, create };

@@ -104,15 +104,23 @@ bool still_has(const RocksdbDatabase& database, const RecoveredRedo& redo) {
          applied.value_or(RedoEnd{}) == redo.applied;
 }
 
-// What of it is to be applied, and what waits. The entries go.
-RedoStart start_of(const RocksdbDatabase& database, RecoveredRedo& redo) {
+// What of it is to be applied, and what waits. The entries go. What can't be read must not be taken
+// for what is not there: entries would be applied twice.
+tl::expected<RedoStart, std::string> start_of(const RocksdbDatabase& database,
+                                              RecoveredRedo& redo) {
   const std::uint64_t feed_end = redo.applied.newest ? redo.applied.newest->seq : 0;
-  return plan_start(redo.applied.number, feed_end, std::move(redo.entries),
-                    [&](Family family, const std::string& key) -> std::optional<std::string> {
-                      std::string value;
-                      const auto read = database.db->Get({}, database.family(family), key, &value);
-                      return read.ok() ? std::optional{std::move(value)} : std::nullopt;
-                    });
+  rocksdb::Status failed;
+  auto start = plan_start(redo.applied.number, feed_end, std::move(redo.entries),
+                          [&](Family family, const std::string& key) -> std::optional<std::string> {
+                            std::string value;
+                            const auto read =
+                                database.db->Get({}, database.family(family), key, &value);
+                            if (!read.ok() && !read.IsNotFound()) failed = read;
+                            return read.ok() ? std::optional{std::move(value)} : std::nullopt;
+                          });
+  if (!failed.ok())
+    return tl::unexpected("where the shards end can't be read: " + failed.ToString());
+  return start;
 }
 
 AckedBound bound_of(const RedoEnd& end) { return {end.number, end.newest}; }
@@ -160,6 +168,7 @@ class RocksdbCursor final : public Cursor {
     if (!range_.upper.empty()) options.iterate_upper_bound = &upper_;
     at_.reset(database_->db->NewIterator(options, database_->family(family)));
   }
+  ~RocksdbCursor() override { database_->read_failures->count_if_failed(at_->status()); }
   // Reads; the view is that of the constructor.
   void start() {
     if (range_.direction == Direction::ascending)
@@ -208,6 +217,7 @@ tl::expected<std::optional<std::string>, StorageError> read_one(
   rocksdb::PinnableSlice value;
   const rocksdb::Status read =
       database.db->Get(options, database.family(family), slice(key), &value);
+  database.read_failures->count_if_failed(read);
   if (read.IsNotFound()) return std::nullopt;
   if (!read.ok()) return tl::unexpected(error_of(read));
   // RocksDB 7.8 answers so, too, when it would have had to open a table (its pull request 12443).
@@ -363,7 +373,10 @@ tl::expected<void, std::string> RocksdbStore::open_to_read(const fs::path& data_
   if (!complete) loss_ = complete.error();
   if (redo.damage) loss_ = redo.damage;
   std::vector<std::string> committed;
-  for (auto& step : start_of(*database_, redo).steps) committed.push_back(std::move(step.entries));
+  if (auto start = start_of(*database_, redo))
+    for (auto& step : start->steps) committed.push_back(std::move(step.entries));
+  else
+    loss_ = start.error();
   if (!committed.empty()) overlay_ = std::make_shared<const RedoOverlay>(std::move(committed));
   if (!bound) loss_ = unusable(data_dir, bound.error());
   first_failure_->set("opened to read only");
@@ -411,11 +424,12 @@ tl::expected<void, std::string> RocksdbStore::open_to_write(const fs::path& data
   const bool is_known = checked->redo && still_has(*database_, *checked->redo);
   auto redo = is_known ? *std::move(checked->redo) : read_redo(*database_);
   if (redo.damage && !options.accept_loss) return tl::unexpected(*redo.damage);
-  behind_ = std::make_unique<WriteBehind>(*database_, redo.applied, options.write_behind);
   auto start = start_of(*database_, redo);
-  for (auto& step : start.steps) behind_->add(std::move(step.entries), step.done);
-  if (!start.steps.empty()) behind_->flush_soon();
-  waiting_ = std::move(start.waiting);
+  if (!start) return tl::unexpected(start.error() + advice(data_dir));
+  behind_ = std::make_unique<WriteBehind>(*database_, redo.applied, options.write_behind);
+  for (auto& step : start->steps) behind_->add(std::move(step.entries), step.done);
+  if (!start->steps.empty()) behind_->flush_soon();
+  waiting_ = std::move(start->waiting);
   if (redo.damage) {
     auto passed = pass_damage(redo.end, redo.last);
     if (!passed) return passed;
@@ -559,6 +573,8 @@ std::optional<NewestRecord> RocksdbStore::acknowledged() const {
 }
 
 std::optional<std::string> RocksdbStore::failure() const { return first_failure_->get(); }
+
+FailedReads RocksdbStore::failed_reads() const { return database_->read_failures->get(); }
 
 std::size_t RocksdbStore::changes_waiting() const { return behind_ ? behind_->waiting() : 0; }
 

@@ -106,6 +106,8 @@ class RocksdbStore final : public Store {
   std::unique_ptr<Moment> moment() const override;
   std::optional<NewestRecord> acknowledged() const override;
   std::optional<std::string> failure() const override;
+  FailedReads failed_reads() const override;
+  std::optional<std::string> damage() const override;
   std::size_t changes_waiting() const override;  // those that are not in their families yet
   std::uint64_t approximate_bytes() const override;
   // Nothing had ever been acknowledged in this directory when it was opened.
@@ -121,9 +123,6 @@ class RocksdbStore final : public Store {
   // Opened to read only: why it must not be opened for writing; nullopt: all that was promised is
   // there.
   [[nodiscard]] const std::optional<std::string>& loss() const { return loss_; }
-  // Reads all tables whole, also what no scan reads of them: the filters by which a single key is
-  // looked for. In words, which of them is damaged; nullopt: none.
-  [[nodiscard]] std::optional<std::string> damage() const;
 
   // Adds a backup to the folder `dest`, while writing goes on; files that the last backup has
   // already are not copied again. Of those of the same origin beyond `kept_max` the oldest are

@@ -31,6 +31,12 @@ enum class StorageError {
 };
 [[nodiscard]] std::string_view name_of(StorageError error);
 
+// Reads that the disk has refused, or answered with something else than was written.
+struct FailedReads {
+  std::uint64_t count = 0;
+  std::string first;  // why, and of which file
+};
+
 // Where the newest record of a batch stands: in the feed, and in its shard.
 struct NewestRecord {
   std::uint64_t seq = 0;
@@ -127,6 +133,11 @@ class Store {
   [[nodiscard]] virtual std::optional<NewestRecord> acknowledged() const = 0;
   // Why writing has stopped, for logs and /readyz; nullopt while it works. Any thread.
   [[nodiscard]] virtual std::optional<std::string> failure() const = 0;
+  // Since it was opened. They stop nothing: what lies elsewhere can still be read. Any thread.
+  [[nodiscard]] virtual FailedReads failed_reads() const { return {}; }
+  // Reads everything whole, also what no scan reads, such as the filters by which a single key is
+  // looked for. In words, what is damaged; nullopt: nothing. Any thread; waits for the disk.
+  [[nodiscard]] virtual std::optional<std::string> damage() const { return std::nullopt; }
   // Changes that are durable, and for which a reader may have to wait a moment. Any thread.
   [[nodiscard]] virtual std::size_t changes_waiting() const { return 0; }
   // Rough bytes on disk (or in memory). Any thread.

@@ -11,6 +11,7 @@
 #include "actors/links/membership.hpp"
 #include "actors/links/past_file.hpp"
 #include "actors/links/shard_members.hpp"
+#include "actors/links/small_file.hpp"
 #include "actors/runtime/codec/forms.hpp"
 #include "actors/runtime/replicator.hpp"
 #include "base/bytes.hpp"
@@ -101,6 +102,21 @@ bool is_zone_name(std::string_view name) {
 
 bool is_removed(const Membership& membership) {
   return membership.node != 0 && place_at(membership.standing, membership.node).role == Role::gone;
+}
+
+// Left by a node that has ended because a read failed.
+fs::path mark_of_damage(const fs::path& data) { return data / "damaged"; }
+
+// Else it would lead again, fail again and end again, as often as it is started.
+tl::expected<void, std::string> check_is_mended(const fs::path& data, const Store& store) {
+  const fs::path mark = mark_of_damage(data);
+  if (std::error_code ignored; !fs::exists(mark, ignored)) return {};
+  const auto damage = store.damage();
+  if (!damage) return remove_file(mark);
+  return tl::unexpected("the data of this node is damaged: " + *damage +
+                        ". Start it with an empty directory and say `usher cluster replace`, as "
+                        "after a lost disk. If the others can't do without it, remove " +
+                        mark.string() + ": it then serves what it can read");
 }
 
 // As the directory has it; a directory that has none is new to clusters.
@@ -268,6 +284,8 @@ std::optional<std::string> why_not_alone(const fs::path& data) {
 tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
     caf::actor_system& system, const ClusterOptions& cluster, const fs::path& data,
     const Journal& journal, std::vector<Agreement> agreements) {
+  if (auto mended = check_is_mended(data, journal.store()); !mended)
+    return tl::unexpected(std::move(mended.error()));
   std::unique_ptr<ClusterPart> part{new ClusterPart};
   auto core = make_core(cluster);  // before an operator adds a node that can't take part
   if (!core) return tl::unexpected(core.error());
@@ -408,6 +426,20 @@ void ClusterPart::speak_for_itself(const Runtime& runtime) {
 
 void ClusterPart::note_majority() {
   if (!links_->not_joined_because()) had_majority_us_ = steady_us_of_machine();
+}
+
+// While it leads, its shards fail through every node, though the others have all of them whole.
+void ClusterPart::stand_aside_if_damaged(const Journal& journal) {
+  const FailedReads failed = journal.store().failed_reads();
+  if (failed.count == 0) return;
+  const bool ends_anyway = journal.store().failure().has_value();  // a merge of tables has found it
+  if (!ends_anyway &&
+      !can_be_spared(self_, votes_in_all(), links_->are_connected(), journal.shard_count()))
+    return;
+  log::error("this node ends, and leaves to the others what it can't read",
+             {{"why", failed.first}});
+  (void)has(replace_file(mark_of_damage(data_), failed.first + '\n'));
+  has_failed_.store(true);
 }
 
 // Who stays says so when none of its shards counts a leaving node any more.

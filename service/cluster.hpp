@@ -103,9 +103,10 @@ class ClusterPart {
     if (has_started_ && told_ != links_->cuts() + 1) tell_when_joined(node.runtime());
     if (has_started_) speak_for_itself(node.runtime());
     if (has_started_) comparison_->look(node.runtime());
+    stand_aside_if_damaged(node.runtime().journal);
   }
-  // End, and start again: it was forced, the disk has not taken what the others were to rely on, or
-  // the links are gone.
+  // End, and start again: it was forced, the disk has not taken what the others were to rely on or
+  // has lost what they still have, or the links are gone.
   [[nodiscard]] bool needs_restart() const {
     return is_forced() || has_failed_.load() || links_->has_failed();
   }
@@ -136,6 +137,7 @@ class ClusterPart {
   void tell_when_joined(const Runtime& runtime);
   void speak_for_itself(const Runtime& runtime);
   void note_majority();
+  void stand_aside_if_damaged(const Journal& journal);
   [[nodiscard]] std::optional<std::string> why_not_force() const;
   [[nodiscard]] bool begin_start(const Runtime& runtime);  // false: it has failed
   void keep_past();

@@ -58,6 +58,9 @@ tl::expected<OpenData, std::string> open_data(const std::filesystem::path& data,
   return OpenData{*std::move(store), *std::move(journal)};
 }
 
+// For the log of a node that ends with exit_needs_restart.
+[[nodiscard]] std::string why_failed(const Store& store);
+
 // Until SIGTERM or SIGINT (0), or until only a restart helps (3). `look` is called now and then,
 // and says whether the node can go on; `reload` is called on SIGHUP, if it is there.
 [[nodiscard]] int wait_until_over(Signals& signals, const RocksdbStore& store, Gauges& gauges,
@@ -97,7 +100,7 @@ int serve_to_the_end(Signals& signals, const OpenData& data, const NodePlace& pl
   }
   if (status == exit_needs_restart)
     log::error("the journal or an actor has failed: only a restart helps",
-               {{"why", data.store->failure().value_or("not by the disk")}});
+               {{"why", why_failed(*data.store)}});
   signals.begin_stop(status);
   front.stop();
   const bool finished = node.stop(signals.left_ms());

@@ -33,6 +33,17 @@ std::vector<std::size_t> votes_in_all(const std::vector<NodeFigures>& shown,
   return votes;
 }
 
+bool can_be_spared(NodeNumber node, const std::vector<std::size_t>& votes,
+                   const std::vector<bool>& are_connected, ShardNumber shard_count) {
+  std::size_t voters = 0, others_here = 0;
+  for (std::size_t i = 0; i < votes.size(); ++i) {
+    if (votes[i] == 0) continue;
+    ++voters;
+    if (i + 1 != node && are_connected[i] && votes[i] >= shard_count) ++others_here;
+  }
+  return 2 * others_here > voters;
+}
+
 // Who has not caught up yet can't stand in for the one that goes. Nor must that one be gone when a
 // shard that was about to give it a vote has done so: then it would be missed for ever.
 std::optional<std::string> why_not_remove(const Standing& standing, NodeNumber node,

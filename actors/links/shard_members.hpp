@@ -19,6 +19,10 @@ namespace usher {
 [[nodiscard]] std::vector<std::size_t> votes_in_all(const std::vector<NodeFigures>& shown,
                                                     const std::vector<bool>& are_connected);
 
+// Every shard has a majority of its votes at connected nodes other than that one.
+[[nodiscard]] bool can_be_spared(NodeNumber node, const std::vector<std::size_t>& votes,
+                                 const std::vector<bool>& are_connected, ShardNumber shard_count);
+
 // Why that node can't be told to leave now, in words; nullopt: as far as `votes` say, it can.
 [[nodiscard]] std::optional<std::string> why_not_remove(const Standing& standing, NodeNumber node,
                                                         const std::vector<std::size_t>& votes,

@@ -22,6 +22,7 @@ tests:
       - {series: 'usher_records_unlike_total{instance="a"}', values: '0x5 1x20'}
       - {series: 'usher_shards_without_leader{instance="a"}', values: '0x5 64x20'}
       - {series: 'usher_disk_free_bytes{instance="a"}', values: '500x5 50x20'}
+      - {series: 'usher_disk_reads_failed_total{instance="a"}', values: '0x5 1x20'}
       - {series: 'usher_disk_bytes{instance="a"}', values: '1000x25'}
       - {series: 'usher_certificate_ends_seconds{instance="a"}', values: '605400x25'}
       - {series: 'usher_certificate_ends_seconds{instance="without"}', values: '0x25'}
@@ -32,6 +33,7 @@ tests:
       - {series: 'usher_subscription_letters{instance="a", service="orders", subscription="replica"}', values: '0x5 2x20'}
     alert_rule_test:
       - {eval_time: 5m, alertname: UsherDown, exp_alerts: []}
+      - {eval_time: 5m, alertname: UsherDataUnreadable, exp_alerts: []}
       - {eval_time: 5m, alertname: UsherRemindersOverdue, exp_alerts: []}
       - {eval_time: 5m, alertname: UsherServerErrors, exp_alerts: []}
       - {eval_time: 5m, alertname: UsherFilesRunOut, exp_alerts: []}
@@ -51,6 +53,13 @@ tests:
             exp_annotations:
               summary: "a has found records that two nodes hold differently, or that can't be read any more"
               action: "Its log names the shard and the nodes: cluster.md, When nodes differ."
+      - eval_time: 6m
+        alertname: UsherDataUnreadable
+        exp_alerts:
+          - exp_labels: {instance: a, severity: page}
+            exp_annotations:
+              summary: "a can't read a part of its data"
+              action: "Its log names the file: operations.md, When data can't be read."
       - eval_time: 20m
         alertname: UsherNoLeader
         exp_alerts:

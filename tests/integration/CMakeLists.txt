@@ -40,6 +40,7 @@ if(TARGET usher_raft)
   integration(cluster TIMEOUT 900 SOURCES cluster_test.cpp cluster_away_test.cpp
               cluster_upgrade_test.cpp)
   integration(cluster_placement TIMEOUT 600 SOURCES cluster_placement_test.cpp)
+  integration(cluster_damage TIMEOUT 300 SOURCES cluster_damage_test.cpp)
   # COST: ctest begins with the longest, so that none is left alone at the end.
   set_tests_properties(integration_cluster PROPERTIES LABELS integration_cluster COST 260)
   # The next release, for upgrades. Beside the core of consensus.

@@ -16,6 +16,7 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/crowd.hpp"
 #include "tests/integration/support/server_process.hpp"
+#include "tests/support/damaged_tables.hpp"
 #include "tests/support/source_folder.hpp"
 
 using namespace usher::integration;
@@ -46,20 +47,26 @@ Used use(const fs::path& data, bool orderly) {
   return used;
 }
 
-void check_served(const fs::path& data, const Used& used) {
+void check_served(const fs::path& data, const Used& used,
+                  Unreadable unreadable = Unreadable::is_lost) {
   ServerProcess server{data};
   Client buyer{server.port(), "buyer"};
-  const auto ticket = buyer.get("/api/tickets/" + used.ticket).json();
-  CHECK(ticket.value("title", "") == "edited");
-  CHECK(ticket.value("version", -1) == 1);
-  auto status = [&](const std::string& id) {
-    return buyer.get("/api/orders/" + id).json().value("status", "none");
+  const auto check = [&](const std::string& target, const char* field, const Json& wanted) {
+    const auto answer = buyer.get(target);
+    CAPTURE(answer.text);
+    if (unreadable == Unreadable::is_allowed && (answer.status == 503 || answer.status == 0))
+      CHECK(server.logs("checksum mismatch"));
+    else
+      CHECK(answer.json().value(field, Json{}) == wanted);
   };
-  CHECK(status(used.live) == "created");
-  CHECK(status(used.cancelled) == "cancelled");
-  CHECK(status(used.complete) == "complete");
+  check("/api/tickets/" + used.ticket, "title", "edited");
+  check("/api/tickets/" + used.ticket, "version", 1);
+  check("/api/orders/" + used.live, "status", "created");
+  check("/api/orders/" + used.cancelled, "status", "cancelled");
+  check("/api/orders/" + used.complete, "status", "complete");
   server.terminate();
-  CHECK(server.wait() == 0);
+  // A merge of tables that comes upon the damage ends it.
+  CHECK((server.wait() == 0 || (unreadable == Unreadable::is_allowed && server.wait() == 3)));
 }
 
 // The newest file with this ending that has anything in it.
@@ -179,15 +186,41 @@ TEST_CASE("a flipped byte in what is on the disk is found, and never served in s
     CHECK(verified.status == 1);
     CHECK((verified.out + verified.err).size() > 20);
     try {
-      // If it starts, everything that was acknowledged has to be there.
-      { const ServerProcess server{data}; }
-      check_served(data, used);
+      // If it starts, everything that was acknowledged is there, or said to be unreadable.
+      check_served(data, used, ending == ".sst" ? Unreadable::is_allowed : Unreadable::is_lost);
     } catch (const std::runtime_error& refused) {
       const std::string why = refused.what();
       CAPTURE(why);
       CHECK(why.find("usher: ") != std::string::npos);
     }
   }
+}
+
+// It answered 503 for ever, and neither its log nor its figures said why.
+TEST_CASE("a node alone that can't read a part of its data says which, once, and serves the rest") {
+  const TempDir folder;
+  const auto used = use(folder / "data", true);
+  {
+    const ServerProcess server{folder / "data"};
+    REQUIRE(
+        eventually([&] { return usher::testing::has_merged_tables_of(folder / "data", "views"); }));
+  }
+  REQUIRE(usher::testing::flip_tables_of(folder / "data", "views") > 0);
+  ServerProcess server{folder / "data"};
+  Client visitor{server.port()};
+
+  for (int i = 0; i < 3; ++i) CHECK(visitor.get("/api/tickets").status == 503);
+  CHECK(visitor.get("/api/tickets/" + used.ticket).status == 200);
+  CHECK(server.logs("checksum mismatch"));
+  const auto figures =
+      visitor.get("/metrics", {{"Authorization", "Bearer " + std::string{operator_token}}}).text;
+  CHECK(figures.find("\nusher_disk_reads_failed_total ") != std::string::npos);
+  CHECK(figures.find("\nusher_disk_reads_failed_total 0\n") == std::string::npos);
+  server.terminate();
+  CHECK(server.wait() == 0);
+  const auto log = server.log();
+  CHECK(log.find(".sst") != std::string::npos);
+  CHECK(log.find("checksum mismatch") == log.rfind("checksum mismatch"));
 }
 
 TEST_CASE("export: every public event as a line of JSON, in order") {

@@ -194,6 +194,20 @@ TEST_CASE("given a node that is joining, then it can be removed when it is dead,
   CHECK_FALSE(why_not_remove(cluster.own, 4, votes, true));
 }
 
+TEST_CASE("a node can be spared when those that are here have a majority in every shard") {
+  const auto is_spared = [](std::vector<std::size_t> votes, std::vector<bool> are_connected) {
+    return can_be_spared(1, votes, are_connected, 64);
+  };
+  CHECK(is_spared({64, 64, 64}, {true, true, true}));
+  CHECK(is_spared({64, 64, 64, 64, 64}, {true, true, true, true, false}));
+  CHECK(is_spared({0, 64, 64, 64}, {true, true, true, false}));  // it has no vote
+  CHECK_FALSE(is_spared({64}, {true}));
+  CHECK_FALSE(is_spared({64, 64}, {true, true}));
+  CHECK_FALSE(is_spared({64, 64, 64}, {true, true, false}));
+  CHECK_FALSE(is_spared({64, 64, 63}, {true, true, true}));  // one is still joining
+  CHECK_FALSE(is_spared({0, 0, 0}, {true, true, true}));     // nobody leads yet
+}
+
 TEST_CASE("given all but one are drained, then somebody has to lead") {
   Three cluster;
   CHECK(cluster.change({What::drain, 1}) == "node 1");

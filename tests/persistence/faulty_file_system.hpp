@@ -5,8 +5,10 @@
 #include <rocksdb/file_system.h>
 
 #include <atomic>
+#include <chrono>
 #include <memory>
 #include <string>
+#include <thread>
 
 namespace usher {
 
@@ -21,7 +23,10 @@ enum class DiskFault {
   open_fails,    // no file for reading, and no directory
   rename_fails,
   delete_fails,
+  delete_is_slow,
 };
+
+inline constexpr std::chrono::milliseconds slow_delete{200};
 
 // What goes wrong with the files whose names end with `extension`. Any thread.
 struct DiskState {
@@ -123,6 +128,7 @@ class FaultyFileSystem final : public rocksdb::FileSystemWrapper {
                                rocksdb::IODebugContext* debug) override {
     if (state_->fails(DiskFault::delete_fails, name))
       return rocksdb::IOStatus::IOError("injected: delete " + name);
+    if (state_->fails(DiskFault::delete_is_slow, name)) std::this_thread::sleep_for(slow_delete);
     return FileSystemWrapper::DeleteFile(name, options, debug);
   }
 

@@ -5,6 +5,7 @@
 #include "persistence/verify.hpp"
 #include "tests/persistence/faulty_file_system.hpp"
 #include "tests/persistence/stores.hpp"
+#include "tests/support/eventually.hpp"
 #include "tests/support/remove_running.hpp"
 
 namespace usher {
@@ -160,6 +161,23 @@ TEST_CASE("a data directory that goes away ends writing, whatever is left of it"
     CHECK(disk.journal->read_stream(1, "s", 0, 100)->size() == 1);  // reads go on
     remove_running(disk.dir.string() + ".away");
   }
+}
+
+// RocksDB went on deleting old files by name, when the directory might be somebody else's already.
+TEST_CASE("a store that has failed and was closed touches its directory no more") {
+  FailingDisk disk{""};
+  disk.stop();
+  disk.state->fault = DiskFault::delete_is_slow;
+  disk.start();  // finds what the first has left, and has it deleted in the background
+  REQUIRE(testing::eventually([&] { return disk.state->name_faults > 0; }));
+  fs::remove(disk.dir / "lock");
+  disk.store->check_place();
+  disk.stop();
+
+  const auto files = [&] { return std::distance(fs::directory_iterator(disk.dir / "db"), {}); };
+  const auto at_the_end = files();
+  std::this_thread::sleep_for(3 * slow_delete);
+  CHECK(files() == at_the_end);
 }
 
 TEST_CASE("what is written after the directory has gone is never acknowledged, looked at or not") {

@@ -5,8 +5,10 @@
 #include <iterator>
 #include <map>
 
+#include "persistence/redo.hpp"
 #include "persistence/verify.hpp"
 #include "tests/persistence/stores.hpp"
+#include "tests/support/damaged_tables.hpp"
 
 namespace usher {
 namespace {
@@ -323,6 +325,17 @@ TEST_CASE("a flipped bit in a table is found by verify") {
   const auto report = verify(**store);
   REQUIRE_FALSE(report.is_clean());
   CHECK(mentions(text_of(report.findings[0]), "can't be read: corrupt"));
+}
+
+// It was taken for a shard that has nothing yet, whose entries are all to be applied.
+TEST_CASE("a start that can't read where a shard ends does not guess") {
+  Shop shop;
+  shop.journal.restart();
+  const std::string proposal = encode_proposal({}, {{.shard = 2, .term = 1}});
+  REQUIRE(shop.journal.place.store().log(proposal, std::nullopt).has_value());
+  CrashImage image{shop.journal.place.dir};
+  REQUIRE(testing::flip_tables_of(image.dir, "meta") > 0);
+  CHECK(mentions(image.refusal(), "where the shards end can't be read"));
 }
 
 // `usher verify` called a directory clean whose filter for single keys was damaged, and the next
