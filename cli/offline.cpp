@@ -171,7 +171,7 @@ int rebuild_in_shards(const std::filesystem::path& data, std::uint16_t shards,
   const auto journal = open_journal_of<TicketShop>(*store);
   if (!journal) return fail(journal.error());
   if (!*journal) return fail("nothing was ever written to " + data.string());
-  if ((*journal)->shard_count() == shards)
+  if ((*journal)->shard_count() == shards && !store->damage())
     return fail(data.string() + " has " + std::to_string(shards) + " shards already");
   // What waits for other nodes to agree counts for who is alone, as at a start.
   std::vector<LogPlace> ends;

@@ -1,4 +1,5 @@
 // Backups: a folder of incremental copies, each with the bound that it fulfils.
+#include <rocksdb/convenience.h>
 #include <rocksdb/env.h>
 #include <rocksdb/utilities/backup_engine.h>
 
@@ -174,6 +175,26 @@ std::uint64_t bytes_to_copy(rocksdb::DB& db, const fs::path& folder) {
   return bytes;
 }
 
+// RocksDB copies a table as it lies there. So those that this backup is the first to have are read
+// once: damaged ones would push out the good backups, night by night. nullopt: they are whole.
+std::optional<std::string> damage_brought_by(const rocksdb::BackupEngine& engine,
+                                             rocksdb::BackupID number, const fs::path& folder) {
+  std::vector<rocksdb::BackupInfo> all;
+  engine.GetBackupInfo(&all, /*include_file_details=*/true);
+  std::set<std::string> brought;
+  for (const auto& backup : all)
+    if (backup.backup_id == number)
+      for (const auto& file : backup.file_details)
+        if (file.relative_filename.ends_with(".sst")) brought.insert(file.relative_filename);
+  for (const auto& backup : all)
+    if (backup.backup_id != number)
+      for (const auto& file : backup.file_details) brought.erase(file.relative_filename);
+  for (const std::string& table : brought)
+    if (const auto read = rocksdb::VerifySstFileChecksum({}, {}, folder / table); !read.ok())
+      return read.ToString();
+  return std::nullopt;
+}
+
 // The one with that number, or the newest. An older one in place of a damaged one is the operator's
 // choice.
 tl::expected<BackupInfo, std::string> chosen_of(const std::vector<BackupInfo>& all,
@@ -238,6 +259,12 @@ tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
   const auto copied =
       engine.CreateNewBackupWithMetadata(options, database_->db.get(), bound, &number);
   if (!copied.ok()) return tl::unexpected("the backup failed: " + copied.ToString());
+  if (const auto damage = damage_brought_by(engine, number, dest)) {
+    const bool is_gone = engine.DeleteBackup(number).ok();
+    return tl::unexpected("the backup failed, as a table is damaged: " + *damage +
+                          (is_gone ? "" : ". Remove backup " + std::to_string(number)) +
+                          ". The earlier backups stay; `usher verify` says whether it is the data");
+  }
 
   const auto infos = infos_of(engine);
   BackupMade made;

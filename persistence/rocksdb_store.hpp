@@ -127,7 +127,8 @@ class RocksdbStore final : public Store {
   // Adds a backup to the folder `dest`, while writing goes on; files that the last backup has
   // already are not copied again. Of those of the same origin beyond `kept_max` the oldest are
   // removed, but never one that holds more than every newer one: whoever backs up two directories
-  // into one folder, or one that was set back, must not lose good backups by it. Any thread.
+  // into one folder, or one that was set back, must not lose good backups by it. Fails, and
+  // removes none, when a table that it copies is damaged. Any thread.
   [[nodiscard]] tl::expected<BackupMade, std::string> backup(const std::filesystem::path& dest,
                                                              unsigned kept_max = 7) const;
   // Oldest first. Changes nothing.

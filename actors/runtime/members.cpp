@@ -72,11 +72,19 @@ std::optional<MemberChange> change_in(const LoggedEntry& entry, ClusterId cluste
   return change && consensus::is_change(change->kind) ? std::move(change) : std::nullopt;
 }
 
-std::optional<Members> members_of(const Store& store, ShardNumber shard, ClusterId cluster) {
+tl::expected<std::optional<Members>, StorageError> read_members(const Store& store,
+                                                                ShardNumber shard,
+                                                                ClusterId cluster) {
   const auto stored = store.get(Family::meta, key_of(shard));
-  INVARIANT(stored.has_value());  // it was opened a moment ago
+  if (!stored) return tl::unexpected(stored.error());
   auto change = *stored ? read_value(**stored, cluster) : std::nullopt;
   return change ? std::optional{std::move(change->after)} : std::nullopt;
+}
+
+std::optional<Members> members_of(const Store& store, ShardNumber shard, ClusterId cluster) {
+  auto members = read_members(store, shard, cluster);
+  INVARIANT(members.has_value());
+  return *std::move(members);
 }
 
 void put_members(WriteBatch& batch, ShardNumber shard, const Members& members, ClusterId cluster) {
@@ -89,10 +97,11 @@ Replicas first_replicas(NodeNumber nodes) {
   return replicas;
 }
 
-// Where nothing has changed since the founding, it was not even made a learner yet.
+// Where nothing has changed since the founding, it was not even made a learner yet. Where that
+// can't be read, nobody knows.
 bool may_vote(const Store& store, ShardNumber shard_count, ClusterId cluster, ReplicaId replica) {
   for (ShardNumber shard = 0; shard < shard_count; ++shard) {
-    const auto members = members_of(store, shard, cluster);
+    const auto members = read_members(store, shard, cluster).value_or(std::nullopt);
     if (!members || has(members->voters, replica)) return true;
   }
   return false;

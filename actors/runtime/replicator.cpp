@@ -121,6 +121,9 @@ tl::expected<std::vector<Epoch>, StorageError> Replicator::lead(
 // The record is empty: its number says where the store ends.
 tl::expected<StorePast, StorageError> Replicator::begin_start(StorePast past, std::uint64_t id,
                                                               NodeStores stores) {
+  for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
+    if (const auto members = read_members(journal_.store(), shard, stores.cluster); !members)
+      return tl::unexpected(members.error());
   std::string record = encode_proposal({}, {});
   const auto number = journal_.sync(record);
   if (!number) return tl::unexpected(number.error());

@@ -13,6 +13,7 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/server_process.hpp"
 #include "tests/integration/support/taken_port.hpp"
+#include "tests/support/damaged_tables.hpp"
 
 using namespace usher::integration;
 namespace fs = std::filesystem;
@@ -365,6 +366,45 @@ TEST_CASE("only one command at a time makes a store in a folder") {
   }
   ::close(another);
   CHECK(run_usher({"restore", backups, made}).status == 0);
+}
+
+// It said "backed up", and after a week no backup was left that could be read.
+TEST_CASE("damaged data is not backed up, and pushes out no backup that is whole") {
+  const TempDir folder;
+  const auto data = folder / "data", backups = folder / "backups", made = folder / "made";
+  sell(data, 3);
+  REQUIRE(run_usher({"backup", data, "--to", backups}).status == 0);
+  sell(data, 3);
+  REQUIRE(usher::testing::flip_tables_of(data, "journal") > 0);
+
+  for (int night = 0; night < 2; ++night) {
+    const auto failed = run_usher({"backup", data, "--to", backups, "--keep", "1"});
+    CHECK(failed.status == 1);
+    CHECK_MESSAGE(failed.err.find("a table is damaged") != std::string::npos, failed.err);
+  }
+  CHECK(listed(backups).size() == 1);
+  CHECK(run_usher({"restore", backups, made}).status == 0);
+  CHECK(run_usher({"verify", made}).status == 0);
+}
+
+// It said "rebuilt", and the damage was still there.
+TEST_CASE("where only what is derived is damaged, the way that rebuild names loses nothing") {
+  for (const std::string family : {"views", "snapshots", "streams"}) {
+    CAPTURE(family);
+    const TempDir folder;
+    const auto data = folder / "data", made = folder / "made";
+    sell(data, 3);
+    const auto events = exported(data);
+    REQUIRE(usher::testing::flip_tables_of(data, family) > 0);
+
+    const auto refused = run_usher({"rebuild", data});
+    CHECK(refused.status == 1);
+    CHECK_MESSAGE(refused.err.find("--shards N --to NEW") != std::string::npos, refused.err);
+    const auto rebuilt = run_usher({"rebuild", data, "--shards", "64", "--to", made});
+    CHECK_MESSAGE(rebuilt.status == 0, rebuilt.err);
+    CHECK(run_usher({"verify", made}).status == 0);
+    CHECK(exported(made) == events);
+  }
 }
 
 // A folder that was copied half gave yesterday's shop, with status 0.

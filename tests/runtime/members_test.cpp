@@ -7,6 +7,8 @@
 #include <string>
 
 #include "persistence/memory_store.hpp"
+#include "tests/persistence/stores.hpp"
+#include "tests/support/damaged_tables.hpp"
 
 using namespace usher;
 
@@ -132,4 +134,18 @@ TEST_CASE("given one of the first nodes leaves, then it votes until no shard nee
   without_third(1);
   CHECK_FALSE(may_vote(store, shards, cluster, 3));
   CHECK(may_vote(store, shards, cluster, 2));
+}
+
+TEST_CASE("given members that can't be read, then who leaves may still vote") {
+  constexpr ClusterId cluster = 5;
+  DiskPlace place;
+  WriteBatch batch;
+  put_members(batch, 0, {.voters = {1, 2}, .learners = {}}, cluster);
+  REQUIRE(place.store().write(batch).has_value());
+  REQUIRE_FALSE(may_vote(place.store(), 1, cluster, 3));
+  place.close();
+  REQUIRE(testing::flip_tables_of(place.dir, "meta") > 0);
+  place.open();
+  CHECK(read_members(place.store(), 0, cluster) == tl::unexpected(StorageError::corrupt));
+  CHECK(may_vote(place.store(), 1, cluster, 3));
 }

@@ -67,6 +67,12 @@ template <class App>
 tl::expected<std::uint64_t, std::string> rebuild_all(
     Store& store, ReplayOf<App>& replay,
     OfflineProgress progress = [](std::uint64_t, std::uint64_t) {}) {
+  // What can't be read can't be thrown away either, and would stay beside what is made.
+  if (const auto damage = store.damage())
+    return tl::unexpected(
+        "nothing was rebuilt, as a table is damaged: " + *damage +
+        ". If the events are whole, `usher rebuild DATA --shards N --to NEW` makes "
+        "a new directory of them; if not, restore a backup");
   bool written = true;
   VerifyOptions options;
   options.visit = [&](const Record& record) { replay.see(record); };
