@@ -128,7 +128,8 @@ class FaultyFileSystem final : public rocksdb::FileSystemWrapper {
                                rocksdb::IODebugContext* debug) override {
     if (state_->fails(DiskFault::delete_fails, name))
       return rocksdb::IOStatus::IOError("injected: delete " + name);
-    if (state_->fails(DiskFault::delete_is_slow, name)) std::this_thread::sleep_for(slow_delete);
+    if (state_->fails(DiskFault::delete_is_slow, name))
+      std::this_thread::sleep_for(slow_delete);  // the disk takes its time
     return FileSystemWrapper::DeleteFile(name, options, debug);
   }
 

@@ -176,7 +176,7 @@ TEST_CASE("a store that has failed and was closed touches its directory no more"
 
   const auto files = [&] { return std::distance(fs::directory_iterator(disk.dir / "db"), {}); };
   const auto at_the_end = files();
-  std::this_thread::sleep_for(3 * slow_delete);
+  std::this_thread::sleep_for(3 * slow_delete);  // what was still to be deleted would be by now
   CHECK(files() == at_the_end);
 }
 

@@ -44,4 +44,4 @@ export class Client {
 export const password = 'pass word';
 
 let people = 0;
-export const newEmail = (name: string) => `${name}.${Date.now().toString(36)}.${++people}@example.com`;
+export const newEmail = (name: string) => `${name}.${++people}@example.com`;
