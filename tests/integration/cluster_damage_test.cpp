@@ -61,7 +61,7 @@ struct DamagedShop : Shop {
 
 }  // namespace
 
-// It went on to lead, and its shards were 503 through every node.
+// It stayed, and said nothing of it.
 TEST_CASE("a node that can't read its data leaves the shop to the others, until it is replaced") {
   auto found_by = FoundBy::reader;
   SUBCASE("a reader finds it") {}
