@@ -368,7 +368,7 @@ TEST_CASE("only one command at a time makes a store in a folder") {
   CHECK(run_usher({"restore", backups, made}).status == 0);
 }
 
-// It said "backed up", and after a week no backup was left that could be read.
+// It said "backed up", and removed the backup that could be read.
 TEST_CASE("damaged data is not backed up, and pushes out no backup that is whole") {
   const TempDir folder;
   const auto data = folder / "data", backups = folder / "backups", made = folder / "made";
