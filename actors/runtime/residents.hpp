@@ -2,19 +2,27 @@
 // passivated least recently used first. Owned by the shard actor, which decides who comes in.
 #pragma once
 
+#include <algorithm>
 #include <caf/event_based_actor.hpp>
 #include <functional>
 #include <limits>
 #include <list>
+#include <optional>
 #include <unordered_map>
 #include <utility>
 #include <variant>
+#include <vector>
 
 #include "actors/runtime/aggregate_actor.hpp"
 #include "actors/runtime/messages.hpp"
 #include "base/invariant.hpp"
 
 namespace usher {
+
+struct UsedActor {
+  DurationMs used = 0;  // last, by steady time
+  caf::actor actor;
+};
 
 // A resident is at the door (its messages wait until the shard has room for it), inside, told to
 // leave (when it is idle; it is asked as before until then), or leaving (what comes waits for its
@@ -46,7 +54,7 @@ class Residents {
     }
     resident.used = now;
     if (!resident.is_told) order_.splice(order_.end(), order_, resident.position);
-    home_->parent->send(resident.actor, std::move(message));
+    hand_in(resident, std::move(message));
     return false;
   }
 
@@ -62,8 +70,7 @@ class Residents {
       away_.erase(away);
     }
     for (auto& message : std::exchange(resident.held, {}))
-      std::visit([&](auto& each) { home_->parent->send(resident.actor, std::move(each)); },
-                 message);
+      std::visit([&](auto& each) { hand_in(resident, std::move(each)); }, message);
   }
 
   // It looks at nothing more.
@@ -113,14 +120,19 @@ class Residents {
     home_->runtime->gauges.passivations.fetch_add(1, std::memory_order_relaxed);
   }
 
+  // Those that may still owe an answer to a command.
   void tell_overdue(TimeMs now) {
-    for (auto& [key, resident] : residents_)
-      if (resident.actor) home_->parent->send(resident.actor, Notice{Overdue{now}});
+    for (auto& [key, resident] : residents_) {
+      if (!resident.last_deadline) continue;
+      home_->parent->send(resident.actor, Notice{Overdue{now}});
+      if (now > *resident.last_deadline) resident.last_deadline.reset();
+    }
   }
 
-  void tell_deposed() {
-    for (auto& [key, resident] : residents_)
-      if (resident.actor) home_->parent->send(resident.actor, Notice{Deposed{}});
+  // All that are inside, behind those that `actors` has.
+  void list(std::vector<UsedActor>& actors) const {
+    for (const auto& [key, resident] : residents_)
+      if (resident.actor) actors.push_back({resident.used, resident.actor});
   }
 
   // What is held here has not been looked at: past its deadline it is refused.
@@ -146,6 +158,13 @@ class Residents {
       it = it->second.actor ? std::next(it) : residents_.erase(it);
     }
   }
+  // The same for what one has left behind that has gone since. Not by looking at all of them again:
+  // of thousands that go one after the other, that takes seconds.
+  void close_behind(const Key& key) {
+    expire_away(std::numeric_limits<TimeMs>::max());
+    if (auto successor = residents_.extract(key))
+      refuse_held(successor.mapped(), Failure::unavailable, std::numeric_limits<TimeMs>::max());
+  }
 
  private:
   struct Resident {
@@ -153,6 +172,7 @@ class Residents {
     DurationMs used = 0;   // by steady time
     bool is_told = false;  // to leave: it does not stay, and is not in `order_`
     bool has_left = false;
+    std::optional<TimeMs> last_deadline;  // of its commands; nullopt: all of them are answered
     typename std::list<Key>::iterator position;
     std::list<Message> held;  // a list, as it is nearly always empty
   };
@@ -168,6 +188,15 @@ class Residents {
     ++inside_;
     home_->runtime->gauges.active_aggregates.fetch_add(1, std::memory_order_relaxed);
     home_->runtime->gauges.activations.fetch_add(1, std::memory_order_relaxed);
+  }
+
+  void hand_in(Resident& resident, Ask<A> ask) {
+    const TimeMs deadline = deadline_of(ask);
+    resident.last_deadline = std::max(resident.last_deadline.value_or(deadline), deadline);
+    home_->parent->send(resident.actor, std::move(ask));
+  }
+  void hand_in(Resident& resident, Get<A> get) {
+    home_->parent->send(resident.actor, std::move(get));
   }
 
   static TimeMs deadline_of(const Ask<A>& ask) { return ask.options.deadline; }

@@ -13,6 +13,7 @@
 #include <tuple>
 #include <type_traits>
 #include <utility>
+#include <vector>
 
 #include "actors/runtime/application.hpp"
 #include "actors/runtime/failures.hpp"
@@ -30,6 +31,8 @@ namespace detail {
 constexpr std::chrono::milliseconds shard_tick{1'000};
 // One in so many places is kept free for the next to come.
 constexpr std::size_t free_places_of = 16;
+// So many hear at a time that their shard is led here no longer.
+constexpr std::size_t dismissed_at_once = 32;
 
 template <class App>
 class Shard {
@@ -73,6 +76,7 @@ class Shard {
 
   void start(Epoch epoch) {
     to_open_ = epoch;
+    dismiss(to_dismiss_.size());  // now clients wait for it
     open_if_empty();
   }
 
@@ -89,10 +93,12 @@ class Shard {
     if (!std::exchange(is_open_, false) || stopping_) return;
     runtime_->epochs[number_].store(0);
     door_.clear();
-    each([](auto& residents) {
+    each([this](auto& residents) {
       residents.close();
-      residents.tell_deposed();
+      residents.list(to_dismiss_);
     });
+    std::ranges::stable_sort(to_dismiss_, {}, &UsedActor::used);
+    dismiss(dismissed_at_once);
     auto on_end = [this] {
       reminders_ = nullptr;
       open_if_empty();
@@ -100,6 +106,24 @@ class Shard {
     };
     self_->request(reminders_, caf::infinite, Stop{})
         .then([on_end](Stopped) { on_end(); }, [on_end](const caf::error&) { on_end(); });
+  }
+
+  // Those first that were used last, as they may be at work. All actors wait in one line for their
+  // turns: so the next ones are told when these have heard it, and whatever else this node has to
+  // do is not behind the end of hundreds of thousands.
+  void dismiss(std::size_t count) {
+    for (; count > 0 && !to_dismiss_.empty(); --count) {
+      const caf::actor resident = std::move(to_dismiss_.back().actor);
+      to_dismiss_.pop_back();
+      if (count > 1 || to_dismiss_.empty()) {
+        self_->send(resident, Notice{Deposed{}});
+        continue;
+      }
+      self_->request(resident, caf::infinite, Notice{Deposed{}})
+          .then([this] { dismiss(dismissed_at_once); },
+                [this](const caf::error&) { dismiss(dismissed_at_once); });
+    }
+    if (to_dismiss_.empty()) to_dismiss_.shrink_to_fit();
   }
 
   void open(Epoch epoch) {
@@ -134,7 +158,7 @@ class Shard {
     const auto key = gone.key;
     const bool has_successor = of<A>().on_gone(std::move(gone));
     if (stopping_ || !is_open_) {
-      of<A>().close();
+      of<A>().close_behind(key);
       open_if_empty();
       return finish_if_empty();
     }
@@ -263,6 +287,7 @@ class Shard {
   caf::actor reminders_;
   typename AllResidents<App>::template Tuple<Residents> residents_;
   std::deque<std::function<void()>> door_;  // those that wait to be let in
+  std::vector<UsedActor> to_dismiss_;       // of an epoch that is over; the last ones first
   bool is_open_ = false;
   bool stopping_ = false;
   bool ticks_ = false;

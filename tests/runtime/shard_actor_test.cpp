@@ -6,6 +6,7 @@
 #include <caf/event_based_actor.hpp>
 #include <caf/response_promise.hpp>
 #include <caf/send.hpp>
+#include <ctime>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -56,6 +57,14 @@ struct ShardSpec : Bench {
     else
       ++rejected;
   }
+  // One after the other, by reading them: none of them exists.
+  void wake(std::uint64_t first, std::uint64_t count) {
+    for (std::uint64_t number = first; number < first + count; ++number) {
+      get(number);
+      turns.run();
+    }
+  }
+  void depose() { caf::anon_send(node.runtime().shard_actors[0], Deposed{}); }
   void stop() {
     turns.system().spawn([this](caf::event_based_actor* self) {
       self->request(node.runtime().shard_actors[0], caf::infinite, Stop{}).then([this](Stopped) {
@@ -350,6 +359,82 @@ TEST_CASE("given a shard that is led again, then it opens when all of the former
   spec.get(1);
   spec.turns.run();
   CHECK(spec.rejected == 1);  // nothing was written
+}
+
+TEST_CASE("given many in memory, when their shard is deposed, then others need not wait for them") {
+  ShardSpec spec;
+  spec.node.start();
+  spec.wake(1, 1'000);
+  REQUIRE(spec.gauges.active_aggregates == 1'000);
+  (void)spec.turns.take_longest_line();
+  spec.depose();
+  spec.turns.run();
+  CHECK(spec.gauges.active_aggregates == 0);
+  CHECK(spec.turns.take_longest_line() < 100);
+}
+
+TEST_CASE("given many in memory that are at work, when deposed, then what waits there is refused") {
+  constexpr std::size_t busy = 200;
+  ShardSpec spec;
+  spec.node.start();
+  spec.turns.run();
+  HungJournal hung{spec};
+  for (int round = 0; round < 2; ++round) {  // one command is in flight, and one waits
+    for (std::uint64_t number = 1; number <= busy; ++number) spec.add(number, {1});
+    spec.turns.run();
+  }
+  spec.depose();
+  spec.turns.run();
+  CHECK(spec.failures == std::vector(busy, Failure::unavailable));
+}
+
+TEST_CASE(
+    "given many in memory, when their shard is deposed and led again at once, then it opens") {
+  ShardSpec spec;
+  spec.node.start();
+  spec.wake(1, 200);
+  spec.depose();
+  caf::anon_send(spec.node.runtime().shard_actors[0], Start{7});
+  spec.turns.run();
+  CHECK(spec.node.runtime().epochs[0] == 7);
+  spec.wake(1, 200);
+  CHECK(spec.rejected == 400);
+  CHECK(spec.gauges.active_aggregates == 200);
+}
+
+// Each that went had all others looked at: a node with 375,000 of them led nothing for half a
+// minute. In processor time, which others take nothing from; it was 70 times as much.
+TEST_CASE("given very many in memory, then it takes hardly more to end them than to wake them") {
+  ShardSpec spec;
+  spec.node.start();
+  const std::clock_t began = std::clock();
+  spec.wake(1, 20'000);
+  const std::clock_t woken = std::clock();
+  REQUIRE(spec.gauges.active_aggregates == 20'000);
+  spec.depose();
+  spec.turns.run();
+  CHECK(spec.gauges.active_aggregates == 0);
+  CHECK(std::clock() - woken < 10 * (woken - began));
+}
+
+// All were told each second. That took the time of those that a stalled node can still be read
+// from.
+TEST_CASE("given a stalled journal, then those are left in peace that owe no answer") {
+  ShardSpec spec;
+  spec.node.start();
+  spec.wake(1, 100);
+  for (std::uint64_t number = 101; number <= 200; ++number) spec.add(number, {1});
+  spec.turns.run();
+  HungJournal hung{spec};
+  spec.add(201, {1});
+  spec.turns.run();
+  spec.gauges.commit_began_ms = 1;
+  for (int i = 0; i < 20; ++i) spec.turns.pass(1'000);
+  CHECK(spec.failures == std::vector{Failure::unknown});
+  (void)spec.turns.take_longest_line();
+  spec.turns.pass(1'000);
+  CHECK(spec.turns.take_longest_line() < 10);
+  CHECK(spec.gauges.active_aggregates == 201);
 }
 
 // Whoever is inside waits for the disk: nobody goes, so nobody comes in.

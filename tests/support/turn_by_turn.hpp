@@ -1,6 +1,7 @@
 // Actors on the test's own thread: nothing runs until the test says so, and time stands still.
 #pragma once
 
+#include <algorithm>
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
 #include <caf/exit_reason.hpp>
@@ -31,10 +32,13 @@ class TurnByTurn {
   // Until nobody has a message; timers do not fire.
   void run() {
     while (!scheduler_.jobs.empty()) {
-      know_all();
+      know(scheduler_.jobs.front());
+      longest_line_ = std::max(longest_line_, scheduler_.jobs.size());
       scheduler_.run_once();
     }
   }
+  // The most actors that have waited for their turns at one time, since the last call.
+  [[nodiscard]] std::size_t take_longest_line() { return std::exchange(longest_line_, 0); }
   // Time passes, timers fire, and everybody has their turns.
   void pass(DurationMs ms) {
     clock_.now += ms * 1000;
@@ -48,7 +52,7 @@ class TurnByTurn {
   void end_all() {
     scheduler_.clock().cancel_all();
     for (bool is_any_left = true; std::exchange(is_any_left, false);) {
-      know_all();
+      for (auto* job : scheduler_.jobs) know(job);
       const auto all = known_;
       for (const auto& each : all) {
         auto* actor =
@@ -65,9 +69,8 @@ class TurnByTurn {
   }
 
  private:
-  void know_all() {
-    for (auto* job : scheduler_.jobs)
-      if (auto* actor = dynamic_cast<caf::scheduled_actor*>(job)) known_.emplace(actor->ctrl());
+  void know(caf::resumable* job) {
+    if (auto* actor = dynamic_cast<caf::scheduled_actor*>(job)) known_.emplace(actor->ctrl());
   }
 
   struct Config : caf::actor_system_config {
@@ -86,6 +89,7 @@ class TurnByTurn {
   caf::actor_system system_;
   caf::scheduler::test_coordinator& scheduler_;
   std::set<caf::strong_actor_ptr> known_;  // that have had a turn
+  std::size_t longest_line_ = 0;
 };
 
 }  // namespace usher::testing
