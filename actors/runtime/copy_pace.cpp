@@ -7,7 +7,9 @@
 namespace usher {
 namespace {
 
-// The places between a time and one that is half as long again.
+// Places above what is usual: up to a fifth longer is no difference, beyond half as long again is
+// too much.
+constexpr std::size_t no_longer = 1;
 constexpr std::size_t half_as_long_again = 2;
 
 }  // namespace
@@ -32,26 +34,44 @@ std::size_t CopyPace::p99() const {
 void CopyPace::gave(std::size_t bytes) {
   credit_ -= static_cast<std::int64_t>(bytes);
   has_given_ = true;
+  calm_from_ = ticks_ + options_.calm_after;
 }
 
 void CopyPace::tick(std::size_t led, std::size_t shards) {
   credit_ = std::min(credit_ + rate_, rate_);
   if (++ticks_ % options_.window != 0) return;
   const auto part = static_cast<std::int64_t>(std::max<std::size_t>(led, 1));
-  end_window(options_.bytes_min * part / static_cast<std::int64_t>(shards));
-}
-
-// One window is a small sample, so what is usual follows slowly.
-void CopyPace::end_window(std::int64_t rate_min) {
+  const auto part_of = [&](std::int64_t all) {
+    return all * part / static_cast<std::int64_t>(shards);
+  };
   const std::size_t now = p99();
-  if (!has_given_ && now > 0)
-    usual_ = usual_ == 0 ? now : (3 * usual_ + now + 2) / 4;
-  else if (has_given_ && usual_ > 0 && now > usual_ + half_as_long_again)
-    rate_ = std::max(rate_ / 2, rate_min);
-  else if (has_given_)
-    rate_ = std::min(rate_ + rate_ / 4, options_.bytes_max);
+  if (has_given_) {
+    adapt(now, part_of(options_.bytes_min));
+  } else if (ticks_ >= calm_from_) {
+    learn(now);
+    rate_ = part_of(options_.bytes_first);
+  }
   times_ = {};
   has_given_ = false;
+}
+
+// Of the good seconds: one in which tables are compacted is no licence for copies to do the same.
+void CopyPace::learn(std::size_t now) {
+  if (now == 0) return;
+  if (usual_ == 0)
+    usual_ = now;
+  else
+    usual_ = now > usual_ ? usual_ + 1 : (usual_ + now) / 2;
+}
+
+void CopyPace::adapt(std::size_t now, std::int64_t rate_min) {
+  if (now == 0)  // nobody writes
+    rate_ *= 2;
+  else if (usual_ == 0 || now <= usual_ + no_longer)
+    rate_ += rate_ / 4;
+  else if (now > usual_ + half_as_long_again)
+    rate_ /= 2;
+  rate_ = std::clamp(rate_, rate_min, options_.bytes_max);
 }
 
 }  // namespace usher

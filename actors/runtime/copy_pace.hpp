@@ -1,9 +1,9 @@
 // How fast copies of shards leave a node (copies.hpp). Whoever reads, sends and takes them in needs
 // processors, disks and links that clients need, too. How much is left shows in how long these
-// wait: so copies go faster until the p99 of this node's appends is half as long again as it is
-// without copies, and then at half the rate. They never stop, or a node that joins a busy cluster
-// would never have joined. The least rate is that of all nodes together: each has the part of it
-// that it has of the leads.
+// wait: so copies go faster while the p99 of this node's appends is what it is without copies, and
+// at half the rate when it is half as long again. They never stop, or a node that joins a busy
+// cluster would never have joined. The first and the least rate are those of all nodes together:
+// each has the part of them that it has of the leads.
 //
 // Belongs to the journal's actor. One thread.
 #pragma once
@@ -15,10 +15,13 @@
 namespace usher {
 
 struct CopyPaceOptions {  // by ticks of the replicator, 20 a second
-  std::int64_t bytes_min = 100 << 10;
-  std::int64_t bytes_first = 200 << 10;
+  std::int64_t bytes_min = 120 << 10;
+  std::int64_t bytes_first = 240 << 10;
   std::int64_t bytes_max = 1'600 << 10;
   std::uint64_t window = 20;  // in which the p99 is taken
+  // So long after its last piece a node takes what it sees for usual: until then others may be
+  // giving theirs, to the same node.
+  std::uint64_t calm_after = 300;
 };
 
 class CopyPace {
@@ -41,15 +44,17 @@ class CopyPace {
   static constexpr std::size_t places = 128;
   [[nodiscard]] static std::size_t place_of(std::int64_t us);
   [[nodiscard]] std::size_t p99() const;  // its place; 0: there were no appends
-  void end_window(std::int64_t rate_min);
+  void learn(std::size_t now);
+  void adapt(std::size_t now, std::int64_t rate_min);
 
   const CopyPaceOptions options_;
   std::int64_t rate_;
   std::int64_t credit_;
   std::array<std::uint32_t, places> times_{};  // of this window
   std::uint64_t ticks_ = 0;
-  bool has_given_ = false;  // in this window
-  std::size_t usual_ = 0;   // place of the p99 without copies; 0: not known
+  std::uint64_t calm_from_ = 0;  // tick
+  bool has_given_ = false;       // in this window
+  std::size_t usual_ = 0;        // place of the p99 without copies; 0: not known
 };
 
 }  // namespace usher

@@ -72,3 +72,44 @@ TEST_CASE("given three nodes that lead a third each, then together they go as sl
   }
   CHECK(pace.bytes_per_tick() == options.bytes_min / 3);
 }
+
+TEST_CASE("given three nodes that lead a third each, then together they begin as fast as one") {
+  CopyPace pace;
+  for (std::uint64_t tick = 0; tick < options.window; ++tick) pace.tick(20, 60);
+  CHECK(pace.bytes_per_tick() == options.bytes_first / 3);
+}
+
+// Clients waited for seconds, and copies went ever faster.
+TEST_CASE(
+    "given seconds in which other nodes give their copies, then these are not what is usual") {
+  CopyPace pace;
+  for (int second = 0; second < 5; ++second) pass_second(pace, 20'000, false);
+  for (int second = 0; second < 60; ++second) pass_second(pace, 60'000, second % 10 == 0);
+  CHECK(pace.bytes_per_tick() == options.bytes_min);
+}
+
+TEST_CASE("given some slow seconds before the first copy, then these are not what is usual") {
+  CopyPace pace;
+  for (int second = 0; second < 5; ++second) pass_second(pace, 20'000, false);
+  for (int second = 0; second < 3; ++second) pass_second(pace, 200'000, false);
+  for (int second = 0; second < 10; ++second) pass_second(pace, 80'000, true);
+  CHECK(pace.bytes_per_tick() == options.bytes_min);
+}
+
+TEST_CASE("given clients that wait somewhat longer, then copies go no faster and no slower") {
+  CopyPace pace;
+  pass_second(pace, 20'000, false);
+  for (int second = 0; second < 10; ++second) pass_second(pace, 27'000, true);
+  CHECK(pace.bytes_per_tick() == options.bytes_first);
+}
+
+TEST_CASE("given copies that went fast in a quiet night, then those of the next day begin slowly") {
+  CopyPace pace;
+  for (std::uint64_t tick = 0; tick < 4 * options.window; ++tick) {
+    pace.gave(1);
+    pace.tick();
+  }
+  REQUIRE(pace.bytes_per_tick() == options.bytes_max);
+  for (int second = 0; second < 60; ++second) pass_second(pace, 20'000, false);
+  CHECK(pace.bytes_per_tick() == options.bytes_first);
+}
