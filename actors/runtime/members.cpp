@@ -81,12 +81,6 @@ tl::expected<std::optional<Members>, StorageError> read_members(const Store& sto
   return change ? std::optional{std::move(change->after)} : std::nullopt;
 }
 
-std::optional<Members> members_of(const Store& store, ShardNumber shard, ClusterId cluster) {
-  auto members = read_members(store, shard, cluster);
-  INVARIANT(members.has_value());
-  return *std::move(members);
-}
-
 void put_members(WriteBatch& batch, ShardNumber shard, const Members& members, ClusterId cluster) {
   batch.put(Family::meta, key_of(shard), value_of(cluster, no_change, 0, members));
 }

@@ -64,9 +64,6 @@ using ClusterId = std::uint64_t;
 // Of what is applied. nullopt: they have not changed since the cluster was founded.
 [[nodiscard]] tl::expected<std::optional<consensus::Members>, StorageError> read_members(
     const Store& store, ShardNumber shard, ClusterId cluster);
-// The same, for who has seen that they can be read (Replicator::begin_start).
-[[nodiscard]] std::optional<consensus::Members> members_of(const Store& store, ShardNumber shard,
-                                                           ClusterId cluster);
 // As part of a copy, which is of them, too.
 void put_members(WriteBatch& batch, ShardNumber shard, const consensus::Members& members,
                  ClusterId cluster);

@@ -67,9 +67,7 @@ consensus::Opening Replicator::opening_of(ShardNumber shard) const {
   // Also of who came later: at the beginning of the log there were the first nodes.
   for (consensus::ReplicaId node = alone; node <= std::max<NodeNumber>(options_.nodes, 1); ++node)
     opening.base.members.voters.push_back(node);
-  if (is_in_cluster())
-    if (auto members = members_of(journal_.store(), shard, stores_.cluster))
-      opening.base.members = *std::move(members);
+  if (const auto& members = groups_[shard].members_at_start) opening.base.members = *members;
   for (const LoggedEntry& entry : journal_.waiting(shard)) {
     const auto change = is_in_cluster() ? change_in(entry, stores_.cluster) : std::nullopt;
     opening.log.append(entry.index, entry.term, change ? change->kind : kind_of(entry.kind),
@@ -121,9 +119,11 @@ tl::expected<std::vector<Epoch>, StorageError> Replicator::lead(
 // The record is empty: its number says where the store ends.
 tl::expected<StorePast, StorageError> Replicator::begin_start(StorePast past, std::uint64_t id,
                                                               NodeStores stores) {
-  for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
-    if (const auto members = read_members(journal_.store(), shard, stores.cluster); !members)
-      return tl::unexpected(members.error());
+  for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard) {
+    auto members = read_members(journal_.store(), shard, stores.cluster);
+    if (!members) return tl::unexpected(members.error());
+    groups_[shard].members_at_start = *std::move(members);
+  }
   std::string record = encode_proposal({}, {});
   const auto number = journal_.sync(record);
   if (!number) return tl::unexpected(number.error());

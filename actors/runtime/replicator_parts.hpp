@@ -24,6 +24,7 @@ struct Replicator::Group {
     std::size_t append = 0;
     Outcome answer;  // if that entry is applied; but for its place in the feed
   };
+  std::optional<consensus::Members> members_at_start;  // nullopt: the founders
   bool is_open = false;
   bool is_leader = false;  // the core says so
   bool leads = false;      // and the first entry of that lead is applied, so all before it is

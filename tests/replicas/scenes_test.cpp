@@ -60,7 +60,7 @@ class Scene {
 
   Node& at(NodeNumber number) { return nodes_[number - 1u]; }
   [[nodiscard]] std::size_t voters_of(ShardNumber shard) {
-    const auto members = members_of(*at(leader_of(shard)).store, shard, cluster);
+    const auto members = read_members(*at(leader_of(shard)).store, shard, cluster).value();
     return members ? members->voters.size() : first_nodes;
   }
   // 0: nobody, as those see it who are there.

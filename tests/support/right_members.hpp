@@ -29,7 +29,7 @@ inline bool has_right_members(const MemoryDisk& disk, ShardNumber shard_count, C
     return ids;
   };
   for (ShardNumber shard = 0; shard < shard_count; ++shard) {
-    const auto members = members_of(store, shard, cluster).value_or(founders);
+    const auto members = read_members(store, shard, cluster).value().value_or(founders);
     if (sorted(members.voters) != sorted(wanted.voters) ||
         sorted(members.learners) != sorted(wanted.learners))
       return false;
