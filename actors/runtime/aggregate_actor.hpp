@@ -103,11 +103,19 @@ class AggregateHost {
     self_->request(readers, caf::infinite, std::move(job))
         .await(
             [this, then, otherwise](Recovered<A>& recovered) {
-              if (!recovered.outcome) return otherwise(Failure::unavailable);
+              if (!recovered.outcome) {
+                if (recovered.outcome.error() == StorageError::corrupt) note_damage();
+                return otherwise(Failure::unavailable);
+              }
               take_over(*recovered.outcome);
               then();
             },
             [otherwise](const caf::error&) { otherwise(Failure::overloaded); });
+  }
+
+  // Once, however often it is asked. (Its name may be somebody's address, so that is not said.)
+  void note_damage() {
+    if (!std::exchange(is_damaged_, true)) note_unreadable(runtime(), place_->shard);
   }
 
   void take_over(const Seen<A>& recovered) {
@@ -466,6 +474,7 @@ class AggregateHost {
   std::size_t solo_ = 0;     // so many commands are appended alone
   std::size_t reading_ = 0;  // so many reads wait to hear that they are fresh
   bool recovered_ = false;
+  bool is_damaged_ = false;  // and that was said
   bool leaving_ = false;
   bool deposed_ = false;
   bool left_ = false;

@@ -28,4 +28,12 @@ void note_failure(const Runtime& runtime, const char* who,
   note_failure(&runtime.gauges.failures, runtime.log, who, error);
 }
 
+void note_unreadable(const Runtime& runtime, ShardNumber shard) {
+  runtime.gauges.failures.fetch_add(1, std::memory_order_relaxed);
+  if (!runtime.log) return;
+  runtime.log("an aggregate of shard " + std::to_string(shard) +
+              " refuses all requests: its events are damaged, or of a newer program; "
+              "`usher verify` names them");
+}
+
 }  // namespace usher

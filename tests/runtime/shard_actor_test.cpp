@@ -8,6 +8,7 @@
 #include <caf/send.hpp>
 #include <ctime>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -31,7 +32,8 @@ struct ShardSpec : Bench {
               .options = options,
               .reminder_rules = {},
               .gauges = gauges,
-              .on_committed = {}},
+              .on_committed = {},
+              .log = [this](const std::string& line) { lines.push_back(line); }},
              {spawn_shard_actor<Counters>}),
         door(node.runtime(), 1) {}
   ~ShardSpec() { turns.end_all(); }
@@ -74,6 +76,7 @@ struct ShardSpec : Bench {
   }
   [[nodiscard]] std::size_t answered() const { return totals.size() + failures.size() + rejected; }
 
+  std::vector<std::string> lines;
   RuntimeNode node;
   Door door;
   std::size_t asked = 0, rejected = 0;
@@ -133,6 +136,28 @@ TEST_CASE("given commands for one aggregate, then they are decided in their orde
   spec.turns.run();
   CHECK(spec.totals == Totals{1, 3, 6, 6});
   CHECK(spec.rejected == 1);
+}
+
+TEST_CASE("given an event that can't be read, then its aggregate alone refuses, and that is said") {
+  ShardSpec spec;
+  spec.node.start();
+  spec.turns.run();
+  const Runtime& runtime = spec.node.runtime();
+  const NewRecord of_a_newer_program{999, 1, "?"};
+  Append append;
+  append.epoch = runtime.epochs[0];
+  append.streams.push_back({stream_of(ShardSpec::id(1)), 0, {of_a_newer_program}});
+  caf::anon_send(runtime.journal_actor, AppendRequest{std::move(append)});
+  spec.turns.run();
+  spec.get(1);
+  spec.add(1, {1});
+  spec.add(2, {5});
+  spec.turns.run();
+  CHECK(spec.failures == std::vector{Failure::unavailable, Failure::unavailable});
+  CHECK(spec.totals == Totals{5});
+  CHECK(spec.gauges.failures == 1);
+  REQUIRE(spec.lines.size() == 1);
+  CHECK(spec.lines[0].find("usher verify") != std::string::npos);
 }
 
 TEST_CASE("given the limit of aggregates in memory, when many more are asked, then it holds") {
