@@ -44,6 +44,18 @@ class UsherCluster(System):
         core = self.context.build / "libusher_raft.so"
         return None if core.exists() else f"{core} is not built: see ./dev build"
 
+    def fill(self, folder: Path, tickets: int) -> Path:
+        """Before the start: all nodes begin with one backup. Gives the file of the tickets' ids."""
+        scratch = self.context.scratch
+        alone, ids = Usher(self.context), scratch / "ids"
+        with alone.start(scratch):
+            loader.fill(self.context, alone, tickets, ids)
+        usher, backups = str(alone.program), str(scratch / "backups")
+        run_once([usher, "backup", str(scratch / "data"), "--to", backups])
+        for number in range(1, self.size + 1):
+            run_once([usher, "restore", backups, str(folder / f"node-{number}" / "data")])
+        return ids
+
     def launch(self, folder: Path) -> None:
         self.folder = folder
         self.start_nodes(self.nodes)
