@@ -37,6 +37,7 @@ MarketOptions runtime_options(const Config& config) {
   options.settle_retry_ms_max = config.payments.settle_retry_ms_max;
   options.reader_threads = config.readers.threads;
   options.reader_queue_max = config.readers.queue_max;
+  options.recovery_queue_max = config.actors.asks_in_flight_max;  // each needs one read at a time
   options.search_rows_max = config.readers.search_scan_rows_max;
   options.password_workers = config.accounts.password_workers;
   options.password_queue_max = config.accounts.password_queue_max;

@@ -136,7 +136,7 @@ struct ActorSettings {
 
 struct ReaderSettings {
   std::size_t threads = 2;
-  std::size_t queue_max = 1'024;
+  std::size_t queue_max = 4'096;
   std::size_t page_limit_default = 20;
   std::size_t page_limit_max = 200;
   std::size_t unpaged_limit = 10'000;

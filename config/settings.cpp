@@ -283,7 +283,8 @@ std::vector<Setting> all_settings() {
 
       count(SETTING(readers, threads), 1, 256, "Threads that read lists and histories from disk."),
       count(SETTING(readers, queue_max), 1, 1'000'000,
-            "Reads that wait for one. Past it: 503 with Retry-After."),
+            "Lists, histories and pages of the feed that wait for one. Past it: 503 with "
+            "Retry-After."),
       count(SETTING(readers, page_limit_default), 1, 10'000, "Rows of a page without ?limit=."),
       count(SETTING(readers, page_limit_max), 1, 10'000,
             "Largest ?limit=. The web page asks for 100."),

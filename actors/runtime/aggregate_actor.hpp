@@ -90,7 +90,8 @@ class AggregateHost {
 
   // await() leaves everything else in the mailbox meanwhile: nothing sees a half-recovered state.
   template <class Then>
-  void recover(const caf::actor& readers, Then then, std::function<void(Failure)> otherwise) {
+  void recover(const caf::actor& readers, TimeMs deadline, Then then,
+               std::function<void(Failure)> otherwise) {
     if (runtime().options.recover_from_memory) {
       const auto known =
           stored_aggregate<A>(runtime().journal, place_->shard, place_->key, Reach::memory);
@@ -99,10 +100,12 @@ class AggregateHost {
         return then();
       }
     }
-    auto job = recovery_job<A>(runtime().journal, place_->shard, place_->key);
+    if (now() > deadline) return otherwise(Failure::timed_out);
+    auto job = recovery_job<A>(runtime(), place_->shard, place_->key, deadline);
     self_->request(readers, caf::infinite, std::move(job))
         .await(
             [this, then, otherwise](Recovered<A>& recovered) {
+              if (recovered.is_late) return otherwise(Failure::timed_out);
               if (!recovered.outcome) {
                 if (recovered.outcome.error() == StorageError::corrupt) note_damage();
                 return otherwise(Failure::unavailable);
@@ -133,7 +136,7 @@ class AggregateHost {
       auto held = std::make_shared<Ask<A>>(std::move(ask));
       const auto& readers = held->options.is_duty ? runtime().duty : runtime().readers;
       return recover(
-          readers, [this, held] { enqueue(std::move(*held)); },
+          readers, held->options.deadline, [this, held] { enqueue(std::move(*held)); },
           [held](Failure failure) { refuse(held->done, failure); });
     }
     enqueue(std::move(ask));
@@ -144,7 +147,7 @@ class AggregateHost {
     if (must_recover()) {
       auto held = std::make_shared<Get<A>>(std::move(get));
       return recover(
-          runtime().readers, [this, held] { when_fresh(std::move(*held)); },
+          runtime().readers, held->deadline, [this, held] { when_fresh(std::move(*held)); },
           [held](Failure failure) { refuse(held->done, failure); });
     }
     when_fresh(std::move(get));

@@ -142,6 +142,7 @@ struct Due {
 template <class A>
 struct Recovered {
   tl::expected<Seen<A>, StorageError> outcome;  // version 0: does not exist
+  bool is_late = false;                         // nobody waits for it any more, so nothing was read
 };
 
 // Node -> shard, when everything is wired: begin, under this epoch, which is committed. Journal

@@ -5,13 +5,16 @@
 
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
+#include "actors/runtime/runtime.hpp"
 
 namespace usher {
 
+// Not behind `deadline`: so it is time that bounds the readers' line, however slow the disk is.
 template <class A>
-Job recovery_job(const Journal& journal, ShardNumber shard, typename A::Key key) {
-  return {[&journal, shard, key = std::move(key)] {
-    return caf::make_message(Recovered<A>{stored_aggregate<A>(journal, shard, key)});
+Job recovery_job(const Runtime& runtime, ShardNumber shard, typename A::Key key, TimeMs deadline) {
+  return {[&runtime, shard, key = std::move(key), deadline] {
+    if (runtime.clock.now_ms() > deadline) return caf::make_message(Recovered<A>{{}, true});
+    return caf::make_message(Recovered<A>{stored_aggregate<A>(runtime.journal, shard, key)});
   }};
 }
 

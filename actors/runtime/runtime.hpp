@@ -38,8 +38,9 @@ struct RuntimeOptions {
   DurationMs reminder_retry_ms_min = 1'000;     // repeated until the fact clears it,
   DurationMs reminder_retry_ms_max = 60'000;    // doubling up to this
   std::size_t reader_threads = 2;
-  std::size_t reader_queue_max = 1'024;  // jobs: past it overloaded
-  DurationMs job_ms_max = 300'000;       // of any worker: then the job is given up
+  std::size_t reader_queue_max = 4'096;  // lists, histories, pages of the feed: past it overloaded
+  std::size_t recovery_queue_max = 16'384;  // what asks need from the disk: likewise
+  DurationMs job_ms_max = 300'000;          // of any worker: then the job is given up
   std::size_t scheduler_threads = 2;
   std::size_t replicated_log_bytes_max = 64 << 20;  // kept in memory for other nodes that lag
   std::uint8_t spread_leads_at = 70;                // percent of a node's processors (homes.hpp)

@@ -31,7 +31,7 @@ RuntimeNode::RuntimeNode(caf::actor_system& system, RuntimeParts parts, Hosting 
                              {.name = name, .workers = workers, .queue_max = queue_max}, queue,
                              parts.log);
   };
-  runtime_.readers = pool("readers", options.reader_threads, options.reader_queue_max,
+  runtime_.readers = pool("readers", options.reader_threads, options.recovery_queue_max,
                           &runtime_.gauges.reader_queue);
   // Each aggregate in memory may be recovered once at a time, and each shard and the feed read one
   // page: their line is never full.

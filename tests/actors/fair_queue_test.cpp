@@ -85,7 +85,7 @@ TEST_CASE("a crowd that asks for lists holds up neither expiry nor anybody's com
   // One reader, which hangs: what the promises need has its own.
   MarketOptions options;
   options.reader_threads = 1;
-  options.reader_queue_max = 2;
+  options.reader_queue_max = options.recovery_queue_max = 2;
   options.recover_from_memory = false;  // every aggregate that comes back needs a reader
   options.active_aggregates_max = 64;
   options.passivate_idle_ms = 10;

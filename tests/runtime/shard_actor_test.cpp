@@ -138,6 +138,30 @@ TEST_CASE("given commands for one aggregate, then they are decided in their orde
   CHECK(spec.rejected == 1);
 }
 
+// More than 1,024 were refused, though it takes a moment to read them all.
+TEST_CASE("given a crowd that asks for aggregates of which none is in memory, then all are read") {
+  constexpr std::uint64_t crowd = 5'000;
+  RuntimeOptions options;
+  options.recover_from_memory = false;
+  ShardSpec spec{options};
+  spec.node.start();
+  spec.turns.run();
+  for (std::uint64_t number = 1; number <= crowd; ++number) spec.add(number, {1});
+  spec.turns.run();
+  CHECK(spec.totals.size() == crowd);
+}
+
+// Else a slow disk would work for minutes for clients that have left.
+TEST_CASE("given a command whose time has passed when a reader gets to it, then nothing is read") {
+  ShardSpec spec;
+  const CounterId id = ShardSpec::id(1);
+  const Job job = recovery_job<Counter>(spec.node.runtime(), 0, id, spec.now() + patience_ms);
+  const auto is_late = [&] { return job.run().get_as<Recovered<Counter>>(0).is_late; };
+  CHECK_FALSE(is_late());
+  spec.turns.jump(patience_ms + 1);
+  CHECK(is_late());
+}
+
 TEST_CASE("given an event that can't be read, then its aggregate alone refuses, and that is said") {
   ShardSpec spec;
   spec.node.start();

@@ -71,6 +71,7 @@ MarketOptions draw_options(test::Dice& dice) {
   options.reminder_page = one_of(dice, {1, 2, 5, 512});
   options.reader_threads = one_of(dice, {1, 2});
   options.reader_queue_max = one_of(dice, {1, 1'000, 1'000, 1'000, 1'000, 1'000});
+  options.recovery_queue_max = options.reader_queue_max;
   options.gateway_workers = one_of(dice, {1, 4});
   options.gateway_queue_max = one_of(dice, {1, 1'000});
   options.password_workers = 1;
