@@ -28,7 +28,7 @@ void note_failure(std::atomic<std::uint64_t>* count,
 void note_failure(const Runtime& runtime, const char* who,
                   const std::exception_ptr& error) noexcept;
 
-// Likewise: the events of one of the shard's aggregates are damaged, or not known to this program.
+// Counts and logs that the events of one of the shard's aggregates are damaged, or not known here.
 void note_unreadable(const Runtime& runtime, ShardNumber shard);
 
 // `who` has static storage.

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "base/bytes.hpp"
-#include "base/invariant.hpp"
 #include "persistence/key_layout.hpp"
 
 namespace usher {

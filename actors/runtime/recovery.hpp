@@ -9,7 +9,7 @@
 
 namespace usher {
 
-// Not behind `deadline`: so it is time that bounds the readers' line, however slow the disk is.
+// Not behind `deadline`: however slow the disk is, it does not work for clients that have left.
 template <class A>
 Job recovery_job(const Runtime& runtime, ShardNumber shard, typename A::Key key, TimeMs deadline) {
   return {[&runtime, shard, key = std::move(key), deadline] {

@@ -394,7 +394,7 @@ TEST_CASE("given a shard that is led again, then it opens when all of the former
   spec.add(1, {1});
   spec.turns.run();
   const Runtime& runtime = spec.node.runtime();
-  caf::anon_send(runtime.shard_actors[0], Deposed{});
+  spec.depose();
   caf::anon_send(runtime.shard_actors[0], Start{7});
   spec.turns.run();
   CHECK(runtime.epochs[0] == 0);
