@@ -22,8 +22,13 @@ constexpr const char* redo_family = "redo";
 constexpr std::size_t shard_bytes = 2;     // in front of a key
 constexpr std::size_t view_bytes = 1;      // likewise, of a row
 constexpr double bloom_bits_per_key = 10;  // one look-up in a hundred reads a block for nothing
-// A file in which so many of so many neighbours are deletions is compacted soon: reminders and
-// listings are deleted where they are read first, and a scan walks over every deletion.
+// So many flushes are compacted together, instead of four, where a filter spares readers most of
+// them: the next level is written again half as often.
+constexpr int filtered_tables_together = 8;
+static_assert(filtered_tables_together < CompactionPace::tables_behind);
+// A file of reminders in which so many of so many neighbours are deletions is compacted soon: who
+// begins to lead would walk over all of them. That rewrites the whole family, which has only what
+// is still to come. Rows stay for ever, so theirs are left to the sweeper.
 constexpr std::size_t deletions_window = 1'024;
 constexpr std::size_t deletions_max = 512;
 
@@ -150,7 +155,8 @@ void size_levels(rocksdb::ColumnFamilyOptions& column, const RocksdbOptions& opt
 }
 
 rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Family family,
-                                            const std::shared_ptr<rocksdb::Cache>& cache) {
+                                            const std::shared_ptr<rocksdb::Cache>& cache,
+                                            const std::shared_ptr<CompactionPace>& pace) {
   rocksdb::BlockBasedTableOptions table;
   table.block_cache = cache;
   table.cache_index_and_filter_blocks = true;  // or they would grow without a bound
@@ -161,10 +167,12 @@ rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Famil
     table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(bloom_bits_per_key));
     column.memtable_whole_key_filtering = true;
     column.memtable_prefix_bloom_size_ratio = 0.02;
-  } else {
+    column.level0_file_num_compaction_trigger = filtered_tables_together;
+  } else if (family == Family::reminders) {
     column.table_properties_collector_factories.push_back(
         rocksdb::NewCompactOnDeletionCollectorFactory(deletions_window, deletions_max));
   }
+  column.table_properties_collector_factories.push_back(CompactionPace::rests_by(pace));
   column.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
   // Within a shard, or a view, most keys grow: the search for a key's place starts at the last one.
   column.memtable_insert_with_hint_prefix_extractor.reset(
@@ -185,8 +193,13 @@ rocksdb::ColumnFamilyOptions redo_options(const RocksdbOptions& options) {
 
 }  // namespace
 
-void RocksdbDatabase::abandon() {
+void RocksdbDatabase::end_background_work() {
   rocksdb::CancelAllBackgroundWork(db.get(), /*wait=*/true);
+  sweeper.reset();
+}
+
+void RocksdbDatabase::abandon() {
+  end_background_work();
   lock_keeper->let_go();
   // Reachable for ever: nothing that has been forgotten.
   struct Abandoned {
@@ -206,6 +219,7 @@ RocksdbDatabase::~RocksdbDatabase() {
     // So that the next start has no log to replay, which it would do twice. Everything in the log
     // is synced already: should this fail, the next start is slower, and that is all.
     if (first_failure) (void)db->Flush({}, handles);
+    end_background_work();
     for (auto* handle : handles) (void)db->DestroyColumnFamilyHandle(handle);
     (void)db->Close();
     db.reset();
@@ -218,18 +232,20 @@ RocksdbDatabase::~RocksdbDatabase() {
 tl::expected<std::shared_ptr<RocksdbDatabase>, std::string> open_rocksdb(
     const std::filesystem::path& folder, const RocksdbOptions& options, OpenMode mode,
     const std::shared_ptr<FirstFailure>& first_failure) {
+  auto database = std::make_shared<RocksdbDatabase>();
   const auto cache = rocksdb::NewLRUCache(options.block_cache_bytes);
   std::vector<rocksdb::ColumnFamilyDescriptor> families;
   for (std::size_t i = 0; i < family_count; ++i) {
     const auto family = static_cast<Family>(i);
-    families.emplace_back(std::string{name_of(family)}, family_options(options, family, cache));
+    families.emplace_back(std::string{name_of(family)},
+                          family_options(options, family, cache, database->pace));
   }
   families.emplace_back(redo_family, redo_options(options));
   families.emplace_back(rocksdb::kDefaultColumnFamilyName, rocksdb::ColumnFamilyOptions{});
 
-  auto database = std::make_shared<RocksdbDatabase>();
   rocksdb::DBOptions db_options =
       database_options(folder, options, mode, first_failure, database->read_failures);
+  db_options.listeners.push_back(database->pace);
   database->env = options.env != nullptr ? options.env : rocksdb::Env::Default();
   database->lock_keeper = std::make_shared<LockKeeper>(database->env->GetFileSystem());
   database->own_env = rocksdb::NewCompositeEnv(database->lock_keeper);
@@ -240,8 +256,14 @@ tl::expected<std::shared_ptr<RocksdbDatabase>, std::string> open_rocksdb(
           ? rocksdb::DB::OpenForReadOnly(db_options, folder, families, &database->handles, &db)
           : rocksdb::DB::Open(db_options, folder, families, &database->handles, &db);
   database->db.reset(db);
-  if (opened.ok()) database->redo = database->handles[family_count];
-  if (mode != OpenMode::read_only) database->first_failure = first_failure;
+  if (opened.ok()) {
+    database->redo = database->handles[family_count];
+    database->pace->watch(database->handles);
+  }
+  if (mode != OpenMode::read_only) {
+    database->first_failure = first_failure;
+    database->sweeper = std::make_unique<Sweeper>(*database, options.sweep_deletions_min);
+  }
   if (opened.IsInvalidArgument() &&
       opened.ToString().find("olumn family not found") != std::string::npos)
     return tl::unexpected(opened.ToString() +

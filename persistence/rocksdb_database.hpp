@@ -13,7 +13,9 @@
 #include <string_view>
 #include <vector>
 
+#include "persistence/compaction_pace.hpp"
 #include "persistence/rocksdb_store.hpp"
+#include "persistence/sweeper.hpp"
 
 namespace usher {
 
@@ -105,6 +107,8 @@ struct RocksdbDatabase {
   // log, say) it still counts as in use, and an assertion ends the process in the middle of saying
   // why.
   void abandon();
+  // Of RocksDB's own, and of the sweeper. Returns when none is left.
+  void end_background_work();
 
   [[nodiscard]] rocksdb::ColumnFamilyHandle* family(Family family) const {
     return handles[static_cast<std::size_t>(family)];
@@ -120,6 +124,8 @@ struct RocksdbDatabase {
   std::vector<rocksdb::ColumnFamilyHandle*> handles;  // by Family, then redo and RocksDB's default
   rocksdb::ColumnFamilyHandle* redo = nullptr;        // one of them
   const std::shared_ptr<ReadFailures> read_failures = std::make_shared<ReadFailures>();
+  const std::shared_ptr<CompactionPace> pace = std::make_shared<CompactionPace>();
+  std::unique_ptr<Sweeper> sweeper;  // null when it is only read
 };
 
 enum class OpenMode { read_only, existing, create };

@@ -158,6 +158,7 @@ class RocksdbCursor final : public Cursor {
                 Reach reach = Reach::disk)
       : database_(std::move(database)),
         moment_(std::move(moment)),
+        family_(family),
         range_(std::move(range)),
         lower_(slice(range_.lower)),
         upper_(slice(range_.upper)) {
@@ -168,23 +169,21 @@ class RocksdbCursor final : public Cursor {
     if (!range_.upper.empty()) options.iterate_upper_bound = &upper_;
     at_.reset(database_->db->NewIterator(options, database_->family(family)));
   }
-  ~RocksdbCursor() override { database_->read_failures->count_if_failed(at_->status()); }
+  ~RocksdbCursor() override {
+    database_->read_failures->count_if_failed(at_->status());
+    if (database_->sweeper && Sweeper::is_worth_noting(deletions_, steps_))
+      database_->sweeper->note(walk());
+  }
   // Reads; the view is that of the constructor.
   void start() {
-    if (range_.direction == Direction::ascending)
-      at_->SeekToFirst();
-    else
-      at_->SeekToLast();
+    step(is_ascending() ? &rocksdb::Iterator::SeekToFirst : &rocksdb::Iterator::SeekToLast);
   }
 
   bool valid() const override { return at_->Valid(); }
   std::string_view key() const override { return at_->key().ToStringView(); }
   std::string_view value() const override { return at_->value().ToStringView(); }
   void next() override {
-    if (range_.direction == Direction::ascending)
-      at_->Next();
-    else
-      at_->Prev();
+    step(is_ascending() ? &rocksdb::Iterator::Next : &rocksdb::Iterator::Prev);
   }
   std::optional<StorageError> error() const override {
     if (at_->status().ok()) return std::nullopt;
@@ -192,12 +191,28 @@ class RocksdbCursor final : public Cursor {
   }
 
  private:
+  [[nodiscard]] bool is_ascending() const { return range_.direction == Direction::ascending; }
+  void step(void (rocksdb::Iterator::*move)()) {
+    const std::uint64_t before = deletions_passed();
+    (at_.get()->*move)();
+    deletions_ += deletions_passed() - before;
+    ++steps_;
+  }
+  [[nodiscard]] Sweeper::Walk walk() const {
+    Sweeper::Walk walked{family_, range_.lower, range_.upper, deletions_};
+    if (valid()) (is_ascending() ? walked.last : walked.first) = key();
+    return walked;
+  }
+
   std::shared_ptr<RocksdbDatabase> database_;         // destroyed last, after the snapshot
   std::shared_ptr<rocksdb::ManagedSnapshot> moment_;  // shared by several cursors, or null
+  Family family_;
   KeyRange range_;
   rocksdb::Slice lower_;  // the iterator points at these two
   rocksdb::Slice upper_;
   std::unique_ptr<rocksdb::Iterator> at_;
+  std::uint64_t steps_ = 0;
+  std::uint64_t deletions_ = 0;  // that these have passed
 };
 
 // Goes to the first key of the range, as it is with what the overlay (or null) has.

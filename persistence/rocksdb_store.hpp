@@ -53,6 +53,8 @@ struct RocksdbOptions {
   std::size_t log_files_max = 4;
   std::chrono::milliseconds acked_sync_interval{1'000};
   WriteBehindOptions write_behind;
+  // Scans pass so many deletions, about a second's worth, before those are removed (sweeper.hpp).
+  std::uint64_t sweep_deletions_min = 4'000'000;
   // False: a directory that is not there is a mistake in its name, and nothing is made.
   bool create_if_missing = true;
   // Look, but change nothing: no lock, no recovery, no write. Opens also what open() refuses.
