@@ -14,12 +14,22 @@
 #include <vector>
 
 #include "persistence/compaction_pace.hpp"
+#include "persistence/gaps.hpp"
 #include "persistence/rocksdb_store.hpp"
 #include "persistence/sweeper.hpp"
 
 namespace usher {
 
 inline rocksdb::Slice slice(std::string_view bytes) { return {bytes.data(), bytes.size()}; }
+
+inline rocksdb::ReadTier tier(Reach reach) {
+  return reach == Reach::memory ? rocksdb::kBlockCacheTier : rocksdb::kReadAllTier;
+}
+
+inline StorageError error_of(const rocksdb::Status& status) {
+  if (status.IsIncomplete()) return StorageError::not_in_memory;
+  return status.IsCorruption() ? StorageError::corrupt : StorageError::unavailable;
+}
 
 // Why writing has stopped: the first reason, whoever finds it (a write, or RocksDB's background).
 class FirstFailure {
@@ -125,6 +135,7 @@ struct RocksdbDatabase {
   rocksdb::ColumnFamilyHandle* redo = nullptr;        // one of them
   const std::shared_ptr<ReadFailures> read_failures = std::make_shared<ReadFailures>();
   const std::shared_ptr<CompactionPace> pace = std::make_shared<CompactionPace>();
+  Gaps gaps;
   std::unique_ptr<Sweeper> sweeper;  // null when it is only read
 };
 

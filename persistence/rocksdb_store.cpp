@@ -14,6 +14,7 @@
 #include "persistence/key_layout.hpp"
 #include "persistence/redo_overlay.hpp"
 #include "persistence/redo_start.hpp"
+#include "persistence/rocksdb_cursor.hpp"
 #include "persistence/rocksdb_database.hpp"
 #include "persistence/unfinished_directory.hpp"
 #include "persistence/write_behind.hpp"
@@ -30,15 +31,6 @@ bool is_of_one_stream(Family family, const KeyRange& range) {
   if (family != Family::streams || range.upper.empty() || range.lower.size() < keys::version_bytes)
     return false;
   return range.upper == keys::behind(std::string{keys::without_version(range.lower)});
-}
-
-rocksdb::ReadTier tier(Reach reach) {
-  return reach == Reach::memory ? rocksdb::kBlockCacheTier : rocksdb::kReadAllTier;
-}
-
-StorageError error_of(const rocksdb::Status& status) {
-  if (status.IsIncomplete()) return StorageError::not_in_memory;
-  return status.IsCorruption() ? StorageError::corrupt : StorageError::unavailable;
 }
 
 std::string name_of(const NewestRecord& record) {
@@ -151,70 +143,6 @@ std::string unusable(const fs::path& data_dir, AckedFileError error) {
          ": without it nobody can tell whether acknowledged records are missing";
 }
 
-class RocksdbCursor final : public Cursor {
- public:
-  RocksdbCursor(std::shared_ptr<RocksdbDatabase> database,
-                std::shared_ptr<rocksdb::ManagedSnapshot> moment, Family family, KeyRange range,
-                Reach reach = Reach::disk)
-      : database_(std::move(database)),
-        moment_(std::move(moment)),
-        family_(family),
-        range_(std::move(range)),
-        lower_(slice(range_.lower)),
-        upper_(slice(range_.upper)) {
-    rocksdb::ReadOptions options;
-    if (moment_) options.snapshot = moment_->snapshot();
-    options.read_tier = tier(reach);
-    options.iterate_lower_bound = &lower_;
-    if (!range_.upper.empty()) options.iterate_upper_bound = &upper_;
-    at_.reset(database_->db->NewIterator(options, database_->family(family)));
-  }
-  ~RocksdbCursor() override {
-    database_->read_failures->count_if_failed(at_->status());
-    if (database_->sweeper && Sweeper::is_worth_noting(deletions_, steps_))
-      database_->sweeper->note(walk());
-  }
-  // Reads; the view is that of the constructor.
-  void start() {
-    step(is_ascending() ? &rocksdb::Iterator::SeekToFirst : &rocksdb::Iterator::SeekToLast);
-  }
-
-  bool valid() const override { return at_->Valid(); }
-  std::string_view key() const override { return at_->key().ToStringView(); }
-  std::string_view value() const override { return at_->value().ToStringView(); }
-  void next() override {
-    step(is_ascending() ? &rocksdb::Iterator::Next : &rocksdb::Iterator::Prev);
-  }
-  std::optional<StorageError> error() const override {
-    if (at_->status().ok()) return std::nullopt;
-    return error_of(at_->status());
-  }
-
- private:
-  [[nodiscard]] bool is_ascending() const { return range_.direction == Direction::ascending; }
-  void step(void (rocksdb::Iterator::*move)()) {
-    const std::uint64_t before = deletions_passed();
-    (at_.get()->*move)();
-    deletions_ += deletions_passed() - before;
-    ++steps_;
-  }
-  [[nodiscard]] Sweeper::Walk walk() const {
-    Sweeper::Walk walked{family_, range_.lower, range_.upper, deletions_};
-    if (valid()) (is_ascending() ? walked.last : walked.first) = key();
-    return walked;
-  }
-
-  std::shared_ptr<RocksdbDatabase> database_;         // destroyed last, after the snapshot
-  std::shared_ptr<rocksdb::ManagedSnapshot> moment_;  // shared by several cursors, or null
-  Family family_;
-  KeyRange range_;
-  rocksdb::Slice lower_;  // the iterator points at these two
-  rocksdb::Slice upper_;
-  std::unique_ptr<rocksdb::Iterator> at_;
-  std::uint64_t steps_ = 0;
-  std::uint64_t deletions_ = 0;  // that these have passed
-};
-
 // Goes to the first key of the range, as it is with what the overlay (or null) has.
 std::unique_ptr<Cursor> started(std::unique_ptr<RocksdbCursor> cursor,
                                 const std::shared_ptr<const RedoOverlay>& overlay, Family family,
@@ -244,7 +172,7 @@ tl::expected<std::optional<std::string>, StorageError> read_one(
 class RocksdbMoment final : public Moment {
  public:
   RocksdbMoment(std::shared_ptr<RocksdbDatabase> database,
-                std::shared_ptr<rocksdb::ManagedSnapshot> snapshot,
+                std::shared_ptr<const RocksdbSnapshot> snapshot,
                 std::shared_ptr<const RedoOverlay> overlay)
       : database_(std::move(database)),
         snapshot_(std::move(snapshot)),
@@ -252,7 +180,7 @@ class RocksdbMoment final : public Moment {
   tl::expected<std::optional<std::string>, StorageError> get(Family family,
                                                              std::string_view key) const override {
     rocksdb::ReadOptions options;
-    options.snapshot = snapshot_->snapshot();
+    options.snapshot = snapshot_->get();
     return read_one(*database_, options, overlay_, family, key);
   }
   std::unique_ptr<Cursor> scan(Family family, KeyRange range) const override {
@@ -262,7 +190,7 @@ class RocksdbMoment final : public Moment {
 
  private:
   std::shared_ptr<RocksdbDatabase> database_;  // destroyed last, after the snapshot
-  std::shared_ptr<rocksdb::ManagedSnapshot> snapshot_;
+  std::shared_ptr<const RocksdbSnapshot> snapshot_;
   std::shared_ptr<const RedoOverlay> overlay_;  // mostly null
 };
 
@@ -579,7 +507,9 @@ std::unique_ptr<Cursor> RocksdbStore::scan(Family family, KeyRange range, Reach 
 std::unique_ptr<Moment> RocksdbStore::moment() const {
   WriteBehind::Standstill still{{}, overlay_};
   if (behind_) still = behind_->catch_up();
-  auto snapshot = std::make_shared<rocksdb::ManagedSnapshot>(database_->db.get());
+  // Of a write that has failed some part may be in the families, of which no gap has heard.
+  auto snapshot = std::make_shared<const RocksdbSnapshot>(
+      *database_->db, still.overlay ? nullptr : database_->gaps.now());
   return std::make_unique<RocksdbMoment>(database_, std::move(snapshot), std::move(still.overlay));
 }
 

@@ -200,9 +200,13 @@ bool WriteBehind::write(Generation& generation) {
     status = batch.SingleDelete(database_.redo, redo_key(number));
   if (status.ok()) status = batch.Put(database_.redo, redo_key(0), encode_redo_end(generation.end));
   write_part(batch, status);
-  if (status.ok()) mark_ = generation.end.number;
-  if (!status.ok()) database_.first_failure->set(status.ToString());
-  return status.ok();
+  if (!status.ok()) {
+    database_.first_failure->set(status.ToString());
+    return false;
+  }
+  mark_ = generation.end.number;
+  database_.gaps.written(generation.changes);
+  return true;
 }
 
 void WriteBehind::write_part(rocksdb::WriteBatch& batch, rocksdb::Status& status) {
