@@ -18,8 +18,8 @@ namespace {
 // A lead is handed to whoever lacks no more than so many entries.
 constexpr consensus::Index near_the_end = 256;
 // Leads that go home in one look (ReplicaOptions::home_interval): the clients of each wait a
-// moment.
-constexpr std::size_t moves_at_once = 4;
+// moment. So many, or of many shards this part of them: more shards are no more clients.
+constexpr std::size_t moves_min = 4, looks_for_all = 16;
 // Of the messages that leave together; one append may be longer.
 constexpr std::size_t frame_bytes_wanted = 1 << 20;
 
@@ -353,6 +353,7 @@ void Replicator::hand_over() {
   const auto leads = std::exchange(leads_to_go_, {});
   if (!std::exchange(are_leads_due_, false)) return;
   const bool can_wait = !must_lead_nothing();
+  const std::size_t moves_at_once = std::max(moves_min, groups_.size() / looks_for_all);
   std::size_t moved = 0;
   for (const auto& [shard, replica] : leads) {
     if (can_wait && (lacking.contains(replica) || moved == moves_at_once)) continue;

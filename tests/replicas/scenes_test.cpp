@@ -39,12 +39,13 @@ class Scene {
     bool has_hung_disk = false;
   };
 
-  explicit Scene(std::size_t log_bytes_max = 1 << 20, bool is_restored = false)
-      : log_bytes_max_(log_bytes_max), is_restored_(is_restored) {
+  explicit Scene(std::size_t log_bytes_max = 1 << 20, bool is_restored = false,
+                 ShardNumber shards = shard_count)
+      : log_bytes_max_(log_bytes_max), is_restored_(is_restored), shards_(shards) {
     for (NodeNumber number = 1; number <= first_nodes; ++number) make(number);
     for (Node& node : nodes_) take(node, node.replicator->open());
     pass(100);
-    for (ShardNumber shard = 0; shard < shard_count; ++shard)
+    for (ShardNumber shard = 0; shard < shards_; ++shard)
       REQUIRE(leader_of(shard) == 1 + shard % nodes_.size());
   }
 
@@ -116,7 +117,7 @@ class Scene {
     Node& node = nodes_.emplace_back();
     node.number = number;
     JournalOptions journal_options;
-    journal_options.shard_count = shard_count;
+    journal_options.shard_count = shards_;
     journal_options.clock_us = [this] { return 1'700'000'000'000'000 + ++now_us_; };
     node.journal = *Journal::open(*node.store, journal_options);
     if (is_restored_ && number <= first_nodes) REQUIRE(begin_after_restore(*node.journal));
@@ -173,6 +174,7 @@ class Scene {
 
   const std::size_t log_bytes_max_;
   const bool is_restored_;
+  const ShardNumber shards_;
   Replicas replicas_ = first_replicas(first_nodes);
   std::deque<Node> nodes_;
   std::deque<Letter> letters_, held_;
@@ -277,6 +279,18 @@ TEST_CASE("given nodes that are drained and nobody else is there, then each keep
   scene.at(3).is_away = false;
   scene.pass(200);
   CHECK(scene.at(3).leads.size() == shard_count);
+}
+
+// Four a second, however many there were: with 1,024 shards `usher cluster balance` took 105 s.
+TEST_CASE("given many shards, then their leads are home again as soon as those of few") {
+  constexpr ShardNumber shards = 384;
+  Scene scene{1 << 20, /*is_restored=*/false, shards};
+  scene.give_role(3, Role::drained);
+  scene.pass(200);
+  REQUIRE(scene.at(3).leads.empty());
+  scene.give_role(3, Role::member);
+  scene.pass(160);
+  CHECK(scene.at(3).leads.size() == shards / 3);
 }
 
 // Clients' copies from before the restore must not pass for what is there now, whomever they ask.
