@@ -2,11 +2,15 @@
 
 #include <algorithm>
 #include <asio/post.hpp>
+#include <asio/steady_timer.hpp>
+#include <chrono>
 #include <utility>
 
 namespace usher::http {
 
 namespace {
+
+constexpr std::size_t events_for_write = 32;  // take as long as a write does
 
 // A data field ends with its line, so a line end inside it begins another one.
 void append_data(std::string& out, std::string_view data) {
@@ -24,14 +28,6 @@ std::shared_ptr<const SentBatch> as_batch(const std::vector<PublicEvent>& events
   batch->reserve(events.size());
   for (const PublicEvent& event : events) batch->push_back(as_sent(event));
   return batch;
-}
-
-// Takes out of a list by moving the last one to its place.
-void take_out(std::vector<EventStream*>& list, std::size_t place,
-              std::size_t EventStream::*place_of) {
-  list[place] = list.back();
-  list[place]->*place_of = place;
-  list.pop_back();
 }
 
 }  // namespace
@@ -74,14 +70,9 @@ void EventStream::push(const SentEventPtr& event) {
   waiting_bytes_ += event->bytes.size();
 }
 
-void EventStream::push_live(const SentEventPtr& event) {
-  if (event->seq <= *cursor_ || !may_see(*event)) return;
-  if (waiting() >= options_->stream_buffer_events_max ||
-      waiting_bytes_ + event->bytes.size() > options_->stream_buffer_bytes_max) {
-    state_ = State::overflowed;
-    return;
-  }
-  push(event);
+bool EventStream::has_room_for(const SentEvent& event) const {
+  return waiting() < options_->stream_buffer_events_max &&
+         waiting_bytes_ + event.bytes.size() <= options_->stream_buffer_bytes_max;
 }
 
 void EventStream::push_line(std::string bytes) {
@@ -105,7 +96,7 @@ StreamLane::StreamLane(EventStreamOptions options, FeedCursor through, ReadAfter
     : options_(options),
       read_after_(std::move(read_after)),
       executor_(std::move(executor)),
-      floor_(through.seq),
+      floor_(through),
       through_(through),
       published_(through) {}
 
@@ -114,10 +105,6 @@ void StreamLane::open(EventStream& stream) {
   stream.lane_ = weak_from_this();
   stream.place_ = everyone_.size();
   everyone_.push_back(&stream);
-  if (Group* group = group_of(stream)) {
-    stream.group_place_ = group->size();
-    group->push_back(&stream);
-  }
   if (!stream.cursor_) stream.cursor_ = through_.seq;
   // It may still be right: another lane, or a reader of the journal, can be ahead of this one.
   if (*stream.cursor_ > through_.seq) stream.is_unproved_ = true;
@@ -139,8 +126,10 @@ void StreamLane::with_end_id(const std::shared_ptr<EventStream>& stream, Then th
 std::string StreamLane::line_of_place(const std::shared_ptr<EventStream>& stream) const {
   if (!stream->is_new_) return {};
   if (!options_.end_id) return "id: " + text_of(through_) + "\n";
-  with_end_id(stream, [](EventStream& open, const std::string& id) {
-    open.push_line("id: " + id + "\n\n");
+  with_end_id(stream, [lane = shared_from_this()](EventStream& open, const std::string& id) {
+    // Never in front of an event that is before it. Who still lacks some gets a place with them.
+    (void)lane->give_news(open);
+    if (*open.cursor_ >= lane->through_.seq) open.push_line("id: " + id + "\n\n");
   });
   return {};
 }
@@ -168,7 +157,7 @@ void StreamLane::start_listening() {
   listening_ = true;
   ring_.clear();
   through_ = published_;
-  floor_ = through_.seq;
+  floor_ = through_;
 }
 
 void StreamLane::stop_listening() {
@@ -191,7 +180,7 @@ void StreamLane::advance(const std::shared_ptr<EventStream>& stream) {
     }
     if (FeedCursor{*stream->cursor_, stream->mark_} == through_) stream->is_unproved_ = false;
     if (!stream->is_unproved_ && *stream->cursor_ >= through_.seq) {
-      // From here on deliver() gives it what comes: everything up to through_ is behind it.
+      // From here on rounds give it what comes: everything up to through_ is behind it.
       stream->state_ = State::live;
     } else if (is_in_ring(*stream)) {
       replay_from_ring(*stream);
@@ -201,38 +190,32 @@ void StreamLane::advance(const std::shared_ptr<EventStream>& stream) {
   }
 }
 
-StreamLane::Group* StreamLane::group_of(const EventStream& stream) {
-  if (stream.filter_.all) return &operators_;
-  return stream.filter_.user ? &users_[*stream.filter_.user] : nullptr;
-}
-
 void StreamLane::remove(EventStream& stream) {
   if (stream.lane_.lock().get() != this) return;
   stream.lane_.reset();
-  take_out(everyone_, stream.place_, &EventStream::place_);
+  everyone_[stream.place_] = everyone_.back();
+  everyone_[stream.place_]->place_ = stream.place_;
+  everyone_.pop_back();
   if (everyone_.empty()) stop_listening();
-  Group* group = group_of(stream);
-  if (!group) return;
-  take_out(*group, stream.group_place_, &EventStream::group_place_);
-  if (stream.filter_.user && !stream.filter_.all && group->empty())
-    users_.erase(*stream.filter_.user);
 }
 
 // What comes behind its cursor is there, and if the cursor is still to be proved, so is its event.
 bool StreamLane::is_in_ring(const EventStream& stream) const {
-  if (*stream.cursor_ < floor_) return false;
-  if (!stream.is_unproved_) return true;
+  if (*stream.cursor_ < floor_.seq) return false;
+  if (!stream.is_unproved_ || FeedCursor{*stream.cursor_, stream.mark_} == floor_) return true;
   const auto before = [](const SentEventPtr& event, PublicSeq seq) { return event->seq < seq; };
   const auto at = std::lower_bound(ring_.begin(), ring_.end(), *stream.cursor_, before);
   return at != ring_.end() && (*at)->seq == *stream.cursor_ && (*at)->mark == stream.mark_;
 }
 
+StreamLane::Ring::const_iterator StreamLane::first_behind(PublicSeq cursor) const {
+  const auto is_behind = [](PublicSeq seq, const SentEventPtr& event) { return seq < event->seq; };
+  return std::upper_bound(ring_.begin(), ring_.end(), cursor, is_behind);
+}
+
 void StreamLane::replay_from_ring(EventStream& stream) {
   stream.is_unproved_ = false;
-  const auto behind_cursor = [&](PublicSeq cursor, const SentEventPtr& event) {
-    return cursor < event->seq;
-  };
-  auto next = std::upper_bound(ring_.begin(), ring_.end(), *stream.cursor_, behind_cursor);
+  auto next = first_behind(*stream.cursor_);
   std::size_t looked_at = 0;
   for (; next != ring_.end() && looked_at < options_.replay_page_events; ++next, ++looked_at) {
     stream.cursor_ = (*next)->seq;
@@ -244,17 +227,17 @@ void StreamLane::replay_from_ring(EventStream& stream) {
 void StreamLane::replay_from_journal(const std::shared_ptr<EventStream>& stream) {
   stream->reading_ = true;
   const std::weak_ptr<EventStream> waiting = stream;
+  const FeedCursor after{*stream->cursor_, stream->is_unproved_ ? stream->mark_ : std::nullopt};
   // The page comes on another thread, and may come when the stream is gone.
-  auto on_read = [lane = shared_from_this(), waiting](std::optional<ReplayPage> page) {
-    asio::post(lane->executor_, [lane, waiting, page = std::move(page)]() mutable {
-      if (const auto still_open = waiting.lock()) lane->on_page(still_open, std::move(page));
+  auto on_read = [lane = shared_from_this(), waiting, after](std::optional<ReplayPage> page) {
+    asio::post(lane->executor_, [lane, waiting, after, page = std::move(page)]() mutable {
+      if (const auto still_open = waiting.lock()) lane->on_page(still_open, after, std::move(page));
     });
   };
-  const FeedCursor after{*stream->cursor_, stream->is_unproved_ ? stream->mark_ : std::nullopt};
   read_after_(after, options_.replay_page_events, stream->client_, std::move(on_read));
 }
 
-void StreamLane::on_page(const std::shared_ptr<EventStream>& stream,
+void StreamLane::on_page(const std::shared_ptr<EventStream>& stream, FeedCursor after,
                          std::optional<ReplayPage> page) {
   stream->reading_ = false;
   if (page && page->other_history) {
@@ -267,6 +250,7 @@ void StreamLane::on_page(const std::shared_ptr<EventStream>& stream,
     stream->state_ = EventStream::State::replay_failed;
     return stream->on_ready();
   }
+  put_before_ring(after, *page);
   PublicSeq through = page->through.seq;
   for (const PublicEvent& event : page->events) {
     if (event.seq <= *stream->cursor_ || event.seq > through) continue;
@@ -279,41 +263,102 @@ void StreamLane::on_page(const std::shared_ptr<EventStream>& stream,
   if (stream->waiting() > 0) stream->on_ready();
 }
 
+// When a node has ended all its clients come back at once, and from about the same place. Each
+// would have the same pages read, and lists would wait behind them.
+void StreamLane::put_before_ring(FeedCursor after, const ReplayPage& page) {
+  if (after.seq >= floor_.seq || page.through.seq < floor_.seq) return;
+  SentBatch before;
+  for (const PublicEvent& event : page.events)
+    if (event.seq > after.seq && event.seq <= floor_.seq) before.push_back(as_sent(event));
+  if (ring_.size() + before.size() > options_.ring_events) return;
+  ring_.insert(ring_.begin(), before.begin(), before.end());
+  floor_ = after;
+}
+
 void StreamLane::keep_in_ring(const SentEventPtr& event) {
   ring_.push_back(event);
   if (ring_.size() <= options_.ring_events) return;
-  floor_ = ring_.front()->seq;
+  floor_ = {ring_.front()->seq, ring_.front()->mark};
   ring_.pop_front();
 }
 
 void StreamLane::deliver(std::span<const SentEventPtr> events, FeedCursor through) {
   // It was posted to streams that have gone since, and the lane has begun anew behind it.
   if (through.seq <= through_.seq) return;
-  std::vector<EventStream*> reached;
-  const auto give = [&](const Group& group, const SentEventPtr& event) {
-    for (EventStream* stream : group) {
-      if (stream->state_ != EventStream::State::live) continue;
-      stream->push_live(event);
-      if (!std::exchange(stream->reached_, true)) reached.push_back(stream);
-    }
-  };
-  for (const SentEventPtr& event : events) {
-    keep_in_ring(event);
-    if (!event->audience) {
-      give(everyone_, event);
-      continue;
-    }
-    give(operators_, event);
-    if (const auto user = users_.find(*event->audience); user != users_.end())
-      give(user->second, event);
-  }
+  for (const SentEventPtr& event : events) keep_in_ring(event);
   through_ = through;
+  if (!round_) begin_round();
+}
 
-  // on_ready() may close its own stream, never another.
-  for (EventStream* stream : reached) {
-    stream->reached_ = false;
-    stream->on_ready();
+void StreamLane::begin_round() {
+  round_ = Round{through_.seq, everyone_.size()};
+  step();
+}
+
+// From the end of the list: who is moved to the place of one that has gone has had its turn.
+void StreamLane::step() {
+  for (std::size_t work = 0; work < options_.step_writes * events_for_write;) {
+    round_->left = std::min(round_->left, everyone_.size());
+    if (round_->left == 0) return rest();
+    EventStream& stream = *everyone_[--round_->left];
+    ++work;
+    if (stream.state_ != EventStream::State::live) continue;
+    try {
+      const std::size_t before = stream.waiting();
+      work += give_news(stream);
+      if (stream.state_ == EventStream::State::live && stream.waiting() == before) continue;
+      work += events_for_write;
+      stream.on_ready();  // may close its own stream, never another
+    } catch (...) {
+      step_later();  // it costs that stream its turn, and no other one anything
+      throw;
+    }
   }
+  step_later();
+}
+
+void StreamLane::step_later() {
+  ++round_->steps;
+  asio::post(executor_, [lane = shared_from_this()] { lane->step(); });
+}
+
+void StreamLane::rest() {
+  if (round_->steps == 0) return end_round();
+  // Not a member: a lane may outlive its executor.
+  const auto timer = std::make_shared<asio::steady_timer>(
+      executor_, std::chrono::milliseconds(round_->steps * options_.step_rest_ms));
+  timer->async_wait([timer, lane = shared_from_this()](asio::error_code) { lane->end_round(); });
+}
+
+void StreamLane::end_round() {
+  const bool has_more = through_.seq > round_->through;
+  round_.reset();
+  if (has_more) begin_round();
+}
+
+// Gives how many events it has looked at. One that has read all it got is not to blame if there is
+// too much at once: it takes the rest as one that has come late does.
+std::size_t StreamLane::give_news(EventStream& stream) const {
+  using State = EventStream::State;
+  if (*stream.cursor_ >= through_.seq) return 0;
+  const State if_too_much = stream.waiting() == 0 ? State::replaying : State::overflowed;
+  if (*stream.cursor_ < floor_.seq) {
+    stream.state_ = State::replaying;
+    return 0;
+  }
+  std::size_t looked_at = 0;
+  for (auto next = first_behind(*stream.cursor_); next != ring_.end(); ++next, ++looked_at) {
+    if (stream.may_see(**next)) {
+      if (!stream.has_room_for(**next)) {
+        stream.state_ = if_too_much;
+        return looked_at;
+      }
+      stream.push(*next);
+    }
+    stream.cursor_ = (*next)->seq;
+  }
+  stream.cursor_ = through_.seq;
+  return looked_at;
 }
 
 // EventStreams

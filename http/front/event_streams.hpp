@@ -1,8 +1,9 @@
 // Server-Sent Events to many sockets. The journal's thread publishes; each event is formatted once
-// and handed once to every io thread that has a stream; there a lane gives it to the streams whose
-// filter lets it through. While no stream is open nothing is even formatted. A stream that starts
-// behind is brought up first: from the ring of recent events, and before that from the journal. It
-// sees every event behind its cursor once, in order. A cursor of another history is told so.
+// and handed once to every io thread that has a stream; there a lane keeps it in a ring, and goes
+// round to give each stream what is new for it. While no stream is open nothing is even formatted.
+// A stream that starts behind is brought up first: from the ring of recent events, and before that
+// from the journal. It sees every event behind its cursor once, in order. A cursor of another
+// history is told so.
 #pragma once
 
 #include <asio/any_io_executor.hpp>
@@ -15,7 +16,6 @@
 #include <optional>
 #include <span>
 #include <string>
-#include <unordered_map>
 #include <vector>
 
 #include "http/front/message.hpp"
@@ -45,6 +45,9 @@ struct EventStreamOptions {
   std::size_t stream_buffer_bytes_max = 256 * 1024;
   std::size_t stream_buffer_events_max = 4'096;
   std::size_t replay_page_events = 500;
+  // Of one step of a lane's round, and the rest for it: about as long as these take.
+  std::size_t step_writes = 128;
+  std::size_t step_rest_ms = 1;
   std::int64_t heartbeat_ms = 15'000;  // a comment, when nothing else was sent
   std::int64_t retry_ms = 2'000;       // when a client may connect again
   // Where events have ids of their own (PublicEvent::id): that of a place that all publish() had
@@ -98,7 +101,7 @@ class EventStream {
 
   [[nodiscard]] bool may_see(const SentEvent& event) const;
   void push(const SentEventPtr& event);
-  void push_live(const SentEventPtr& event);
+  [[nodiscard]] bool has_room_for(const SentEvent& event) const;
 
   const EventStreamOptions* options_;
   const StreamFilter filter_;
@@ -110,17 +113,20 @@ class EventStream {
   const bool is_new_;                  // its client came without any
   State state_ = State::replaying;
   bool reading_ = false;  // a page of the journal is on its way
-  bool reached_ = false;  // by the batch that the lane is delivering
   std::vector<SentEventPtr> queue_;
   std::size_t written_ = 0;  // at the front of queue_
   std::size_t waiting_bytes_ = 0;
 
   std::weak_ptr<StreamLane> lane_;  // while it is open there
   std::size_t place_ = 0;           // in the lane's list of all open streams
-  std::size_t group_place_ = 0;     // in the list of the operators' or of one user's
 };
 
 // The streams of one io thread. All calls on that thread, except must_deliver().
+//
+// A write costs as much for one event as for thirty, and thousands of streams take longer than
+// events are apart. So what comes during a round waits for the next one; a round is made in steps,
+// between which requests are answered; and a long one is followed by as long a rest. However many
+// watch, they get more at once and later, and leave half of the thread to those who buy.
 class StreamLane : public std::enable_shared_from_this<StreamLane> {
  public:
   StreamLane(EventStreamOptions options, FeedCursor through, ReadAfter read_after,
@@ -146,7 +152,12 @@ class StreamLane : public std::enable_shared_from_this<StreamLane> {
 
  private:
   friend class EventStreams;
-  using Group = std::vector<EventStream*>;
+  using Ring = std::deque<SentEventPtr>;
+  struct Round {
+    PublicSeq through = 0;  // when it began
+    std::size_t left = 0;   // streams, at the front of the list
+    std::size_t steps = 0;
+  };
 
   void start_listening();
   void stop_listening();
@@ -157,19 +168,26 @@ class StreamLane : public std::enable_shared_from_this<StreamLane> {
   [[nodiscard]] bool is_in_ring(const EventStream& stream) const;
   void replay_from_ring(EventStream& stream);
   void replay_from_journal(const std::shared_ptr<EventStream>& stream);
-  void on_page(const std::shared_ptr<EventStream>& stream, std::optional<ReplayPage> page);
-  Group* group_of(const EventStream& stream);
+  void on_page(const std::shared_ptr<EventStream>& stream, FeedCursor after,
+               std::optional<ReplayPage> page);
+  void put_before_ring(FeedCursor after, const ReplayPage& page);
   void keep_in_ring(const SentEventPtr& event);
+  [[nodiscard]] Ring::const_iterator first_behind(PublicSeq cursor) const;
+  void begin_round();
+  void step();
+  void step_later();
+  void rest();
+  void end_round();
+  std::size_t give_news(EventStream& stream) const;
 
   const EventStreamOptions options_;
   const ReadAfter read_after_;
   const asio::any_io_executor executor_;
-  std::deque<SentEventPtr> ring_;  // every event in (floor_, through_]
-  PublicSeq floor_;
+  Ring ring_;         // every event in (floor_, through_]
+  FeedCursor floor_;  // with its mark, where that is known
   FeedCursor through_;
-  Group everyone_;
-  Group operators_;
-  std::unordered_map<std::string, Group> users_;
+  std::vector<EventStream*> everyone_;
+  std::optional<Round> round_;  // under way, or resting
 
   // Each batch is asked for either before the lane listens: then published_, where the lane begins,
   // is behind it, and the journal has it. Or while it listens: then it is delivered, and so are all

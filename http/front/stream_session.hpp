@@ -194,7 +194,7 @@ class StreamSession final : public EventStream,
   }
 
   void write_at_once() {
-    constexpr std::size_t buffers_max = 16;
+    constexpr std::size_t buffers_max = 64;  // as many as asio writes at once
     std::array<asio::const_buffer, buffers_max> buffers;
     const std::size_t count = std::min(waiting(), buffers_max);
     for (std::size_t i = 0; i < count; ++i) buffers[i] = asio::buffer(waiting_at(i)->bytes);

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <asio/io_context.hpp>
+#include <asio/post.hpp>
+#include <new>
 
 #include "base/hex.hpp"
 #include "tests/fuzz/framing_property.hpp"
@@ -38,6 +40,7 @@ class TestStream : public EventStream {
   std::vector<PublicSeq> seen;
   std::string bytes;
   int calls = 0;
+  bool throws = false;
   std::size_t bytes_max = 1'000'000;
 
   void read(std::size_t count) {
@@ -49,7 +52,10 @@ class TestStream : public EventStream {
   }
 
  private:
-  void on_ready() override { ++calls; }
+  void on_ready() override {
+    ++calls;
+    if (throws) throw std::bad_alloc{};
+  }
   bool may_keep(std::size_t wanted) override { return wanted <= bytes_max; }
 };
 
@@ -281,6 +287,31 @@ TEST_CASE("what the ring no longer holds comes from the journal, page by page") 
   CHECK(hub.reads == 3);  // up to 9; the ring holds 9 and 10
 }
 
+// 5,000 came from a node that had ended, and lists waited for 27 s behind what was read for them.
+TEST_CASE("a crowd that comes back to a lane without a past has few pages read") {
+  constexpr PublicSeq events = 20;
+  constexpr std::size_t page = 5, pages = events / page;
+  Hub hub{{.replay_page_events = page}};
+  for (PublicSeq seq = 1; seq <= 1 + events; ++seq) hub.publish({event(seq)}, seq);
+  std::vector<std::shared_ptr<TestStream>> crowd;
+  while (crowd.size() < 100) {
+    const auto stream = crowd.emplace_back(hub.open({.filter = {}, .after = at(1)}));
+    while (stream->state() != EventStream::State::live) {
+      hub.run();
+      stream->read(all);
+      hub.lane->advance(stream);
+    }
+    CHECK(stream->seen == crowd.front()->seen);
+  }
+  CHECK(crowd.front()->seen.size() == events);
+  CHECK(hub.reads <= pages * (pages + 1) / 2);
+
+  const auto stranger = hub.open({.filter = {}, .after = FeedCursor{1, mark_of(1) + 1}});
+  hub.run();
+  stranger->read(all);
+  CHECK(stranger->bytes.find("event: reset") != std::string::npos);
+}
+
 TEST_CASE("of its past a stream keeps no more than it may, and reads the rest later") {
   Hub hub{{.ring_events = 1, .replay_page_events = 5}};
   const auto listener = hub.open({});
@@ -507,6 +538,94 @@ TEST_CASE("a reader that is too slow loses its stream, not its place; others are
   CHECK(stream->waiting() == 2);
 }
 
+TEST_CASE("a reader that has read all it got keeps its stream, however much comes at once") {
+  Hub hub{{.stream_buffer_events_max = 2}};
+  const auto stream = hub.open({});
+  hub.publish({event(1), event(2), event(3), event(4), event(5)}, 5);
+  hub.run();
+  for (int times = 0; times < 2; ++times) {
+    stream->read(all);
+    hub.lane->advance(stream);
+  }
+  CHECK(stream->seen == Seqs{1, 2, 3, 4, 5});
+  CHECK(stream->state() == EventStream::State::live);
+}
+
+// Each commit was a write to each stream. With 5,000 of them and 500 edits a second at another
+// node, this one answered no request any more, and what it had to write piled up without a bound.
+struct Crowd {
+  static constexpr std::size_t size = 100, step_writes = 10;
+
+  explicit Crowd(std::size_t rest_ms = 0)
+      : hub{{.step_writes = step_writes, .step_rest_ms = rest_ms}} {
+    for (std::size_t i = 0; i < size; ++i) streams.push_back(hub.open({}));
+  }
+  [[nodiscard]] std::size_t writes() const {
+    std::size_t sum = 0;
+    for (const auto& stream : streams) sum += static_cast<std::size_t>(stream->calls);
+    return sum;
+  }
+  [[nodiscard]] bool all_have(std::size_t events) const {
+    return std::ranges::all_of(streams, [&](const auto& one) { return one->waiting() == events; });
+  }
+
+  Hub hub;
+  std::vector<std::shared_ptr<TestStream>> streams;
+};
+
+TEST_CASE("events that come faster than a crowd is written to are written together") {
+  Crowd crowd;
+  for (PublicSeq seq = 1; seq <= 50; ++seq) crowd.hub.publish({event(seq)}, seq);
+  crowd.hub.context.run();
+  CHECK(crowd.all_have(50));
+  CHECK(crowd.writes() <= 2 * Crowd::size);
+}
+
+TEST_CASE("a request waits for a few streams of a crowd, not for all") {
+  Crowd crowd;
+  crowd.hub.publish({event(1)}, 1);
+  std::size_t writes_before_request = 0;
+  asio::post(crowd.hub.context, [&] { writes_before_request = crowd.writes(); });
+  crowd.hub.context.run();
+  CHECK(writes_before_request <= Crowd::step_writes);
+  CHECK(crowd.all_have(1));
+}
+
+TEST_CASE("a long round is followed by a rest") {
+  Crowd crowd{/*rest_ms=*/3'600'000};
+  for (PublicSeq seq = 1; seq <= 2; ++seq) {
+    crowd.hub.publish({event(seq)}, seq);
+    crowd.hub.run();
+    CHECK(crowd.all_have(1));
+  }
+}
+
+TEST_CASE("streams that go or fail during a round cost no other one its turn") {
+  Crowd crowd;
+  crowd.streams[Crowd::size / 2]->throws = true;
+  crowd.hub.publish({event(1)}, 1);
+  crowd.hub.context.poll_one();
+  for (const std::ptrdiff_t place : {95, 70, 0}) crowd.streams.erase(crowd.streams.begin() + place);
+  CHECK_THROWS_AS(crowd.hub.context.run(), std::bad_alloc);
+  crowd.hub.context.run();
+  CHECK(crowd.all_have(1));
+}
+
+TEST_CASE("who begins during a rest is told its place behind the events that are before it") {
+  EventStreamOptions options{.step_writes = 1, .step_rest_ms = 3'600'000};
+  options.end_id = [] { return "place.2"; };
+  Hub hub{options};
+  const auto listener = hub.open({});
+  hub.publish({event(1)}, 1);
+  hub.run();
+  hub.publish({event(2)}, 2);  // on its way to the lane
+  const auto stream = hub.open({});
+  CHECK(hub.lane->line_of_place(stream).empty());
+  hub.run();
+  stream->read(all);
+  CHECK(stream->bytes == as_sent(event(2))->bytes + "id: place.2\n\n");
+}
+
 TEST_CASE("a replay that cannot be read, or does not go on, ends the stream") {
   Hub hub{{}, 50};
   hub.broken = true;
@@ -558,7 +677,10 @@ TEST_CASE("the memory of a long queue is given back once it is written") {
 struct Schedule {
   explicit Schedule(std::uint64_t seed)
       : dice{seed},
-        hub{{.ring_events = 1 + dice.below(12), .replay_page_events = 1 + dice.below(6)}} {}
+        hub{{.ring_events = 1 + dice.below(12),
+             .replay_page_events = 1 + dice.below(6),
+             .step_writes = 1 + dice.below(6),
+             .step_rest_ms = 0}} {}
 
   struct Opened {
     StreamFilter filter;
