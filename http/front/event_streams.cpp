@@ -10,6 +10,7 @@ namespace usher::http {
 
 namespace {
 
+constexpr std::size_t names_of_crowd = 4;
 constexpr std::size_t events_for_write = 32;  // take as long as a write does
 
 // A data field ends with its line, so a line end inside it begins another one.
@@ -96,7 +97,7 @@ StreamLane::StreamLane(EventStreamOptions options, FeedCursor through, ReadAfter
     : options_(options),
       read_after_(std::move(read_after)),
       executor_(std::move(executor)),
-      floor_(through),
+      floor_(through.seq),
       through_(through),
       published_(through) {}
 
@@ -157,7 +158,7 @@ void StreamLane::start_listening() {
   listening_ = true;
   ring_.clear();
   through_ = published_;
-  floor_ = through_;
+  floor_ = through_.seq;
 }
 
 void StreamLane::stop_listening() {
@@ -183,7 +184,12 @@ void StreamLane::advance(const std::shared_ptr<EventStream>& stream) {
       // From here on rounds give it what comes: everything up to through_ is behind it.
       stream->state_ = State::live;
     } else if (is_in_ring(*stream)) {
+      if (!std::exchange(stream->has_turn_, false)) return go_round();
       replay_from_ring(*stream);
+    } else if (stream->ring_wait_ == EventStream::RingWait::now) {
+      return;
+    } else if (may_wait_for_ring(*stream)) {
+      wait_for_ring(*stream);
     } else {
       replay_from_journal(stream);
     }
@@ -201,8 +207,8 @@ void StreamLane::remove(EventStream& stream) {
 
 // What comes behind its cursor is there, and if the cursor is still to be proved, so is its event.
 bool StreamLane::is_in_ring(const EventStream& stream) const {
-  if (*stream.cursor_ < floor_.seq) return false;
-  if (!stream.is_unproved_ || FeedCursor{*stream.cursor_, stream.mark_} == floor_) return true;
+  if (*stream.cursor_ < floor_) return false;
+  if (!stream.is_unproved_) return true;
   const auto before = [](const SentEventPtr& event, PublicSeq seq) { return event->seq < seq; };
   const auto at = std::lower_bound(ring_.begin(), ring_.end(), *stream.cursor_, before);
   return at != ring_.end() && (*at)->seq == *stream.cursor_ && (*at)->mark == stream.mark_;
@@ -226,18 +232,28 @@ void StreamLane::replay_from_ring(EventStream& stream) {
 
 void StreamLane::replay_from_journal(const std::shared_ptr<EventStream>& stream) {
   stream->reading_ = true;
+  ++pages_awaited_;
   const std::weak_ptr<EventStream> waiting = stream;
-  const FeedCursor after{*stream->cursor_, stream->is_unproved_ ? stream->mark_ : std::nullopt};
   // The page comes on another thread, and may come when the stream is gone.
-  auto on_read = [lane = shared_from_this(), waiting, after](std::optional<ReplayPage> page) {
-    asio::post(lane->executor_, [lane, waiting, after, page = std::move(page)]() mutable {
-      if (const auto still_open = waiting.lock()) lane->on_page(still_open, after, std::move(page));
+  auto on_read = [lane = shared_from_this(), waiting](std::optional<ReplayPage> page) {
+    asio::post(lane->executor_, [lane, waiting, page = std::move(page)]() mutable {
+      --lane->pages_awaited_;
+      if (const auto still_open = waiting.lock()) lane->on_page(still_open, std::move(page));
     });
   };
-  read_after_(after, options_.replay_page_events, stream->client_, std::move(on_read));
+  const FeedCursor after{*stream->cursor_, stream->is_unproved_ ? stream->mark_ : std::nullopt};
+  read_after_(after, options_.replay_page_events, reader_for(*stream), std::move(on_read));
 }
 
-void StreamLane::on_page(const std::shared_ptr<EventStream>& stream, FeedCursor after,
+// Clients take turns at the readers, so thousands that are behind would leave a list one turn in
+// thousands. A crowd shares a few names; one who spoils his own spoils it for a part of the others
+// only (McKenney, Stochastic fairness queueing, 1990).
+std::string StreamLane::reader_for(const EventStream& stream) const {
+  if (pages_awaited_ <= names_of_crowd) return stream.client_;
+  return "streams " + std::to_string(std::hash<std::string>{}(stream.client_) % names_of_crowd);
+}
+
+void StreamLane::on_page(const std::shared_ptr<EventStream>& stream,
                          std::optional<ReplayPage> page) {
   stream->reading_ = false;
   if (page && page->other_history) {
@@ -250,7 +266,6 @@ void StreamLane::on_page(const std::shared_ptr<EventStream>& stream, FeedCursor 
     stream->state_ = EventStream::State::replay_failed;
     return stream->on_ready();
   }
-  put_before_ring(after, *page);
   PublicSeq through = page->through.seq;
   for (const PublicEvent& event : page->events) {
     if (event.seq <= *stream->cursor_ || event.seq > through) continue;
@@ -264,21 +279,52 @@ void StreamLane::on_page(const std::shared_ptr<EventStream>& stream, FeedCursor 
 }
 
 // When a node has ended all its clients come back at once, and from about the same place. Each
-// would have the same pages read, and lists would wait behind them.
-void StreamLane::put_before_ring(FeedCursor after, const ReplayPage& page) {
-  if (after.seq >= floor_.seq || page.through.seq < floor_.seq) return;
+// would have the same pages read, and lists would wait behind them. So who is not the only one
+// waits until the ring has its past, if there is room for that.
+bool StreamLane::may_wait_for_ring(const EventStream& stream) const {
+  return stream.ring_wait_ == EventStream::RingWait::not_yet &&
+         (pages_awaited_ > 0 || wanted_floor_) && stream.past_needed() < floor_ &&
+         ring_.size() + (floor_ - stream.past_needed()) <= options_.ring_events;
+}
+
+void StreamLane::wait_for_ring(EventStream& stream) {
+  stream.ring_wait_ = EventStream::RingWait::now;
+  const bool is_being_read = wanted_floor_.has_value();
+  wanted_floor_ = std::min(wanted_floor_.value_or(floor_), stream.past_needed());
+  if (!is_being_read) read_before_ring();
+}
+
+// In nobody's name, as it is for all. If it fails, each reads for itself.
+void StreamLane::read_before_ring() {
+  const PublicSeq after =
+      floor_ - std::min<PublicSeq>(floor_ - *wanted_floor_, options_.replay_page_events);
+  auto on_read = [lane = shared_from_this(), after](std::optional<ReplayPage> page) {
+    asio::post(lane->executor_, [lane, after, page = std::move(page)] {
+      if (page && lane->put_before_ring(after, *page) && after > *lane->wanted_floor_)
+        return lane->read_before_ring();
+      lane->wanted_floor_.reset();
+      lane->go_round();
+    });
+  };
+  read_after_({after, std::nullopt}, options_.replay_page_events, {}, std::move(on_read));
+}
+
+// False: the ring has moved on meanwhile.
+bool StreamLane::put_before_ring(PublicSeq after, const ReplayPage& page) {
+  if (page.other_history || after >= floor_ || page.through.seq < floor_) return false;
   SentBatch before;
   for (const PublicEvent& event : page.events)
-    if (event.seq > after.seq && event.seq <= floor_.seq) before.push_back(as_sent(event));
-  if (ring_.size() + before.size() > options_.ring_events) return;
+    if (event.seq > after && event.seq <= floor_) before.push_back(as_sent(event));
+  if (ring_.size() + before.size() > options_.ring_events) return false;
   ring_.insert(ring_.begin(), before.begin(), before.end());
   floor_ = after;
+  return true;
 }
 
 void StreamLane::keep_in_ring(const SentEventPtr& event) {
   ring_.push_back(event);
   if (ring_.size() <= options_.ring_events) return;
-  floor_ = {ring_.front()->seq, ring_.front()->mark};
+  floor_ = ring_.front()->seq;
   ring_.pop_front();
 }
 
@@ -287,12 +333,16 @@ void StreamLane::deliver(std::span<const SentEventPtr> events, FeedCursor throug
   if (through.seq <= through_.seq) return;
   for (const SentEventPtr& event : events) keep_in_ring(event);
   through_ = through;
-  if (!round_) begin_round();
+  if (round_) return go_round();
+  round_ = Round{everyone_.size()};
+  step();
 }
 
-void StreamLane::begin_round() {
-  round_ = Round{through_.seq, everyone_.size()};
-  step();
+// Later: who calls may be a stream that is writing.
+void StreamLane::go_round() {
+  if (round_) return void(round_->is_followed = true);
+  round_ = Round{everyone_.size()};
+  asio::post(executor_, [lane = shared_from_this()] { lane->step(); });
 }
 
 // From the end of the list: who is moved to the place of one that has gone has had its turn.
@@ -300,15 +350,8 @@ void StreamLane::step() {
   for (std::size_t work = 0; work < options_.step_writes * events_for_write;) {
     round_->left = std::min(round_->left, everyone_.size());
     if (round_->left == 0) return rest();
-    EventStream& stream = *everyone_[--round_->left];
-    ++work;
-    if (stream.state_ != EventStream::State::live) continue;
     try {
-      const std::size_t before = stream.waiting();
-      work += give_news(stream);
-      if (stream.state_ == EventStream::State::live && stream.waiting() == before) continue;
-      work += events_for_write;
-      stream.on_ready();  // may close its own stream, never another
+      work += visit(*everyone_[--round_->left]);
     } catch (...) {
       step_later();  // it costs that stream its turn, and no other one anything
       throw;
@@ -331,9 +374,25 @@ void StreamLane::rest() {
 }
 
 void StreamLane::end_round() {
-  const bool has_more = through_.seq > round_->through;
-  round_.reset();
-  if (has_more) begin_round();
+  if (std::exchange(round_, std::nullopt)->is_followed) go_round();
+}
+
+// Gives what that has cost, in events. on_ready() may close its own stream, never another.
+std::size_t StreamLane::visit(EventStream& stream) const {
+  if (stream.state_ == EventStream::State::replaying) {
+    using RingWait = EventStream::RingWait;
+    if (stream.ring_wait_ == RingWait::now && !wanted_floor_) stream.ring_wait_ = RingWait::over;
+    if (stream.ring_wait_ == RingWait::now || stream.reading_ || stream.waiting() > 0) return 1;
+    stream.has_turn_ = true;
+    stream.on_ready();
+    return events_for_write + options_.replay_page_events;
+  }
+  if (stream.state_ != EventStream::State::live) return 1;
+  const std::size_t before = stream.waiting();
+  const std::size_t looked_at = give_news(stream);
+  if (stream.state_ == EventStream::State::live && stream.waiting() == before) return 1 + looked_at;
+  stream.on_ready();
+  return events_for_write + looked_at;
 }
 
 // Gives how many events it has looked at. One that has read all it got is not to blame if there is
@@ -342,7 +401,7 @@ std::size_t StreamLane::give_news(EventStream& stream) const {
   using State = EventStream::State;
   if (*stream.cursor_ >= through_.seq) return 0;
   const State if_too_much = stream.waiting() == 0 ? State::replaying : State::overflowed;
-  if (*stream.cursor_ < floor_.seq) {
+  if (*stream.cursor_ < floor_) {
     stream.state_ = State::replaying;
     return 0;
   }

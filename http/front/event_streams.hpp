@@ -100,6 +100,8 @@ class EventStream {
   friend class StreamLane;
 
   [[nodiscard]] bool may_see(const SentEvent& event) const;
+  // It needs the events behind this: also the one by which its cursor is proved.
+  [[nodiscard]] PublicSeq past_needed() const { return *cursor_ - (is_unproved_ ? 1 : 0); }
   void push(const SentEventPtr& event);
   [[nodiscard]] bool has_room_for(const SentEvent& event) const;
 
@@ -113,6 +115,9 @@ class EventStream {
   const bool is_new_;                  // its client came without any
   State state_ = State::replaying;
   bool reading_ = false;  // a page of the journal is on its way
+  bool has_turn_ = true;  // for a page of the ring: its first, and one in each round
+  enum class RingWait : std::uint8_t { not_yet, now, over };
+  RingWait ring_wait_ = RingWait::not_yet;  // until the ring has its past; once
   std::vector<SentEventPtr> queue_;
   std::size_t written_ = 0;  // at the front of queue_
   std::size_t waiting_bytes_ = 0;
@@ -141,7 +146,7 @@ class StreamLane : public std::enable_shared_from_this<StreamLane> {
   // that follows by itself (EventStreamOptions::end_id), or the client has a cursor.
   [[nodiscard]] std::string line_of_place(const std::shared_ptr<EventStream>& stream) const;
   // Starts the replay, or goes on with it: to be called again when all that waited has been
-  // written. Reads ahead no further than one page.
+  // written. Reads ahead no further than one page, and may leave that to a later on_ready().
   void advance(const std::shared_ptr<EventStream>& stream);
   void remove(EventStream& stream);  // idempotent
   void deliver(std::span<const SentEventPtr> events, FeedCursor through);
@@ -154,9 +159,9 @@ class StreamLane : public std::enable_shared_from_this<StreamLane> {
   friend class EventStreams;
   using Ring = std::deque<SentEventPtr>;
   struct Round {
-    PublicSeq through = 0;  // when it began
-    std::size_t left = 0;   // streams, at the front of the list
+    std::size_t left = 0;  // streams, at the front of the list
     std::size_t steps = 0;
+    bool is_followed = false;  // by another one, for what has come meanwhile
   };
 
   void start_listening();
@@ -168,23 +173,29 @@ class StreamLane : public std::enable_shared_from_this<StreamLane> {
   [[nodiscard]] bool is_in_ring(const EventStream& stream) const;
   void replay_from_ring(EventStream& stream);
   void replay_from_journal(const std::shared_ptr<EventStream>& stream);
-  void on_page(const std::shared_ptr<EventStream>& stream, FeedCursor after,
-               std::optional<ReplayPage> page);
-  void put_before_ring(FeedCursor after, const ReplayPage& page);
+  [[nodiscard]] std::string reader_for(const EventStream& stream) const;
+  void on_page(const std::shared_ptr<EventStream>& stream, std::optional<ReplayPage> page);
+  [[nodiscard]] bool may_wait_for_ring(const EventStream& stream) const;
+  void wait_for_ring(EventStream& stream);
+  void read_before_ring();
+  [[nodiscard]] bool put_before_ring(PublicSeq after, const ReplayPage& page);
   void keep_in_ring(const SentEventPtr& event);
   [[nodiscard]] Ring::const_iterator first_behind(PublicSeq cursor) const;
-  void begin_round();
+  void go_round();
   void step();
   void step_later();
   void rest();
   void end_round();
+  std::size_t visit(EventStream& stream) const;
   std::size_t give_news(EventStream& stream) const;
 
   const EventStreamOptions options_;
   const ReadAfter read_after_;
   const asio::any_io_executor executor_;
-  Ring ring_;         // every event in (floor_, through_]
-  FeedCursor floor_;  // with its mark, where that is known
+  Ring ring_;  // every event in (floor_, through_]
+  PublicSeq floor_;
+  std::optional<PublicSeq> wanted_floor_;  // while the ring is read back to it
+  std::size_t pages_awaited_ = 0;          // by single streams
   FeedCursor through_;
   std::vector<EventStream*> everyone_;
   std::optional<Round> round_;  // under way, or resting

@@ -8,6 +8,7 @@
 #include <asio/io_context.hpp>
 #include <asio/post.hpp>
 #include <new>
+#include <set>
 
 #include "base/hex.hpp"
 #include "tests/fuzz/framing_property.hpp"
@@ -288,26 +289,34 @@ TEST_CASE("what the ring no longer holds comes from the journal, page by page") 
 }
 
 // 5,000 came from a node that had ended, and lists waited for 27 s behind what was read for them.
-TEST_CASE("a crowd that comes back to a lane without a past has few pages read") {
+TEST_CASE("a crowd that comes back to a lane without a past has that read once") {
   constexpr PublicSeq events = 20;
-  constexpr std::size_t page = 5, pages = events / page;
-  Hub hub{{.replay_page_events = page}};
-  for (PublicSeq seq = 1; seq <= 1 + events; ++seq) hub.publish({event(seq)}, seq);
+  constexpr int page = 5, pages = events / page;
+  Hub hub{{.replay_page_events = page, .step_rest_ms = 0}};
+  for (PublicSeq seq = 1; seq <= events; ++seq) hub.publish({event(seq)}, seq);
   std::vector<std::shared_ptr<TestStream>> crowd;
-  while (crowd.size() < 100) {
-    const auto stream = crowd.emplace_back(hub.open({.filter = {}, .after = at(1)}));
-    while (stream->state() != EventStream::State::live) {
-      hub.run();
+  while (crowd.size() < 100) crowd.push_back(hub.open({.filter = {}, .after = at(1)}));
+  const auto stranger = hub.open({.filter = {}, .after = FeedCursor{1, mark_of(1) + 1}});
+  int reads_max = pages + 2;  // the first one's, which did not know of the others; the stranger's
+  SUBCASE("the journal can be read") {}
+  SUBCASE("it can't, at first: then each reads for itself") {
+    hub.waiting_reads.front()();
+    hub.waiting_reads.erase(hub.waiting_reads.begin());
+    hub.broken = true;
+    hub.answer_reads();
+    hub.broken = false;
+    reads_max += 100 * pages;
+  }
+  for (int times = 0; times <= 2 * pages; ++times) {
+    hub.run();
+    hub.lane->advance(stranger);
+    for (const auto& stream : crowd) {
       stream->read(all);
       hub.lane->advance(stream);
     }
-    CHECK(stream->seen == crowd.front()->seen);
   }
-  CHECK(crowd.front()->seen.size() == events);
-  CHECK(hub.reads <= pages * (pages + 1) / 2);
-
-  const auto stranger = hub.open({.filter = {}, .after = FeedCursor{1, mark_of(1) + 1}});
-  hub.run();
+  CHECK(std::ranges::all_of(crowd, [](const auto& one) { return one->seen.size() == events - 1; }));
+  CHECK(hub.reads <= reads_max);
   stranger->read(all);
   CHECK(stranger->bytes.find("event: reset") != std::string::npos);
 }
@@ -352,6 +361,20 @@ TEST_CASE("the past is read in the name of the stream's client") {
 }
 
 // Whoever reads the journal sees an event before it is published to those who listen.
+TEST_CASE("a crowd that is far behind has few turns at the readers") {
+  Hub hub{{.ring_events = 1}};
+  hub.publish({event(1), event(2), event(3)}, 3);
+  std::vector<std::shared_ptr<TestStream>> crowd;
+  std::set<std::string> readers;
+  while (crowd.size() < 100) {
+    crowd.push_back(
+        hub.open({.filter = {}, .after = at(0), .client = std::to_string(crowd.size())}));
+    readers.insert(hub.reader);
+  }
+  CHECK(hub.reads == 100);
+  CHECK(readers.size() <= 8);
+}
+
 TEST_CASE("what a replay has shown does not come again when the stream goes live") {
   Hub hub{{}, 50};
   hub.past.events = {event(50), event(51), event(52)};
@@ -585,10 +608,28 @@ TEST_CASE("a request waits for a few streams of a crowd, not for all") {
   Crowd crowd;
   crowd.hub.publish({event(1)}, 1);
   std::size_t writes_before_request = 0;
+  while (crowd.writes() == 0) crowd.hub.context.poll_one();
   asio::post(crowd.hub.context, [&] { writes_before_request = crowd.writes(); });
   crowd.hub.context.run();
-  CHECK(writes_before_request <= Crowd::step_writes);
+  CHECK(writes_before_request <= 2 * Crowd::step_writes);
   CHECK(crowd.all_have(1));
+}
+
+// A socket takes megabytes, and 5,000 of them kept the thread for more than ten seconds.
+TEST_CASE("a stream that is behind in the ring gets one page in each round") {
+  Hub hub{{.replay_page_events = 2}};
+  const auto listener = hub.open({});
+  hub.publish({event(1), event(2), event(3), event(4), event(5)}, 5);
+  hub.run();
+  const auto late = hub.open({.filter = {}, .after = at(0)});
+  late->read(all);
+  hub.lane->advance(late);
+  CHECK(late->waiting() == 0);
+  hub.run();
+  CHECK(late->calls == 1);
+  hub.lane->advance(late);
+  late->read(all);
+  CHECK(late->seen == Seqs{1, 2, 3, 4});
 }
 
 TEST_CASE("a long round is followed by a rest") {
@@ -604,7 +645,7 @@ TEST_CASE("streams that go or fail during a round cost no other one its turn") {
   Crowd crowd;
   crowd.streams[Crowd::size / 2]->throws = true;
   crowd.hub.publish({event(1)}, 1);
-  crowd.hub.context.poll_one();
+  while (crowd.writes() == 0) crowd.hub.context.poll_one();
   for (const std::ptrdiff_t place : {95, 70, 0}) crowd.streams.erase(crowd.streams.begin() + place);
   CHECK_THROWS_AS(crowd.hub.context.run(), std::bad_alloc);
   crowd.hub.context.run();
