@@ -38,6 +38,11 @@ def load(context: Context, system: System, scenario: str, *, connections: int, s
     return result
 
 
+def failed(result: dict) -> int:
+    """Operations with a wrong answer, or none."""
+    return sum(result["errors"].values())
+
+
 def fill(context: Context, system: System, tickets: int, ids: Path, connections: int = 128) -> dict:
     result = run_json(context, [program(context), "fill", *ports_of(system),
                                 "--tickets", str(tickets), "--ids", str(ids),

@@ -74,8 +74,9 @@ bool prepare(World& world, const Options& options, std::size_t needed) {
   }
   Fill order = options.filling;
   order.count = needed;
+  const bool is_whole = world.tickets.size() >= needed;  // then another loader may be reading it
   if (!fill(world, order)) return false;
-  if (!options.ids_file.empty() && !save_tickets(world, options.ids_file)) {
+  if (!is_whole && !options.ids_file.empty() && !save_tickets(world, options.ids_file)) {
     std::fprintf(stderr, "%s cannot be written\n", options.ids_file.c_str());
     return false;
   }
