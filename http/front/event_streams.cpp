@@ -300,10 +300,11 @@ void StreamLane::read_before_ring() {
       floor_ - std::min<PublicSeq>(floor_ - *wanted_floor_, options_.replay_page_events);
   auto on_read = [lane = shared_from_this(), after](std::optional<ReplayPage> page) {
     asio::post(lane->executor_, [lane, after, page = std::move(page)] {
-      if (page && lane->put_before_ring(after, *page) && after > *lane->wanted_floor_)
-        return lane->read_before_ring();
-      lane->wanted_floor_.reset();
-      lane->go_round();
+      const PublicSeq wanted = *std::exchange(lane->wanted_floor_, std::nullopt);
+      lane->go_round();  // first: whatever fails below, nobody waits for ever
+      if (!page || !lane->put_before_ring(after, *page) || after <= wanted) return;
+      lane->wanted_floor_ = wanted;
+      lane->read_before_ring();
     });
   };
   read_after_({after, std::nullopt}, options_.replay_page_events, {}, std::move(on_read));
