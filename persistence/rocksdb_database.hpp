@@ -13,8 +13,8 @@
 #include <string_view>
 #include <vector>
 
-#include "persistence/compaction_pace.hpp"
 #include "persistence/gaps.hpp"
+#include "persistence/rocksdb_pace.hpp"
 #include "persistence/rocksdb_store.hpp"
 #include "persistence/sweeper.hpp"
 

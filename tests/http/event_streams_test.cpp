@@ -5,141 +5,16 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
-#include <asio/io_context.hpp>
-#include <asio/post.hpp>
-#include <new>
-#include <set>
 
 #include "base/hex.hpp"
 #include "tests/fuzz/framing_property.hpp"
+#include "tests/http/stream_hub.hpp"
 
 namespace usher::http {
 namespace {
 
+using namespace stream_testing;
 using testing::Pieces;
-
-// What stands at each place of the one history that these tests have.
-constexpr std::uint32_t mark_of(PublicSeq seq) {
-  return static_cast<std::uint32_t>(seq * 2'654'435'761);
-}
-constexpr FeedCursor at(PublicSeq seq) { return {seq, mark_of(seq)}; }
-
-PublicEvent event(PublicSeq seq, std::optional<std::string> audience = std::nullopt) {
-  return {.seq = seq,
-          .subject = "ticket:updated",
-          .data = "{\"n\":" + std::to_string(seq) + "}",
-          .audience = std::move(audience),
-          .mark = mark_of(seq)};
-}
-
-// A stream whose reader takes events when the test says so.
-class TestStream : public EventStream {
- public:
-  TestStream(const EventStreamOptions& options, OpenStream opened)
-      : EventStream(options, std::move(opened)) {}
-
-  std::vector<PublicSeq> seen;
-  std::string bytes;
-  int calls = 0;
-  bool throws = false;
-  std::size_t bytes_max = 1'000'000;
-
-  void read(std::size_t count) {
-    for (; count > 0 && waiting() > 0; --count) {
-      seen.push_back(waiting_at(0)->seq);
-      bytes += waiting_at(0)->bytes;
-      pop();
-    }
-  }
-
- private:
-  void on_ready() override {
-    ++calls;
-    if (throws) throw std::bad_alloc{};
-  }
-  bool may_keep(std::size_t wanted) override { return wanted <= bytes_max; }
-};
-
-// Everything that was ever published, as the journal would tell it.
-struct Past {
-  std::vector<PublicEvent> events;
-  PublicSeq through = 0;
-
-  [[nodiscard]] ReplayPage page(FeedCursor after, std::size_t limit) const {
-    ReplayPage page{{}, after};
-    page.other_history =
-        after.seq > through || (after.seq > 0 && after.mark && *after.mark != mark_of(after.seq));
-    if (page.other_history) return page;
-    for (const auto& e : events) {
-      if (e.seq <= after.seq) continue;
-      if (page.events.size() == limit) return page;
-      page.events.push_back(e);
-      page.through = at(e.seq);
-    }
-    page.through = at(std::max(after.seq, through));
-    return page;
-  }
-};
-
-struct Hub {
-  explicit Hub(EventStreamOptions hub_options, PublicSeq through = 0)
-      : options(hub_options),
-        past{{}, through},
-        streams(options, at(through),
-                [this](FeedCursor after, std::size_t limit, const std::string& client,
-                       std::function<void(std::optional<ReplayPage>)> done) {
-                  ++reads;
-                  reader = client;
-                  waiting_reads.push_back([this, after, limit, done = std::move(done)] {
-                    done(broken ? std::nullopt : std::optional(past.page(after, limit)));
-                  });
-                }),
-        lane(streams.add_lane(context.get_executor())),
-        other_lane(streams.add_lane(context.get_executor())) {}
-
-  void publish(std::vector<PublicEvent> events, PublicSeq through) {
-    past.events.insert(past.events.end(), events.begin(), events.end());
-    past.through = through;
-    streams.publish(at(through), [&] {
-      ++made;
-      return events;
-    });
-  }
-  std::shared_ptr<TestStream> open(OpenStream opened) { return open_on(*lane, std::move(opened)); }
-  std::shared_ptr<TestStream> open_on(StreamLane& on, OpenStream opened) {
-    auto stream = std::make_shared<TestStream>(options, std::move(opened));
-    on.open(*stream);
-    on.advance(stream);
-    return stream;
-  }
-  void run() {
-    while (true) {
-      context.restart();
-      const bool ran = context.poll() > 0;
-      if (!ran && waiting_reads.empty()) return;
-      answer_reads();
-    }
-  }
-  void answer_reads() {
-    auto answering = std::exchange(waiting_reads, {});
-    for (auto& answer : answering) answer();
-  }
-
-  asio::io_context context;
-  EventStreamOptions options;
-  Past past;
-  bool broken = false;
-  int reads = 0;
-  std::string reader;
-  int made = 0;  // batches whose events somebody wanted
-  std::vector<std::function<void()>> waiting_reads;
-  EventStreams streams;
-  std::shared_ptr<StreamLane> lane;
-  std::shared_ptr<StreamLane> other_lane;
-};
-
-constexpr std::size_t all = 1'000'000;
-using Seqs = std::vector<PublicSeq>;
 
 TEST_CASE("an event is formatted as Server-Sent Events want it") {
   CHECK(as_sent(event(7))->bytes ==
@@ -288,39 +163,6 @@ TEST_CASE("what the ring no longer holds comes from the journal, page by page") 
   CHECK(hub.reads == 3);  // up to 9; the ring holds 9 and 10
 }
 
-// 5,000 came from a node that had ended, and lists waited for 27 s behind what was read for them.
-TEST_CASE("a crowd that comes back to a lane without a past has that read once") {
-  constexpr PublicSeq events = 20;
-  constexpr int page = 5, pages = events / page;
-  Hub hub{{.replay_page_events = page, .step_rest_ms = 0}};
-  for (PublicSeq seq = 1; seq <= events; ++seq) hub.publish({event(seq)}, seq);
-  std::vector<std::shared_ptr<TestStream>> crowd;
-  while (crowd.size() < 100) crowd.push_back(hub.open({.filter = {}, .after = at(1)}));
-  const auto stranger = hub.open({.filter = {}, .after = FeedCursor{1, mark_of(1) + 1}});
-  int reads_max = pages + 2;  // the first one's, which did not know of the others; the stranger's
-  SUBCASE("the journal can be read") {}
-  SUBCASE("it can't, at first: then each reads for itself") {
-    hub.waiting_reads.front()();
-    hub.waiting_reads.erase(hub.waiting_reads.begin());
-    hub.broken = true;
-    hub.answer_reads();
-    hub.broken = false;
-    reads_max += 100 * pages;
-  }
-  for (int times = 0; times <= 2 * pages; ++times) {
-    hub.run();
-    hub.lane->advance(stranger);
-    for (const auto& stream : crowd) {
-      stream->read(all);
-      hub.lane->advance(stream);
-    }
-  }
-  CHECK(std::ranges::all_of(crowd, [](const auto& one) { return one->seen.size() == events - 1; }));
-  CHECK(hub.reads <= reads_max);
-  stranger->read(all);
-  CHECK(stranger->bytes.find("event: reset") != std::string::npos);
-}
-
 TEST_CASE("of its past a stream keeps no more than it may, and reads the rest later") {
   Hub hub{{.ring_events = 1, .replay_page_events = 5}};
   const auto listener = hub.open({});
@@ -361,20 +203,6 @@ TEST_CASE("the past is read in the name of the stream's client") {
 }
 
 // Whoever reads the journal sees an event before it is published to those who listen.
-TEST_CASE("a crowd that is far behind has few turns at the readers") {
-  Hub hub{{.ring_events = 1}};
-  hub.publish({event(1), event(2), event(3)}, 3);
-  std::vector<std::shared_ptr<TestStream>> crowd;
-  std::set<std::string> readers;
-  while (crowd.size() < 100) {
-    crowd.push_back(
-        hub.open({.filter = {}, .after = at(0), .client = std::to_string(crowd.size())}));
-    readers.insert(hub.reader);
-  }
-  CHECK(hub.reads == 100);
-  CHECK(readers.size() <= 8);
-}
-
 TEST_CASE("what a replay has shown does not come again when the stream goes live") {
   Hub hub{{}, 50};
   hub.past.events = {event(50), event(51), event(52)};
@@ -572,99 +400,6 @@ TEST_CASE("a reader that has read all it got keeps its stream, however much come
   }
   CHECK(stream->seen == Seqs{1, 2, 3, 4, 5});
   CHECK(stream->state() == EventStream::State::live);
-}
-
-// Each commit was a write to each stream. With 5,000 of them and 500 edits a second at another
-// node, this one answered no request any more, and what it had to write piled up without a bound.
-struct Crowd {
-  static constexpr std::size_t size = 100, step_writes = 10;
-
-  explicit Crowd(std::size_t rest_ms = 0)
-      : hub{{.step_writes = step_writes, .step_rest_ms = rest_ms}} {
-    for (std::size_t i = 0; i < size; ++i) streams.push_back(hub.open({}));
-  }
-  [[nodiscard]] std::size_t writes() const {
-    std::size_t sum = 0;
-    for (const auto& stream : streams) sum += static_cast<std::size_t>(stream->calls);
-    return sum;
-  }
-  [[nodiscard]] bool all_have(std::size_t events) const {
-    return std::ranges::all_of(streams, [&](const auto& one) { return one->waiting() == events; });
-  }
-
-  Hub hub;
-  std::vector<std::shared_ptr<TestStream>> streams;
-};
-
-TEST_CASE("events that come faster than a crowd is written to are written together") {
-  Crowd crowd;
-  for (PublicSeq seq = 1; seq <= 50; ++seq) crowd.hub.publish({event(seq)}, seq);
-  crowd.hub.context.run();
-  CHECK(crowd.all_have(50));
-  CHECK(crowd.writes() <= 2 * Crowd::size);
-}
-
-TEST_CASE("a request waits for a few streams of a crowd, not for all") {
-  Crowd crowd;
-  crowd.hub.publish({event(1)}, 1);
-  std::size_t writes_before_request = 0;
-  while (crowd.writes() == 0) crowd.hub.context.poll_one();
-  asio::post(crowd.hub.context, [&] { writes_before_request = crowd.writes(); });
-  crowd.hub.context.run();
-  CHECK(writes_before_request <= 2 * Crowd::step_writes);
-  CHECK(crowd.all_have(1));
-}
-
-// A socket takes megabytes, and 5,000 of them kept the thread for more than ten seconds.
-TEST_CASE("a stream that is behind in the ring gets one page in each round") {
-  Hub hub{{.replay_page_events = 2}};
-  const auto listener = hub.open({});
-  hub.publish({event(1), event(2), event(3), event(4), event(5)}, 5);
-  hub.run();
-  const auto late = hub.open({.filter = {}, .after = at(0)});
-  late->read(all);
-  hub.lane->advance(late);
-  CHECK(late->waiting() == 0);
-  hub.run();
-  CHECK(late->calls == 1);
-  hub.lane->advance(late);
-  late->read(all);
-  CHECK(late->seen == Seqs{1, 2, 3, 4});
-}
-
-TEST_CASE("a long round is followed by a rest") {
-  Crowd crowd{/*rest_ms=*/3'600'000};
-  for (PublicSeq seq = 1; seq <= 2; ++seq) {
-    crowd.hub.publish({event(seq)}, seq);
-    crowd.hub.run();
-    CHECK(crowd.all_have(1));
-  }
-}
-
-TEST_CASE("streams that go or fail during a round cost no other one its turn") {
-  Crowd crowd;
-  crowd.streams[Crowd::size / 2]->throws = true;
-  crowd.hub.publish({event(1)}, 1);
-  while (crowd.writes() == 0) crowd.hub.context.poll_one();
-  for (const std::ptrdiff_t place : {95, 70, 0}) crowd.streams.erase(crowd.streams.begin() + place);
-  CHECK_THROWS_AS(crowd.hub.context.run(), std::bad_alloc);
-  crowd.hub.context.run();
-  CHECK(crowd.all_have(1));
-}
-
-TEST_CASE("who begins during a rest is told its place behind the events that are before it") {
-  EventStreamOptions options{.step_writes = 1, .step_rest_ms = 3'600'000};
-  options.end_id = [] { return "place.2"; };
-  Hub hub{options};
-  const auto listener = hub.open({});
-  hub.publish({event(1)}, 1);
-  hub.run();
-  hub.publish({event(2)}, 2);  // on its way to the lane
-  const auto stream = hub.open({});
-  CHECK(hub.lane->line_of_place(stream).empty());
-  hub.run();
-  stream->read(all);
-  CHECK(stream->bytes == as_sent(event(2))->bytes + "id: place.2\n\n");
 }
 
 TEST_CASE("a replay that cannot be read, or does not go on, ends the stream") {

@@ -1,6 +1,6 @@
 // When compactions rest. Only what holds on the busiest machine is asked: that a rest is no shorter
 // than it should be, and that there is none.
-#include "persistence/compaction_pace.hpp"
+#include "persistence/rocksdb_pace.hpp"
 
 #include <sys/resource.h>
 

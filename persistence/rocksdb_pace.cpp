@@ -1,4 +1,4 @@
-#include "persistence/compaction_pace.hpp"
+#include "persistence/rocksdb_pace.hpp"
 
 #include <algorithm>
 #include <chrono>
