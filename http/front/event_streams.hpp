@@ -9,7 +9,6 @@
 #include <asio/any_io_executor.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -18,8 +17,10 @@
 #include <string>
 #include <vector>
 
+#include "http/front/event_ring.hpp"
 #include "http/front/message.hpp"
 #include "http/front/public_event.hpp"
+#include "http/front/rounds.hpp"
 
 namespace usher::http {
 
@@ -55,20 +56,6 @@ struct EventStreamOptions {
   std::function<std::string()> end_id = {};
 };
 
-// One event as it goes out.
-struct SentEvent {
-  PublicSeq seq = 0;
-  std::string_view subject;  // of static duration
-  std::optional<std::string> audience;
-  std::string bytes;
-  std::uint32_t mark = 0;
-};
-using SentEventPtr = std::shared_ptr<const SentEvent>;
-using SentBatch = std::vector<SentEventPtr>;
-
-// "id: 7-9f31c07a\nevent: ticket:created\ndata: {...}\n\n"
-[[nodiscard]] SentEventPtr as_sent(const PublicEvent& event);
-
 class StreamLane;
 
 // One open stream: what waits to be written. Lives on its lane's thread.
@@ -98,7 +85,17 @@ class EventStream {
 
  private:
   friend class StreamLane;
+  // While it replays, before it gets more.
+  enum class Awaits : std::uint8_t {
+    nothing,
+    round,   // it gets one page of the ring at once, and then one in each round
+    answer,  // a page of the journal, or the place where it begins anew
+    ring,    // until that is read back to its cursor, or can't be
+  };
 
+  [[nodiscard]] FeedCursor place() const { return {*cursor_, mark_}; }
+  // It replays, has written all it got, and nothing is being read for it.
+  [[nodiscard]] bool is_ready_for_more() const;
   [[nodiscard]] bool may_see(const SentEvent& event) const;
   // It needs the events behind this: also the one by which its cursor is proved.
   [[nodiscard]] PublicSeq past_needed() const { return *cursor_ - (is_unproved_ ? 1 : 0); }
@@ -114,24 +111,21 @@ class EventStream {
   bool is_lost_ = false;               // and this one is
   const bool is_new_;                  // its client came without any
   State state_ = State::replaying;
-  bool reading_ = false;  // a page of the journal is on its way
-  bool has_turn_ = true;  // for a page of the ring: its first, and one in each round
-  enum class RingWait : std::uint8_t { not_yet, now, over };
-  RingWait ring_wait_ = RingWait::not_yet;  // until the ring has its past; once
+  Awaits awaits_ = Awaits::nothing;
+  bool has_waited_for_ring_ = false;  // it does so once
   std::vector<SentEventPtr> queue_;
   std::size_t written_ = 0;  // at the front of queue_
   std::size_t waiting_bytes_ = 0;
 
   std::weak_ptr<StreamLane> lane_;  // while it is open there
-  std::size_t place_ = 0;           // in the lane's list of all open streams
+  std::size_t index_ = 0;           // in the lane's list of all open streams
 };
 
 // The streams of one io thread. All calls on that thread, except must_deliver().
 //
 // A write costs as much for one event as for thirty, and thousands of streams take longer than
-// events are apart. So what comes during a round waits for the next one; a round is made in steps,
-// between which requests are answered; and a long one is followed by as long a rest. However many
-// watch, they get more at once and later, and leave half of the thread to those who buy.
+// events are apart. So they are written in rounds (rounds.hpp), each with all that the ring has
+// behind its cursor: however many watch, they get more at once and later.
 class StreamLane : public std::enable_shared_from_this<StreamLane> {
  public:
   StreamLane(EventStreamOptions options, FeedCursor through, ReadAfter read_after,
@@ -157,12 +151,8 @@ class StreamLane : public std::enable_shared_from_this<StreamLane> {
 
  private:
   friend class EventStreams;
-  using Ring = std::deque<SentEventPtr>;
-  struct Round {
-    std::size_t left = 0;  // streams, at the front of the list
-    std::size_t steps = 0;
-    bool is_followed = false;  // by another one, for what has come meanwhile
-  };
+  using State = EventStream::State;
+  using Awaits = EventStream::Awaits;
 
   void start_listening();
   void stop_listening();
@@ -171,34 +161,25 @@ class StreamLane : public std::enable_shared_from_this<StreamLane> {
   void begin_anew(const std::shared_ptr<EventStream>& stream);
   void go_on_from_here(EventStream& stream, const std::string& id) const;
   [[nodiscard]] bool is_in_ring(const EventStream& stream) const;
-  void replay_from_ring(EventStream& stream);
+  void replay_from_ring(EventStream& stream) const;
   void replay_from_journal(const std::shared_ptr<EventStream>& stream);
   [[nodiscard]] std::string reader_for(const EventStream& stream) const;
   void on_page(const std::shared_ptr<EventStream>& stream, std::optional<ReplayPage> page);
   [[nodiscard]] bool may_wait_for_ring(const EventStream& stream) const;
   void wait_for_ring(EventStream& stream);
   void read_before_ring();
-  [[nodiscard]] bool put_before_ring(PublicSeq after, const ReplayPage& page);
-  void keep_in_ring(const SentEventPtr& event);
-  [[nodiscard]] Ring::const_iterator first_behind(PublicSeq cursor) const;
-  void go_round();
-  void step();
-  void step_later();
-  void rest();
-  void end_round();
+  void on_page_before_ring(PublicSeq after, const std::optional<ReplayPage>& page);
   std::size_t visit(EventStream& stream) const;
   std::size_t give_news(EventStream& stream) const;
 
   const EventStreamOptions options_;
   const ReadAfter read_after_;
   const asio::any_io_executor executor_;
-  Ring ring_;  // every event in (floor_, through_]
-  PublicSeq floor_;
+  EventRing ring_;
+  const std::shared_ptr<Rounds> rounds_;   // of everyone_
   std::optional<PublicSeq> wanted_floor_;  // while the ring is read back to it
   std::size_t pages_awaited_ = 0;          // by single streams
-  FeedCursor through_;
   std::vector<EventStream*> everyone_;
-  std::optional<Round> round_;  // under way, or resting
 
   // Each batch is asked for either before the lane listens: then published_, where the lane begins,
   // is behind it, and the journal has it. Or while it listens: then it is delivered, and so are all
