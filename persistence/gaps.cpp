@@ -4,6 +4,8 @@
 #include <iterator>
 #include <utility>
 
+#include "persistence/key_layout.hpp"
+
 namespace usher {
 
 void KeyRanges::add(std::string lower, std::string upper) {
@@ -18,7 +20,7 @@ void KeyRanges::remove(std::string_view key) {
   if (!end_behind(key)) return;
   auto cut = ranges_.extract(std::prev(ranges_.upper_bound(key)));
   add(std::move(cut.key()), std::string{key});
-  add(key_behind(key), std::move(cut.mapped()));
+  add(keys::successor(key), std::move(cut.mapped()));
 }
 
 std::optional<std::string_view> KeyRanges::end_behind(std::string_view key) const {
@@ -52,14 +54,15 @@ void Gaps::written(std::span<const RedoChange> changes) {
   for (const auto& [family, key, value] : changes) {
     if (family != Family::views) continue;
     const KeyRanges& known = changed ? *changed : *known_;
-    const bool matters = value ? known.end_behind(key).has_value()
-                               : known.end_behind(key_behind(key)) || known.beginning_before(key);
+    const bool matters =
+        value ? known.end_behind(key).has_value()
+              : known.end_behind(keys::successor(key)) || known.beginning_before(key);
     if (!matters) continue;
     if (!changed) changed = known;
     if (value)
       changed->remove(key);
     else
-      changed->add(std::string{key}, key_behind(key));
+      changed->add(std::string{key}, keys::successor(key));
   }
   if (changed) replace_known(*std::move(changed));
 }

@@ -36,11 +36,6 @@ class KeyRanges {
   std::map<std::string, std::string, std::less<>> ranges_;
 };
 
-// The least key that is greater.
-[[nodiscard]] inline std::string key_behind(std::string_view key) {
-  return std::string{key} + '\0';
-}
-
 // Of Family::views. Any thread.
 class Gaps {
  public:

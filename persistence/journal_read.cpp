@@ -119,7 +119,7 @@ tl::expected<std::vector<ReminderKey>, StorageError> Journal::read_reminders(
     std::size_t limit) const {
   std::vector<ReminderKey> reminders;
   KeyRange range = keys::all_with(keys::shard_prefix(shard));
-  if (after) range.lower = keys::reminder(shard, *after) + '\0';
+  if (after) range.lower = keys::successor(keys::reminder(shard, *after));
   if (until < std::numeric_limits<std::int64_t>::max())
     range.upper = keys::reminders_from(shard, until + 1);
   if (range.lower >= range.upper) return reminders;

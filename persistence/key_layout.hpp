@@ -36,6 +36,9 @@ inline std::string behind(std::string prefix) {
   return prefix;
 }
 
+// The least key that is greater.
+inline std::string successor(std::string_view key) { return std::string{key} + '\0'; }
+
 inline KeyRange all_with(const std::string& prefix, Direction direction = Direction::ascending) {
   return {prefix, behind(prefix), direction};
 }

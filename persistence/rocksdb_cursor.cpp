@@ -1,5 +1,7 @@
 #include "persistence/rocksdb_cursor.hpp"
 
+#include "persistence/key_layout.hpp"
+
 namespace usher {
 
 RocksdbCursor::RocksdbCursor(std::shared_ptr<RocksdbDatabase> database,
@@ -66,7 +68,7 @@ void RocksdbCursor::learn_gap() {
   if (is_ascending())
     database_->gaps.learn(*gaps_, edge_, valid() ? std::string{key()} : range_.upper);
   else
-    database_->gaps.learn(*gaps_, valid() ? key_behind(key()) : range_.lower, edge_);
+    database_->gaps.learn(*gaps_, valid() ? keys::successor(key()) : range_.lower, edge_);
 }
 
 Sweeper::Walk RocksdbCursor::walk() const {
