@@ -309,11 +309,16 @@ std::vector<WaitingRecord> MemoryStore::take_waiting() {
 
 tl::expected<RedoNumber, StorageError> MemoryStore::log(const std::string& record,
                                                         const std::optional<NewestRecord>& newest) {
-  const std::lock_guard lock{disk_->mutex_};
-  if (failed_ || disk_->incarnation_ != incarnation_)
-    return tl::unexpected(StorageError::unavailable);
+  std::unique_lock lock{disk_->mutex_};
+  const auto is_over = [&] { return failed_ || disk_->incarnation_ != incarnation_; };
+  if (is_over()) return tl::unexpected(StorageError::unavailable);
   auto fault = std::exchange(disk_->fail_next_, std::nullopt);
-  if (!fault && disk_->hook_) fault = disk_->hook_(batch_of(record));
+  if (const auto hook = disk_->hook_; hook && !fault) {
+    lock.unlock();
+    fault = hook(batch_of(record));
+    lock.lock();
+    if (is_over()) return tl::unexpected(StorageError::unavailable);
+  }
   if (fault) {
     failed_ = true;
     if (*fault == MemoryDisk::Outcome::kept) disk_->undecided_ = record;

@@ -24,7 +24,8 @@ class MemoryDisk {
     kept,  // the next store on this disk finds all of it
   };
   // Sees every batch, or what a record will change, before it is written; a value makes the write
-  // fail. Must not call the disk.
+  // fail. Reads go on meanwhile, as they do beside a sync; and it may still run when it is
+  // replaced.
   using WriteHook = std::function<std::optional<Outcome>(const WriteBatch&)>;
 
   // One failed write ends writing for the store that tried it, as a failed sync does.
