@@ -44,6 +44,7 @@ MarketOptions runtime_options(const Config& config) {
   options.password_wait_ms_max = config.accounts.password_wait_ms_max;
   options.gateway_workers = config.payments.workers;
   options.gateway_queue_max = config.payments.queue_max;
+  options.payments_awaited_max = config.payments.waiting_max;
   options.look_up_after_ms = config.payments.look_up_after_ms;
   options.look_up_lag_ms = config.payments.look_up_lag_ms;
   options.let_go_after_ms = config.payments.let_go_after_ms;

@@ -101,10 +101,11 @@ struct PaymentSettings {
   std::string stripe_publishable_key;  // no secret: the page carries it
   std::int64_t stripe_timeout_ms = 10'000;
   std::size_t workers = 32;
-  std::size_t queue_max = 1'024;
+  std::size_t queue_max = 100'000;
   std::int64_t settle_retry_ms_min = 1'000;
   std::int64_t settle_retry_ms_max = 60'000;
   std::int64_t wait_ms = 20'000;
+  std::size_t waiting_max = 2'048;
   std::int64_t look_up_after_ms = 60'000;
   std::int64_t look_up_lag_ms = 3'600'000;
   std::int64_t let_go_after_ms = 2 * 60'000;

@@ -212,12 +212,17 @@ std::vector<Setting> all_settings() {
           "Charges that the gateway is asked for at the same time, by a thread each. With answers "
           "after half a second, 32 make 64 a second."),
       count(SETTING(payments, queue_max), 1, 1'000'000,
-            "Charges that wait for one. Past it they are tried again later."),
+            "Charges that wait for one, in the order in which they came; as many refunds and "
+            "look-ups. Past it they are tried again later."),
       duration(SETTING(payments, settle_retry_ms_min), 10, hour,
                "Wait before an unknown outcome is asked for again; it doubles each time."),
       duration(SETTING(payments, settle_retry_ms_max), 10, day, "Longest such wait."),
       duration(SETTING(payments, wait_ms), 100, 10 * minute,
                "How long POST /api/payments waits for the outcome. Then: 503, the order goes on."),
+      count(SETTING(payments, waiting_max), 1, 1'000'000,
+            "Requests that wait so. Further payments begin as well, but their 503 comes at once. "
+            "Keep it well below limits.requests_in_flight_max, or a slow gateway leaves no room "
+            "for other requests."),
       duration(SETTING(payments, look_up_after_ms), 0, day,
                "After this long without an outcome, a payment is looked up at the gateway "
                "before it is repeated."),

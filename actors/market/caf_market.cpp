@@ -26,6 +26,13 @@ constexpr std::size_t live_buyers_max = 50'000;
 // there does not count, and its successor reads the journal.
 constexpr DurationMs count_ms_max = 500;
 
+// Thousands stand before this payment: who asked again at once would only add to them.
+Refusal not_awaited() {
+  Refusal refusal{Failure::unknown, 0, {}};
+  refusal.retry_after_ms = 10'000;
+  return refusal;
+}
+
 Slot slot_of_buyer(const UserId& buyer) { return slot_of_text(buyer.text); }
 
 // What is certainly not executed takes no place, nor does the repeat of what was bought long ago.
@@ -247,11 +254,18 @@ void CafMarket::ask(RequestKeyId id, RequestKey::Command command, AskOptions opt
   door_.ask<RequestKey>(id, std::move(command), options, {}, std::move(done));
 }
 
+// Who waits has a place among the requests in flight all the time, and the gateway may be slow for
+// thousands. So only some wait: the others' payments go their way as well, and are looked at again.
 void CafMarket::pay(OrderId id, Order::StartPayment start, AskOptions options,
                     Callback<Seen<Order>> done) {
   const PaymentId payment = start.payment;
-  auto judge = [payment, done = std::move(done)](Answered<Seen<Order>> answer) {
+  const bool waits = awaited_->fetch_add(1) < options_.payments_awaited_max;
+  if (!waits) awaited_->fetch_sub(1);
+  auto judge = [payment, waits, awaited = awaited_,
+                done = std::move(done)](Answered<Seen<Order>> answer) {
+    if (waits) awaited->fetch_sub(1);
     if (!answer) return done(std::move(answer));
+    if (!PaymentSettled{payment}.holds(*answer)) return done(tl::unexpected(not_awaited()));
     const auto* found = answer->state->find_payment(payment);
     if (found->status == Order::PaymentStatus::captured) return done(std::move(answer));
     Refusal refusal{Rejection::payment_declined, answer->version, {}};
@@ -259,8 +273,8 @@ void CafMarket::pay(OrderId id, Order::StartPayment start, AskOptions options,
     done(tl::unexpected(std::move(refusal)));
   };
   auto when_both = with_ticket(id, options.deadline, std::move(judge));
-  door_.ask<Order>(id, std::move(start), options, PaymentSettled{payment},
-                   noting_the_end(id, std::move(when_both)));
+  const auto until = waits ? std::optional{PaymentSettled{payment}} : std::nullopt;
+  door_.ask<Order>(id, std::move(start), options, until, noting_the_end(id, std::move(when_both)));
 }
 
 // ---- reads

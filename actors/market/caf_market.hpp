@@ -1,6 +1,7 @@
 // The market over the actors.
 #pragma once
 
+#include <atomic>
 #include <caf/actor.hpp>
 #include <memory>
 #include <utility>
@@ -86,6 +87,9 @@ class CafMarket : public Market {
   caf::actor passwords_;
   ScryptParameters scrypt_;
   std::shared_ptr<LiveReservations> live_;  // callbacks may outlive us
+  // Calls of pay() that wait for an outcome; likewise.
+  const std::shared_ptr<std::atomic<std::size_t>> awaited_ =
+      std::make_shared<std::atomic<std::size_t>>(0);
 };
 
 }  // namespace usher

@@ -101,7 +101,8 @@ class Market {
                    Callback<Seen<RequestKey>> done) = 0;
 
   // Starts a payment and waits for its definite outcome: the order complete, or payment_declined;
-  // Failure::unknown when the deadline comes first (the order stays awaiting payment).
+  // Failure::unknown when the deadline comes first (the order stays awaiting payment), and at once
+  // while too many wait already.
   virtual void pay(OrderId id, Order::StartPayment payment, AskOptions options,
                    Callback<Seen<Order>> done) = 0;
 

@@ -104,7 +104,7 @@ struct ForgottenCharge {
 struct AskedGateway {
   explicit AskedGateway(MarketOptions wanted = {}) : options(std::move(wanted)) {
     options.gateway_workers = 1;
-    options.gateway_queue_max = 1;
+    REQUIRE(node.eventually([&] { return epoch() != 0; }));
     actor = spawn_gateway_actor(threads.system(), node.runtime(), options, gauges, gateway, {});
   }
   ~AskedGateway() {
@@ -112,11 +112,15 @@ struct AskedGateway {
     caf::scoped_actor self{threads.system()};
     self->request(actor, caf::infinite, Stop{}).receive([](Stopped) {}, [](const caf::error&) {});
   }
-  void charge(std::uint64_t payment) {
-    ask(Order::ChargeCard{.payment = id(payment),
-                          .amount = Money{100},
-                          .token = "tok_visa",
-                          .started_at = node.runtime().clock.now_ms()});
+  void charge(std::uint64_t payment) { ask(card(payment)); }
+  void look_up(std::uint64_t payment) { ask(Order::LookUp{card(payment)}); }
+  // Takes the only worker, until open().
+  void occupy() {
+    refund(0);
+    REQUIRE(node.eventually([&] { return gateway.refunds == 1; }));
+  }
+  std::atomic<Epoch>& epoch() {
+    return node.runtime().epochs[node.runtime().shards.shard_of(Slot{7})];
   }
   void refund(std::uint64_t payment) { ask(Order::GiveBack{id(payment), Money{100}, "ch_1"}); }
   void open() {
@@ -139,6 +143,9 @@ struct AskedGateway {
 
  private:
   static PaymentId id(std::uint64_t number) { return PaymentId::mint(1'000, Slot{7}, number); }
+  Order::ChargeCard card(std::uint64_t payment) {
+    return {id(payment), Money{100}, "tok_visa", node.runtime().clock.now_ms()};
+  }
   void ask(Order::Effect effect) {
     caf::anon_send(actor, AskGateway{OrderId::mint(1'000, Slot{7}, 1), std::move(effect)});
   }
@@ -156,23 +163,64 @@ TEST_CASE("a payment is asked about once at a time") {
 }
 
 TEST_CASE("what there was no room for is not under way: it is asked when it comes again") {
-  AskedGateway asked;
-  asked.charge(1);
-  CHECK(asked.node.eventually([&] { return asked.gateway.charges == 1; }));
-  asked.charge(2);
-  CHECK(asked.node.eventually([&] { return asked.gauges.gateway_queue == 2; }));
-  asked.charge(3);  // the queue is full
-  CHECK(asked.was_asked(3));
-  CHECK(asked.is_asking(2));
-  asked.refund(4);  // likewise
-  CHECK(asked.was_asked(4));
-  CHECK(asked.is_asking(2));
+  MarketOptions options;
+  options.gateway_queue_max = 1;
+  AskedGateway asked{options};
+  asked.occupy();
+  for (const std::uint64_t payment : {1u, 2u}) asked.charge(payment);
+  for (const std::uint64_t payment : {3u, 4u}) asked.refund(payment);
+  CHECK(asked.was_asked(5));
+  CHECK(asked.is_asking(3));
+  CHECK(asked.gauges.gateway_queue == 3);
 
   asked.open();
   CHECK(asked.is_asking(0));
+  CHECK(asked.gateway.charges == 1);
+  CHECK(asked.gateway.refunds == 2);
   asked.refund(4);
-  CHECK(asked.node.eventually([&] { return asked.gateway.refunds == 1; }));
+  CHECK(asked.node.eventually([&] { return asked.gateway.refunds == 3; }));
   CHECK(asked.is_asking(0));
+}
+
+// A thousand got in, and reminders brought the others in waves, between which it had nothing to do.
+TEST_CASE("given thousands who pay at once, then each is charged without having to ask again") {
+  constexpr int buyers = 3'000;
+  AskedGateway asked;
+  asked.occupy();
+  for (std::uint64_t payment = 1; payment <= buyers; ++payment) asked.charge(payment);
+  REQUIRE(asked.was_asked(1 + buyers));
+  asked.open();
+  REQUIRE(asked.is_asking(0));
+  CHECK(asked.gateway.charges == buyers);
+}
+
+TEST_CASE("given a charge that waits, when its order lets go of it, then the card is not charged") {
+  AskedGateway asked;
+  asked.occupy();
+  asked.charge(1);
+  asked.look_up(1);
+  REQUIRE(asked.was_asked(3));
+  asked.open();
+  REQUIRE(asked.is_asking(0));
+  CHECK(asked.gateway.charges == 0);
+  CHECK(asked.gateway.look_ups == 1);
+}
+
+// The next leader would believe "nothing known" of a payment that is still to be charged here.
+TEST_CASE("given a charge that waits, when another node leads, then it is left to that one") {
+  AskedGateway asked;
+  asked.occupy();
+  asked.charge(1);
+  REQUIRE(asked.is_asking(2));
+  SUBCASE("for good") {
+    asked.epoch() = 0;
+    asked.charge(2);  // it was on its way
+    REQUIRE(asked.is_asking(3));
+  }
+  SUBCASE("for a while") { asked.epoch() += 2; }
+  asked.open();
+  REQUIRE(asked.is_asking(0));
+  CHECK(asked.gateway.charges == 0);
 }
 
 // Under a forgotten key the gateway would charge once more.

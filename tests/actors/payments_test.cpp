@@ -567,7 +567,60 @@ TEST_CASE("a refund that is under way counts as done, and is in the log") {
 
 // In the simulation the first seed that finds this is about 40,000: the pool refuses the job, and
 // the payment must not count as being asked about from then on.
-TEST_CASE("a refund that the full pool refused is asked for again") {
+// With a slow gateway they took all places of the node, and nobody got a list.
+TEST_CASE(
+    "given as many wait for payments as may, then the next is answered at once, and charged") {
+  Script script;
+  std::promise<void> release;
+  script.charge = [held = release.get_future().share()](const Order::ChargeCard&) {
+    held.wait();
+    return ChargeOutcome{Order::Captured{"ch"}};
+  };
+  auto options = impatient();
+  options.payments_awaited_max = 1;
+  Shop shop{script, options};
+  const auto first = shop.reserve(), second = shop.reserve();
+  auto waiting = std::async([&] { return shop.node.pay(first, bob.text, "tok"); });
+  CHECK(shop.node.eventually([&] { return script.charges == 1; }));
+
+  const auto payment = shop.node.market().new_payment_id(second.slot());
+  const auto told = shop.node.pay(second, bob.text, "tok", payment);
+  release.set_value();
+  REQUIRE_FALSE(told);
+  CHECK(std::get<Failure>(told.error().why) == Failure::unknown);
+  CHECK(told.error().retry_after_ms > 0);
+  CHECK(waiting.get());
+  CHECK(shop.becomes(second, Order::Status::complete));
+  CHECK(shop.node.pay(second, bob.text, "tok", payment));
+  CHECK(shop.node.pay(shop.reserve(), bob.text, "tok"));  // there is room again
+  CHECK(script.charges == 3);
+}
+
+TEST_CASE("given a payment whose turn never comes, then its order ends at its deadline uncharged") {
+  Script script;
+  std::promise<void> release;
+  script.charge = [held = release.get_future().share()](const Order::ChargeCard&) {
+    held.wait();
+    return ChargeOutcome{Order::Captured{"ch"}};
+  };
+  auto options = impatient();
+  options.gateway_workers = 1;
+  options.let_go_after_ms = 10;
+  Shop shop{script, options};
+  shop.start(shop.reserve());
+  CHECK(shop.node.eventually([&] { return script.charges == 1; }));
+  const auto order = shop.reserve();
+  shop.start(order);
+
+  shop.node.clock().advance_ms(quarter_hour_ms);
+  CHECK(shop.becomes(order, Order::Status::cancelled));
+  CHECK(shop.is_for_sale());
+  release.set_value();
+  CHECK(shop.node.eventually([&] { return script.look_ups > 0; }));
+  CHECK(script.charges == 1);
+}
+
+TEST_CASE("a refund that had to wait behind charges is made") {
   Script script;
   std::promise<void> release;
   auto held = release.get_future().share();
@@ -584,7 +637,7 @@ TEST_CASE("a refund that the full pool refused is asked for again") {
   const auto payment = shop.declined(order, "bad");
   shop.start(shop.reserve());  // holds the only worker
   REQUIRE(shop.node.eventually([&] { return script.charges == 2; }));
-  shop.start(shop.reserve());  // fills the queue
+  shop.start(shop.reserve());  // fills their line
   REQUIRE(shop.node.eventually([&] { return shop.node.gauges().gateway_queue == 2; }));
   const auto asked = shop.node.gauges().gateway_asked.load();
   shop.was_charged(order, payment);

@@ -82,19 +82,19 @@ class Gateway {
     here.gauges_ = gauges;
     here.gateway_ = gateway;
     here.log_ = std::move(log);
+    here.line_ = GatewayLine{options->gateway_queue_max};
     here.forgotten_at_ = self->clock().now();
     needs_a_restart(self, *runtime, "the payment gateway's actor");
     here.workers_ = spawn_worker_pool(self->system(), *options, *gauges,
                                       {.name = "gateway workers",
                                        .workers = options->gateway_workers,
-                                       .queue_max = options->gateway_queue_max},
+                                       .queue_max = options->gateway_workers},
                                       &gauges->gateway_queue, here.log_);
     return {
-        [&here](const AskGateway& ask) {
-          const Tracing tracing{ask.trace};
-          std::visit([&](const auto& effect) { here.on(ask.order, effect); }, ask.request);
-        },
+        [&here](const AskGateway& ask) { here.take(ask); },
         [self, &here](Stop) {
+          here.line_ = GatewayLine{0};  // reminders have all of them
+          here.show_figures();
           auto stopped = self->make_response_promise();
           auto end = [self, stopped]() mutable {
             stopped.deliver(Stopped{});
@@ -138,6 +138,41 @@ class Gateway {
     Instant at;
     bool is_record = true;  // of the gateway, which tells it to whoever asks; else see deny()
   };
+
+  // ---- whose turn it is
+
+  void take(const AskGateway& ask) {
+    gauges_->gateway_asked.fetch_add(1, std::memory_order_relaxed);
+    const Epoch epoch = lead_of(ask.order).epoch;
+    const PaymentId& payment = ask.payment();
+    const bool is_known =
+        told_.contains(payment) && !std::holds_alternative<Order::GiveBack>(ask.request);
+    if (has_free_worker() || is_known || asking_.contains(payment)) return serve(ask);
+    line_.put({ask, epoch});
+    show_figures();
+    if (!std::holds_alternative<Order::ChargeCard>(ask.request)) return;
+    const Tracing tracing{ask.trace};
+    note_open(payment);
+    let_go_if_late(ask.order, payment, epoch, /*at_once=*/false);
+  }
+
+  // Who leads a shard now asks for its payments, and after `overlap` counts on nobody else doing
+  // so.
+  void serve_line() {
+    while (has_free_worker()) {
+      const auto next = line_.next();
+      if (!next) break;
+      if (next->epoch != 0 && next->epoch == lead_of(next->ask.order).epoch) serve(next->ask);
+    }
+    show_figures();
+  }
+
+  void serve(const AskGateway& ask) {
+    const Tracing tracing{ask.trace};
+    std::visit([&](const auto& effect) { on(ask.order, effect); }, ask.request);
+  }
+
+  bool has_free_worker() const { return asking_.size() < options_->gateway_workers; }
 
   // ---- charges
 
@@ -197,12 +232,14 @@ class Gateway {
               const Tracing tracing{question.trace};
               over(question);
               settle(question, answer);
+              serve_line();
             },
             // Refused by the pool, thrown or given up: the reminder asks again.
             [this, question](const caf::error&) {
               const Tracing tracing{question.trace};
               over(question);
               let_go_if_late(question, /*at_once=*/false);
+              serve_line();
             });
   }
   void over(const Question& question) {
@@ -291,14 +328,16 @@ class Gateway {
 
   // The order waits, and its ticket with it, but not for ever: what is found out after that goes
   // back.
-  void let_go_if_late(const Question& question, bool at_once) {
-    const auto& payment = question.charge.payment;
+  void let_go_if_late(const OrderId& order, const PaymentId& payment, Epoch epoch, bool at_once) {
+    if (lead_of(order).epoch != epoch) return;
     const auto open = open_since_.find(payment);
-    const bool is_ours = lead_of(question.order).epoch == question.epoch;
-    if (!question.holds_its_order || !is_ours || open == open_since_.end()) return;
+    if (open == open_since_.end()) return;
     if (ms_of(self_->clock().now() - open->second) < options_->let_go_after_ms) return;
-    Outbox{self_, *runtime_}.tell_here<Order>(question.order, Order::LetGo{payment, at_once},
-                                              question.epoch);
+    Outbox{self_, *runtime_}.tell_here<Order>(order, Order::LetGo{payment, at_once}, epoch);
+  }
+  void let_go_if_late(const Question& question, bool at_once) {
+    if (question.holds_its_order)
+      let_go_if_late(question.order, question.charge.payment, question.epoch, at_once);
   }
 
   // ---- refunds: of the whole charge, so the key's life does not matter
@@ -315,8 +354,12 @@ class Gateway {
               const Tracing tracing{trace};
               end(payment);
               settle(order, payment, answer.outcome);
+              serve_line();
             },
-            [this, payment = refund.payment](const caf::error&) { end(payment); });
+            [this, payment = refund.payment](const caf::error&) {
+              end(payment);
+              serve_line();
+            });
   }
 
   void settle(const OrderId& order, const PaymentId& payment, const RefundOutcome& outcome) const {
@@ -430,17 +473,17 @@ class Gateway {
   }
 
   bool begin(const PaymentId& payment) {
-    gauges_->gateway_asked.fetch_add(1, std::memory_order_relaxed);
     const bool is_first = asking_.insert(payment).second;
-    note_asking();
+    show_figures();
     return is_first;
   }
-  void end(const PaymentId& payment) {
-    asking_.erase(payment);
-    note_asking();
-  }
-  void note_asking() const {
-    gauges_->gateway_asking.store(static_cast<std::int64_t>(asking_.size()),
+  void end(const PaymentId& payment) { asking_.erase(payment); }
+  // The pool counts what runs.
+  void show_figures() {
+    const auto waiting = static_cast<std::int64_t>(line_.size());
+    gauges_->gateway_queue.fetch_add(waiting - std::exchange(waiting_shown_, waiting),
+                                     std::memory_order_relaxed);
+    gauges_->gateway_asking.store(static_cast<std::int64_t>(asking_.size()) + waiting,
                                   std::memory_order_relaxed);
   }
 
@@ -451,6 +494,8 @@ class Gateway {
   PaymentGateway* gateway_ = nullptr;
   std::function<void(const std::string&)> log_;
   caf::actor workers_;
+  GatewayLine line_{0};  // empty while a worker is free
+  std::int64_t waiting_shown_ = 0;
   std::set<PaymentId> asking_;               // one request at a time per payment
   std::map<PaymentId, Tried> tried_;         // of payments that are not settled
   std::map<PaymentId, Instant> open_since_;  // asked about since then, and their orders wait

@@ -1,6 +1,7 @@
 // Between the orders and the payment gateway: one request at a time per payment, on a bounded pool
 // of workers, the outcome sent back to the order as a command. An unknown outcome is not sent: the
-// order's reminder asks again.
+// order's reminder asks again. While all workers are busy, requests wait here (gateway_line.hpp):
+// what is to be asked, and whether at all, is decided when their turn comes.
 //
 // "Again" is safe while the gateway remembers the key. Then, and as soon as an answer is late, the
 // gateway is asked what it knows instead; "nothing" is believed when the last attempt is long ago.
@@ -14,18 +15,11 @@
 #include <string>
 
 #include "actors/market/options.hpp"
+#include "actors/market/workers/gateway_line.hpp"
 #include "actors/market/workers/payment_gateway.hpp"
 #include "actors/runtime/runtime.hpp"
-#include "base/trace.hpp"
 
 namespace usher {
-
-// Order -> gateway actor. The answer comes back as a command to the order.
-struct AskGateway {
-  OrderId order;
-  Order::Effect request;          // ChargeCard or GiveBack
-  Trace trace = current_trace();  // of the request that it follows from; a reminder has none
-};
 
 // `log` (may be empty) is told of unknown outcomes. Takes AskGateway, Stop.
 caf::actor spawn_gateway_actor(caf::actor_system& system, const Runtime& runtime,
