@@ -83,11 +83,11 @@ StreamLane::StreamLane(EventStreamOptions options, FeedCursor through, ReadAfter
       read_after_(std::move(read_after)),
       executor_(std::move(executor)),
       ring_(options.ring_events, through),
-      rounds_(std::make_shared<Rounds>(
-          Rounds::Pace{options.step_writes * events_for_write,
-                       std::chrono::milliseconds(options.step_rest_ms)},
-          Rounds::Members{[this] { return everyone_.size(); },
-                          [this](std::size_t place) { return visit(*everyone_[place]); }},
+      rounds_(std::make_shared<PacedRounds>(
+          PacedRounds::Pace{options.step_writes * events_for_write,
+                            std::chrono::milliseconds(options.step_rest_ms)},
+          PacedRounds::Members{[this] { return everyone_.size(); },
+                               [this](std::size_t place) { return visit(*everyone_[place]); }},
           executor_)),
       published_(through) {}
 

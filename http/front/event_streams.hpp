@@ -19,8 +19,8 @@
 
 #include "http/front/event_ring.hpp"
 #include "http/front/message.hpp"
+#include "http/front/paced_rounds.hpp"
 #include "http/front/public_event.hpp"
-#include "http/front/rounds.hpp"
 
 namespace usher::http {
 
@@ -124,8 +124,8 @@ class EventStream {
 // The streams of one io thread. All calls on that thread, except must_deliver().
 //
 // A write costs as much for one event as for thirty, and thousands of streams take longer than
-// events are apart. So they are written in rounds (rounds.hpp), each with all that the ring has
-// behind its cursor: however many watch, they get more at once and later.
+// events are apart. So they are written in rounds (paced_rounds.hpp), each with all that the ring
+// has behind its cursor: however many watch, they get more at once and later.
 class StreamLane : public std::enable_shared_from_this<StreamLane> {
  public:
   StreamLane(EventStreamOptions options, FeedCursor through, ReadAfter read_after,
@@ -176,9 +176,9 @@ class StreamLane : public std::enable_shared_from_this<StreamLane> {
   const ReadAfter read_after_;
   const asio::any_io_executor executor_;
   EventRing ring_;
-  const std::shared_ptr<Rounds> rounds_;   // of everyone_
-  std::optional<PublicSeq> wanted_floor_;  // while the ring is read back to it
-  std::size_t pages_awaited_ = 0;          // by single streams
+  const std::shared_ptr<PacedRounds> rounds_;  // of everyone_
+  std::optional<PublicSeq> wanted_floor_;      // while the ring is read back to it
+  std::size_t pages_awaited_ = 0;              // by single streams
   std::vector<EventStream*> everyone_;
 
   // Each batch is asked for either before the lane listens: then published_, where the lane begins,

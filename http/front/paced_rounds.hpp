@@ -14,7 +14,7 @@
 namespace usher::http {
 
 // All calls on the executor's thread. Owned by a shared_ptr; a round ends with the last owner.
-class Rounds : public std::enable_shared_from_this<Rounds> {
+class PacedRounds : public std::enable_shared_from_this<PacedRounds> {
  public:
   struct Pace {
     std::size_t step_work = 1;              // in the units of `visit`
@@ -28,7 +28,7 @@ class Rounds : public std::enable_shared_from_this<Rounds> {
     std::function<std::size_t(std::size_t place)> visit;
   };
 
-  Rounds(Pace pace, Members members, asio::any_io_executor executor);
+  PacedRounds(Pace pace, Members members, asio::any_io_executor executor);
 
   // Each who is in the list now is visited after this call; or in it, if no round is under way.
   void go_now();

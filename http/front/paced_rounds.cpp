@@ -1,4 +1,4 @@
-#include "http/front/rounds.hpp"
+#include "http/front/paced_rounds.hpp"
 
 #include <algorithm>
 #include <asio/post.hpp>
@@ -7,19 +7,19 @@
 
 namespace usher::http {
 
-Rounds::Rounds(Pace pace, Members members, asio::any_io_executor executor)
+PacedRounds::PacedRounds(Pace pace, Members members, asio::any_io_executor executor)
     : pace_(pace), members_(std::move(members)), executor_(std::move(executor)) {}
 
-void Rounds::go_now() {
+void PacedRounds::go_now() {
   if (begin()) step();
 }
 
-void Rounds::go_soon() {
+void PacedRounds::go_soon() {
   if (begin()) step_later();
 }
 
 // False: when the one that is under way has ended.
-bool Rounds::begin() {
+bool PacedRounds::begin() {
   if (round_) {
     round_->is_followed = true;
     return false;
@@ -28,7 +28,7 @@ bool Rounds::begin() {
   return true;
 }
 
-void Rounds::step() {
+void PacedRounds::step() {
   ++round_->steps;
   for (std::size_t work = 0; work < pace_.step_work;) {
     round_->left = std::min(round_->left, members_.count());
@@ -43,14 +43,14 @@ void Rounds::step() {
   step_later();
 }
 
-void Rounds::step_later() {
+void PacedRounds::step_later() {
   asio::post(executor_, [weak = weak_from_this()] {
     if (const auto rounds = weak.lock()) rounds->step();
   });
 }
 
 // For each step but the last, which was a short one.
-void Rounds::rest() {
+void PacedRounds::rest() {
   if (round_->steps == 1) return end();
   // Not a member: this may outlive its executor.
   const auto timer =
@@ -60,7 +60,7 @@ void Rounds::rest() {
   });
 }
 
-void Rounds::end() {
+void PacedRounds::end() {
   if (std::exchange(round_, std::nullopt)->is_followed) go_soon();
 }
 
