@@ -293,6 +293,10 @@ class Journal {
   [[nodiscard]] tl::expected<void, StorageError> scan_rows(
       const RowQuery& query,
       const std::function<bool(const Row&, const SnapshotAt& snapshot_at)>& visit) const;
+  // The first `limit` rows alone. That is much cheaper while others are written: a moment that has
+  // the snapshots, too, needs all that was written in its place first.
+  [[nodiscard]] tl::expected<std::vector<Row>, StorageError> read_rows(
+      const RowQuery& query, std::size_t limit, Reach reach = Reach::disk) const;
   [[nodiscard]] tl::expected<std::vector<FeedRecord>, StorageError> read_feed(
       FeedSeq after, std::size_t limit) const;
 

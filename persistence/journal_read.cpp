@@ -37,6 +37,21 @@ KeyRange range_of(const RowQuery& query) {
   return range;
 }
 
+// Until `visit` says false.
+template <class Visit>
+tl::expected<void, StorageError> each_row(Cursor& cursor, ShardNumber shard_count, Visit visit) {
+  for (Row row; cursor.valid(); cursor.next()) {
+    const auto key = keys::read_row_key(cursor.key());
+    if (!key || key->shard >= shard_count) return corrupt;
+    row.shard = key->shard;
+    row.key = key->key;
+    row.value = cursor.value();
+    if (!visit(row)) return {};
+  }
+  if (cursor.error()) return tl::unexpected(*cursor.error());
+  return {};
+}
+
 }  // namespace
 
 Offset Journal::shard_end(ShardNumber shard) const {
@@ -142,16 +157,21 @@ tl::expected<void, StorageError> Journal::scan_rows(
   };
 
   const auto cursor = moment->scan(Family::views, range_of(query));
-  for (Row row; cursor->valid(); cursor->next()) {
-    const auto key = keys::read_row_key(cursor->key());
-    if (!key || key->shard >= options_.shard_count) return corrupt;
-    row.shard = key->shard;
-    row.key = key->key;
-    row.value = cursor->value();
-    if (!visit(row, snapshot_at)) return {};
-  }
-  if (cursor->error()) return tl::unexpected(*cursor->error());
-  return {};
+  return each_row(*cursor, shard_count(), [&](const Row& row) { return visit(row, snapshot_at); });
+}
+
+tl::expected<std::vector<Row>, StorageError> Journal::read_rows(const RowQuery& query,
+                                                                std::size_t limit,
+                                                                Reach reach) const {
+  std::vector<Row> rows;
+  if (limit == 0) return rows;
+  const auto cursor = store_.scan(Family::views, range_of(query), reach);
+  const auto read = each_row(*cursor, shard_count(), [&](const Row& row) {
+    rows.push_back(row);
+    return rows.size() < limit;
+  });
+  if (!read) return tl::unexpected(read.error());
+  return rows;
 }
 
 tl::expected<std::vector<FeedRecord>, StorageError> Journal::read_feed(FeedSeq after,

@@ -488,6 +488,12 @@ tl::expected<std::optional<std::string>, StorageError> RocksdbStore::get(Family 
 }
 
 std::unique_ptr<Cursor> RocksdbStore::scan(Family family, KeyRange range, Reach reach) const {
+  if (behind_ && family == Family::views && !range.upper.empty()) {
+    if (const auto generation = behind_->generation_without(range)) {
+      auto cursor = std::make_unique<RocksdbCursor>(database_, nullptr, family, range, reach);
+      if (behind_->generation() == generation) return started(std::move(cursor), {}, family, range);
+    }
+  }
   WriteBehind::Standstill still{{}, overlay_};
   if (behind_ && reach == Reach::memory) {
     const bool waits = is_of_one_stream(family, range) ? behind_->may_change(family, range.lower)

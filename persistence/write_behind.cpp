@@ -50,6 +50,18 @@ void KeyFilter::clear() {
   is_empty_ = true;
 }
 
+bool WaitingRows::has_any_in(const KeyRange& range) {
+  in_order_.insert(newest_.begin(), newest_.end());
+  newest_.clear();
+  const auto first = in_order_.lower_bound(range.lower);
+  return first != in_order_.end() && *first < range.upper;
+}
+
+void WaitingRows::clear() {
+  newest_.clear();
+  in_order_.clear();
+}
+
 void WriteBehind::Generation::add(std::string entry, RedoNumber done) {
   bytes += entry.size();
   entries.push_back(std::move(entry));
@@ -60,11 +72,13 @@ void WriteBehind::Generation::add(std::string entry, RedoNumber done) {
     const RedoChange& change = changes[changes_waiting];
     if (is_at_hand(change.family)) snapshots[change.key] = change.value;
     if (is_filtered(change.family)) filter.add(change.family, change.key);
+    if (change.family == Family::views) rows.add(change.key);
   }
 }
 
 void WriteBehind::Generation::clear() {
   snapshots.clear();
+  rows.clear();
   changes.clear();
   entries.clear();
   derived.clear();
@@ -125,6 +139,7 @@ WriteBehind::Standstill WriteBehind::catch_up() noexcept {
     written_through_ = collecting_->end.number;
     written_->end = collecting_->end;
     std::swap(collecting_, written_);
+    ++generation_;
   }
   if (!write(*written_)) return {std::move(still), give_up()};
   const std::lock_guard lock{mutex_};
@@ -153,6 +168,17 @@ bool WriteBehind::may_change(Family family, std::string_view key) const {
   if (!is_filtered(family)) return anything_waits();
   const std::lock_guard lock{mutex_};
   return collecting_->filter.may_have(family, key) || written_->filter.may_have(family, key);
+}
+
+std::optional<std::uint64_t> WriteBehind::generation_without(const KeyRange& rows) const {
+  const std::lock_guard lock{mutex_};
+  if (collecting_->rows.has_any_in(rows) || written_->rows.has_any_in(rows)) return std::nullopt;
+  return generation_;
+}
+
+std::uint64_t WriteBehind::generation() const {
+  const std::lock_guard lock{mutex_};
+  return generation_;
 }
 
 WriteBehind::Standstill WriteBehind::catch_up_with(Family family, std::string_view key) noexcept {

@@ -17,6 +17,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -46,6 +47,20 @@ class KeyFilter {
   static constexpr std::size_t bits = 1 << 20;
   std::vector<std::uint64_t> words_ = std::vector<std::uint64_t>(bits / 64);
   bool is_empty_ = true;
+};
+
+// Which rows wait; the keys must outlive it. Put in order when somebody asks: on most nodes nobody
+// does.
+class WaitingRows {
+ public:
+  void add(std::string_view key) { newest_.push_back(key); }
+  // Of a range that has an upper end.
+  [[nodiscard]] bool has_any_in(const KeyRange& range);
+  void clear();
+
+ private:
+  std::vector<std::string_view> newest_;
+  std::set<std::string_view> in_order_;
 };
 
 class WriteBehind {
@@ -91,6 +106,14 @@ class WriteBehind {
   [[nodiscard]] bool may_change(Family family, std::string_view key) const;
   [[nodiscard]] bool anything_waits() const;
 
+  // For a reader of a few rows among many that change, who need not have those written first. If
+  // none that waits is in the range, which has an upper end, this gives generation(). An iterator
+  // that is made before that has become another one has the range as it is now: whatever comes
+  // meanwhile is of the next generation. Any thread; waits for nothing.
+  [[nodiscard]] std::optional<std::uint64_t> generation_without(const KeyRange& rows) const;
+  // How often writing has begun.
+  [[nodiscard]] std::uint64_t generation() const;
+
   // Changes that wait. Any thread.
   [[nodiscard]] std::size_t waiting() const;
 
@@ -106,6 +129,7 @@ class WriteBehind {
     std::size_t bytes = 0;
     RedoEnd end;
     KeyFilter filter;
+    WaitingRows rows;
     void add(std::string entry, RedoNumber done);
     void clear();
   };
@@ -123,6 +147,7 @@ class WriteBehind {
   std::condition_variable_any wake_;
   std::unique_ptr<Generation> collecting_;
   std::unique_ptr<Generation> written_;  // being written; empty when none is
+  std::uint64_t generation_ = 0;         // under mutex_
   RedoNumber written_through_ = 0;       // the last entry that catch_up() has taken
   std::optional<std::chrono::steady_clock::time_point> flush_due_;  // under mutex_
   bool has_proposals_ = false;                  // of parts of records, too; under mutex_

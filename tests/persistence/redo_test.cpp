@@ -252,6 +252,70 @@ TEST_CASE("a snapshot is read while it waits, and what waits goes on waiting") {
   CHECK(place.rocksdb().changes_waiting() == 6);
 }
 
+// In a sale each buyer's orders are looked for, and each look had all changes written first.
+TEST_CASE("rows are read at once while none of their range waits, and what waits goes on waiting") {
+  DiskPlace place;
+  place.close();
+  place.options.write_behind.delay_max = never;
+  place.open();
+  const auto write = [&](const char* key, std::optional<std::string> value) {
+    WriteBatch batch;
+    batch.puts.push_back({Family::views, key, std::move(value)});
+    REQUIRE(place.store().write(batch).has_value());
+  };
+  const auto scan = [&](Reach reach) {
+    return place.store().scan(Family::views, {"b", "c"}, reach);
+  };
+  write("a", "before");
+  write("c", "behind");
+  for (const Reach reach : {Reach::memory, Reach::disk}) {
+    CHECK_FALSE(scan(reach)->valid());
+    CHECK_FALSE(scan(reach)->error());
+  }
+  CHECK(place.rocksdb().changes_waiting() == 2);
+
+  write("b", "within");
+  CHECK(scan(Reach::memory)->error() == StorageError::not_in_memory);
+  CHECK(scan(Reach::disk)->value() == "within");
+  write("a", "again");
+  CHECK(scan(Reach::memory)->value() == "within");
+  write("b", std::nullopt);
+  CHECK_FALSE(scan(Reach::disk)->valid());
+}
+
+TEST_CASE("who reads some rows sees all of a batch or none, and all that was written before") {
+  DiskPlace place;
+  place.close();
+  place.options.write_behind.changes_wanted = 1;
+  place.open();
+  constexpr int rows = 300;  // more than a part
+  const auto prefix_of = [](int round) { return std::to_string(10'000 + round); };
+  std::atomic<int> round = 1, wrong = 0;
+  const auto count = [&](int of) {
+    int seen = 0;
+    const auto row = place.store().scan(Family::views, keys::all_with(prefix_of(of)));
+    for (; row->valid(); row->next()) ++seen;
+    return seen;
+  };
+  const auto write = [&](int of) {
+    WriteBatch batch;
+    for (int i = 0; i < rows; ++i)
+      batch.put(Family::views, prefix_of(of) + std::to_string(i), "row");
+    REQUIRE(place.store().write(batch).has_value());
+  };
+  write(0);
+  {
+    const std::jthread reader{[&](const std::stop_token& stop) {
+      while (!stop.stop_requested()) {
+        const int now = round;
+        wrong += count(now) % rows != 0 || count(now - 1) != rows;
+      }
+    }};
+    for (; round < 300; ++round) write(round);
+  }
+  CHECK(wrong == 0);
+}
+
 TEST_CASE("no more waits than may, and that is all that a crash leaves to do") {
   DiskPlace place;
   place.close();
