@@ -1,6 +1,9 @@
 #include "actors/market/caf_market.hpp"
 
+#include <algorithm>
 #include <atomic>
+#include <functional>
+#include <limits>
 
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/codec/question_codec.hpp"
@@ -26,6 +29,9 @@ constexpr std::size_t live_buyers_max = 50'000;
 // there does not count, and its successor reads the journal.
 constexpr DurationMs count_ms_max = 500;
 
+// A buyer is read from a journal that lags by no more than this.
+constexpr DurationMs count_lag_ms_max = 1'000;
+
 // Thousands stand before this payment: who asked again at once would only add to them.
 Refusal not_awaited() {
   Refusal refusal{Failure::unknown, 0, {}};
@@ -34,6 +40,15 @@ Refusal not_awaited() {
 }
 
 Slot slot_of_buyer(const UserId& buyer) { return slot_of_text(buyer.text); }
+
+// For how long nothing has been reserved for him by the word of another node. What that one has let
+// through is decided before its deadline, and answered soon behind that or not at all.
+DurationMs counted_here_ms(const Runtime& runtime, const UserId& buyer) {
+  if (!runtime.forwarding) return std::numeric_limits<DurationMs>::max();
+  if (runtime.epochs[runtime.shards.shard_of(slot_of_buyer(buyer))] == 0) return 0;
+  return runtime.forwarding->steady_ms() - runtime.opened_ms -
+         2 * runtime.options.stalled_append_ms;
+}
 
 // What is certainly not executed takes no place, nor does the repeat of what was bought long ago.
 LiveReservations::Outcome outcome_of(const Answered<Seen<Ticket>>& answer) {
@@ -59,21 +74,29 @@ CafMarket::CafMarket(const Runtime& runtime, const MarketOptions& options, caf::
       options_(options),
       passwords_(std::move(passwords)),
       scrypt_(scrypt),
-      live_(std::make_shared<LiveReservations>(
-          live_per_buyer_max, live_buyers_max,
-          [this](const UserId& buyer, const LiveReservations::Loaded& done) {
-            auto on_read = [done](Answered<std::vector<OrderId>> orders) {
-              done(orders ? std::optional{*std::move(orders)} : std::nullopt);
-            };
-            door_.run(
-                door_.runtime().readers, {}, Callback<std::vector<OrderId>>{on_read},
-                [&journal = door_.runtime().journal, buyer]() -> Answered<std::vector<OrderId>> {
-                  auto orders = live_orders_of(journal, buyer);
-                  if (!orders) return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
-                  return *std::move(orders);
-                });
-          },
-          steady_time_of(runtime))) {}
+      live_(std::make_shared<LiveReservations>(live_per_buyer_max, live_buyers_max,
+                                               std::bind_front(&CafMarket::read_live_orders, this),
+                                               steady_time_of(runtime))) {}
+
+// In a sale nearly each reservation is the first of its buyer, so this must not cost much. What was
+// reserved for him was so before `quiet_ms`, or by who has led his slot before: that is in a
+// journal that lags by less. (An end that it lacks is found before he is refused: count_again.)
+void CafMarket::read_live_orders(const UserId& buyer, DurationMs quiet_ms,
+                                 const LiveReservations::Loaded& done) {
+  const Runtime& runtime = door_.runtime();
+  if (door_.may_peek(std::min({quiet_ms, counted_here_ms(runtime, buyer), count_lag_ms_max})))
+    if (auto orders = live_orders_of(runtime.journal, buyer, Reach::memory))
+      return done(std::move(orders));
+  auto on_read = [done](Answered<std::vector<OrderId>> orders) {
+    done(orders ? std::optional{*std::move(orders)} : std::nullopt);
+  };
+  door_.run(runtime.readers, {}, Callback<std::vector<OrderId>>{on_read},
+            [&journal = runtime.journal, buyer]() -> Answered<std::vector<OrderId>> {
+              auto orders = live_orders_of(journal, buyer);
+              if (!orders) return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
+              return *std::move(orders);
+            });
+}
 
 // ---- ids
 
@@ -287,6 +310,11 @@ void CafMarket::get(OrderId id, TimeMs deadline, Callback<Seen<Order>> done) {
 }
 void CafMarket::get(Email id, TimeMs deadline, Callback<Seen<Account>> done) {
   door_.get<Account>(std::move(id), deadline, std::move(done));
+}
+
+void CafMarket::get_recent(Email id, DurationMs lag_ms_max, TimeMs deadline,
+                           Callback<Seen<Account>> done) {
+  door_.get_recent<Account>(std::move(id), lag_ms_max, deadline, std::move(done));
 }
 
 void CafMarket::tickets_for_sale(TicketSearch search, Callback<Page<TicketRow>> done) {

@@ -39,6 +39,8 @@ class CafMarket : public Market {
   void get(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) override;
   void get(OrderId id, TimeMs deadline, Callback<Seen<Order>> done) override;
   void get(Email id, TimeMs deadline, Callback<Seen<Account>> done) override;
+  void get_recent(Email id, DurationMs lag_ms_max, TimeMs deadline,
+                  Callback<Seen<Account>> done) override;
 
   void tickets_for_sale(TicketSearch search, Callback<Page<TicketRow>> done) override;
   void tickets_of(UserId owner, PageRequest page, Callback<Page<TicketRow>> done) override;
@@ -65,6 +67,8 @@ class CafMarket : public Market {
  private:
   void reserve(TicketId id, Ticket::Reserve reserve, AskOptions options,
                Callback<Seen<Ticket>> done);
+  void read_live_orders(const UserId& buyer, DurationMs quiet_ms,
+                        const LiveReservations::Loaded& done);
   // Where the buyer's live orders are counted. `is_sure`: what counts was just looked at.
   void count_and_reserve(TicketId id, Ticket::Reserve reserve, AskOptions options,
                          Callback<Seen<Ticket>> done, bool is_sure = false);

@@ -17,6 +17,7 @@ void LiveReservations::claim(const UserId& buyer, const OrderId& order,
                              std::function<void(Claim)> then, std::uint64_t epoch) {
   Claim decided = Claim::unavailable;
   bool loads = false;
+  DurationMs quiet_ms = 0;
   {
     const std::lock_guard lock{mutex_};
     auto [named, is_new] = by_name_.try_emplace(buyer.text);
@@ -27,6 +28,7 @@ void LiveReservations::claim(const UserId& buyer, const OrderId& order,
       buyers_.front().epoch = epoch;
       named->second = buyers_.begin();
       loads = true;
+      if (steady_ms_) quiet_ms = steady_ms_() - forgotten_ms_;
     } else {
       buyers_.splice(buyers_.begin(), buyers_, named->second);
       loads = is_to_be_read_again(*named->second, order, epoch);
@@ -40,12 +42,13 @@ void LiveReservations::claim(const UserId& buyer, const OrderId& order,
     else
       decided = decide(found, order);
   }
-  if (loads) return load(buyer, epoch);
+  if (loads) return load(buyer, epoch, quiet_ms);
   if (then) then(decided);
 }
 
-void LiveReservations::load(const UserId& user, std::uint64_t epoch) {
-  load_(user, [this, user, epoch](auto orders) { on_loaded(user, epoch, std::move(orders)); });
+void LiveReservations::load(const UserId& user, std::uint64_t epoch, DurationMs quiet_ms) {
+  load_(user, quiet_ms,
+        [this, user, epoch](auto orders) { on_loaded(user, epoch, std::move(orders)); });
 }
 
 // One who is being read is looked at when that is done.
@@ -128,6 +131,7 @@ void LiveReservations::conclude(const UserId& user, const OrderId& order, Outcom
   const auto named = by_name_.find(user.text);
   INVARIANT(named != by_name_.end() && named->second->open_claims > 0);
   Buyer& buyer = *named->second;
+  if (steady_ms_) buyer.concluded_ms = steady_ms_();
   const auto place = buyer.live.find(order);
   const bool has_ended = place == buyer.live.end();
   if (outcome != Outcome::unknown || has_ended) --buyer.open_claims;
@@ -135,7 +139,7 @@ void LiveReservations::conclude(const UserId& user, const OrderId& order, Outcom
   --place->second.open_claims;
   if (outcome == Outcome::unknown) {
     ++place->second.unknown;
-    if (steady_ms_) place->second.since_ms = steady_ms_();
+    place->second.since_ms = buyer.concluded_ms;
   }
   const bool is_old = ended_lately_.contains(order);  // a repeat
   if (outcome != Outcome::not_done && !is_old) place->second.is_taken = true;
@@ -188,6 +192,7 @@ std::size_t LiveReservations::buyers() const {
 }
 
 void LiveReservations::forget(Buyers::iterator buyer) {
+  forgotten_ms_ = std::max(forgotten_ms_, buyer->concluded_ms);
   for (const auto& [order, place] : buyer->live) forget_order(order, buyer);
   by_name_.erase(buyer->user.text);
   buyers_.erase(buyer);

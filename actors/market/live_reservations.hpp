@@ -27,7 +27,8 @@ class LiveReservations {
  public:
   // The live orders that are durable now; nullopt: they can't be read. Calls back once, any thread.
   using Loaded = std::function<void(std::optional<std::vector<OrderId>>)>;
-  using Load = std::function<void(const UserId& buyer, Loaded done)>;
+  // `quiet_ms`: for so long no claim of his has been concluded here; 0 if that is not known.
+  using Load = std::function<void(const UserId& buyer, DurationMs quiet_ms, Loaded done)>;
 
   enum class Claim {
     granted,      // also to a repeat of the request for an order that counts already
@@ -87,13 +88,14 @@ class LiveReservations {
     bool is_known = false;  // false: being read
     std::uint64_t epoch = 0;
     std::size_t open_claims = 0;  // of all his orders, those that have ended too
+    DurationMs concluded_ms = 0;  // steady time of the last of them
     std::unordered_map<OrderId, Place> live;
     std::vector<Waiting> waiting;  // for the reading
   };
   using Buyers = std::list<Buyer>;  // the one that asked last is the first
   using Told = std::vector<std::pair<std::function<void(Claim)>, Claim>>;
 
-  void load(const UserId& user, std::uint64_t epoch);
+  void load(const UserId& user, std::uint64_t epoch, DurationMs quiet_ms);
   [[nodiscard]] bool is_to_be_read_again(const Buyer& buyer, const OrderId& order,
                                          std::uint64_t epoch) const;
   [[nodiscard]] bool is_old_doubt(const Place& place) const;
@@ -119,6 +121,7 @@ class LiveReservations {
   // not heard of it yet.
   std::unordered_set<OrderId> ended_lately_;
   std::deque<OrderId> ended_in_turn_;
+  DurationMs forgotten_ms_ = 0;  // the latest concluded_ms of those that were forgotten
   std::size_t loading_ = 0;
   std::unordered_set<OrderId> ended_meanwhile_;  // while somebody is being read
 };

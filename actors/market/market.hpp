@@ -116,6 +116,12 @@ class Market {
   virtual void get(OrderId id, TimeMs deadline, Callback<Seen<Order>> done) = 0;
   virtual void get(Email id, TimeMs deadline, Callback<Seen<Account>> done) = 0;
 
+  // May lack what was answered within the last `lag_ms_max`, where that is cheaper.
+  virtual void get_recent(Email id, DurationMs /*lag_ms_max*/, TimeMs deadline,
+                          Callback<Seen<Account>> done) {
+    get(std::move(id), deadline, std::move(done));
+  }
+
   // Lists and histories, read from the journal's views by the readers.
   virtual void tickets_for_sale(TicketSearch search, Callback<Page<TicketRow>> done) = 0;
   virtual void tickets_of(UserId owner, PageRequest page, Callback<Page<TicketRow>> done) = 0;

@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "actors/runtime/answers.hpp"
@@ -20,6 +21,7 @@
 #include "actors/runtime/forwarding.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/projections/history.hpp"
+#include "actors/runtime/projections/stored_state.hpp"
 #include "actors/runtime/runtime.hpp"
 
 namespace usher {
@@ -53,6 +55,37 @@ class Door {
     if (!admitted) return;
     send_to_leader(runtime_, Get<A>{std::move(key), deadline, std::move(admitted)});
   }
+  // Whether the caller may read from this node's memory itself (Reach::memory), and miss nothing
+  // that anybody was answered `lag_ms_max` ago. A node that is alone misses nothing at all.
+  [[nodiscard]] bool may_peek(DurationMs lag_ms_max) const {
+    if (closed_ || runtime_.gauges.journal_failed || !runtime_.options.recover_from_memory)
+      return false;
+    if (!runtime_.fence) return true;
+    return runtime_.forwarding && runtime_.freshness.is_within(
+                                      lag_ms_max, runtime_.forwarding->steady_ms(), runtime_.fence);
+  }
+  // As get(), but what was answered within the last `lag_ms_max` may be missing. Then it mostly
+  // takes no other node, and wakes no aggregate.
+  template <class A>
+  void get_recent(typename A::Key key, DurationMs lag_ms_max, TimeMs deadline,
+                  Callback<Seen<A>> done) {
+    if (!may_peek(lag_ms_max)) return get<A>(std::move(key), deadline, std::move(done));
+    const auto read = [&runtime = runtime_, key](Reach reach) -> Answered<Seen<A>> {
+      auto stored =
+          stored_aggregate<A>(runtime.journal, runtime.shards.shard_of(slot_of(key)), key, reach);
+      if (!stored) return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
+      if (stored->version == 0) return tl::unexpected(Refusal{rejections::not_found, 0, {}});
+      return *std::move(stored);
+    };
+    auto found = read(Reach::memory);
+    if (found || std::holds_alternative<Rejection>(found.error().why))
+      return done(std::move(found));
+    if (!runtime_.fence) return get<A>(std::move(key), deadline, std::move(done));
+    // From this disk, not the leader's: or it would never come into this memory.
+    if (auto admitted = admit(std::move(done)))
+      caf::anon_send(runtime_.readers,
+                     job_of(std::move(admitted), [read] { return read(Reach::disk); }));
+  }
   // To this application's door on the node that leads the slot: for what is kept there and is no
   // aggregate's. Only where there are other nodes.
   void question(Slot slot, std::string question, TimeMs deadline, Callback<Told> done) {
@@ -67,19 +100,8 @@ class Door {
   void run(const caf::actor& pool, const std::string& client, Callback<T> done, Work work) {
     auto admitted = admit(std::move(done));
     if (!admitted) return;
-    Job job;
+    Job job = job_of(std::move(admitted), std::move(work));
     job.client = client;
-    job.refused = [admitted](DurationMs wait_ms) {
-      Refusal refusal{Failure::overloaded, 0, {}};
-      refusal.retry_after_ms = wait_ms;
-      admitted(tl::unexpected(std::move(refusal)));
-    };
-    job.abandoned = [admitted] { admitted(tl::unexpected(Refusal{Failure::unavailable, 0, {}})); };
-    // A job that is dropped is answered by `admitted` itself.
-    job.run = [admitted = std::move(admitted), work = std::move(work)] {
-      admitted(work());
-      return caf::message{};
-    };
     if (!runtime_.fence || !(pool == runtime_.lists || pool == runtime_.readers))
       return caf::anon_send(pool, std::move(job));
     runtime_.fence([pool, waiting = std::make_shared<Job>(std::move(job))](bool is_fresh) {
@@ -121,6 +143,23 @@ class Door {
   void close() { closed_.store(true); }
 
  private:
+  template <class T, class Work>
+  static Job job_of(Callback<T> admitted, Work work) {
+    Job job;
+    job.refused = [admitted](DurationMs wait_ms) {
+      Refusal refusal{Failure::overloaded, 0, {}};
+      refusal.retry_after_ms = wait_ms;
+      admitted(tl::unexpected(std::move(refusal)));
+    };
+    job.abandoned = [admitted] { admitted(tl::unexpected(Refusal{Failure::unavailable, 0, {}})); };
+    // A job that is dropped is answered by `admitted` itself.
+    job.run = [admitted = std::move(admitted), work = std::move(work)] {
+      admitted(work());
+      return caf::message{};
+    };
+    return job;
+  }
+
   // Counts the ask in and, when it is answered, out again. Empty: it was refused.
   template <class T>
   Callback<T> admit(Callback<T> done) {

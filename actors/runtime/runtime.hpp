@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/runtime/freshness.hpp"
 #include "actors/runtime/model/reminder.hpp"
 #include "actors/runtime/peers.hpp"
 #include "actors/runtime/shard_map.hpp"
@@ -144,10 +145,12 @@ struct Runtime {
   // By shard: the epoch under which it is open here; 0: it is not. Written by the shard's actor.
   mutable std::vector<std::atomic<Epoch>> epochs =
       std::vector<std::atomic<Epoch>>(options.shard_count);
+  // When a shard last opened here, by the steady clock. Written before its epoch.
+  mutable std::atomic<DurationMs> opened_ms = 0;
   std::unique_ptr<Forwarding> forwarding;  // null: the node is alone
-  // Called before a reader looks at this node's journal for somebody: answers when everything is in
-  // it that anybody was answered until then; false: that can't be said. Empty: it always is.
-  std::function<void(std::function<void(bool is_fresh)>)> fence;
+  // Called before a reader looks at this node's journal for somebody. Empty: it is always fresh.
+  Fence fence;
+  mutable Freshness freshness;
   Gauges& gauges;
   std::vector<ReminderRule> reminder_rules;
 

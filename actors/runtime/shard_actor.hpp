@@ -133,6 +133,7 @@ class Shard {
       residents.move_in(typename R::Home{self_, runtime_, number_, epoch, reminders_});
     });
     is_open_ = true;
+    runtime_->opened_ms.store(steady_now());
     runtime_->epochs[number_].store(epoch);
     if (!std::exchange(ticks_, true)) self_->delayed_send(self_, shard_tick, Tick{});
   }

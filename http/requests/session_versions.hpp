@@ -28,6 +28,8 @@ class SessionVersions {
   // false: nobody is looked up.
   [[nodiscard]] bool is_on() const { return age_ms_max_ > 0; }
 
+  [[nodiscard]] DurationMs age_ms_max() const { return age_ms_max_; }
+
   // nullopt: it has to be looked up. By the steady clock, as wall clocks are set back.
   [[nodiscard]] std::optional<std::uint64_t> find(const UserId& user, TimeMs steady_now) {
     const std::lock_guard lock{mutex_};

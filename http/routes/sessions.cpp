@@ -1,5 +1,6 @@
 #include "http/routes/sessions.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "http/front/errors.hpp"
@@ -18,10 +19,26 @@ std::vector<Email> accounts_of(const Session& session) {
   return names;
 }
 
+// Of the time in which a sign-out has to be noticed, so much may go to a journal that lags: in a
+// sale each request is of somebody else, and asking the account's leader would cost as much as the
+// sale.
+DurationMs lag_ms_max(const SessionVersions& versions) {
+  constexpr DurationMs lag_ms = 250;
+  return std::min(lag_ms, versions.age_ms_max() / 2);
+}
+
+asio::awaitable<Answered<Seen<Account>>> recent_account(Context& context, Email name) {
+  auto start = [&context, name = std::move(name)](Callback<Seen<Account>> done) mutable {
+    context.market.get_recent(std::move(name), lag_ms_max(*context.session_versions),
+                              context.deadline(), std::move(done));
+  };
+  return answer_of<Seen<Account>>(std::move(start));
+}
+
 // 0 for an id that has no account.
 asio::awaitable<Answered<std::uint64_t>> look_up_version(Context& context, const Session& session) {
   for (const auto& name : accounts_of(session)) {
-    auto looking = get<Account>(context.market, name, context.deadline());
+    auto looking = recent_account(context, name);
     const auto account = co_await std::move(looking);
     if (account && account->state->user == session.user) co_return account->state->session_version;
     if (!account && !is(account.error(), Rejection::not_found))
@@ -43,7 +60,7 @@ asio::awaitable<Answered<std::optional<Session>>> current_session(Context& conte
     auto looking = look_up_version(context, *session);
     const auto looked_up = co_await std::move(looking);
     if (!looked_up) co_return tl::unexpected{looked_up.error()};
-    versions.learn(session->user, *looked_up, began);
+    versions.learn(session->user, *looked_up, began - lag_ms_max(versions));
     version = *looked_up;
   }
   if (session->version < *version) co_return std::optional<Session>{};

@@ -304,3 +304,52 @@ TEST_CASE("who leads a buyer's slot once more counts what he has reserved meanwh
   ++shops.nodes[0]->node->runtime().epochs[his];
   CHECK(is_rejected(shops.reserve(0, tickets[2]), Rejection::too_many_reservations));
 }
+
+// Each cost a round of all shards, and a third of what a cluster sells in a second.
+TEST_CASE("new buyers share a round, but not while the leader before may still have reserved") {
+  Shops shops{2};
+  for (ShardNumber shard = 0; shard < shards; ++shard) shops.lead(shard, 1);
+  const Runtime& runtime = shops.nodes[0]->node->runtime();
+  int rounds = 0;
+  const_cast<Runtime&>(runtime).fence = [&](const std::function<void(bool)>& done) {
+    ++rounds;
+    done(true);
+  };
+  constexpr int crowd = 10;
+  int buyers = 0;
+  const auto rounds_of_crowd = [&] {
+    rounds = 0;
+    for (int i = 0; i < crowd; ++i) {
+      const auto ticket = shops.offer(0);
+      const auto order = shops.market(0).new_order_id(ticket.slot());
+      const UserId buyer{std::to_string(++buyers)};
+      REQUIRE(shops.ask<Ticket>(0, ticket, Ticket::Reserve{order, buyer, quarter_hour_ms}));
+    }
+    return rounds;
+  };
+  CHECK(rounds_of_crowd() >= crowd);
+  shops.pass(runtime.options.stalled_append_ms);
+  CHECK(rounds_of_crowd() >= crowd);
+  shops.pass(runtime.options.stalled_append_ms + 1'000);
+  CHECK(rounds_of_crowd() == 1);
+}
+
+TEST_CASE("an account is read at any node while that is known to lag little, else at its leader") {
+  Shops shops;
+  for (ShardNumber shard = 0; shard < shards; ++shard) shops.lead(shard, 1);
+  bool hears_others = true;
+  const_cast<Runtime&>(shops.nodes[1]->node->runtime()).fence = [&](const auto& done) {
+    done(hears_others);
+  };
+  const Email name{"bob@example.org"};
+  REQUIRE(shops.ask<Account>(0, name, Account::SignUp{bob, name.text, "hash"}));
+  constexpr DurationMs lag_ms = 200;
+  const auto recent = [&] {
+    return shops.answer<Seen<Account>>(
+        [&](auto done) { shops.market(1).get_recent(name, lag_ms, shops.deadline(), done); });
+  };
+  CHECK(is_rejected(recent(), Rejection::not_found));  // here no journal has what another leads
+  hears_others = false;
+  shops.pass(lag_ms);
+  CHECK(recent()->state->user == bob);
+}

@@ -33,9 +33,12 @@ TicketId offer(TestNode& node) {
 // Readings that come back when the test says so.
 struct Readings {
   std::vector<LiveReservations::Loaded> open;
+  DurationMs quiet_ms = 0;  // of the last one
   LiveReservations::Load load() {
-    return
-        [this](const UserId&, LiveReservations::Loaded done) { open.push_back(std::move(done)); };
+    return [this](const UserId&, DurationMs quiet, LiveReservations::Loaded done) {
+      quiet_ms = quiet;
+      open.push_back(std::move(done));
+    };
   }
   void finish(std::optional<std::vector<OrderId>> orders = std::vector<OrderId>{}) {
     REQUIRE_FALSE(open.empty());
@@ -254,6 +257,41 @@ TEST_CASE("past the limit of buyers the one that was away longest is read again"
   spec.claim(UserId{"a"}, 3);
   CHECK(spec.readings.open.size() == 1);
   spec.readings.finish();
+}
+
+TEST_CASE("who is read must have all that was reserved for those who were forgotten") {
+  Readings readings;
+  DurationMs now = 60'000;
+  LiveReservations live{1, /*buyers_max=*/1, readings.load(), [&] { return now; }};
+  const auto reserve = [&](const UserId& buyer, std::uint64_t epoch) {
+    live.claim(
+        buyer, order(1), [](Claim) {}, epoch);
+    readings.finish();
+    live.conclude(buyer, order(1), Outcome::reserved);
+  };
+  reserve(bob, 1);
+  CHECK(readings.quiet_ms == 60'000);
+  now += 7;
+  reserve(UserId{"carl"}, 1);
+  now += 3;
+  reserve(bob, 1);
+  CHECK(readings.quiet_ms == 3);
+  now += 1'000;
+  reserve(bob, 2);  // others have counted meanwhile
+  CHECK(readings.quiet_ms == 0);
+}
+
+TEST_CASE("a buyer's orders are read beyond the first page, but not by who must not wait") {
+  TestNode node;
+  constexpr std::size_t orders = 70;
+  for (std::size_t count = 1; count <= orders; ++count) {
+    const auto ticket = offer(node);
+    REQUIRE(
+        node.ask(ticket, Ticket::Reserve{node.market().new_order_id(ticket.slot()), bob, 60'000}));
+    REQUIRE(live_orders_of(node.journal(), bob)->size() == count);
+  }
+  CHECK_FALSE(live_orders_of(node.journal(), bob, Reach::memory));
+  CHECK(live_orders_of(node.journal(), UserId{"carl"}, Reach::memory) == std::vector<OrderId>{});
 }
 
 // By this a start, or the next node that leads his slot, knows how many a buyer has.

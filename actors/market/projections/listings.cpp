@@ -81,21 +81,26 @@ Answered<Page<OrderRow>> list_orders_of(const Journal& journal, const UserId& bu
                                     [](const OrderRow&) { return true; });
 }
 
-std::optional<std::vector<OrderId>> live_orders_of(const Journal& journal, const UserId& buyer) {
-  PageRequest all;
-  all.limit = std::numeric_limits<std::size_t>::max();
-  std::vector<OrderId> live;
+// Each order as it is now, not at one moment: whoever counts hears of those that end meanwhile.
+std::optional<std::vector<OrderId>> live_orders_of(const Journal& journal, const UserId& buyer,
+                                                   Reach reach) {
+  constexpr std::size_t page_rows = 32;  // all that who must not wait has time for
   RowQuery query;
   query.view = static_cast<std::uint8_t>(View::orders_by_buyer);
   query.prefix = owner_prefix(buyer);
-  const auto read = read_page<Order, OrderRow>(journal, std::move(query), all,
-                                               std::numeric_limits<std::size_t>::max(),
-                                               [&live](const OrderRow& row) {
-                                                 if (!row.state.has_ended()) live.push_back(row.id);
-                                                 return false;  // not for a page
-                                               });
-  if (!read) return std::nullopt;
-  return live;
+  for (std::vector<OrderId> live;;) {
+    const auto rows = journal.read_rows(query, page_rows, reach);
+    if (!rows || (reach == Reach::memory && rows->size() == page_rows)) return std::nullopt;
+    for (const Row& row : *rows) {
+      const auto id = key_of<Order>(row.value);
+      if (!id) return std::nullopt;
+      const auto order = stored_aggregate<Order>(journal, row.shard, *id, reach);
+      if (!order || !order->state) return std::nullopt;
+      if (!order->state->has_ended()) live.push_back(*id);
+    }
+    if (rows->size() < page_rows) return live;
+    query.after = rows->back().key;
+  }
 }
 
 std::optional<std::vector<OrderId>> ended_among(const Journal& journal,

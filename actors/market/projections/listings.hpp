@@ -20,9 +20,11 @@ namespace usher {
                                                         const PageRequest& page);
 [[nodiscard]] Answered<Page<OrderRow>> list_orders_of(const Journal& journal, const UserId& buyer,
                                                       const PageRequest& page);
-// Those that count for the limit of what one buyer may hold; nullopt: they can't be read.
+// Those that count for the limit of what one buyer may hold; nullopt: they can't be read, or not
+// at once from memory.
 [[nodiscard]] std::optional<std::vector<OrderId>> live_orders_of(const Journal& journal,
-                                                                 const UserId& buyer);
+                                                                 const UserId& buyer,
+                                                                 Reach reach = Reach::disk);
 // Which of these orders have ended; nullopt: they can't be read.
 [[nodiscard]] std::optional<std::vector<OrderId>> ended_among(const Journal& journal,
                                                               const std::vector<OrderId>& orders);
