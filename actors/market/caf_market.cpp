@@ -9,6 +9,7 @@
 #include "actors/market/codec/question_codec.hpp"
 #include "actors/market/hosting.hpp"
 #include "actors/market/projections/listings.hpp"
+#include "actors/runtime/failures.hpp"
 
 namespace usher {
 namespace {
@@ -78,15 +79,18 @@ CafMarket::CafMarket(const Runtime& runtime, const MarketOptions& options, caf::
                                                std::bind_front(&CafMarket::read_live_orders, this),
                                                steady_time_of(runtime))) {}
 
-// In a sale nearly each reservation is the first of its buyer, so this must not cost much. What was
-// reserved for him was so before `quiet_ms`, or by who has led his slot before: that is in a
-// journal that lags by less. (An end that it lacks is found before he is refused: count_again.)
+// In a sale nearly each reservation is the first of its buyer, so this must not cost much. All his
+// orders are older than both `quiet_ms` and counted_here_ms(): a journal that lags by less has
+// them. (An end that it lacks is found before he is refused: count_again.)
 void CafMarket::read_live_orders(const UserId& buyer, DurationMs quiet_ms,
                                  const LiveReservations::Loaded& done) {
   const Runtime& runtime = door_.runtime();
-  if (door_.may_peek(std::min({quiet_ms, counted_here_ms(runtime, buyer), count_lag_ms_max})))
-    if (auto orders = live_orders_of(runtime.journal, buyer, Reach::memory))
-      return done(std::move(orders));
+  std::optional<std::vector<OrderId>> at_hand;
+  contained(runtime, "reading a buyer's orders", [&] {  // or his claims would wait for ever
+    if (door_.may_peek(std::min({quiet_ms, counted_here_ms(runtime, buyer), count_lag_ms_max})))
+      at_hand = live_orders_of(runtime.journal, buyer, Reach::memory);
+  });
+  if (at_hand) return done(std::move(at_hand));
   auto on_read = [done](Answered<std::vector<OrderId>> orders) {
     done(orders ? std::optional{*std::move(orders)} : std::nullopt);
   };

@@ -19,9 +19,8 @@ std::vector<Email> accounts_of(const Session& session) {
   return names;
 }
 
-// Of the time in which a sign-out has to be noticed, so much may go to a journal that lags: in a
-// sale each request is of somebody else, and asking the account's leader would cost as much as the
-// sale.
+// Of the time in which a sign-out has to be noticed, so much may go to a journal that lags. In a
+// sale each request is of somebody else, and asking the leaders for each costs a third of it.
 DurationMs lag_ms_max(const SessionVersions& versions) {
   constexpr DurationMs lag_ms = 250;
   return std::min(lag_ms, versions.age_ms_max() / 2);

@@ -156,8 +156,7 @@ class Gateway {
     let_go_if_late(ask.order, payment, epoch, /*at_once=*/false);
   }
 
-  // Who leads a shard now asks for its payments, and after `overlap` counts on nobody else doing
-  // so.
+  // Not for a lead that is over: behind `overlap` the next leader counts on that.
   void serve_line() {
     while (has_free_worker()) {
       const auto next = line_.next();
