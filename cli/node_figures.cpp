@@ -272,7 +272,8 @@ std::vector<http::Figure> node_figures(const Runtime& runtime, const MarketGauge
       .gauge("usher_reminders_overdue", "Of these: due for two seconds or more, and not yet done",
              g.reminders_overdue.load())
       .counter("usher_reminders_fired_total", "Reminders that became due", g.reminders_fired.load())
-      .counter("usher_gateway_asked_total", "Requests for the payment gateway, with repeats of those that wait",
+      .counter("usher_gateway_asked_total",
+               "Requests for the payment gateway, with repeats of those that wait",
                g.gateway_asked.load())
       .counter("usher_gateway_unknown_total", "Answers of the gateway that say neither yes nor no",
                g.gateway_unknown.load())
