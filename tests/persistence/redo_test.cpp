@@ -504,6 +504,21 @@ TEST_CASE("a stream's entries of one batch come to their family together") {
   CHECK(torn == 0);
 }
 
+TEST_CASE("who was told that no row of his waits can tell whether any was written since") {
+  Behind place{{.delay_max = never}};
+  const KeyRange range{"b", "c"};
+  const auto generation = place.behind->generation_without(range);
+  REQUIRE(generation.has_value());
+  WriteBatch batch;
+  batch.put(Family::views, "b", "row");
+  place.add(batch);
+  CHECK_FALSE(place.behind->generation_without(range));
+  CHECK(place.behind->generation() == generation);
+  (void)place.behind->catch_up();
+  CHECK(place.behind->generation() != generation);
+  CHECK(place.behind->generation_without(range) == place.behind->generation());
+}
+
 // The families are flushed between two parts when the first has filled them, and a crash leaves
 // that. A start goes by where shards end, by the feed and by the mark: these are of one moment.
 TEST_CASE("where shards end, the feed and the mark come to the disk together") {
