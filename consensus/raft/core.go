@@ -48,6 +48,8 @@ type group struct {
 	lead     uint64
 	conf     pb.ConfState
 	applied  uint64 // conf is of the log up to here
+	ticks    uint64
+	answers  map[uint64]uint64 // by replica: the tick of its last one, since this replica leads
 }
 type core struct {
 	rand   *rand.Rand
@@ -165,6 +167,9 @@ func core_turn(handle C.int64_t, p unsafe.Pointer, n C.size_t, out unsafe.Pointe
 			m := in.message()
 			if g := c.group(nr); g != nil && g.id == m.To {
 				_ = g.rn.Step(m) // unknown senders and stale messages are no errors of ours
+				if g.leads && m.Term == g.term && (m.Type == pb.MsgAppResp || m.Type == pb.MsgHeartbeatResp) {
+					g.answers[m.From] = g.ticks
+				}
 				if at := m.Snapshot.Metadata.Index; at > 0 && g.rn.BasicStatus().Commit == at {
 					g.installs = at // not if raft has ignored it
 				}
@@ -209,7 +214,7 @@ func (c *core) group(nr uint16) *group {
 }
 
 func (c *core) open(nr uint16, in *reader) {
-	g := &group{nr: nr, id: in.u64(), synced: true}
+	g := &group{nr: nr, id: in.u64(), synced: true, answers: map[uint64]uint64{}}
 	g.log.hard = pb.HardState{Term: in.u64(), Vote: in.u64(), Commit: in.u64()}
 	g.log.base, g.log.baseTerm, g.log.baseConf = in.u64(), in.u64(), in.conf()
 	g.log.load(in)
@@ -280,7 +285,10 @@ func (c *core) do(op byte, g *group, in *reader) {
 		c.out.u8(0)
 		g.rn.WithProgress(func(id uint64, t raft.ProgressType, p progress) {
 			c.out.b[at]++
-			c.out.u64(id).u64(p.Match).u8(byte(t)).u8(byte(p.State)).flag(p.RecentActive || id == g.id)
+			// Raft forgets who was active once in each election time-out: who always asks just then would see nobody.
+			at, has := g.answers[id]
+			active := p.RecentActive || id == g.id || has && g.ticks-at < uint64(c.config.ElectionTick)
+			c.out.u64(id).u64(p.Match).u8(byte(t)).u8(byte(p.State)).flag(active)
 		})
 	case 14:
 		c.groups[g.nr] = nil
@@ -296,6 +304,9 @@ func (g *group) mayCampaign() bool {
 	return mutated(candidateWithoutSnapshot) || g.installs == 0 || g.rn.BasicStatus().Applied >= g.installs
 }
 func (g *group) tick() {
+	if g.ticks++; !g.leads && len(g.answers) > 0 {
+		g.answers = map[uint64]uint64{}
+	}
 	if g.mayCampaign() {
 		g.rn.Tick()
 	} else {
@@ -423,13 +434,34 @@ func (g *group) early(m *pb.Message, unsynced []pb.Entry) bool {
 	if m.Term != g.term && !mutated(earlyTerm) {
 		return false
 	}
+	// A replica that knows of its removal is no candidate: with an entry that its leader then loses, it would vote for nobody.
+	if m.Type == pb.MsgApp && len(unsynced) > 0 && unsynced[0].Index <= g.firstOfLead() && g.isChanging(m.To) && !mutated(earlyFirstEntry) {
+		return false
+	}
 	untold := len(unsynced) > 0 && m.Commit >= unsynced[0].Index
 	if m.Type == pb.MsgHeartbeat && untold {
 		if untold = false; !mutated(earlyCommit) {
 			m.Commit = unsynced[0].Index - 1
+			// What is of earlier terms is committed only by an entry of this one (Raft, section 5.4.2).
+			if m.Commit < g.firstOfLead() && m.Commit > g.applied && !mutated(earlyOldCommit) {
+				m.Commit = g.applied
+			}
 		}
 	}
 	return (m.Type == pb.MsgApp || m.Type == pb.MsgHeartbeat || m.Type == pb.MsgHeartbeatResp || m.Type == pb.MsgTimeoutNow) && !untold
+}
+
+// Of a leader whose log has an entry behind its base.
+func (g *group) firstOfLead() uint64 { return g.log.runs[len(g.log.runs)-1].first }
+
+// A change in the log that is not applied here is about that replica.
+func (g *group) isChanging(id uint64) bool {
+	for k := len(g.log.changes) - 1; k >= 0 && g.log.changes[k].Index > g.applied; k-- {
+		if decoded(g.log.changes[k]).NodeID == id {
+			return true
+		}
+	}
+	return false
 }
 
 // In order; but of what has no entries, and comes again with each heartbeat, only the last for each replica.
@@ -464,7 +496,7 @@ func (g *group) cut(m *pb.Message) {
 		last := g.log.changes[k].Index
 		if decoded(g.log.changes[k]).NodeID != m.To {
 			continue
-		} else if own := g.log.runs[len(g.log.runs)-1].first; own > last {
+		} else if own := g.firstOfLead(); own > last {
 			last = own
 		}
 		for n := len(m.Entries); n > 0 && m.Entries[n-1].Index > last; n-- {

@@ -13,4 +13,6 @@ const (
 	longestLog                                 // who is being promoted or removed is sent what is behind that change
 	readAnywhere                               // a read or a hand-over is passed on where this replica does not lead
 	unsyncedMembers                            // a change of the members counts before the disk knows that it is committed
+	earlyOldCommit                             // a heartbeat tells as committed what a first entry commits that is not synced
+	earlyFirstEntry                            // who is being removed gets the first entry of a lead before its leader has it
 )

@@ -55,6 +55,8 @@ enum class CoreMutant : std::int32_t {
   longest_log,
   read_anywhere,
   unsynced_members,
+  early_old_commit,
+  early_first_entry,
 };
 inline constexpr std::array core_mutant_names = {
     std::pair{CoreMutant::early_term, std::string_view{"early_term"}},
@@ -66,6 +68,8 @@ inline constexpr std::array core_mutant_names = {
     std::pair{CoreMutant::longest_log, std::string_view{"longest_log"}},
     std::pair{CoreMutant::read_anywhere, std::string_view{"read_anywhere"}},
     std::pair{CoreMutant::unsynced_members, std::string_view{"unsynced_members"}},
+    std::pair{CoreMutant::early_old_commit, std::string_view{"early_old_commit"}},
+    std::pair{CoreMutant::early_first_entry, std::string_view{"early_first_entry"}},
 };
 
 }  // namespace usher::consensus::sim

@@ -593,6 +593,57 @@ void who_was_removed_is_never_needed_again(Stage& s) {
   s.expect(s.at(1).leads(0), "nobody is ever elected again");
 }
 
+// 1 and 2 have an entry. 1 is elected again, and 2 has its first entry before its own disk has.
+void earlier_terms_wait_for_the_first_entry(Stage& s) {
+  s.found(0, 3);
+  for (int i = 1; i <= 3; ++i) s.at(i).start();
+  s.elect(1, {1, 2, 3});
+  s.propose(1);
+  s.sync(1);
+  s.deliver(MessageType::append, 1, 2);
+  s.sync(2);
+  const u64 old = s.at(2).memory[0].last();
+  for (int i = 1; i <= 2; ++i) s.restart(i);
+  s.mail.clear();
+  s.pre_votes_for(1, 2);
+  s.votes_for(1, 2);
+  s.deliver(MessageType::append, 1, 2);
+  s.sync(2);
+  s.deliver(MessageType::append_answer, 2, 1);
+  s.tick(1);
+  s.deliver(MessageType::heartbeat, 1, 2);
+  s.sync(2);
+  s.expect(s.at(2).replica[0]->applied < old, "committed by an entry that only one disk has");
+}
+
+// 2 knows that it is removed; 1 has told it, and dies before its disk knows. 1 is elected again,
+// and dies before its first entry is synced. With that, 2 would have the longest log, and 1 would
+// ask for its vote for ever. (Seed 1269 of tests/replicas.)
+void who_is_removed_gets_nothing_that_may_be_lost(Stage& s) {
+  s.found(0, 2);
+  for (int i = 1; i <= 2; ++i) s.at(i).start();
+  s.elect(1, {1, 2});
+  s.change(1, EntryKind::remove_member, s.replica_on(2));
+  s.sync(1);
+  s.deliver(MessageType::append, 1, 2);
+  s.sync(2);
+  s.deliver(MessageType::append_answer, 2, 1);
+  s.tick(1);
+  s.deliver(MessageType::heartbeat, 1, 2);
+  s.sync(2);
+  s.expect(s.at(2).replica[0]->members.voters.size() == 1, "2 does not know");
+  for (int i = 1; i <= 2; ++i) s.restart(i);
+  s.mail.clear();
+  s.pre_votes_for(1, 2);
+  s.votes_for(1, 2);
+  if (s.is_under_way(MessageType::append, 1, 2)) s.deliver(MessageType::append, 1, 2);
+  s.sync(2);
+  s.restart(1);
+  s.mail.clear();
+  s.pass(10 * s.plan.election_ticks, {1, 2}, {});
+  s.expect(s.at(1).leads(0), "nobody is ever elected again");
+}
+
 constexpr std::array all_scenes = {
     Scene{"vote outlives a restart", vote_outlives_a_restart},
     Scene{"acknowledgement waits for its term", acknowledgement_waits_for_its_term},
@@ -615,6 +666,9 @@ constexpr std::array all_scenes = {
     Scene{"no entry comes twice", no_entry_comes_twice},
     Scene{"who installs is no candidate", who_installs_is_no_candidate},
     Scene{"who was removed is never needed again", who_was_removed_is_never_needed_again},
+    Scene{"earlier terms wait for the first entry", earlier_terms_wait_for_the_first_entry},
+    Scene{"who is removed gets nothing that may be lost",
+          who_is_removed_gets_nothing_that_may_be_lost},
 };
 
 }  // namespace
