@@ -243,7 +243,13 @@ class Journal {
   [[nodiscard]] std::vector<std::string> encode(const Turn& turn) const;
   // By any thread, while others read, prepare and apply; one at a time, and never beside log().
   [[nodiscard]] tl::expected<RedoNumber, StorageError> sync(const std::string& record) const;
-  void keep(RedoNumber number, std::string record);
+  // `is_again`: it is of waiting_again().
+  void keep(RedoNumber number, std::string record, bool is_again = false);
+  // The record in which something has waited longest, if later ones were kept: a store forgets none
+  // of these, and a start reads them all. 0: there is none.
+  [[nodiscard]] RedoNumber holding_up() const;
+  // A record of all that waits. When it is kept, nothing waits in earlier ones.
+  [[nodiscard]] std::string waiting_again() const;
   // That sync has failed: nothing can be written any more.
   void lose();
   // Of each shard what waits up to that index is committed (its term is not looked at). It becomes

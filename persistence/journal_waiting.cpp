@@ -188,7 +188,19 @@ std::vector<std::pair<std::string_view, StreamVersion>> versions_in(const Logged
 
 }  // namespace
 
-void Journal::keep(RedoNumber number, std::string record) {
+RedoNumber Journal::holding_up() const {
+  const auto& turns = waiting_->turns;
+  return turns.empty() || turns.front()->number == waiting_->last ? 0 : turns.front()->number;
+}
+
+std::string Journal::waiting_again() const {
+  std::vector<LoggedEntry> entries;
+  for (const Waiting::Shard& shard : waiting_->shards)
+    for (const Waiting::Entry& entry : shard.entries()) entries.push_back(entry.logged);
+  return encode_committed(std::nullopt, entries, {});
+}
+
+void Journal::keep(RedoNumber number, std::string record, bool is_again) {
   if (const auto part = copied_part_in(record)) {
     waiting_->last = number;
     const RedoNumber done = waiting_->forget_done();
@@ -204,6 +216,7 @@ void Journal::keep(RedoNumber number, std::string record) {
       promised.push_back(promise.shard);
   }
   for (const LoggedEntry& logged : read_logged_entries(turn->record)) {
+    if (is_again && logged.index <= tails_[logged.shard].index) continue;  // during the sync
     Waiting::Shard& shard = waiting_->shards[logged.shard];
     const LogIndex first = logged.kind == LogKind::copied ? logged.since + 1 : logged.index;
     while (!shard.entries().empty() && shard.entries().back().logged.index >= first)

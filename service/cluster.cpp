@@ -389,6 +389,7 @@ bool ClusterPart::begin_start(const Runtime& runtime) {
   stores.cluster = links_->standing().stores.front();
   stores.replicas = [links = links_.get()] { return replicas_of(links->standing()); };
   stores.homes = [links = links_.get()] { return links->standing().leads.homes; };
+  stores.version = [] { return cluster_version.load(); };
   stores.busy = [this] { return processor_use_.percent(); };
   stores.keep_past = [this](const StorePast& newer) {
     const std::lock_guard lock{mutex_};

@@ -46,7 +46,10 @@ void CopyPace::tick(std::size_t led, std::size_t shards) {
   };
   const std::size_t now = p99();
   if (has_given_) {
-    adapt(now, part_of(options_.bytes_min));
+    const auto appends = std::accumulate(times_.begin(), times_.end(), std::int64_t{0});
+    const auto growth =
+        appends * options_.append_bytes / static_cast<std::int64_t>(options_.window);
+    adapt(now, std::clamp(growth, part_of(options_.bytes_min), options_.bytes_max));
   } else if (ticks_ >= calm_from_) {
     learn(now);
     rate_ = part_of(options_.bytes_first);

@@ -3,7 +3,8 @@
 // wait: so copies go faster while the p99 of this node's appends is what it is without copies, and
 // at half the rate when it is half as long again. They never stop, or a node that joins a busy
 // cluster would never have joined. The first and the least rate are those of all nodes together:
-// each has the part of them that it has of the leads.
+// each has the part of them that it has of the leads. But never less than its shards grow by, or
+// the copy of a busy one would never catch up.
 //
 // Belongs to the journal's actor. One thread.
 #pragma once
@@ -18,7 +19,8 @@ struct CopyPaceOptions {  // by ticks of the replicator, 20 a second
   std::int64_t bytes_min = 120 << 10;
   std::int64_t bytes_first = 240 << 10;
   std::int64_t bytes_max = 1'600 << 10;
-  std::uint64_t window = 20;  // in which the p99 is taken
+  std::int64_t append_bytes = 512;  // more than the records of most appends take
+  std::uint64_t window = 20;        // in which the p99 is taken
   // So long after its last piece a node takes what it sees for usual: until then others may be
   // giving theirs, to the same node.
   std::uint64_t calm_after = 300;

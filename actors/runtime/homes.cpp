@@ -1,6 +1,7 @@
 #include "actors/runtime/homes.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 namespace usher {
@@ -11,18 +12,55 @@ constexpr unsigned silence_max = 5;
 // For so long one node could do it all before it does: each change moves most leads.
 constexpr unsigned calm_min = 60;
 
+using Hands = std::map<NodeNumber, std::vector<ShardNumber>>;
+
+bool has_less(const Hands::value_type& one, const Hands::value_type& other) {
+  return one.second.size() < other.second.size();
+}
+
+void take_a_share(Hands& hands, NodeNumber place) {
+  auto& own = hands[place];
+  for (;;) {
+    auto& fullest = std::max_element(hands.begin(), hands.end(), has_less)->second;
+    if (fullest.size() <= own.size() + 1) return;
+    own.push_back(fullest.back());
+    fullest.pop_back();
+  }
+}
+
 }  // namespace
 
-Homes::Homes(NodeNumber self, std::uint8_t spread_at)
-    : self_(self),
-      spread_at_(spread_at),
-      nodes_{self},
+std::vector<NodeNumber> deal_shares(ShardNumber shard_count, NodeNumber founders,
+                                    const std::vector<NodeNumber>& nodes) {
+  Hands hands;
+  for (NodeNumber place = 1; place <= founders; ++place) hands.try_emplace(place);
+  for (ShardNumber shard = 0; shard < shard_count; ++shard)
+    hands[static_cast<NodeNumber>(shard % founders + 1)].push_back(shard);
+  for (auto place = founders; place < nodes.back();) take_a_share(hands, ++place);
+
+  Hands leading;
+  for (const NodeNumber node : nodes) leading.insert(hands.extract(node));
+  for (const auto& [place, left] : hands)
+    for (const ShardNumber shard : left)
+      std::min_element(leading.begin(), leading.end(), has_less)->second.push_back(shard);
+
+  std::vector<NodeNumber> shares(shard_count);
+  for (const auto& [node, hand] : leading)
+    for (const ShardNumber shard : hand) shares[shard] = node;
+  return shares;
+}
+
+Homes::Homes(const HomeOptions& options)
+    : options_(options),
+      nodes_{options.self},
+      shares_(options.shard_count, options.self),
       known_(nodes_max + std::size_t{1}),
-      first_(self),
-      are_spread_(spread_at == 0) {}
+      first_(options.self),
+      are_spread_(options.spread_at == 0) {}
 
 void Homes::know(std::vector<NodeNumber> nodes) {
   nodes_ = std::move(nodes);
+  shares_ = deal_shares(options_.shard_count, options_.founders, nodes_);
   choose_first();
 }
 
@@ -38,7 +76,7 @@ void Homes::lose(NodeNumber node) {
 }
 
 HomeWord Homes::look(std::uint8_t busy, bool is_fit) {
-  known_[self_] = {false, HomeWord{busy, is_fit, are_spread_}};
+  known_[options_.self] = {false, HomeWord{busy, is_fit, are_spread_}};
   choose_first();
   ++looks_;
   decide();
@@ -50,7 +88,8 @@ NodeNumber Homes::of(ShardNumber shard) const {
     const NodeNumber node = moved->second;
     if (std::binary_search(nodes_.begin(), nodes_.end(), node) && can_lead(node)) return node;
   }
-  return are_spread_ || wanted_.are_spread ? nodes_[shard % nodes_.size()] : first_;
+  if (!are_spread_ && !wanted_.are_spread) return first_;
+  return keeps_shares_ ? shares_[shard] : nodes_[shard % nodes_.size()];
 }
 
 bool Homes::can_lead(NodeNumber node) const {
@@ -73,14 +112,14 @@ unsigned Homes::busy_together() const {
 }
 
 void Homes::decide() {
-  if (first_ != self_) {
+  if (first_ != options_.self) {
     const auto& word = known_[first_].word;
     are_spread_ = word ? word->are_spread : are_spread_ || looks_ > silence_max;
   } else if (!are_spread_) {
-    are_spread_ = known_[self_].word->busy >= spread_at_;
+    are_spread_ = known_[options_.self].word->busy >= options_.spread_at;
   } else {
     // One that does the work of all has less of it.
-    if (2 * busy_together() >= spread_at_) looks_ = 0;
+    if (2 * busy_together() >= options_.spread_at) looks_ = 0;
     are_spread_ = looks_ < calm_min;
   }
 }

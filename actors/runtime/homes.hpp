@@ -32,13 +32,32 @@ struct HomeWord {
   bool operator==(const HomeWord&) const = default;
 };
 
+// Who speaks less (actors/links/greeting.hpp) deals all shards anew whenever the nodes are others.
+inline constexpr std::uint16_t link_version_of_shares = 11;
+
+// Whose share each shard is. `nodes`: those that may lead, ascending, never none. Shares differ by
+// one shard at most. The founders have theirs by turns; each further place takes from those before
+// it, and a place without such a node gives to the others. So a node that comes or goes moves its
+// own share and no other, as long as no other place is empty.
+[[nodiscard]] std::vector<NodeNumber> deal_shares(ShardNumber shard_count, NodeNumber founders,
+                                                  const std::vector<NodeNumber>& nodes);
+
+struct HomeOptions {
+  NodeNumber self = 1;
+  NodeNumber founders = 1;
+  ShardNumber shard_count = 1;
+  // The percentage from which a node is busy; 0: each leads its share at all times.
+  std::uint8_t spread_at = 0;
+};
+
 class Homes {
  public:
-  // `spread_at`: the percentage from which a node is busy; 0: each leads its share at all times.
-  Homes(NodeNumber self, std::uint8_t spread_at);
+  explicit Homes(const HomeOptions& options);
 
-  // Those that may lead, by number. Never none.
+  // Those that may lead, ascending. Never none.
   void know(std::vector<NodeNumber> nodes);
+  // The version of the links that all nodes speak: they must deal alike.
+  void speak(std::uint16_t version) { keeps_shares_ = version >= link_version_of_shares; }
   void want(WantedHomes wanted) { wanted_ = std::move(wanted); }
   void hear(NodeNumber node, const HomeWord& word);
   void lose(NodeNumber node);
@@ -58,9 +77,10 @@ class Homes {
   void choose_first();
   void decide();
 
-  const NodeNumber self_;
-  const std::uint8_t spread_at_;
+  const HomeOptions options_;
   std::vector<NodeNumber> nodes_;
+  std::vector<NodeNumber> shares_;  // by shard
+  bool keeps_shares_ = true;
   WantedHomes wanted_;
   std::vector<Node> known_;  // by number, this node among them
   NodeNumber first_;         // that can lead

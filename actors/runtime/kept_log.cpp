@@ -1,6 +1,7 @@
 #include "actors/runtime/kept_log.hpp"
 
 #include <map>
+#include <set>
 #include <utility>
 
 #include "base/invariant.hpp"
@@ -60,21 +61,29 @@ bool KeptLog::may_forget(LogIndex index, const Bounds& bounds) const {
 
 std::vector<LogPlace> KeptLog::trim(const std::function<Bounds(ShardNumber)>& bounds_of) {
   std::map<ShardNumber, LogPlace> bases;
-  while (!ages_.empty()) {
+  // A shard that waits for a copy applies nothing for long: beyond the bound it is passed over.
+  std::set<ShardNumber> waiting;
+  std::vector<LogPlace> passed_over;
+  for (; !ages_.empty(); ages_.pop_front()) {
     const LogPlace oldest = ages_.front();
     Shard& shard = shards_[oldest.shard];
     // It was replaced, or has gone with others; the one in its place is younger.
     const bool is_there = oldest.index == shard.base.index + 1 && !shard.entries.empty() &&
                           shard.entries.front().term == oldest.term;
-    if (is_there) {
-      if (!may_forget(oldest.index, bounds_of(oldest.shard))) break;
+    if (waiting.contains(oldest.shard)) {
+      passed_over.push_back(oldest);
+    } else if (is_there && may_forget(oldest.index, bounds_of(oldest.shard))) {
       shard.base = end_with(read_entry(*shard.entries.front().bytes));
       bytes_ -= shard.entries.front().bytes->size();
       shard.entries.pop_front();
       bases[oldest.shard] = oldest;
+    } else if (is_there) {
+      if (bytes_ <= bytes_max_ || oldest.index <= bounds_of(oldest.shard).applied) break;
+      waiting.insert(oldest.shard);
+      passed_over.push_back(oldest);
     }
-    ages_.pop_front();
   }
+  ages_.insert(ages_.begin(), passed_over.begin(), passed_over.end());
   std::vector<LogPlace> told;
   told.reserve(bases.size());
   for (const auto& [shard, base] : bases) told.push_back(base);

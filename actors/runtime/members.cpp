@@ -144,8 +144,9 @@ NextChange next_change(const consensus::Progress& progress, const Replicas& want
       return changed(EntryKind::add_learner, replica.id);
   for (const Peer& peer : progress.peers) {
     if (!peer.is_learner || !wanted_of(peer).has_vote()) continue;
-    const bool has_caught_up =
-        is_active(peer) && peer.state == raft_replicates && peer.match + near_the_end >= end;
+    // After a broken session raft doubts a replica until the next entry, which may never come.
+    const bool is_near = peer.state == raft_replicates && peer.match + near_the_end >= end;
+    const bool has_caught_up = is_active(peer) && (is_near || peer.match == end);
     if (has_caught_up) return changed(EntryKind::add_voter, peer.replica);
     is_done = false;
     is_one_coming = is_one_coming || is_active(peer);

@@ -42,7 +42,10 @@ Replicator::Replicator(Journal& journal, std::shared_ptr<consensus::ConsensusCor
       copies_(options.copies),
       witnesses_(
           {.self = options.self, .nodes = options.nodes, .patience = options.greeting_patience}),
-      homes_(options.self, options.spread_leads_at),
+      homes_({.self = options.self,
+              .founders = std::max(options.nodes, NodeNumber{1}),
+              .shard_count = journal.shard_count(),
+              .spread_at = options.spread_leads_at}),
       read_in_(nodes_max + std::size_t{1}),
       are_open_(nodes_max + std::size_t{1}) {
   know(first_replicas(options.nodes));
@@ -133,7 +136,7 @@ tl::expected<StorePast, StorageError> Replicator::begin_start(StorePast past, st
   rounds_.begin(id);
   stores_ = std::move(stores);
   if (stores_.replicas) know(stores_.replicas());
-  if (stores_.homes) homes_.want(stores_.homes());
+  ask_about_homes();
   own_ = replica_at(options_.self);
   return past;
 }
@@ -196,6 +199,8 @@ Replicator::News Replicator::tick() {
   rounds_.tick();
   copies_.tick();
   witnesses_.tick();
+  const RedoNumber held_by = std::exchange(holding_up_, journal_.holding_up());
+  held_up_for_ = holding_up_ != 0 && holding_up_ == held_by ? held_up_for_ + 1 : 0;
   if (is_in_cluster()) tick_members();
   if (is_sync_late())
     for (const ShardNumber shard : under_way_->synced)
@@ -481,6 +486,7 @@ void Replicator::hold_refusals(Step& step) {
 
 std::shared_ptr<const std::string> Replicator::take_record() {
   if (is_syncing()) return nullptr;
+  if (take_waiting_again()) return under_way_->bytes;
   const bool is_due = !next_->synced.empty();
   if (!(is_due && was_part_) && take_part()) return under_way_->bytes;
   was_part_ = false;
@@ -492,6 +498,19 @@ std::shared_ptr<const std::string> Replicator::take_record() {
   for (const EntryBytes& bytes : under_way_->entries) entries.emplace_back(*bytes);
   under_way_->bytes = std::make_shared<std::string>(encode_proposal(entries, under_way_->promises));
   return under_way_->bytes;
+}
+
+// Of a node that comes back the last entries wait until their shards have come as copies, which may
+// take an hour. All that it gets meanwhile would stay in the log behind them, and in memory
+// (docs/decisions/0040).
+bool Replicator::take_waiting_again() {
+  if (held_up_for_ < options_.log_again_after) return false;
+  held_up_for_ = 0;
+  under_way_ = std::make_unique<Record>();
+  under_way_->bytes = std::make_shared<std::string>(journal_.waiting_again());
+  under_way_->is_again = true;
+  sync_began_ = ticks_;
+  return true;
 }
 
 // By turns with what others wait for.
@@ -520,7 +539,7 @@ void Replicator::finish(const tl::expected<RedoNumber, StorageError>& outcome, N
     return lose_all(news);
   }
   witnesses_.synced(*outcome);
-  journal_.keep(*outcome, std::move(*record->bytes));
+  journal_.keep(*outcome, std::move(*record->bytes), record->is_again);
   if (const auto& part = record->part) {
     const bool is_of_use = journal_.applied_end(part->shard).index == part->since;
     return copies_.wrote_part(part->shard, part->number, is_of_use);

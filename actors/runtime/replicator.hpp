@@ -41,6 +41,7 @@
 #include "actors/runtime/copies.hpp"
 #include "actors/runtime/homes.hpp"
 #include "actors/runtime/kept_log.hpp"
+#include "actors/runtime/lead_offers.hpp"
 #include "actors/runtime/members.hpp"
 #include "actors/runtime/peers.hpp"
 #include "actors/runtime/replica_frames.hpp"
@@ -73,6 +74,7 @@ struct ReplicaOptions {
   std::uint64_t applied_interval = 4;     // how often the others hear how far logs are applied
   std::uint64_t greeting_patience = 100;  // at a start, for nodes that do not answer
   std::uint64_t fit_after = 1'200;        // since its last late sync a node may lead all
+  std::uint64_t log_again_after = 40;     // an entry that still waits is written once more
   std::uint8_t spread_leads_at = 0;       // Homes
   CopyOptions copies;
 };
@@ -87,7 +89,8 @@ struct NodeStores {
   std::function<void(const Witnesses&)> show = {};
   // Likewise: how much of its processors this node uses, in percent. Empty: nothing.
   std::function<std::uint8_t()> busy = {};
-  std::function<WantedHomes()> homes = {};  // likewise. Empty: nobody wants anything
+  std::function<WantedHomes()> homes = {};      // likewise. Empty: nobody wants anything
+  std::function<std::uint16_t()> version = {};  // of the links, of all nodes. Empty: the newest
 };
 
 class Replicator {
@@ -249,11 +252,13 @@ class Replicator {
   void hold_refusals(Step& step);
   [[nodiscard]] std::optional<Post> posted(ShardNumber shard, const consensus::Mail& mail);
   void send(std::vector<Post> posts, News& news);
+  [[nodiscard]] bool was_just_sent(const Post& post, const consensus::Message& append);
   [[nodiscard]] bool can_wait(const Post& post);
   [[nodiscard]] bool reads_now(NodeNumber node) const;
   void tell_readers(News& news);
   void finish(const tl::expected<RedoNumber, StorageError>& outcome, News& news);
   [[nodiscard]] bool take_part();
+  [[nodiscard]] bool take_waiting_again();
   void apply(std::span<const LogPlace> committed, News& news);
   void led_by(const LogPlace& entry, News& news);
   void resolve(const AppliedEntry& applied, News& news);
@@ -267,6 +272,7 @@ class Replicator {
   void tell_all(const ReplicaFrame& frame, News& news) const;
   void tell_applied(News& news);
   void trim_logs();
+  void ask_about_homes();
   void look_at_homes();
   void give_leads_home();
   void hand_over();
@@ -301,6 +307,8 @@ class Replicator {
   std::unique_ptr<Record> under_way_;  // null: none is
   std::uint64_t sync_began_ = 0;       // tick
   bool was_part_ = false;              // the last that was taken, of a copy
+  RedoNumber holding_up_ = 0;          // Journal::holding_up(), at the last tick
+  std::uint64_t held_up_for_ = 0;      // ticks
   KeptLog kept_;
   std::vector<AppliedWord> applied_at_;  // by node, this one too: the last that it has told
   Rounds rounds_;
@@ -309,6 +317,7 @@ class Replicator {
   NodeStores stores_;
   Replicas replicas_;  // of as many nodes as there can be
   Homes homes_;
+  LeadOffers offers_;
   std::optional<HomeWord> word_;  // to be told
   std::uint64_t late_at_ = 0;     // the last tick in which a sync was late; 0: none was
   bool was_fit_ = true;           // at the last look at homes
@@ -321,6 +330,8 @@ class Replicator {
   std::vector<bool> are_open_;          // by node: it has spoken of logs since it was heard first
   std::vector<Post> untold_;            // appends without entries, until the next tick
   std::map<std::pair<NodeNumber, ShardNumber>, std::pair<LogIndex, LogIndex>> last_untold_;
+  // The last append with entries: what they follow, and in which tick it left.
+  std::map<std::pair<NodeNumber, ShardNumber>, std::pair<LogPlace, std::uint64_t>> last_sent_;
   bool are_leads_due_ = false;  // to be looked at in this turn, all of them; and what was found:
   std::set<ReplicaId> lacking_;
   std::set<ReplicaId> behind_;  // that lack much of a shard, as far as was looked in this turn

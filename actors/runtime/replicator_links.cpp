@@ -69,6 +69,7 @@ std::optional<Replicator::Post> Replicator::posted(ShardNumber shard, const cons
     copies_.offered(shard, to, *post.copy);
     return post;
   }
+  if (!message.entries.empty() && was_just_sent(post, message)) return std::nullopt;
   std::size_t bytes = 0;
   bool is_cut = false, has_all = true;
   message.entries.for_each([&](auto index, auto term, auto, auto) {
@@ -82,6 +83,17 @@ std::optional<Replicator::Post> Replicator::posted(ShardNumber shard, const cons
   if (!has_all) return std::nullopt;
   if (is_cut) post.message = consensus::with_first_entries(message, post.entries.size());
   return post;
+}
+
+// Until a node that lags has answered an append, the core repeats it behind each heartbeat; and
+// each round of reads is one. A node that is far away would get it dozens of times.
+bool Replicator::was_just_sent(const Post& post, const consensus::Message& append) {
+  constexpr std::uint64_t repeat_interval = 2;  // ticks
+  auto& [behind, at] = last_sent_[{post.to, post.shard}];
+  const LogPlace place{post.shard, append.index, append.term};
+  if (behind == place && ticks_ < at + repeat_interval) return true;
+  behind = place, at = ticks_;
+  return false;
 }
 
 // An append without entries tells what is committed, and the next heartbeat tells that, too: a
@@ -325,13 +337,20 @@ void Replicator::trim_logs() {
 
 // ---- who leads where
 
+void Replicator::ask_about_homes() {
+  if (stores_.homes) homes_.want(stores_.homes());
+  if (stores_.version) homes_.speak(stores_.version());
+}
+
 void Replicator::look_at_homes() {
   if (is_sync_late()) late_at_ = ticks_;
   const bool was_late = late_at_ != 0 && ticks_ - late_at_ < options_.fit_after;
   const bool is_fit = !must_lead_nothing() && !was_late;
   if (ticks_ % options_.home_interval != 0 && is_fit == was_fit_) return;
   was_fit_ = is_fit;
-  if (stores_.homes) homes_.want(stores_.homes());
+  if (ticks_ % options_.home_interval == 0)
+    offers_.look([this](ShardNumber shard) { return groups_[shard].leader; });
+  ask_about_homes();
   word_ = homes_.look(stores_.busy ? stores_.busy() : std::uint8_t{0}, is_fit);
 }
 
@@ -356,8 +375,11 @@ void Replicator::hand_over() {
   const std::size_t moves_at_once = std::max(moves_min, groups_.size() / looks_for_all);
   std::size_t moved = 0;
   for (const auto& [shard, replica] : leads) {
-    if (can_wait && (lacking.contains(replica) || moved == moves_at_once)) continue;
+    const NodeNumber node = node_of(replica);
+    if (can_wait && (lacking.contains(replica) || moved == moves_at_once || offers_.rests(node)))
+      continue;
     operations_->hand_over(shard, replica);
+    if (can_wait) offers_.made(shard, node);
     ++moved;
   }
 }

@@ -69,6 +69,7 @@ struct Replicator::Record {
   std::vector<ShardNumber> synced;  // of whom the core is told; empty: there is no hurry
   std::shared_ptr<std::string> bytes;
   std::optional<Copies::Part> part;  // it is this, and nothing else
+  bool is_again = false;             // likewise: what has waited for long
 
   void promise(const LoggedPromise& promise) {
     std::erase_if(promises, [&](const auto& one) { return one.shard == promise.shard; });

@@ -104,6 +104,7 @@ void Replicas::start(Node& node) {
   options.log_bytes_max = plan_.seed % 2 == 0 ? 600 : 1 << 20;
   options.append_bytes_max = plan_.seed % 5 == 0 ? 150 : 1 << 20;
   options.spread_leads_at = plan_.seed % 2 == 0 ? 70 : 0;
+  options.log_again_after = plan_.seed % 4 % 3 == 0 ? 40 : 1;
   options.copies.coming_max = 2;
   options.copies.held_bytes_max = plan_.seed % 4 < 2 ? 100 : 1 << 20;
   node.replicator =
@@ -212,7 +213,9 @@ bool Replicas::is_old(const Node& node) const {
     if (other.get() == &node || is_gone(*other)) return true;
     if (!other->replicator || other->right_disk.disk) return false;
     const StorePlace& seen = other->replicator->seen(node.number);
-    return plan_.mutant == Mutant::no_past || (seen.record > copied.record && seen.start != 0);
+    // Not what it has seen of a disk that was lost since (seed 17180).
+    const bool is_of_it = std::ranges::count(node.past.starts, seen.id, &StorePlace::id) > 0;
+    return plan_.mutant == Mutant::no_past || (seen.record > copied.record && is_of_it);
   });
 }
 

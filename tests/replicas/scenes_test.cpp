@@ -40,8 +40,11 @@ class Scene {
   };
 
   explicit Scene(std::size_t log_bytes_max = 1 << 20, bool is_restored = false,
-                 ShardNumber shards = shard_count)
-      : log_bytes_max_(log_bytes_max), is_restored_(is_restored), shards_(shards) {
+                 ShardNumber shards = shard_count, consensus::CoreConfig config = {})
+      : log_bytes_max_(log_bytes_max),
+        is_restored_(is_restored),
+        shards_(shards),
+        config_(std::move(config)) {
     for (NodeNumber number = 1; number <= first_nodes; ++number) make(number);
     for (Node& node : nodes_) take(node, node.replicator->open());
     pass(100);
@@ -121,7 +124,7 @@ class Scene {
     journal_options.clock_us = [this] { return 1'700'000'000'000'000 + ++now_us_; };
     node.journal = *Journal::open(*node.store, journal_options);
     if (is_restored_ && number <= first_nodes) REQUIRE(begin_after_restore(*node.journal));
-    consensus::CoreConfig config;
+    consensus::CoreConfig config = config_;
     config.seed = number;
     auto core = *consensus::make_core(consensus::CoreKind::cluster, config, USHER_RAFT_LIBRARY);
     ReplicaOptions options;
@@ -175,6 +178,7 @@ class Scene {
   const std::size_t log_bytes_max_;
   const bool is_restored_;
   const ShardNumber shards_;
+  const consensus::CoreConfig config_;
   Replicas replicas_ = first_replicas(first_nodes);
   std::deque<Node> nodes_;
   std::deque<Letter> letters_, held_;
@@ -205,6 +209,49 @@ TEST_CASE("given a replica that gets a copy while others write, then it needs no
   scene.pass(60);
   CHECK(late.copies == 1);
   CHECK(late.journal->applied_end(0) == leader.journal->applied_end(0));
+}
+
+// The store forgot nothing behind that entry, neither copies nor what came live, and a start read
+// it all into memory.
+TEST_CASE("given an entry that waits for its shard's copy, then the log behind it does not") {
+  Scene scene{/*log_bytes_max=*/1'000};
+  Scene::Node& late = scene.at(1);
+  scene.at(2).is_away = scene.at(3).is_away = true;
+  scene.write(0, 1);
+  scene.at(2).is_away = scene.at(3).is_away = false;
+  late.is_away = true;
+  scene.pass(100);
+  scene.write(0, 100);
+  scene.hold_copies_of(0);
+  late.is_away = false;
+  scene.pass(20);
+  scene.write(1, 3);
+  REQUIRE(late.journal->waiting(0).size() == 1);
+  const RedoNumber first = late.journal->holding_up();
+  REQUIRE(first != 0);
+  scene.pass(static_cast<int>(ReplicaOptions{}.log_again_after) + 2);
+  scene.write(1, 1);
+  CHECK(late.journal->holding_up() > first);
+  CHECK(late.journal->waiting(0).size() == 1);
+  scene.release_copies();
+  scene.pass(200);
+  CHECK(late.journal->applied_end(0) == scene.at(2).journal->applied_end(0));
+}
+
+// Raft forgets who is active once in each election time-out. With one of a second, a leader that
+// looked just then saw nobody, each time.
+TEST_CASE("given an election time-out as long as the time between looks, then a drain ends") {
+  consensus::CoreConfig config;
+  config.election_ticks =
+      static_cast<decltype(config.election_ticks)>(ReplicaOptions{}.home_interval);
+  constexpr ShardNumber shards = 60;
+  Scene scene{1 << 20, /*is_restored=*/false, shards, config};
+  scene.at(1).is_away = true;  // elections end at any tick
+  scene.pass(200);
+  scene.at(1).is_away = false;
+  for (const NodeNumber node : {NodeNumber{2}, NodeNumber{3}}) scene.give_role(node, Role::drained);
+  scene.pass(600);
+  CHECK(scene.at(1).leads.size() == shards);
 }
 
 TEST_CASE("given nodes that keep up, then none keeps a log; for one that is away they do") {

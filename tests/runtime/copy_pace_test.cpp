@@ -113,3 +113,14 @@ TEST_CASE("given copies that went fast in a quiet night, then those of the next 
   for (int second = 0; second < 60; ++second) pass_second(pace, 20'000, false);
   CHECK(pace.bytes_per_tick() == options.bytes_first);
 }
+
+TEST_CASE("given a node that leads one busy shard, then its copy goes faster than it grows") {
+  constexpr int appends = 1'000;  // a second
+  CopyPace pace;
+  for (int second = 0; second < 60; ++second) {
+    for (int i = 0; i < appends; ++i) pace.took(second < 5 ? 20'000 : 80'000);
+    if (second >= 5) pace.gave(1);
+    for (std::uint64_t tick = 0; tick < options.window; ++tick) pace.tick(1, 64);
+  }
+  CHECK(pace.bytes_per_tick() * std::int64_t{options.window} == appends * options.append_bytes);
+}

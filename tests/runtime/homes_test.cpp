@@ -4,8 +4,11 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <array>
 #include <vector>
+
+#include "actors/runtime/lead_offers.hpp"
 
 using namespace usher;
 
@@ -15,6 +18,18 @@ constexpr std::uint8_t spread_at = 70;
 using Leaders = std::array<NodeNumber, 3>;  // of the shards 0 to 2
 constexpr Leaders spread{1, 2, 3};
 constexpr Leaders by(NodeNumber node) { return {node, node, node}; }
+
+Homes homes_at(NodeNumber self, std::uint8_t busy_from = spread_at) {
+  return Homes{{.self = self, .founders = 3, .shard_count = 3, .spread_at = busy_from}};
+}
+
+// The nodes of which it has a bit, the lowest for node 1.
+std::vector<NodeNumber> nodes_in(unsigned set) {
+  std::vector<NodeNumber> nodes;
+  for (NodeNumber node = 1; node <= nodes_max; ++node)
+    if ((set >> (node - 1u) & 1u) != 0) nodes.push_back(node);
+  return nodes;
+}
 
 struct Nodes {
   Nodes() {
@@ -45,7 +60,7 @@ struct Nodes {
     return seen_by(1) == leaders && seen_by(2) == leaders && seen_by(3) == leaders;
   }
 
-  std::array<Homes, 3> all{Homes{1, spread_at}, Homes{2, spread_at}, Homes{3, spread_at}};
+  std::array<Homes, 3> all{homes_at(1), homes_at(2), homes_at(3)};
   std::array<std::uint8_t, 3> busy{10, 10, 10};
   std::array<bool, 3> are_fit{true, true, true};
   std::array<bool, 3> are_away{};
@@ -115,7 +130,7 @@ TEST_CASE("given the first node is away, unfit or may not lead, then the next on
 
 // Else each would send the other what it has just got.
 TEST_CASE("given a first node whose program knows no such word, then each leads its share") {
-  Homes second{2, spread_at};
+  Homes second = homes_at(2);
   second.know({1, 2, 3});
   for (int second_of_silence = 0; second_of_silence < 10; ++second_of_silence)
     static_cast<void>(second.look(10, true));
@@ -123,7 +138,7 @@ TEST_CASE("given a first node whose program knows no such word, then each leads 
 }
 
 TEST_CASE("given 0 percent, then each leads its share at all times") {
-  Homes node{1, 0};
+  Homes node = homes_at(1, 0);
   node.know({1, 2, 3});
   for (int second = 0; second < 200; ++second) {
     static_cast<void>(node.look(0, true));
@@ -152,4 +167,67 @@ TEST_CASE("given a shard that was moved, then it is at home there whenever that 
   CHECK(nodes.all_see({1, 3, 1}));
   for (Homes& node : nodes.all) node.know({1, 2});  // it is drained
   CHECK(nodes.all_see(by(1)));
+}
+
+TEST_CASE("whichever nodes may lead, their shares differ by one shard at most") {
+  for (const ShardNumber shards : std::array<ShardNumber, 3>{1, 7, 64})
+    for (const NodeNumber founders : std::array<NodeNumber, 3>{1, 3, 5})
+      for (unsigned set = 1; set < 1u << nodes_max; ++set) {
+        const auto nodes = nodes_in(set);
+        const auto shares = deal_shares(shards, founders, nodes);
+        const auto least = static_cast<std::ptrdiff_t>(shards / nodes.size());
+        std::ptrdiff_t dealt = 0;
+        for (const NodeNumber node : nodes) {
+          const auto share = std::count(shares.begin(), shares.end(), node);
+          REQUIRE((share == least || share == least + 1));
+          dealt += share;
+        }
+        REQUIRE(dealt == shards);
+      }
+}
+
+// Each lead that moves leaves its aggregates behind, and they are read again.
+TEST_CASE("given a node that comes or is drained, then no share moves but its own") {
+  for (unsigned count = 2; count <= nodes_max; ++count) {
+    const unsigned all = (1u << count) - 1;
+    const auto with = deal_shares(64, count < 3 ? 1 : 3, nodes_in(all));
+    for (NodeNumber node = 1; node <= count; ++node) {
+      const auto without = deal_shares(64, count < 3 ? 1 : 3, nodes_in(all & ~(1u << (node - 1u))));
+      for (std::size_t shard = 0; shard < with.size(); ++shard)
+        REQUIRE((with[shard] == without[shard] || with[shard] == node));
+    }
+  }
+}
+
+// Else the old and the new program would send leads to and fro.
+TEST_CASE("until all nodes are upgraded, shards are dealt by turns") {
+  Homes node = homes_at(1, 0);
+  node.know({2, 3});
+  node.speak(link_version_of_shares - 1);
+  CHECK(Leaders{node.of(0), node.of(1), node.of(2)} == Leaders{2, 3, 2});
+  node.speak(link_version_of_shares);
+  CHECK(Leaders{node.of(0), node.of(1), node.of(2)} == Leaders{2, 2, 3});
+}
+
+// Its shards stood still for a third of each second, though two healthy nodes were there.
+TEST_CASE(
+    "given a home that takes no lead, then it is offered one ever less often, until it does") {
+  LeadOffers offers;
+  NodeNumber leader = 2;
+  const auto offers_in = [&](int seconds) {
+    int made = 0;
+    for (; seconds > 0; --seconds) {
+      offers.look([&](ShardNumber) { return leader; });
+      if (offers.rests(1)) continue;
+      offers.made(0, 1);
+      ++made;
+    }
+    return made;
+  };
+  CHECK(offers_in(2) == 2);
+  CHECK(offers_in(100) < 10);
+  CHECK_FALSE(offers.rests(3));
+  leader = 1;
+  CHECK(offers_in(LeadOffers::rest_max + 2) > 1);
+  CHECK(offers_in(10) == 10);
 }

@@ -62,3 +62,19 @@ TEST_CASE("given entries that all nodes have applied, then they go, however few 
   CHECK(spec.trim(6, 6, 6) == 7);
   CHECK(spec.log.bytes() == 0);
 }
+
+// A node that came back grew by all that it got until its last copy had come.
+TEST_CASE(
+    "given a shard that applies nothing for long, then the others are forgotten all the same") {
+  const std::size_t entry_bytes = KeptLogSpec::entry(1)->size();
+  KeptLog log{2, 10 * entry_bytes};
+  for (LogIndex index = 1; index <= 2; ++index)
+    log.append(std::make_shared<const std::string>(
+        encode_entry({.shard = 1, .kind = LogKind::empty, .index = index, .term = 1})));
+  for (LogIndex index = 1; index <= 100; ++index) log.append(KeptLogSpec::entry(index));
+  (void)log.trim([](ShardNumber of) { return KeptLog::Bounds{of == 1 ? 0u : 100u, 100, 0}; });
+  CHECK(log.bytes() == 10 * entry_bytes);
+  CHECK(log.find({1, 1, 1}));
+  (void)log.trim([](ShardNumber) { return KeptLog::Bounds{100, 100, 100}; });
+  CHECK(log.bytes() == 0);
+}

@@ -67,6 +67,19 @@ TEST_CASE("given a further node, then it gets the log, and a vote when it has ca
   CHECK(shard.go_on() == "done");
 }
 
+// In a shard in which nothing was written it stayed without a vote. (Seed 14 of the operators.)
+TEST_CASE(
+    "given a further node that has everything, then it gets its vote, though raft doubts it") {
+  Shard shard;
+  shard.wanted[3] = {fourth};
+  CHECK(shard.go_on() == "add 4");
+  shard.peer(fourth).state = 0;
+  shard.peer(fourth).match = 990;
+  CHECK(shard.go_on() == "waits");
+  shard.peer(fourth).match = 1'000;
+  CHECK(shard.go_on() == "promote 4");
+}
+
 TEST_CASE("a fourth vote is one more to wait for, a third or a fifth is not") {
   for (const std::size_t voters : {1, 2, 3, 4}) {
     MemberChange change{EntryKind::add_voter, fourth, {}};

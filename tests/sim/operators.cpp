@@ -35,6 +35,13 @@ std::shared_ptr<MemoryDisk> torn(const MemoryDisk& older, const MemoryDisk& newe
   return disk;
 }
 
+std::vector<NodeNumber> leading_in(const Standing& standing) {
+  std::vector<NodeNumber> leading;
+  for (const Replica& replica : replicas_of(standing))
+    if (replica.has_leads()) leading.push_back(node_of(replica.id));
+  return leading;
+}
+
 }  // namespace
 
 // ---- what is said, and to whom
@@ -386,13 +393,15 @@ std::string Operators::change_role(Operation& operation, NodeChange::What what) 
   if (role != wanted) return "it has not heard of it";
   const std::size_t leads = member.node->runtime().replicator->led();
   if (what == What::drain) return leads == 0 ? "" : "it leads " + std::to_string(leads) + " shards";
-  // Shards are at home by turns on those that lead: the first ones have some.
-  std::size_t before = 0;
-  const Replicas replicas = replicas_of(member.standing);
-  for (NodeNumber node = 1; node < member.number; ++node)
-    before += replicas[node - 1u].has_leads() ? 1u : 0u;
-  const bool may_have_none = before >= shard_count_ || !member.standing.leads.homes.moved.empty();
+  const bool may_have_none = std::ranges::count(shares_seen_by(member), member.number) == 0 ||
+                             !member.standing.leads.homes.moved.empty();
   return leads > 0 || may_have_none ? "" : "it leads nothing";
+}
+
+std::vector<NodeNumber> Operators::shares_seen_by(const Member& member) const {
+  const auto leading = leading_in(member.standing);
+  if (leading.empty()) return {};
+  return deal_shares(shard_count_, member.node->runtime().cluster.nodes, leading);
 }
 
 // Until each shard is led where it is wanted, or something else is.
@@ -404,12 +413,11 @@ std::string Operators::change_leads(Operation& operation) {
   const Member* asked = somebody();
   if (!asked || asked->standing.leads < operation.leads) return "not all have heard of it";
   if (asked->standing.leads != operation.leads) return {};
-  std::vector<NodeNumber> leading;
-  for (const Replica& replica : replicas_of(asked->standing))
-    if (replica.has_leads()) leading.push_back(node_of(replica.id));
+  const auto leading = leading_in(asked->standing);
+  const auto shares = shares_seen_by(*asked);
   const WantedHomes& homes = operation.leads.homes;
   for (ShardNumber shard = 0; shard < shard_count_ && !leading.empty(); ++shard) {
-    NodeNumber home = homes.are_spread ? leading[shard % leading.size()] : NodeNumber{0};
+    NodeNumber home = homes.are_spread ? shares[shard] : NodeNumber{0};
     if (const auto moved = homes.moved.find(shard); moved != homes.moved.end())
       home = std::count(leading.begin(), leading.end(), moved->second) > 0 ? moved->second : home;
     if (home != 0 && asked->node->runtime().leaders[shard] != home)

@@ -99,6 +99,7 @@ class Operators {
   std::string go_on(Operation& operation);
   std::string give_place(Operation& operation);
   std::string change_role(Operation& operation, NodeChange::What what);
+  [[nodiscard]] std::vector<NodeNumber> shares_seen_by(const Member& member) const;
   std::string change_leads(Operation& operation);
   std::string come_back(const Operation& operation) const;
   std::string upgrade(Operation& operation);
