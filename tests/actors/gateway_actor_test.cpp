@@ -5,6 +5,7 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <caf/event_based_actor.hpp>
 #include <caf/scoped_actor.hpp>
 #include <caf/send.hpp>
@@ -45,24 +46,34 @@ class ShutGateway final : public PaymentGateway {
 // Knows of no charge, whatever it was asked.
 struct ForgetfulGateway final : PaymentGateway {
   ChargeOutcome charge(const Order::ChargeCard&) override {
+    ++charges;
     if (while_charging) while_charging();
-    return Unknown{"it broke off"};
+    return Unknown{.why = "it broke off", .is_answer = does_answer};
   }
   LookUpOutcome look_up(const Order::ChargeCard&) override { return NothingKnown{}; }
   RefundOutcome refund(const Order::GiveBack&) override { return Unknown{"it broke off"}; }
   AmountLimits limits() const override { return {}; }
+  DurationMs rest_ms() const override { return resting_ms; }
   std::function<void()> while_charging;
+  bool does_answer = false;
+  DurationMs resting_ms = 0;
+  int charges = 0;
 };
 
 // One order that asks it, turn by turn, and how often it was told an outcome.
 struct ForgottenCharge {
-  explicit ForgottenCharge(bool has_others = false)
-      : runtime(turns.clock(), options, *journal, gauges, nullptr,
+  explicit ForgottenCharge(bool has_others = false, MarketOptions wanted = {})
+      : options(simulated(std::move(wanted))),
+        runtime(turns.clock(), options, *journal, gauges, nullptr,
                 has_others ? Cluster{1, 3, links.of(1)} : Cluster{}) {
     runtime.shard_actors.assign(
         options.shard_count, turns.system().spawn([this](caf::event_based_actor*) -> caf::behavior {
-          return {[this](const Ask<Order>&) { ++told; }};
+          return {[this](const Ask<Order>& ask) {
+            ++told;
+            if (const auto* go = std::get_if<Order::LetGo>(&ask.command)) let_go.push_back(*go);
+          }};
         }));
+    for (auto& led_under : runtime.epochs) led_under = has_others ? 0 : 1;
     actor = spawn_gateway_actor(turns.system(), runtime, options, gauges, gateway, {});
   }
   ~ForgottenCharge() { turns.end_all(); }
@@ -73,6 +84,21 @@ struct ForgottenCharge {
     caf::anon_send(actor, AskGateway{order, std::move(effect)});
     turns.run();
   }
+  [[nodiscard]] Order::ChargeCard another(std::uint64_t number) const {
+    Order::ChargeCard made = charge;
+    made.payment = PaymentId::mint(1'000, Slot{7}, 1 + number);
+    return made;
+  }
+  // The gateway answers one charge, and wants to be left alone from then on.
+  void tire(DurationMs rest_ms) {
+    gateway.resting_ms = rest_ms;
+    ask(another(1'000));
+    gateway.resting_ms = gateway.charges = 0;
+  }
+  static MarketOptions simulated(MarketOptions options) {
+    options.simulated = true;
+    return options;
+  }
   [[nodiscard]] JournalOptions journal_options() const {
     JournalOptions made;
     made.shard_count = options.shard_count;
@@ -82,11 +108,7 @@ struct ForgottenCharge {
 
   TurnByTurn turns;
   MemoryLinks links{turns.system()};
-  const MarketOptions options = [] {
-    MarketOptions made;
-    made.simulated = true;
-    return made;
-  }();
+  const MarketOptions options;
   ForgetfulGateway gateway;
   MarketGauges gauges;
   MemoryStore store{std::make_shared<MemoryDisk>()};
@@ -99,6 +121,7 @@ struct ForgottenCharge {
                                  .token = "tok_visa",
                                  .started_at = turns.clock().now_ms()};
   int told = 0;
+  std::vector<Order::LetGo> let_go;
 };
 
 struct AskedGateway {
@@ -309,6 +332,46 @@ TEST_CASE("given an attempt that took long, then nothing known is not believed b
   asked.turns.pass(lag_ms);
   asked.ask(Order::LookUp{asked.charge});
   CHECK(asked.told == 1);
+}
+
+// One Retry-After emptied the line: all were told that nothing is known, and came again in waves.
+TEST_CASE("given a gateway that wants to be left alone, then who waits is charged behind that") {
+  ForgottenCharge asked;
+  asked.tire(5'000);
+  for (std::uint64_t number = 1; number <= 100; ++number) asked.ask(asked.another(number));
+  CHECK(asked.gateway.charges == 0);
+  asked.turns.pass(5'000);
+  CHECK(asked.gateway.charges == 100);
+}
+
+// All that was remembered was forgotten at each round of reminders, and no ticket came free.
+TEST_CASE("given more open payments than there is room for, then each is let go in time") {
+  MarketOptions options;
+  options.gateway_queue_max = options.gateway_workers = 2;
+  ForgottenCharge asked{/*has_others=*/false, options};
+  asked.tire(10 * options.let_go_after_ms);
+  const auto remind_all = [&] {
+    for (std::uint64_t number = 1; number <= 10; ++number) asked.ask(asked.another(number));
+  };
+  remind_all();
+  CHECK(asked.let_go.empty());
+  asked.turns.pass(options.let_go_after_ms);
+  remind_all();
+  CHECK(asked.let_go.size() == 10);
+}
+
+TEST_CASE("given a long wait in line, then one unclear answer does not end the order early") {
+  ForgottenCharge asked;
+  const DurationMs long_ms = asked.options.let_go_after_ms;
+  asked.tire(long_ms);
+  asked.gateway.does_answer = true;
+  asked.ask(asked.charge);
+  asked.turns.pass(long_ms);
+  REQUIRE(asked.gateway.charges == 1);
+  CHECK(std::ranges::none_of(asked.let_go, &Order::LetGo::at_once));
+  asked.turns.pass(long_ms);
+  asked.ask(asked.charge);
+  CHECK(std::ranges::any_of(asked.let_go, &Order::LetGo::at_once));
 }
 
 TEST_CASE("what was true of one lead of a shard is refused by another") {

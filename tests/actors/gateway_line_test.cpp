@@ -23,8 +23,8 @@ Order::GiveBack refund(char name) { return {payment_of(name), Money{100}, {name}
 struct Line {
   explicit Line(std::size_t length_max = 100) : line(length_max) {}
 
-  void put(Order::Effect request, Epoch epoch = 1) {
-    line.put({{OrderId::mint(1'000, Slot{7}, 1), std::move(request)}, epoch});
+  void put(Order::Effect request, Epoch epoch = 1, bool was_tried = false) {
+    line.put({{OrderId::mint(1'000, Slot{7}, 1), std::move(request)}, epoch, was_tried});
   }
   Names served() {
     Names names;
@@ -59,6 +59,14 @@ TEST_CASE("a buyer waits behind one look-up and one refund, however many there a
   for (const char name : {'d', 'e'}) line.put(refund(name));
   line.put(charge('f'));
   CHECK(line.served() == Names{"look a", "refund d", "charge f", "look b", "refund e", "look c"});
+}
+
+// At the end of the line his order would run out: charged, and without a ticket.
+TEST_CASE("who has had his turn without an outcome does not wait behind all who came later") {
+  Line line;
+  for (const char name : {'b', 'c', 'd'}) line.put(charge(name));
+  line.put(charge('a', /*again=*/true), 1, /*was_tried=*/true);
+  CHECK(line.served() == Names{"again a", "charge b", "charge c", "charge d"});
 }
 
 TEST_CASE("a full line takes no more, and the others have room of their own") {

@@ -30,12 +30,14 @@ struct ChargeAnswer {
 struct RefundAnswer {
   RefundOutcome outcome;
 };
+struct RestIsOver {};
 
 }  // namespace
 }  // namespace usher
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::ChargeAnswer)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::RefundAnswer)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::RestIsOver)
 
 namespace usher {
 namespace {
@@ -92,6 +94,10 @@ class Gateway {
                                       &gauges->gateway_queue, here.log_);
     return {
         [&here](const AskGateway& ask) { here.take(ask); },
+        [&here](RestIsOver) {
+          here.is_resting_ = false;
+          here.serve_line();
+        },
         [self, &here](Stop) {
           here.line_ = GatewayLine{0};  // reminders have all of them
           here.show_figures();
@@ -145,19 +151,22 @@ class Gateway {
     gauges_->gateway_asked.fetch_add(1, std::memory_order_relaxed);
     const Epoch epoch = lead_of(ask.order).epoch;
     const PaymentId& payment = ask.payment();
+    if (std::holds_alternative<Order::LookUp>(ask.request)) open_since_.erase(payment);
     const bool is_known =
         told_.contains(payment) && !std::holds_alternative<Order::GiveBack>(ask.request);
     if (has_free_worker() || is_known || asking_.contains(payment)) return serve(ask);
-    line_.put({ask, epoch});
+    line_.put({ask, epoch, /*was_tried=*/tried_.contains(payment)});
     show_figures();
-    if (!std::holds_alternative<Order::ChargeCard>(ask.request)) return;
+    const auto* charge = std::get_if<Order::ChargeCard>(&ask.request);
+    if (!charge) return;
     const Tracing tracing{ask.trace};
     note_open(payment);
-    let_go_if_late(ask.order, payment, epoch, /*at_once=*/false);
+    let_go_if_late(ask.order, *charge, epoch, /*at_once=*/false);
   }
 
   // Not for a lead that is over: behind `overlap` the next leader counts on that.
   void serve_line() {
+    rest_if_wanted();
     while (has_free_worker()) {
       const auto next = line_.next();
       if (!next) break;
@@ -171,7 +180,16 @@ class Gateway {
     std::visit([&](const auto& effect) { on(ask.order, effect); }, ask.request);
   }
 
-  bool has_free_worker() const { return asking_.size() < options_->gateway_workers; }
+  // Else all who wait would be told at once that nothing is known, and lose their places.
+  void rest_if_wanted() {
+    const DurationMs rest_ms = gateway_->rest_ms();
+    if (rest_ms > 0 && !std::exchange(is_resting_, true))
+      self_->delayed_send(self_, std::chrono::milliseconds(rest_ms), RestIsOver{});
+  }
+
+  bool has_free_worker() const {
+    return !is_resting_ && asking_.size() < options_->gateway_workers;
+  }
 
   // ---- charges
 
@@ -276,7 +294,11 @@ class Gateway {
     if (unknown->key_is_spent && tried != tried_.end()) tried->second.key_is_spent = true;
     log("payment " + charge.payment.hex() + " of order " + order.hex() + ": " + unknown->why +
         "; asked again later");
-    let_go_if_late(question, unknown->is_answer);
+    // The time in line does not count here: that it answers so has not been seen for long.
+    const bool is_lasting =
+        tried != tried_.end() &&
+        ms_of(self_->clock().now() - tried->second.first) >= options_->let_go_after_ms;
+    let_go_if_late(question, unknown->is_answer && is_lasting);
   }
 
   // Nothing is asked for any more, so nothing new is charged: if the last attempt was so long ago
@@ -327,16 +349,18 @@ class Gateway {
 
   // The order waits, and its ticket with it, but not for ever: what is found out after that goes
   // back.
-  void let_go_if_late(const OrderId& order, const PaymentId& payment, Epoch epoch, bool at_once) {
+  void let_go_if_late(const OrderId& order, const Order::ChargeCard& charge, Epoch epoch,
+                      bool at_once) {
     if (lead_of(order).epoch != epoch) return;
-    const auto open = open_since_.find(payment);
-    if (open == open_since_.end()) return;
-    if (ms_of(self_->clock().now() - open->second) < options_->let_go_after_ms) return;
-    Outbox{self_, *runtime_}.tell_here<Order>(order, Order::LetGo{payment, at_once}, epoch);
+    const auto open = open_since_.find(charge.payment);
+    const DurationMs open_ms =
+        open == open_since_.end() ? age_of(charge) : ms_of(self_->clock().now() - open->second);
+    if (open_ms < options_->let_go_after_ms) return;
+    Outbox{self_, *runtime_}.tell_here<Order>(order, Order::LetGo{charge.payment, at_once}, epoch);
   }
   void let_go_if_late(const Question& question, bool at_once) {
     if (question.holds_its_order)
-      let_go_if_late(question.order, question.charge.payment, question.epoch, at_once);
+      let_go_if_late(question.order, question.charge, question.epoch, at_once);
   }
 
   // ---- refunds: of the whole charge, so the key's life does not matter
@@ -415,10 +439,11 @@ class Gateway {
     return found != tried_.end() && !found->second.under_way.expired();
   }
 
-  // From then on it is asked about by this process, which may be long after it was started.
+  // From then on it is asked about by this process, which may be long after it was started. Those
+  // for which there is no room go by their start.
   void note_open(const PaymentId& payment) {
-    if (open_since_.size() >= tried_max) open_since_.clear();  // they wait a little longer
-    open_since_.try_emplace(payment, self_->clock().now());
+    if (open_since_.size() < options_->gateway_queue_max + options_->gateway_workers)
+      open_since_.try_emplace(payment, self_->clock().now());
   }
 
   Tried& note_attempt(const PaymentId& payment, bool is_the_first) {
@@ -493,7 +518,8 @@ class Gateway {
   PaymentGateway* gateway_ = nullptr;
   std::function<void(const std::string&)> log_;
   caf::actor workers_;
-  GatewayLine line_{0};  // empty while a worker is free
+  GatewayLine line_{0};      // empty while a worker is free
+  bool is_resting_ = false;  // as the gateway wishes: no worker is free
   std::int64_t waiting_shown_ = 0;
   std::set<PaymentId> asking_;               // one request at a time per payment
   std::map<PaymentId, Tried> tried_;         // of payments that are not settled

@@ -18,10 +18,10 @@ const PaymentId& AskGateway::payment() const {
   return std::get<Order::GiveBack>(request).payment;
 }
 
-GatewayLine::Line& GatewayLine::line_of(const AskGateway& ask) {
-  auto& [charges, look_ups, refunds] = lines_;
-  if (is_charge(ask)) return charges;
-  return std::holds_alternative<Order::LookUp>(ask.request) ? look_ups : refunds;
+GatewayLine::Line& GatewayLine::line_of(const Waiting& waiting) {
+  auto& [charges, look_ups, refunds, repeats] = lines_;
+  if (is_charge(waiting.ask)) return waiting.was_tried ? repeats : charges;
+  return std::holds_alternative<Order::LookUp>(waiting.ask.request) ? look_ups : refunds;
 }
 
 void GatewayLine::put(Waiting waiting) {
@@ -30,10 +30,10 @@ void GatewayLine::put(Waiting waiting) {
     const Waiting& before = *place->second;
     const bool is_called_off = is_charge(before.ask) && !is_charge(waiting.ask);
     if (!is_called_off && before.epoch == waiting.epoch) return;
-    line_of(before.ask).erase(place->second);
+    line_of(before).erase(place->second);
     places_.erase(place);
   }
-  Line& line = line_of(waiting.ask);
+  Line& line = line_of(waiting);
   if (line.size() < length_max_)
     places_.emplace(payment, line.insert(line.end(), std::move(waiting)));
 }

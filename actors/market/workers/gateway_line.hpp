@@ -1,7 +1,8 @@
 // Who waits for the payment gateway. It takes some dozens of payments a second, and a sale brings
 // thousands: they are charged in the order in which they came. What is looked up for an hour after
-// an outage, or given back, stands in lines of its own, and the lines take turns: so none of the
-// three waits behind another's thousands (docs/decisions/0038).
+// an outage, what is given back, and a charge that has had its turn without an outcome stand in
+// lines of their own, and the lines take turns: so none waits behind another's thousands
+// (docs/decisions/0038).
 //
 // No clock, no actor: gateway_actor.cpp runs it. One thread.
 #pragma once
@@ -31,10 +32,11 @@ class GatewayLine {
  public:
   struct Waiting {
     AskGateway ask;
-    Epoch epoch = 0;  // under which its order's shard was led here when it came
+    Epoch epoch = 0;         // under which its order's shard was led here when it came
+    bool was_tried = false;  // here: the card may have been charged
   };
 
-  // `length_max`: of each of the three lines.
+  // `length_max`: of each line.
   explicit GatewayLine(std::size_t length_max) : length_max_(length_max) {}
 
   // A payment has one place, and a repeat changes nothing: who was never sent is not taken for one
@@ -47,10 +49,10 @@ class GatewayLine {
  private:
   using Line = std::list<Waiting>;
 
-  [[nodiscard]] Line& line_of(const AskGateway& ask);
+  [[nodiscard]] Line& line_of(const Waiting& waiting);
 
   std::size_t length_max_;
-  std::array<Line, 3> lines_;
+  std::array<Line, 4> lines_;
   std::size_t turn_ = 0;  // of the line that was served last
   std::map<PaymentId, Line::iterator> places_;
 };

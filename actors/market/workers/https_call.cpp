@@ -3,6 +3,8 @@
 #include <curl/curl.h>
 #include <sys/socket.h>
 
+#include <algorithm>
+#include <filesystem>
 #include <memory>
 #include <new>
 
@@ -67,6 +69,17 @@ List list_of(const std::vector<std::string>& lines) {
   return list;
 }
 
+// The system's certificates are in one file, and once more in a folder, by the hash of their names.
+// All of the file is parsed for each connection, in some 30 ms; of the folder only what is needed.
+bool has_folder_of_certificates(CURL* handle) {
+  const char* folder = nullptr;
+  curl_easy_getinfo(handle, CURLINFO_CAPATH, &folder);
+  std::error_code none;
+  const std::filesystem::directory_iterator files{folder ? folder : "", none};
+  return std::any_of(begin(files), end(files),
+                     [](const auto& file) { return file.path().extension() == ".0"; });
+}
+
 bool was_sent(CURL* handle) {
   long bytes = 0;
   return curl_easy_getinfo(handle, CURLINFO_REQUEST_SIZE, &bytes) != CURLE_OK || bytes > 0;
@@ -92,7 +105,9 @@ tl::expected<HttpsAnswer, NoAnswer> call(const HttpsCall& request) {
   set(CURLOPT_HTTPHEADER, headers.get());
   set(CURLOPT_WRITEFUNCTION, &take);
   set(CURLOPT_WRITEDATA, static_cast<void*>(&sink));
-  if (!request.ca_file.empty()) set(CURLOPT_CAINFO, request.ca_file.c_str());
+  static const bool has_folder = has_folder_of_certificates(handle.get());
+  if (!request.ca_file.empty() || has_folder)
+    set(CURLOPT_CAINFO, request.ca_file.empty() ? nullptr : request.ca_file.c_str());
   if (request.post) {
     set(CURLOPT_POSTFIELDSIZE, static_cast<long>(form.size()));
     set(CURLOPT_POSTFIELDS, form.c_str());

@@ -67,6 +67,8 @@ class PaymentGateway {
   // Of the whole charge, so a second one is refused as done, however old the first one's key is.
   [[nodiscard]] virtual RefundOutcome refund(const Order::GiveBack& refund) = 0;
   [[nodiscard]] virtual AmountLimits limits() const = 0;
+  // For how long it still wants to be left alone: until then all is Unknown. Does not block.
+  [[nodiscard]] virtual DurationMs rest_ms() const { return 0; }
 };
 
 // The sandbox: what happens is decided by the token. Charging twice under one payment gives the

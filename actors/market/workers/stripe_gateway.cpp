@@ -31,6 +31,11 @@ class StripeGateway final : public PaymentGateway {
 
   AmountLimits limits() const override { return stripe_limits(options_.currency); }
 
+  DurationMs rest_ms() const override {
+    const auto left = rests_until_.load() - Steady::now();
+    return std::max<DurationMs>(std::chrono::ceil<std::chrono::milliseconds>(left).count(), 0);
+  }
+
   ChargeOutcome charge(const Order::ChargeCard& charge) override {
     // Listed before prices were checked, or under another gateway: rounding would charge something
     // else than the price.
@@ -155,7 +160,7 @@ class StripeGateway final : public PaymentGateway {
           Steady::now() + std::chrono::seconds{std::min(answer->retry_after_s, rest_s_max)};
     return answer;
   }
-  [[nodiscard]] bool rests() const { return Steady::now() < rests_until_.load(); }
+  [[nodiscard]] bool rests() const { return rest_ms() > 0; }
 
   using Steady = std::chrono::steady_clock;
   StripeOptions options_;
