@@ -94,12 +94,12 @@ void CafMarket::read_live_orders(const UserId& buyer, DurationMs quiet_ms,
   auto on_read = [done](Answered<std::vector<OrderId>> orders) {
     done(orders ? std::optional{*std::move(orders)} : std::nullopt);
   };
-  door_.run(runtime.readers, {}, Callback<std::vector<OrderId>>{on_read},
-            [&journal = runtime.journal, buyer]() -> Answered<std::vector<OrderId>> {
-              auto orders = live_orders_of(journal, buyer);
-              if (!orders) return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
-              return *std::move(orders);
-            });
+  door_.read(now() + runtime.options.stalled_append_ms, Callback<std::vector<OrderId>>{on_read},
+             [&journal = runtime.journal, buyer]() -> Answered<std::vector<OrderId>> {
+               auto orders = live_orders_of(journal, buyer);
+               if (!orders) return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
+               return *std::move(orders);
+             });
 }
 
 // ---- ids
@@ -371,11 +371,11 @@ void CafMarket::list_orders(UserId buyer, PageRequest page, int times,
 
 void CafMarket::unsettled(PageRequest page, Callback<Page<UnsettledRow>> done) {
   const auto& runtime = door_.runtime();
-  door_.run(runtime.readers, {}, std::move(done),
-            [&journal = runtime.journal, page = std::move(page),
-             now = std::max(runtime.clock.now_ms(), runtime.journal.newest_stamp() / 1000)] {
-              return list_unsettled(journal, page, now);
-            });
+  door_.read(now() + runtime.options.stalled_append_ms, std::move(done),
+             [&journal = runtime.journal, page = std::move(page),
+              now = std::max(runtime.clock.now_ms(), runtime.journal.newest_stamp() / 1000)] {
+               return list_unsettled(journal, page, now);
+             });
 }
 void CafMarket::history(TicketId id, Piece piece,
                         Callback<std::vector<HistoryEntry<Ticket>>> done) {

@@ -33,6 +33,8 @@ constexpr std::chrono::milliseconds tick{100};
 constexpr DurationMs retry_ms = 1'000;     // after a read that failed, or a letter
 constexpr DurationMs look_ms_max = 2'000;  // for somebody who does not wait
 constexpr DurationMs lead_ms_min = 100;    // no shard has another leader sooner
+// Events of a webhook: in a crowd each reading waits for its turn, and would bring only a few.
+constexpr std::size_t listed_ahead = 64;
 
 // A member still has an event that went wrong before: others would go wrong with it. `ended`:
 // places in `given`, in order.
@@ -504,7 +506,7 @@ class Host {
     // Who has events comes back for as many: they are listed meanwhile, so that he needs not wait.
     std::size_t limit = dispatcher_->in_flight() > 0 ? asked_for_ : 0;
     for (const auto& member : members_) limit += member.room;
-    limit += calls_left();
+    if (calls_left() > 0) limit += listed_ahead;
     limit = limit == 0 ? 0 : dispatcher_->wants(limit, now());
     if (limit == 0 || is_reading_ || rests_until_ > now()) return;
     if (!is_behind()) {

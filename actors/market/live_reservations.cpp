@@ -35,7 +35,6 @@ void LiveReservations::claim(const UserId& buyer, const OrderId& order,
       if (loads) forget_what_is_read(named->second);
       named->second->epoch = epoch;
     }
-    if (loads) ++loading_;
     Buyer& found = *named->second;
     if (!found.is_known)
       found.waiting.push_back({order, std::exchange(then, nullptr)});
@@ -107,7 +106,7 @@ void LiveReservations::on_loaded(const UserId& user, std::uint64_t epoch,
     buyer.is_known = orders.has_value();
     if (orders) {
       for (const OrderId& order : *orders) {
-        if (ended_meanwhile_.contains(order)) continue;
+        if (ended_lately_.contains(order)) continue;
         if (!buyer.live.contains(order)) by_order_.emplace(order, named->second);
         buyer.live[order].is_taken = true;
       }
@@ -121,7 +120,6 @@ void LiveReservations::on_loaded(const UserId& user, std::uint64_t epoch,
       buyer.is_known = true;
       buyer.epoch = never;
     }
-    if (--loading_ == 0) ended_meanwhile_.clear();
   }
   for (auto& [then, claim] : decided) then(claim);
 }
@@ -150,7 +148,6 @@ void LiveReservations::conclude(const UserId& user, const OrderId& order, Outcom
 
 void LiveReservations::ended(const OrderId& order) {
   const std::lock_guard lock{mutex_};
-  if (loading_ > 0) ended_meanwhile_.insert(order);
   note_end(order);
   const auto [first, last] = by_order_.equal_range(order);
   for (auto found = first; found != last; ++found) {

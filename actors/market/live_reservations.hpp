@@ -118,12 +118,11 @@ class LiveReservations {
   // Of those that count. An order is one buyer's, but another may name it.
   std::unordered_multimap<OrderId, Buyers::iterator> by_order_;
   // The last of those that have ended: the repeat of a request may be answered by a ticket that has
-  // not heard of it yet.
+  // not heard of it yet, and a reading may be older than the end. (One that is older than all these
+  // counts too much, which taken_by() is there to find out.)
   std::unordered_set<OrderId> ended_lately_;
   std::deque<OrderId> ended_in_turn_;
   DurationMs forgotten_ms_ = 0;  // the latest concluded_ms of those that were forgotten
-  std::size_t loading_ = 0;
-  std::unordered_set<OrderId> ended_meanwhile_;  // while somebody is being read
 };
 
 }  // namespace usher

@@ -21,8 +21,8 @@ class Making : public std::enable_shared_from_this<Making<A, Made>> {
  public:
   using Id = typename A::Key;
 
-  Making(Market& market, MadeOnce once, Callback<Made> done)
-      : market_(market), once_(std::move(once)), done_(std::move(done)) {}
+  Making(Market& market, UserId by, MadeOnce once, Callback<Made> done)
+      : market_(market), once_(std::move(once)), by_(std::move(by)), done_(std::move(done)) {}
   virtual ~Making() = default;
   Making(const Making&) = delete;
   Making& operator=(const Making&) = delete;
@@ -59,8 +59,9 @@ class Making : public std::enable_shared_from_this<Making<A, Made>> {
     ask_for_it();
   }
 
+  // In his name: after a failure thousands repeat, and in one line they would share one turn.
   void look_what_was_made() {
-    market_.history(id_, Piece{.after = 0, .limit = 1},
+    market_.history(id_, Piece{.after = 0, .limit = 1, .client = "repeat of " + by_.text},
                     [self = this->shared_from_this()](auto entries) {
                       if (!entries && !is(entries.error(), Rejection::not_found))
                         return self->done_(tl::unexpected(std::move(entries.error())));
@@ -83,6 +84,7 @@ class Making : public std::enable_shared_from_this<Making<A, Made>> {
     });
   }
 
+  const UserId by_;
   const Callback<Made> done_;
   Id id_;
   bool has_key_ = false;
@@ -93,7 +95,8 @@ class Making : public std::enable_shared_from_this<Making<A, Made>> {
 class Offering final : public Making<Ticket, Offered> {
  public:
   Offering(Market& market, Ticket::Listing listing, MadeOnce once, Callback<Offered> done)
-      : Making(market, std::move(once), std::move(done)), listing_(std::move(listing)) {}
+      : Making(market, listing.owner, std::move(once), std::move(done)),
+        listing_(std::move(listing)) {}
 
  private:
   TicketId draw() override { return market_.new_ticket_id(); }
@@ -117,7 +120,7 @@ class Reserving final : public Making<Order, Reservation> {
  public:
   Reserving(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms, MadeOnce once,
             Callback<Reservation> done)
-      : Making(market, std::move(once), std::move(done)),
+      : Making(market, buyer, std::move(once), std::move(done)),
         ticket_(ticket),
         buyer_(std::move(buyer)),
         hold_ms_(hold_ms) {}

@@ -10,6 +10,7 @@
 #include <caf/event_based_actor.hpp>
 #include <caf/stateful_actor.hpp>
 #include <exception>
+#include <limits>
 #include <list>
 #include <memory>
 #include <optional>
@@ -134,9 +135,13 @@ class AggregateHost {
     if (left_) return unheard_.emplace_back(std::move(ask)), void();
     if (must_recover()) {
       auto held = std::make_shared<Ask<A>>(std::move(ask));
-      const auto& readers = held->options.is_duty ? runtime().duty : runtime().readers;
+      // A duty is repeated until it is done. Were it not read when it is late, its repeat would go
+      // to the end of the same line, and be late again.
+      const bool is_duty = held->options.is_duty;
       return recover(
-          readers, held->options.deadline, [this, held] { enqueue(std::move(*held)); },
+          is_duty ? runtime().duty : runtime().readers,
+          is_duty ? std::numeric_limits<TimeMs>::max() : held->options.deadline,
+          [this, held] { enqueue(std::move(*held)); },
           [held](Failure failure) { refuse(held->done, failure); });
     }
     enqueue(std::move(ask));

@@ -70,21 +70,22 @@ class Door {
   void get_recent(typename A::Key key, DurationMs lag_ms_max, TimeMs deadline,
                   Callback<Seen<A>> done) {
     if (!may_peek(lag_ms_max)) return get<A>(std::move(key), deadline, std::move(done));
-    const auto read = [&runtime = runtime_, key](Reach reach) -> Answered<Seen<A>> {
+    const auto look = [&runtime = runtime_, key](Reach reach) -> Answered<Seen<A>> {
       auto stored =
           stored_aggregate<A>(runtime.journal, runtime.shards.shard_of(slot_of(key)), key, reach);
       if (!stored) return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
       if (stored->version == 0) return tl::unexpected(Refusal{rejections::not_found, 0, {}});
       return *std::move(stored);
     };
-    auto found = read(Reach::memory);
+    auto found = look(Reach::memory);
     if (found || std::holds_alternative<Rejection>(found.error().why))
       return done(std::move(found));
     if (!runtime_.fence) return get<A>(std::move(key), deadline, std::move(done));
     // From this disk, not the leader's: or it would never come into this memory.
     if (auto admitted = admit(std::move(done)))
-      caf::anon_send(runtime_.readers,
-                     job_of(std::move(admitted), [read] { return read(Reach::disk); }));
+      caf::anon_send(
+          runtime_.readers,
+          job_of(std::move(admitted), not_behind(deadline, [look] { return look(Reach::disk); })));
   }
   // To this application's door on the node that leads the slot: for what is kept there and is no
   // aggregate's. Only where there are other nodes.
@@ -107,6 +108,11 @@ class Door {
     runtime_.fence([pool, waiting = std::make_shared<Job>(std::move(job))](bool is_fresh) {
       is_fresh ? caf::anon_send(pool, std::move(*waiting)) : waiting->abandoned();
     });
+  }
+  // A short read that stands in line with recoveries, and like them is not begun behind `deadline`.
+  template <class T, class Work>
+  void read(TimeMs deadline, Callback<T> done, Work work) {
+    run(runtime_.readers, {}, std::move(done), not_behind(deadline, std::move(work)));
   }
   template <class A>
   void history(typename A::Key key, Piece piece, Callback<std::vector<HistoryEntry<A>>> done) {
@@ -143,6 +149,14 @@ class Door {
   void close() { closed_.store(true); }
 
  private:
+  template <class Work>
+  [[nodiscard]] auto not_behind(TimeMs deadline, Work work) const {
+    return [&clock = runtime_.clock, deadline, work = std::move(work)]() -> decltype(work()) {
+      if (clock.now_ms() > deadline) return tl::unexpected(Refusal{Failure::timed_out, 0, {}});
+      return work();
+    };
+  }
+
   template <class T, class Work>
   static Job job_of(Callback<T> admitted, Work work) {
     Job job;

@@ -162,6 +162,21 @@ TEST_CASE("given a command whose time has passed when a reader gets to it, then 
   CHECK(is_late());
 }
 
+TEST_CASE("given a read of the door whose time has passed meanwhile, then it is not begun") {
+  ShardSpec spec;
+  std::vector<Answered<int>> heard;
+  int begun = 0;
+  for (const TimeMs deadline : {spec.now() - 1, spec.now()})
+    spec.door.read<int>(
+        deadline, [&](Answered<int> value) { heard.push_back(std::move(value)); },
+        [&] { return Answered<int>{++begun}; });
+  spec.turns.run();
+  REQUIRE(heard.size() == 2);
+  CHECK(begun == 1);
+  const auto& late = heard[0] ? heard[1] : heard[0];
+  CHECK((!late && late.error().why == decltype(Refusal::why){Failure::timed_out}));
+}
+
 TEST_CASE("given an event that can't be read, then its aggregate alone refuses, and that is said") {
   ShardSpec spec;
   spec.node.start();
