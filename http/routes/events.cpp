@@ -172,6 +172,7 @@ asio::awaitable<Answered<std::optional<FeedNames::Unread>>> unread(FeedNames& na
 // not taken apart: then there is one more than was wanted.
 asio::awaitable<Answered<Poll>> poll_by_places(Context& context, Wanted wanted, Start start) {
   const auto& limits = context.options.feed;
+  constexpr std::size_t rounds_per_read = 5;  // so a hundred at most, by default
   FeedNames& names = *context.services.feed_names;
   const PublicSeq seen_number = start.number ? start.number->seq : 0;
   Poll poll;
@@ -212,7 +213,8 @@ asio::awaitable<Answered<Poll>> poll_by_places(Context& context, Wanted wanted, 
       std::move(events.begin(), events.end(), std::back_inserter(poll.events));
       ++(**places)[next[i].shard];
     }
-    scanned += neighbours;
+    // A cursor that lacks only every other record has more looked at than it reads.
+    scanned += std::max(neighbours, limits.records_per_read / rounds_per_read);
     if (next.size() < limits.records_per_read && neighbours == next.size()) break;  // that was all
   }
   if (!poll.other_history) poll.name = names.name_of(**places);

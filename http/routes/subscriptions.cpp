@@ -109,6 +109,12 @@ asio::awaitable<tl::expected<Subscription::Start, Response>> find_start(Context&
     const auto& names = context.services.feed_names;
     const auto seen = names ? names->places_in(begin.from) : std::nullopt;
     if (!seen) co_return gone();
+    auto looking = answer_of<std::optional<FeedSeq>>([&](Callback<std::optional<FeedSeq>> done) {
+      names->last_within(*seen, "subscriptions", std::move(done));
+    });
+    const auto is_there = co_await std::move(looking);
+    if (!is_there) co_return tl::unexpected{problem(is_there.error())};
+    if (!*is_there) co_return gone();
     Subscription::Start named{begin.from, {}};
     for (const auto records : *seen) named.places.push_back(2 * records);
     co_return named;

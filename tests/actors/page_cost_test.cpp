@@ -16,83 +16,12 @@
 #include "actors/runtime/projections/history.hpp"
 #include "actors/runtime/shard_map.hpp"
 #include "persistence/memory_store.hpp"
+#include "tests/support/counting_store.hpp"
 
 using namespace usher;
+using usher::testing::CountingStore;
 
 namespace {
-
-// Counts the keys that are visited: each get, and each place where a cursor stands.
-class CountingStore final : public Store {
- public:
-  explicit CountingStore(Store& below) : below_(below) {}
-  mutable std::size_t visits = 0;
-
-  tl::expected<void, StorageError> write(const WriteBatch& batch) override {
-    return below_.write(batch);
-  }
-  tl::expected<RedoNumber, StorageError> log(const std::string& record,
-                                             const std::optional<NewestRecord>& newest) override {
-    return below_.log(record, newest);
-  }
-  void apply(std::string entries, RedoNumber done) override {
-    below_.apply(std::move(entries), done);
-  }
-  std::vector<WaitingRecord> take_waiting() override { return below_.take_waiting(); }
-  tl::expected<std::optional<std::string>, StorageError> get(Family family, std::string_view key,
-                                                             Reach reach) const override {
-    ++visits;
-    return below_.get(family, key, reach);
-  }
-  std::unique_ptr<Cursor> scan(Family family, KeyRange range, Reach reach) const override {
-    return std::make_unique<Counted>(visits, below_.scan(family, std::move(range), reach));
-  }
-  std::unique_ptr<Moment> moment() const override {
-    return std::make_unique<CountedMoment>(visits, below_.moment());
-  }
-  std::optional<NewestRecord> acknowledged() const override { return below_.acknowledged(); }
-  std::optional<std::string> failure() const override { return below_.failure(); }
-  std::uint64_t approximate_bytes() const override { return below_.approximate_bytes(); }
-
- private:
-  class Counted final : public Cursor {
-   public:
-    Counted(std::size_t& visits, std::unique_ptr<Cursor> below)
-        : visits_(visits), below_(std::move(below)) {
-      ++visits_;
-    }
-    bool valid() const override { return below_->valid(); }
-    std::string_view key() const override { return below_->key(); }
-    std::string_view value() const override { return below_->value(); }
-    void next() override {
-      ++visits_;
-      below_->next();
-    }
-    std::optional<StorageError> error() const override { return below_->error(); }
-
-   private:
-    std::size_t& visits_;
-    std::unique_ptr<Cursor> below_;
-  };
-  class CountedMoment final : public Moment {
-   public:
-    CountedMoment(std::size_t& visits, std::unique_ptr<Moment> below)
-        : visits_(visits), below_(std::move(below)) {}
-    tl::expected<std::optional<std::string>, StorageError> get(
-        Family family, std::string_view key) const override {
-      ++visits_;
-      return below_->get(family, key);
-    }
-    std::unique_ptr<Cursor> scan(Family family, KeyRange range) const override {
-      return std::make_unique<Counted>(visits_, below_->scan(family, std::move(range)));
-    }
-
-   private:
-    std::size_t& visits_;
-    std::unique_ptr<Moment> below_;
-  };
-
-  Store& below_;
-};
 
 constexpr int tickets_max = 20'000;
 constexpr std::size_t limit = 20;

@@ -439,6 +439,11 @@ TEST_CASE("what is asked of a subscription is checked, and every limit is one") 
   CHECK(put("a", {{"subjects", {"*"}}, {"from", "900"}}).status == 400);  // no whole id
   CHECK(put("a", {{"subjects", {"*"}}, {"from", "900-00000001"}}).status == 410);
   CHECK(put("a", {{"subjects", {"*"}}, {"from", "0a1b2c3d.AEA4"}}).status == 410);  // a cluster's
+  // Made up, of this history: it was stored, with all its places, and nothing was ever delivered.
+  for (const std::size_t shards : {shop.node.journal().shard_count(), ShardNumber{65'535}})
+    CHECK(
+        put("a", {{"subjects", {"*"}}, {"from", name_of(7, ShardPlaces(shards, 1'000))}}).status ==
+        410);
   for (const auto& name : {std::string{"a_b"}, std::string(65, 'a')}) {
     CHECK(put(name, {{"subjects", {"*"}}}).errors() ==
           Errors{"The names of a subscription and a service must be 1 to 64 of a-z, 0-9 and - "

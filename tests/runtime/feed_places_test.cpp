@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "persistence/memory_store.hpp"
+#include "tests/support/counting_store.hpp"
 #include "tests/support/dice.hpp"
 
 using namespace usher;
@@ -51,7 +52,8 @@ struct OneNode {
   }
 
   CommitStamp now = 0;
-  MemoryStore store{std::make_shared<MemoryDisk>()};
+  MemoryStore memory{std::make_shared<MemoryDisk>()};
+  testing::CountingStore store{memory};
   std::unique_ptr<Journal> journal;
   std::array<Epoch, shards> epochs{};
   std::unique_ptr<FeedPlaces> places;
@@ -162,4 +164,26 @@ TEST_CASE("places are known after a start, from any to any, and those of the nex
     CHECK(ahead[each] == counted.at(next[each]));
   CHECK_FALSE(empty.places->has(counted.at(1)));
   CHECK_FALSE(anew.has(ShardPlaces(shards + 1)));
+}
+
+// Anybody may make up a cursor. One that lay far back had most of the feed read, again and again.
+TEST_CASE("a place is found without reading the feed up to it, however far back it lies") {
+  test::Dice dice{11};
+  OneNode node;
+  constexpr Offset per_shard = 15'000;
+  fill(node, dice, per_shard, /*was_away=*/false);
+  FeedPlaces anew{*node.journal};
+  const std::size_t entries = shards * per_shard / 3;  // of the feed
+  const FeedSeq middle = shards * per_shard / 2;
+  node.store.visits = 0;
+  auto seen = anew.at({&middle, 1}).value().front();
+  CHECK(node.store.visits < entries / 100);
+  CHECK(seen == places_behind(*node.journal, middle));
+
+  std::fill(seen.begin() + 1, seen.end(), per_shard);  // all but half of one shard
+  node.store.visits = 0;
+  const auto next = anew.unread(seen, 1).value();
+  CHECK(node.store.visits < entries / 10);
+  const Record first = node.journal->read_feed(next.at(0).seq - 1, 1)->front().record;
+  CHECK(Place{first.shard, first.offset} == Place{0, seen[0]});
 }

@@ -61,38 +61,44 @@ std::optional<ShardPlaces> places_behind(const Journal& journal, FeedSeq seq) {
   return is_read ? std::optional{std::move(places)} : std::nullopt;
 }
 
-FeedPlaces::FeedPlaces(const Journal& journal) : journal_(journal) {
+FeedPlaces::FeedPlaces(const Journal& journal)
+    : journal_(journal), newest_seq_(journal.feed_end()) {
   for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard)
     newest_.push_back(journal.shard_end(shard));
   known_.emplace(0, ShardPlaces(journal.shard_count()));
-  known_.emplace(journal.feed_end(), newest_);
 }
 
-std::pair<FeedSeq, ShardPlaces> FeedPlaces::nearest_to(FeedSeq seq) {
+// From a later one, however far, only so much is read until each shard has come.
+std::pair<FeedSeq, ShardPlaces> FeedPlaces::best_for(FeedSeq seq) {
   const std::lock_guard lock{mutex_};
-  const auto above = known_.lower_bound(seq);
-  if (above == known_.begin()) return *above;
-  const auto below = std::prev(above);
-  return above == known_.end() || seq - below->first < above->first - seq ? *below : *above;
+  const auto above = known_.upper_bound(seq);
+  if (const auto& below = *std::prev(above); seq - below.first <= stride) return below;
+  if (above != known_.end()) return *above;
+  return {newest_seq_, newest_};
 }
 
 void FeedPlaces::remember(FeedSeq seq, const ShardPlaces& places) {
-  known_.insert_or_assign(seq, places);
-  if (known_.size() > remembered_max) known_.erase(std::next(known_.begin()));  // never 0
+  if (!known_.try_emplace(seq, places).second) return;
+  in_turn_.push_back(seq);
+  if (in_turn_.size() <= remembered_max) return;
+  known_.erase(in_turn_.front());
+  in_turn_.pop_front();
 }
 
 std::optional<std::vector<ShardPlaces>> FeedPlaces::at(std::span<const FeedSeq> seqs) {
   std::vector<ShardPlaces> all;
   if (seqs.empty()) return all;
-  auto nearest = nearest_to(seqs.front());
+  auto nearest = best_for(seqs.front());
   FeedSeq from = nearest.first;
   ShardPlaces& places = nearest.second;
   // Before a place that is known a shard stood where its next record begins.
   std::vector<bool> has_moved(places.size());
+  auto left = std::count_if(places.begin(), places.end(), [](Offset end) { return end > 0; });
   bool is_read = each_run(journal_, seqs.front(), from, [&](FeedSeq, const keys::FeedRun& run) {
-    if (!has_moved[run.shard]) places[run.shard] = run.first;
+    if (has_moved[run.shard]) return true;
+    places[run.shard] = run.first;
     has_moved[run.shard] = true;
-    return true;
+    return --left > 0;
   });
   from = std::min(from, seqs.front());
   for (const FeedSeq seq : seqs) {
@@ -121,11 +127,19 @@ std::optional<FeedSeq> FeedPlaces::last_within(const ShardPlaces& seen) {
   const FeedSeq number = std::accumulate(seen.begin(), seen.end(), FeedSeq{0});
   const FeedSeq high = std::min(number, journal_.feed_end());
   FeedSeq low = high;
+  FeedSeq beyond = high;  // the first place that is known not to be within it
   for (FeedSeq step = first_step_back;; step *= 4) {
     const auto places = at({&low, 1});
     if (!places) return std::nullopt;
     if (is_within(places->front(), seen)) break;
+    beyond = low;
     low -= std::min(low, step);
+  }
+  while (beyond - low > stride) {
+    const FeedSeq middle = std::midpoint(low, beyond);
+    const auto places = at({&middle, 1});
+    if (!places) return std::nullopt;
+    (is_within(places->front(), seen) ? low : beyond) = middle;
   }
   FeedSeq last = high;
   const bool is_read = each_run(journal_, low, high, [&](FeedSeq first, const keys::FeedRun& run) {
@@ -141,14 +155,19 @@ std::optional<std::vector<FeedPlaces::Unread>> FeedPlaces::unread(const ShardPla
                                                                   std::size_t limit) {
   const auto last = last_within(seen);
   if (!last) return std::nullopt;
+  // Behind the last of them there is nothing to look for.
+  const FeedSeq end = journal_.feed_end();
+  Offset all = 0;
+  for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
+    all += journal_.shard_end(shard) - seen[shard];
+  limit = std::min<std::size_t>(limit, all);
   std::vector<Unread> next;
-  const bool is_read =
-      each_run(journal_, *last, journal_.feed_end(), [&](FeedSeq first, const keys::FeedRun& run) {
-        for (Offset offset = std::max(run.first, seen[run.shard]);
-             offset < run.first + run.count && next.size() < limit; ++offset)
-          next.push_back({first + (offset - run.first), run.shard});
-        return next.size() < limit;
-      });
+  const bool is_read = each_run(journal_, *last, end, [&](FeedSeq first, const keys::FeedRun& run) {
+    for (Offset offset = std::max(run.first, seen[run.shard]);
+         offset < run.first + run.count && next.size() < limit; ++offset)
+      next.push_back({first + (offset - run.first), run.shard});
+    return next.size() < limit;
+  });
   return is_read ? std::optional{std::move(next)} : std::nullopt;
 }
 
@@ -156,6 +175,7 @@ void FeedPlaces::see(const std::vector<FeedRecord>& records) {
   const std::lock_guard lock{mutex_};
   for (const FeedRecord& each : records) {
     newest_[each.record.shard] = each.record.offset + 1;
+    newest_seq_ = each.seq;
     if (each.seq % stride == 0) remember(each.seq, newest_);
   }
 }

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstddef>
+#include <deque>
 #include <map>
 #include <mutex>
 #include <optional>
@@ -53,13 +54,15 @@ class FeedPlaces {
                                                  std::span<const FeedSeq> seqs) const;
 
  private:
-  [[nodiscard]] std::pair<FeedSeq, ShardPlaces> nearest_to(FeedSeq seq);
+  [[nodiscard]] std::pair<FeedSeq, ShardPlaces> best_for(FeedSeq seq);
   void remember(FeedSeq seq, const ShardPlaces& places);  // under the lock
 
   const Journal& journal_;
   std::mutex mutex_;
   ShardPlaces newest_;  // changed by who calls see() alone, who reads it without the lock
+  FeedSeq newest_seq_;
   std::map<FeedSeq, ShardPlaces> known_;  // always that of 0
+  std::deque<FeedSeq> in_turn_;           // the others, as they became known
 };
 
 }  // namespace usher
