@@ -193,7 +193,9 @@ asio::awaitable<Answered<Seen<Ticket>>> edit_once(Context& context, const Reques
     auto answer = co_await std::move(asking);
     if (answer || std::holds_alternative<Failure>(answer.error().why)) co_return answer;
 
-    if (claim->is_repeat) {
+    // Also for the first to claim: its twin may have come to the ticket before it.
+    bool has_moved_on = false;
+    if (claim->is_repeat || !if_version) {
       auto reading = history<Ticket>(market, id, Piece{version, 1, client_key(request.client)});
       const auto behind = co_await std::move(reading);
       if (!behind) co_return tl::unexpected{behind.error()};
@@ -202,10 +204,13 @@ asio::awaitable<Answered<Seen<Ticket>>> edit_once(Context& context, const Reques
       if (made && made->listing == wanted)
         co_return Seen<Ticket>{behind->front().version,
                                std::make_shared<const Ticket::State>(behind->front().state)};
+      has_moved_on = !behind->empty();
     }
     const bool was_for_another = claim->is_repeat && (!may_make_it || newest == never);
+    const bool is_stale = is(answer.error(), Rejection::stale_version);
+    // Whatever is said of the ticket now, the first request may have made it in a later try.
     const bool may_go_on =
-        is(answer.error(), Rejection::stale_version) && (!if_version || was_for_another);
+        if_version ? is_stale && was_for_another : is_stale || (claim->is_repeat && has_moved_on);
     if (!may_go_on || race == races_max) co_return answer;
   }
 }

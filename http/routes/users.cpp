@@ -39,26 +39,30 @@ struct SignInTry {
   std::string client;
   std::function<TimeMs()> steady_now;
   std::optional<int> pause_s = {};
+  bool is_counted = false;
 
   bool may_go_on() {
-    pause_s = guard->pause(address, client, steady_now());
+    if (!is_counted) pause_s = guard->pause(address, client, steady_now());
     return !pause_s;
+  }
+  // With its first wrong hash. A further one, of an older spelling, waits behind the first ones of
+  // the whole burst: all of these would be checked before one was counted.
+  void fail() {
+    if (!pause_s && !std::exchange(is_counted, true)) guard->failed(address, client, steady_now());
   }
 };
 
-// Whether it is the password of the account that was found; `is_last`: no other one is tried.
+// Whether it is the password of the account that was found.
 asio::awaitable<Answered<bool>> verify_password(Market& market, std::shared_ptr<SignInTry> sign_in,
                                                 std::string password,
-                                                std::optional<std::string> hash, bool is_last) {
+                                                std::optional<std::string> hash) {
   auto start = [&market, sign_in = std::move(sign_in), password = std::move(password),
-                hash = std::move(hash), is_last](Callback<bool> done) mutable {
+                hash = std::move(hash)](Callback<bool> done) mutable {
     // Told on the worker, before it looks at the next one.
-    auto judge = [sign_in, exists = hash.has_value(), is_last,
-                  done = std::move(done)](Answered<bool> fits) {
+    auto judge = [sign_in, exists = hash.has_value(), done = std::move(done)](Answered<bool> fits) {
       const bool is_right = fits && *fits && exists;
       if (is_right) sign_in->guard->succeeded(sign_in->address, sign_in->client);
-      if (fits && !is_right && is_last && !sign_in->pause_s)
-        sign_in->guard->failed(sign_in->address, sign_in->client, sign_in->steady_now());
+      if (fits && !is_right) sign_in->fail();
       done(fits ? Answered<bool>{is_right} : std::move(fits));
     };
     market.verify_password(
@@ -115,8 +119,8 @@ asio::awaitable<Response> sign_up_again(Context& context, const Request& request
       std::make_shared<SignInTry>(SignInTry{context.sign_in_guard, credentials.account.text,
                                             request.client, context.services.steady_now_ms});
   if (!tried->may_go_on()) co_return too_many_requests(*tried->pause_s);
-  auto verifying = verify_password(context.market, tried, credentials.password,
-                                   account.password_hash, /*is_last=*/true);
+  auto verifying =
+      verify_password(context.market, tried, credentials.password, account.password_hash);
   const auto verified = co_await std::move(verifying);
   if (!verified) co_return problem(verified.error());
   if (tried->pause_s) co_return too_many_requests(*tried->pause_s);
@@ -199,9 +203,8 @@ asio::awaitable<Response> sign_in(Context& context, const Request& request) {
     const auto account = co_await std::move(looking);
     if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
     for (const auto& password : passwords) {
-      const bool is_last = &name == &names.back() && &password == &passwords.back();
       auto hash = account ? std::optional{account->state->password_hash} : std::nullopt;
-      auto verifying = verify_password(market, tried, password, std::move(hash), is_last);
+      auto verifying = verify_password(market, tried, password, std::move(hash));
       const auto verified = co_await std::move(verifying);
       if (!verified) co_return problem(verified.error());
       if (tried->pause_s) co_return too_many_requests(*tried->pause_s);

@@ -168,3 +168,27 @@ TEST_CASE("POST /signin: the pause is a 429 with Retry-After, also for the right
   CHECK(paused.header("Retry-After") == "1");
   CHECK(sign_in("secret", here).status == 200);
 }
+
+// An address in quotes has two spellings. The second hash waited behind the first ones of a whole
+// burst, and all of these were checked before one was counted.
+TEST_CASE("POST /signin: a guess counts with its first wrong hash, and once") {
+  auto options = course_options();
+  options.sign_in_pauses = pauses;
+  ApiClient api{options};
+  const auto guess = [&] {
+    return api.post("/api/users/signin", {{"email", R"("ada"@example.com)"}, {"password", "p"}})
+        .status;
+  };
+  CHECK(guess() == 400);
+  CHECK(guess() == 400);
+  const std::size_t hashes = api.market.verified_hashes.size();
+  REQUIRE(hashes == 4);
+  std::optional<int> of_next;
+  api.market.meanwhile = [&] {  // its second hash is made
+    if (api.market.verified_hashes.size() != hashes + 2 || of_next) return;
+    of_next.emplace();
+    of_next = guess();
+  };
+  CHECK(guess() == 400);
+  CHECK(of_next == 429);
+}

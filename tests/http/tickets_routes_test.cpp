@@ -504,6 +504,26 @@ TEST_CASE("an edit under a key that loses a race is made on what won it") {
   CHECK(made.json().at("version") == 2);
   CHECK(api.put(path, body, headers).text == made.text);
   CHECK(api.get(path).json().at("version") == 2);
+  api.reserve("bob", id);  // its first try is refused for another reason now
+  CHECK(api.put(path, body, headers).text == made.text);
+}
+
+// A balancer sends it to a second node while the first one is slow.
+TEST_CASE("an edit that is overtaken by its own repeat is not made once more") {
+  ApiClient api;
+  const std::string path = "/api/tickets/" + api.offer("ada", "Concert");
+  const HeaderList headers{api.as("ada"), {"Idempotency-Key", "one"}};
+  const Json body{{"title", "Better"}, {"price", 30}};
+  const std::size_t unclaimed = api.market.committed().size();
+  std::optional<std::string> of_repeat;
+  api.market.meanwhile = [&] {
+    if (api.market.committed().size() == unclaimed || of_repeat) return;
+    of_repeat.emplace();
+    of_repeat = api.put(path, body, headers).text;
+  };
+  const auto first = api.put(path, body, headers);
+  CHECK(first.text == of_repeat);
+  CHECK(api.get(path).json().at("version") == 1);
 }
 
 TEST_CASE("a key whose first request failed is tried again") {

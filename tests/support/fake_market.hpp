@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -25,6 +26,8 @@ class FakeMarket final : public Market {
   TimeMs clock = 1'705'111'746'123;  // 2024-01-13T02:09:06.123Z
   // The next ask, get, list or password question gets this instead of an answer.
   std::optional<Refusal> refuse_next;
+  // Before each of these: what happens meanwhile.
+  std::function<void()> meanwhile;
   // The ids that are handed out next, instead of fresh ones.
   std::vector<TicketId> next_ticket_ids;
   std::vector<OrderId> next_order_ids;
@@ -225,6 +228,7 @@ class FakeMarket final : public Market {
 
   template <class T>
   bool is_refused(TimeMs deadline, const Callback<T>& done) {
+    if (meanwhile) meanwhile();
     if (deadline != 0) deadlines.push_back(deadline);
     if (!refuse_next) return false;
     done(tl::unexpected{*std::exchange(refuse_next, std::nullopt)});
