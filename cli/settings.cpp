@@ -111,6 +111,7 @@ http::EventStreamOptions stream_options(const Config& config) {
   options.stream_buffer_bytes_max = config.limits.stream_buffer_bytes_max;
   options.replay_page_events = config.feed.replay_page;
   options.heartbeat_ms = config.feed.heartbeat_ms;
+  if (config.cluster.is_on()) options.time_ms_max = config.cluster.stream_time_ms;
   return options;
 }
 

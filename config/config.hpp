@@ -207,6 +207,7 @@ struct ClusterSettings {
   std::int64_t election_ms = 300;
   std::int64_t leader_wait_ms = 3'000;
   std::int64_t compare_every_ms = 2'000;
+  std::int64_t stream_time_ms = 30 * 60'000;
   std::size_t peer_asks_max = 4'096;
   std::size_t log_bytes_max = 0;  // 0: by the memory that there is (sizing.hpp)
   std::size_t spread_leads_at = 70;

@@ -99,7 +99,8 @@ std::vector<Setting> all_settings() {
             "Open connections, event streams included. Fewer where the process may not open so "
             "many files: a start says so. Further ones are closed."),
       count(SETTING(limits, connections_per_client_max), 1, 1'000'000,
-            "Open connections of one address, so that one client leaves room for others."),
+            "Open connections of one address, so that one client leaves room for others. Behind a "
+            "trusted proxy: its event streams."),
       count(SETTING(limits, requests_in_flight_max), 1, 1'000'000,
             "Requests being answered. Past it: 503 with Retry-After at once."),
       count(SETTING(limits, requests_in_flight_per_client_max), 1, 1'000'000,
@@ -296,7 +297,8 @@ std::vector<Setting> all_settings() {
       count(SETTING(readers, unpaged_limit), 1, 10'000'000,
             "Rows of a list that is asked for without paging parameters."),
       count(SETTING(readers, search_scan_rows_max), 1, 100'000'000,
-            "Rows that one search looks at; then it answers with a cursor to go on from."),
+            "Rows that one search looks at; then it answers with a cursor to go on from. A long "
+            "title that is not ASCII counts as several."),
 
       count(SETTING(feed, ring_events), 16, 10'000'000,
             "Newest events kept formatted in memory, for streams that resume."),
@@ -404,8 +406,11 @@ std::vector<Setting> all_settings() {
                "nothing has happened. At least cluster.election."),
       duration(SETTING(cluster, compare_every_ms), 0, day,
                "How often a node compares some of the records that it leads (256KiB) with "
-               "those of the others, round and round. Differences are counted and logged. 0s: "
-               "never."),
+               "those of the others, and the snapshots and rows of 64 records with these, round "
+               "and round. Differences are counted and logged. 0s: never."),
+      duration(SETTING(cluster, stream_time_ms), 0, day,
+               "An event stream is ended after half of this to all of it, and its client goes on "
+               "at any node: so one that was restarted gets its share again. 0s: never."),
       count(SETTING(cluster, peer_asks_max), 1, 10'000'000,
             "Requests that this node may have waiting at each other node, and each of them "
             "at this one. Past it: 503."),

@@ -51,6 +51,9 @@ struct EventStreamOptions {
   std::size_t step_rest_ms = 1;
   std::int64_t heartbeat_ms = 15'000;  // a comment, when nothing else was sent
   std::int64_t retry_ms = 2'000;       // when a client may connect again
+  // A stream of the feed is finished after half of it to all of it, so that a balancer deals it out
+  // anew. 0: never.
+  std::int64_t time_ms_max = 0;
   // Where events have ids of their own (PublicEvent::id): that of a place that all publish() had
   // said is behind by then, for who begins anew there. Any thread.
   std::function<std::string()> end_id = {};

@@ -39,7 +39,8 @@ asio::awaitable<void> Exchange::answer(FramedRequest framed, const Asker& asker)
       response_.stream ? std::exchange(response_.stream->answered, {}) : nullptr;
   std::string_view refusal;
   if (response_.stream && !head_only) {
-    if (!state.stopping && state.streams.try_add(state.limits.streams_max)) {
+    response_.stream->client = client_key(request_.client);
+    if (!state.stopping && state.add_stream(response_.stream->client)) {
       opens_stream_ = true;
       if (tell_route) tell_route(response_.status);  // before its client can know
       co_return;

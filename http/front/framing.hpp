@@ -66,6 +66,10 @@ class Framing {
   // No byte of the next request has arrived: the connection is idle.
   [[nodiscard]] bool untouched() const;
   [[nodiscard]] bool in_body() const { return state_ >= State::body && state_ < State::complete; }
+  // Null until all of them have arrived.
+  [[nodiscard]] const Headers* headers() const {
+    return in_body() || complete() ? &request_.headers : nullptr;
+  }
   // What the request has taken of memory so far.
   [[nodiscard]] std::size_t bytes() const { return head_bytes_ + request_.body.size(); }
   // The client holds its body back until it is told to go on.

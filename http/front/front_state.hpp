@@ -79,6 +79,19 @@ struct FrontState {
   explicit FrontState(TlsFiles files, FrontLimits front_limits = {})
       : limits(front_limits), held(limits.held_bytes_max), tls(std::move(files)) {}
 
+  // A stream is a connection of its client, also where that is a proxy's. False: there are too
+  // many, of his or of all.
+  [[nodiscard]] bool add_stream(const std::string& client) {
+    if (!streams_by_client.add(client, limits.connections_per_client_max)) return false;
+    if (streams.try_add(limits.streams_max)) return true;
+    streams_by_client.remove(client);
+    return false;
+  }
+  void remove_stream(const std::string& client) {
+    streams_by_client.remove(client);
+    streams.subtract();
+  }
+
   FramingLimits framing;
   const FrontLimits limits;
   HeldMemory held;
@@ -97,6 +110,7 @@ struct FrontState {
   Gauge requests_in_flight;
   Gauge streams;
   ConnectionCounts connections_by_client;
+  ConnectionCounts streams_by_client;
   // Totals since the start.
   std::atomic<std::uint64_t> requests{0};
   std::atomic<std::uint64_t> connections_refused{0};

@@ -57,6 +57,14 @@ class Held {
   Held(const Held&) = delete;
   Held& operator=(const Held&) = delete;
 
+  [[nodiscard]] const std::string& client() const { return client_; }
+  // Of a proxy's connection. If it is another one's than before, it has nothing.
+  void pass_to(std::string client) {
+    if (client == client_) return;
+    (void)resize(0);
+    client_ = std::move(client);
+  }
+
   // False: there is no room for so much, and it has what it had.
   [[nodiscard]] bool resize(std::size_t bytes) {
     const std::size_t wanted = bytes > bytes_free ? bytes : 0;
@@ -67,7 +75,7 @@ class Held {
 
  private:
   HeldMemory& all_;
-  const std::string client_;
+  std::string client_;
   std::size_t bytes_ = 0;
 };
 

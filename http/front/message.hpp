@@ -66,7 +66,7 @@ struct OpenStream {
   // Replay from behind it; nullopt: live only. Of another history: `event: reset`, then live.
   std::optional<FeedCursor> after = {};
   bool is_lost = false;  // it came with a cursor that nobody can read: likewise
-  // In whose name its past is read: clients take turns.
+  // In whose name it is counted, and its past is read: clients take turns. Set by the front.
   std::string client = {};
   std::optional<std::int64_t> ends_in_ms = {};  // what its client was let in by ends then
   std::function<bool()> has_ended = {};         // or has ended already; asked once a sweep

@@ -106,6 +106,19 @@ asio::awaitable<bool> Connection<Socket>::shake_hands() {
   co_return true;
 }
 
+// Behind a proxy in the name of its client, as soon as it has said who that is.
+template <class Socket>
+bool Connection<Socket>::hold_what_has_arrived() {
+  const std::size_t bytes = framing_.bytes() + pending_.size();
+  if (peer_is_trusted_ && bytes > Held::bytes_free) {
+    const Headers* headers = framing_.headers();
+    const auto& proxies = thread_.state().trusted_proxies;
+    const auto client = headers ? forwarded_client(*headers, peer_, tls_, proxies).address : peer_;
+    held_.pass_to(client_key(client.to_string()));
+  }
+  return held_.resize(bytes);
+}
+
 // False: the connection ends, and what there was to say has been said.
 template <class Socket>
 asio::awaitable<bool> Connection<Socket>::read_request() {
@@ -116,7 +129,7 @@ asio::awaitable<bool> Connection<Socket>::read_request() {
       co_await std::move(refusing);
       co_return false;
     }
-    if (!held_.resize(framing_.bytes() + pending_.size())) {
+    if (!hold_what_has_arrived()) {
       ++thread_.state().requests_refused;
       auto refusing = refuse(503, "Too many large requests are still arriving", framing_.asked());
       co_await std::move(refusing);

@@ -56,6 +56,7 @@ class Connection final : public ConnectionBase,
 
   asio::awaitable<bool> shake_hands();
   asio::awaitable<bool> read_request();
+  [[nodiscard]] bool hold_what_has_arrived();
   asio::awaitable<std::size_t> read_some();
   asio::awaitable<bool> answer();
   asio::awaitable<void> refuse(int status, std::string_view reason, Asked asked);

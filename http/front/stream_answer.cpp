@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "http/front/public_event.hpp"
-#include "http/front/rate_limit.hpp"
 
 namespace usher::http {
 
@@ -12,7 +11,6 @@ Response stream_answer(const Request& request, OpenStream stream) {
     stream.after = parse_cursor(*id);
     stream.is_lost = !stream.after;
   }
-  stream.client = client_key(request.client);
   Response response;
   response.header("Content-Type", "text/event-stream; charset=utf-8");
   response.header("Vary", "Accept");

@@ -35,7 +35,7 @@ class StreamSession final : public EventStream,
   }
   ~StreamSession() override {
     connection_->session_ = nullptr;
-    connection_->thread_.state().streams.subtract();
+    connection_->thread_.state().remove_stream(held_.client());
   }
 
   void start() {
@@ -43,6 +43,8 @@ class StreamSession final : public EventStream,
     if (!next_piece_) {
       lane().open(*this);
       place = lane().line_of_place(this->shared_from_this());
+      if (const auto half = lane().options().time_ms_max / 2; half > 0)
+        moves_at_ms_ = wrote_at_ms_ + half + drawn_below(half);
     }
     push_line(retry_lines(place));
     const int bytes = connection_->thread_.state().limits.stream_socket_buffer_bytes;
@@ -56,6 +58,7 @@ class StreamSession final : public EventStream,
   void check(std::int64_t now_ms) {
     if (has_ended() || (asked_whether_ended_ && asked_whether_ended_()))
       return waiting() == 0 ? finish() : end();
+    if (moves_at_ms_ && now_ms >= *moves_at_ms_ && !finishing_) return finish();
     const std::int64_t since = now_ms - wrote_at_ms_;
     if (writing_ && since >= connection_->thread_.state().limits.write_stall_ms_max) {
       ++connection_->thread_.state().timed_out;
@@ -78,9 +81,12 @@ class StreamSession final : public EventStream,
 
   // Spread, so that not all come back at once; also when the node ends without a word.
   std::string retry_lines(const std::string& more = {}) {
-    const auto spread = static_cast<std::uint64_t>(lane().options().retry_ms);
-    const auto extra = spread == 0 ? 0 : connection_->thread_.draw() % spread;
-    return "retry: " + std::to_string(spread + extra) + "\n" + more + "\n";
+    const std::int64_t spread = lane().options().retry_ms;
+    return "retry: " + std::to_string(spread + drawn_below(spread)) + "\n" + more + "\n";
+  }
+  std::int64_t drawn_below(std::int64_t end) {
+    if (end == 0) return 0;
+    return static_cast<std::int64_t>(connection_->thread_.draw() % static_cast<std::uint64_t>(end));
   }
 
   // Whoever was let in until then sees nothing that comes later; its client may come again.
@@ -251,8 +257,9 @@ class StreamSession final : public EventStream,
   Held held_;                   // while its past is read
   std::int64_t wrote_at_ms_;
   const std::optional<std::int64_t> ends_at_ms_;
-  std::size_t first_written_ = 0;  // bytes of the first waiting event
-  bool writing_ = false;           // waiting for the socket
+  std::optional<std::int64_t> moves_at_ms_;  // EventStreamOptions::time_ms_max
+  std::size_t first_written_ = 0;            // bytes of the first waiting event
+  bool writing_ = false;                     // waiting for the socket
   bool finishing_ = false;
   bool is_asking_ = false;  // for the next piece
   std::string record_;

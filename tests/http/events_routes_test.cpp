@@ -211,7 +211,6 @@ TEST_CASE("a stream is replayed from Last-Event-ID, else from ?after=") {
   // What nobody can read is neither an error, which would keep a browser out for ever, nor silence.
   CHECK(api.get("/api/events", {{"Last-Event-ID", "nonsense"}}).stream.value().is_lost);
   CHECK_FALSE(api.get("/api/events", {{"Last-Event-ID", "9"}}).stream.value().is_lost);
-  CHECK(api.get("/api/events").stream->client == api.client_address);  // who waits for it
 }
 
 TEST_CASE("a stream ends with the token that opened it") {

@@ -114,6 +114,44 @@ TEST_CASE("behind a trusted proxy the turns are those of its clients") {
   CHECK(busy.read_response().body == "waited");
 }
 
+// One stranger could have all that there are.
+TEST_CASE("behind a trusted proxy each of its clients has so many streams, and no more") {
+  auto options = with_limits({.connections_per_client_max = 1});
+  options.trusted_proxies = {"127.0.0.9"};
+  TestFront server(options);
+  std::vector<RawClient> streams;
+  const auto open_for = [&](const std::string& client) {
+    streams.push_back(server.connect("127.0.0.9"));
+    streams.back().send("GET /stream HTTP/1.1\r\nHost: h\r\nX-Forwarded-For: " + client +
+                        "\r\n\r\n");
+    return streams.back().read_response().status;
+  };
+  CHECK(open_for("203.0.113.1") == 200);
+  CHECK(open_for("203.0.113.1") == 503);
+  CHECK(open_for("203.0.113.2") == 200);
+  streams.clear();
+  TestFront::wait_until([&] { return server.front->stats().streams == 0; });
+  CHECK(open_for("203.0.113.1") == 200);
+}
+
+TEST_CASE("behind a trusted proxy a request that arrives slowly is held in its client's name") {
+  auto options = with_limits({.held_bytes_max = 130'000});
+  options.trusted_proxies = {"127.0.0.9"};
+  TestFront server(options);
+  const auto begin_for = [&](const std::string& client) {
+    auto proxy = server.connect("127.0.0.9");
+    proxy.send("POST /echo HTTP/1.1\r\nHost: h\r\nContent-Length: 60000\r\nX-Forwarded-For: " +
+               client + "\r\n\r\n" + std::string(40'000, 'x'));
+    return proxy;
+  };
+  const auto first = begin_for("203.0.113.1");
+  TestFront::wait_until([&] { return server.front->stats().held_bytes > 40'000; });
+  CHECK(begin_for("203.0.113.1").read_response().status == 503);
+  auto other = begin_for("203.0.113.2");
+  other.send(std::string(20'000, 'x'));
+  CHECK(other.read_response().status == 200);
+}
+
 TEST_CASE("turn_wait_ms_max: who waits too long for a turn gets 429") {
   TestFront server(with_limits({.requests_in_flight_per_client_max = 1, .turn_wait_ms_max = 20}));
   auto busy = server.connect();

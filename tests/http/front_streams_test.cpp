@@ -153,6 +153,12 @@ TEST_CASE("a stream ends when what let its client in does, and shows nothing tha
   CHECK(staying.read_until("\n\n") == sent(2));
 }
 
+// Else the node that was restarted last would have none of them.
+TEST_CASE("given a longest time, then a stream is asked to come back, wherever that may be") {
+  const TestFront server(with_limits({}), {.time_ms_max = 100});
+  CHECK(open(server).read_all().starts_with("retry: "));
+}
+
 TEST_CASE("a stream ends within a sweep when the session that opened it is over") {
   TestFront server(with_limits({}));
   auto ending = open(server, "?user=bob&ends_with_gate=1");
