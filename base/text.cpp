@@ -15,10 +15,6 @@
 namespace usher {
 namespace {
 
-bool is_ascii(std::string_view text) {
-  return std::all_of(text.begin(), text.end(), [](char c) { return (c & 0x80) == 0; });
-}
-
 std::string in_lower_ascii(std::string_view text) {
   std::string lower{text};
   for (char& c : lower) c = lower_ascii(c);
@@ -207,6 +203,10 @@ std::string with_single_blanks(std::string text) {
 std::string normal_form(std::string_view text) {
   if (is_ascii(text)) return std::string{text};
   return utf8(normal_form(utf16(text)));
+}
+
+bool is_ascii(std::string_view text) {
+  return std::all_of(text.begin(), text.end(), [](char c) { return (c & 0x80) == 0; });
 }
 
 std::string folded(std::string_view text) {

@@ -28,6 +28,8 @@ inline constexpr std::string_view blanks_and_line_ends = " \t\r\n";
 // accent behind it or as one character.
 [[nodiscard]] std::string normal_form(std::string_view utf8);
 
+[[nodiscard]] bool is_ascii(std::string_view text);
+
 // For searching, as people type: without case, accents, the vowels of Hebrew and Arabic, and what
 // keyboards differ in: digits, quotes, dashes, the width and number of blanks, what is never seen.
 // Not for display, and not for names of accounts: it merges what is not the same.

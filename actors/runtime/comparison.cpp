@@ -4,6 +4,7 @@
 #include <caf/send.hpp>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "actors/runtime/codec/forms.hpp"
 #include "actors/runtime/forwarding.hpp"
@@ -25,6 +26,7 @@ static auto fields(As<RecordsSum> auto& x) { return std::tie(x.until, x.hash); }
 namespace {
 
 constexpr std::size_t piece_bytes_max = 256 << 10;
+constexpr std::size_t audited_records = 64;  // with each piece
 constexpr DurationMs answer_ms_max = 10'000;
 constexpr const char* reader = "the comparison of nodes";  // takes turns with clients
 
@@ -100,12 +102,47 @@ void Comparison::look(const Runtime& runtime) {
   const auto now = Steady::now();
   if (every_.count() == 0 || now < due_ || !under_way_.expired()) return;
   due_ = now + every_;
-  // The next piece of what is led here; after the last one of a shard the first of the next.
+  const std::shared_ptr<void> under_way = std::make_shared<char>();
+  under_way_ = under_way;
+  compare(runtime, under_way);
+  Job job;
+  job.client = reader;
+  job.run = [&runtime, under_way, seen = seen_] {
+    audit(runtime, *seen);
+    return caf::message{};
+  };
+  if (runtime.is_derived_wrongly) caf::anon_send(runtime.lists, std::move(job));
+}
+
+// The aggregates that were born in the next records, so each once in a round.
+void Comparison::audit(const Runtime& runtime, Seen& seen) {
+  const Journal& journal = runtime.journal;
+  std::size_t left = audited_records;
+  for (ShardNumber shards = 0; shards < journal.shard_count() && left > 0; ++shards) {
+    const ShardNumber shard = seen.audited_shard;
+    const auto records =
+        journal.read_shard(shard, seen.audited_until, left).value_or(std::vector<Record>{});
+    for (const Record& record : records) {
+      if (record.version != 1 || !runtime.is_derived_wrongly(journal, shard, record.stream))
+        continue;
+      complain(
+          "a snapshot or a row of this node does not follow from its records: stop it, and "
+          "run `usher rebuild`",
+          {shard, record.offset, record.offset + 1}, runtime.cluster.self);
+      seen.unlike.fetch_add(1);
+    }
+    left -= records.size();
+    seen.audited_until = left == 0 ? records.back().offset + 1 : 0;
+    if (left > 0)
+      seen.audited_shard = static_cast<ShardNumber>((shard + 1u) % journal.shard_count());
+  }
+}
+
+// The next piece of what is led here; after the last one of a shard the first of the next.
+void Comparison::compare(const Runtime& runtime, const std::shared_ptr<void>& under_way) {
   for (std::size_t shards = 0; shards <= runtime.leaders.size(); ++shards) {
     const Offset from = seen_->next.load(), until = runtime.journal.shard_end(shard_);
     if (runtime.leaders[shard_].load() == runtime.cluster.self && from < until) {
-      const auto under_way = std::make_shared<char>();
-      under_way_ = under_way;
       Job job;
       job.client = reader;
       job.run = [&runtime, under_way, seen = seen_,

@@ -2,6 +2,9 @@
 // run. Each compares the shards that it leads with what the others have of them, piece by piece,
 // from the first record to the last, and then again. What differs, or can't be read any more, is
 // counted and logged; `usher cluster verify` shows where it begins.
+//
+// Answers come from snapshots and rows, though. So each node also holds these against its own
+// records, in all shards (projections/audit.hpp): if all do, they are alike on all.
 #pragma once
 
 #include <atomic>
@@ -39,7 +42,8 @@ class Comparison {
 
   // To be called now and then, by one thread, of a node that has started.
   void look(const Runtime& runtime);
-  // Pieces that another node holds differently, or that it or this one can't read. Any thread.
+  // Pieces that another node holds differently, or that it or this one can't read; and aggregates
+  // whose snapshot or rows are wrong here. Any thread.
   [[nodiscard]] std::uint64_t unlike() const { return seen_->unlike.load(); }
 
  private:
@@ -48,12 +52,18 @@ class Comparison {
   struct Seen {
     std::atomic<Offset> next{0};  // of the shard
     std::atomic<std::uint64_t> unlike{0};
+    // Where the audit goes on. One at a time.
+    std::atomic<ShardNumber> audited_shard{0};
+    std::atomic<Offset> audited_until{0};
   };
+
+  void compare(const Runtime& runtime, const std::shared_ptr<void>& under_way);
+  static void audit(const Runtime& runtime, Seen& seen);
 
   const std::chrono::milliseconds every_;
   Steady::time_point due_;
   ShardNumber shard_ = 0;
-  std::weak_ptr<void> under_way_;  // a piece that is looked at here
+  std::weak_ptr<void> under_way_;  // what is looked at here
   std::shared_ptr<Seen> seen_ = std::make_shared<Seen>();
 };
 

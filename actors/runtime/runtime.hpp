@@ -167,6 +167,8 @@ struct Runtime {
   std::function<std::optional<WriteBatch>(const Journal&, ShardNumber, Offset first,
                                           const std::vector<std::string>& records)>
       derive_copied;
+  // Of one stream (projections/audit.hpp). Likewise.
+  bool (*is_derived_wrongly)(const Journal&, ShardNumber, const std::string& stream) = nullptr;
   // Called after each commit by one actor at a time, with what was committed, in feed order.
   std::function<void(std::vector<FeedRecord>)> on_committed;
   // Warnings for the operator; any thread. May be empty.

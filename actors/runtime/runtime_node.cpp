@@ -25,6 +25,7 @@ RuntimeNode::RuntimeNode(caf::actor_system& system, RuntimeParts parts, Hosting 
   runtime_.on_committed = std::move(parts.on_committed);
   runtime_.log = parts.log;
   runtime_.derive_copied = std::move(hosting.derive_copied);
+  runtime_.is_derived_wrongly = hosting.is_derived_wrongly;
   auto pool = [&](const char* name, std::size_t workers, std::size_t queue_max,
                   std::atomic<std::int64_t>* queue) {
     return spawn_worker_pool(system, options, runtime_.gauges,

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "actors/runtime/forwarding.hpp"
+#include "actors/runtime/projections/audit.hpp"
 #include "actors/runtime/projections/copied.hpp"
 #include "actors/runtime/runtime.hpp"
 #include "actors/runtime/shard_actor.hpp"
@@ -41,14 +42,15 @@ struct RuntimeParts {
 // What the runtime calls of an application.
 struct Hosting {
   caf::actor (*spawn_shard)(caf::actor_system&, const Runtime&, ShardNumber);
-  // Only wanted among others: by which they reach its aggregates, and what follows from records
-  // that came from them.
+  // Only wanted among others: by which they reach its aggregates, what follows from records that
+  // came from them, and whether what is stored still follows from those that are here.
   Forwarding::AskHere ask_here = nullptr;
   decltype(Runtime::derive_copied) derive_copied = {};
+  decltype(Runtime::is_derived_wrongly) is_derived_wrongly = nullptr;
 };
 template <class App>
 Hosting hosting_of() {
-  return {spawn_shard_actor<App>, ask_here<App>, derive_copied<App>};
+  return {spawn_shard_actor<App>, ask_here<App>, derive_copied<App>, is_derived_wrongly<App>};
 }
 
 class RuntimeNode {

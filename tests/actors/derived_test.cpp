@@ -181,6 +181,77 @@ TEST_CASE("without snapshots that can be read everything is shown as with them")
   }
 }
 
+TEST_CASE("a node that runs finds rows and snapshots that do not follow from its records") {
+  const auto disk = std::make_shared<MemoryDisk>();
+  const auto used = [&] {
+    TestNode node{{}, disk};
+    return use(node);
+  };
+  const auto tickets = used();
+  const auto found_wrong = [&] {
+    TestNode node{{}, disk};
+    return std::ranges::count_if(tickets, [&](const TicketId& id) {
+      const Runtime& runtime = node.runtime();
+      return runtime.is_derived_wrongly(runtime.journal, runtime.shards.shard_of(id.slot()),
+                                        stream_of(id));
+    });
+  };
+  CHECK(found_wrong() == 0);
+  SUBCASE("rows are missing") {
+    change_all(Family::views, disk, nothing);
+    CHECK(found_wrong() == 12);
+  }
+  SUBCASE("a ticket that is reserved is still for sale") {
+    std::optional<ViewRow> row;
+    std::optional<ShardNumber> shard;
+    {
+      TestNode node{{}, disk};
+      row = Hosted<Ticket>::rows(tickets[0], *node.get(tickets[0])->state).front();
+      shard = node.runtime().shards.shard_of(tickets[0].slot());
+      const auto order = node.market().new_order_id(tickets[0].slot());
+      REQUIRE(node.ask(tickets[0], Ticket::Reserve{order, bob, quarter_hour_ms}));
+    }
+    WriteBatch batch;
+    batch.put(Family::views, keys::row(static_cast<std::uint8_t>(row->view), row->key, *shard),
+              stream_of(tickets[0]));
+    REQUIRE(MemoryStore{disk}.write(batch).has_value());
+    CHECK(found_wrong() == 1);
+  }
+  SUBCASE("snapshots have another price") {
+    change_snapshots(disk, [](std::string_view value) -> std::optional<std::string> {
+      const auto snapshot = keys::read_snapshot_value(value);
+      auto ticket = decode_state<Ticket>(snapshot->state);
+      if (!ticket) return std::string{value};
+      ticket->listing.price = Money{7};  // which one of them has
+      return keys::snapshot_value(snapshot->version, encode_state(*ticket));
+    });
+    CHECK(found_wrong() == 11);
+  }
+  SUBCASE("snapshots are missing, as they may be") {
+    change_snapshots(disk, nothing);
+    CHECK(found_wrong() == 0);
+  }
+}
+
+// This letter folds to eighteen: a seller could make each search take seconds.
+TEST_CASE("titles that take long to compare end a page of a search sooner") {
+  MarketOptions options;
+  options.search_rows_max = 20;
+  for (const std::string letter : {"a", "\uFDFA"}) {
+    TestNode node{options};
+    std::string title;
+    for (int i = 0; i < 200; ++i) title += letter;
+    for (int i = 0; i < 10; ++i)
+      REQUIRE(node.ask(node.market().new_ticket_id(), Ticket::Create{{seller, title, Money{1}}}));
+    TicketSearch search;
+    search.text = "opera";
+    search.page.limit = 20;
+    const auto page = node.wait<Page<TicketRow>>(
+        [&](auto done) { node.market().tickets_for_sale(search, done); });
+    CHECK(page.value().next.has_value() == (letter != "a"));
+  }
+}
+
 TEST_CASE("a node that keeps no snapshots shows the same as one that does") {
   MarketOptions options;
   TestNode with{options};

@@ -64,7 +64,7 @@ struct OneNode {
                            done(Told{self, question});
                          },
                      .on_news = [this](const std::string& told) { news.push_back(told); }},
-        Hosting{spawn_shard_actor<Counters>, ask_here<Counters>});
+        hosting_of<Counters>());
     door = std::make_unique<Door>(node->runtime(), self);
     links.attach(self, node->listener());
     open_by_hand(node->runtime());
@@ -629,6 +629,26 @@ TEST_CASE("nodes notice that one of them holds other records, or can't read its 
   CHECK(unlike_after_a_look() == 1);
   REQUIRE(spec.at(1).store.write(loss).has_value());
   CHECK(unlike_after_a_look() == 1);
+}
+
+TEST_CASE("a node notices a snapshot of its own that does not follow from its records") {
+  ForwardingSpec spec;
+  for (const auto& node : spec.nodes) {
+    node->clock.wrong_ms = 0;
+    node->believe(node->number);
+    spec.ask(node->number, spec.add(5));
+  }
+  auto& store = spec.at(2).store;
+  WriteBatch change;
+  for (auto kept = store.scan(Family::snapshots, {}); kept->valid(); kept->next())
+    change.put(Family::snapshots, std::string{kept->key()},
+               keys::snapshot_value(1, encode_state(Counter::State{6})));
+  REQUIRE(store.write(change).has_value());
+  spec.at(2).believe(1);  // also where it does not lead
+  Comparison comparison{/*every_ms=*/1'000};
+  comparison.look(spec.at(2).node->runtime());
+  spec.turns.run();
+  CHECK(comparison.unlike() == 1);
 }
 
 // The rest of its shard was passed over, in each round again.

@@ -1,7 +1,6 @@
 #include "actors/market/projections/listings.hpp"
 
 #include <algorithm>
-#include <limits>
 #include <optional>
 #include <utility>
 
@@ -20,21 +19,23 @@ tl::unexpected<Refusal> unavailable() {
   return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
 }
 
+// To fold so much of a title that is not ASCII may take as long as to read a row: one letter can
+// become eighteen.
+constexpr std::size_t folded_bytes_of_row = 16;
+
 // A cursor is the key of the last row, in hex: opaque outside, and good in a URL.
-// Reads rows until the page is full, one more row was seen, or `rows_max` rows were looked at.
+// Reads rows until the page is full, one more row was seen, or enough was looked at.
 // A cursor that is none of ours starts nowhere: an empty page.
-template <class A, class R, class Accept>
+template <class A, class R, class IsSpent, class Accept>
 Answered<Page<R>> read_page(const Journal& journal, RowQuery query, const PageRequest& request,
-                            std::size_t rows_max, Accept accept) {
+                            IsSpent is_spent, Accept accept) {
   if (request.after) {
     query.after = from_hex(*request.after);
     if (!query.after || !query.after->starts_with(query.prefix)) return Page<R>{};
   }
   Page<R> page;
-  std::size_t looked_at = 0;
-  const auto is_full = [&] { return page.rows.size() >= request.limit || looked_at >= rows_max; };
+  const auto is_full = [&] { return page.rows.size() >= request.limit || is_spent(); };
   const auto last = read_page_of<A>(journal, query, is_full, [&](const Row&, RowState<A>&& found) {
-    ++looked_at;
     R row{found.key, found.version, std::move(found.state)};
     if (accept(row)) page.rows.push_back(std::move(row));
   });
@@ -54,10 +55,14 @@ Answered<Page<TicketRow>> list_tickets_for_sale(const Journal& journal, const Ti
       static_cast<std::uint8_t>(by_price ? View::for_sale_by_price : View::for_sale_by_time);
   query.direction = descending ? Direction::descending : Direction::ascending;
   const std::string wanted = folded(search.text);
-  const std::size_t most = wanted.empty() ? std::numeric_limits<std::size_t>::max() : rows_max;
+  std::size_t spent = 0;  // rows, and what their titles cost
   return read_page<Ticket, TicketRow>(
-      journal, std::move(query), search.page, most, [&](const TicketRow& row) {
-        return wanted.empty() || contains_folded(row.state.listing.title, wanted);
+      journal, std::move(query), search.page, [&] { return spent >= rows_max; },
+      [&](const TicketRow& row) {
+        if (wanted.empty()) return true;
+        const std::string& title = row.state.listing.title;
+        spent += 1 + (is_ascii(title) ? 0 : title.size() / folded_bytes_of_row);
+        return contains_folded(title, wanted);
       });
 }
 
@@ -66,9 +71,8 @@ Answered<Page<TicketRow>> list_tickets_of(const Journal& journal, const UserId& 
   RowQuery query;
   query.view = static_cast<std::uint8_t>(View::tickets_by_owner);
   query.prefix = owner_prefix(owner);
-  return read_page<Ticket, TicketRow>(journal, std::move(query), page,
-                                      std::numeric_limits<std::size_t>::max(),
-                                      [](const TicketRow&) { return true; });
+  return read_page<Ticket, TicketRow>(
+      journal, std::move(query), page, [] { return false; }, [](const TicketRow&) { return true; });
 }
 
 Answered<Page<OrderRow>> list_orders_of(const Journal& journal, const UserId& buyer,
@@ -76,9 +80,8 @@ Answered<Page<OrderRow>> list_orders_of(const Journal& journal, const UserId& bu
   RowQuery query;
   query.view = static_cast<std::uint8_t>(View::orders_by_buyer);
   query.prefix = owner_prefix(buyer);
-  return read_page<Order, OrderRow>(journal, std::move(query), page,
-                                    std::numeric_limits<std::size_t>::max(),
-                                    [](const OrderRow&) { return true; });
+  return read_page<Order, OrderRow>(
+      journal, std::move(query), page, [] { return false; }, [](const OrderRow&) { return true; });
 }
 
 // Each order as it is now, not at one moment: whoever counts hears of those that end meanwhile.
