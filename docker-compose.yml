@@ -12,6 +12,7 @@ x-node: &node
     key: {condition: service_completed_successfully}
   environment:
     JWT_KEY_FILE: /run/usher/jwt_key
+    USHER_OPERATOR_TOKEN_FILE: /run/usher/operator_token
   networks:
     default: {aliases: [nodes]} # whom nginx asks
   restart: unless-stopped
@@ -29,7 +30,7 @@ x-node: &node
     timeout: 3s
 
 services:
-  # Makes the key that the nodes share, the first time: nobody else has it.
+  # Makes the secrets that the nodes share, the first time: nobody else has them.
   key:
     image: usher
     build:
@@ -43,8 +44,10 @@ services:
     command:
       - |
         cd /run/usher
-        [ -s jwt_key ] || od -An -v -tx1 -N32 /dev/urandom | tr -d ' \n' |
-          install -o usher -m 400 /dev/stdin jwt_key
+        for secret in jwt_key operator_token; do
+          [ -s $$secret ] || od -An -v -tx1 -N32 /dev/urandom | tr -d ' \n' |
+            install -o usher -m 400 /dev/stdin $$secret
+        done
     volumes: ["key:/run/usher"]
 
   node-1:

@@ -73,7 +73,7 @@ std::string why_not_there(const fs::path& data, const fs::path& backups) {
   return why_no_backups(backups);
 }
 
-DataDirectory look_at(const fs::path& data, StoreExpected expected) {
+DataDirectory look_at(const fs::path& data, StoreExpected expected, bool has_peers) {
   std::error_code ignored;
   if (RocksdbStore::is_there(data)) return {};
   if (auto fault = fault_of_new_store(data); !fault.empty()) return {true, std::move(fault)};
@@ -88,13 +88,22 @@ DataDirectory look_at(const fs::path& data, StoreExpected expected) {
       "there is no store in " + data.string() +
       (was_served ? ", but one was served from there before (" + mark.string() + " remembers it)"
                   : ", but one is expected");
+  if (expected == StoreExpected::no && has_peers)
+    return {false, missing +
+                       ": it starts empty, as after a lost disk. If the disk is only not "
+                       "mounted, stop it, and mount that"};
   if (expected == StoreExpected::no)
     return {false, missing +
                        ": an empty market starts. If that is not what you want, stop it, and "
                        "mount the disk or restore a backup with `usher restore`"};
-  return {true, missing + ". Is the disk mounted? `usher restore` makes the directory of a backup" +
-                    (was_served ? "; to start an empty market, delete " + mark.string()
-                                : "; to start an empty market, leave out --expect-data")};
+  const std::string to_go_on =
+      expected == StoreExpected::yes ? "leave out --expect-data" : "delete " + mark.string();
+  if (has_peers)
+    return {true, missing + ". Is the disk mounted? If its data is lost: " + to_go_on +
+                      ", start it again, and tell another node `usher cluster replace`, or "
+                      "`usher cluster add` if this one was removed (docs/cluster.md)"};
+  return {true, missing + ". Is the disk mounted? `usher restore` makes the directory of a " +
+                    "backup; to start an empty market, " + to_go_on};
 }
 
 std::string remember_store(const fs::path& data) {

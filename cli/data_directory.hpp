@@ -16,7 +16,9 @@ struct DataDirectory {
 
 // Changes nothing. Refused is also a directory without a store that somebody else's files are in:
 // the name is mistyped, and a store among them would be hard to tell apart again.
-[[nodiscard]] DataDirectory look_at(const std::filesystem::path& data, StoreExpected expected);
+// `has_peers`: what it has lost comes from them, and from no backup.
+[[nodiscard]] DataDirectory look_at(const std::filesystem::path& data, StoreExpected expected,
+                                    bool has_peers);
 
 // What lies beside a data directory and is called after it, as DATA.backups; also of "data/" and
 // ".".

@@ -194,12 +194,16 @@ void add_links(Figures& figures, const LinkFigures& links) {
 }
 
 void add_replicas(Figures& figures, const Runtime& runtime, const Gauges& g,
-                  const Surroundings& around) {
+                  const ClusterWorries& worries) {
   const auto leaderless = std::count_if(runtime.leaders.begin(), runtime.leaders.end(),
                                         [](const auto& leader) { return leader.load() == 0; });
   const auto ahead_us = WallClock{}.now_us() - runtime.clock.now_us();
   figures.gauge("usher_shards_led", "Shards that this node leads", g.shards_led.load())
       .gauge("usher_shards_without_leader", "As far as this node knows", leaderless)
+      .gauge("usher_shards_without_own_vote", "Where this node is to vote, and does not yet",
+             worries.votes_missing)
+      .gauge("usher_replicated_entries_behind", "Applied by another node, and not yet by this one",
+             worries.entries_behind)
       .counter("usher_shards_deposed_total", "Leads that were lost, or given to another node",
                g.shards_deposed.load())
       .counter("usher_shard_copies_total", "Times that records came as a copy from another node",
@@ -208,10 +212,11 @@ void add_replicas(Figures& figures, const Runtime& runtime, const Gauges& g,
              g.replicated_log_bytes.load())
       .counter(
           "usher_records_unlike_total",
-          "Times that another node held other records, or that this one could not read its own",
-          around.records_unlike)
+          "Times that another node held other records, that this one could not read its own, or "
+          "that a snapshot or a row did not follow from them",
+          worries.records_unlike)
       .gauge("usher_vital_zones", "Zones without which the cluster would have no majority",
-             around.vital_zones)
+             worries.vital_zones)
       .gauge("usher_clock_ahead_seconds", "This machine's clock, before that of most nodes",
              static_cast<double>(ahead_us) / 1e6);
 }
@@ -326,7 +331,7 @@ std::vector<http::Figure> node_figures(const Runtime& runtime, const MarketGauge
   add_sales(figures, sales);
   add_process(figures);
   if (links) add_links(figures, *links);
-  if (links) add_replicas(figures, runtime, g, around);
+  if (links) add_replicas(figures, runtime, g, around.cluster);
   return figures.take();
 }
 

@@ -12,6 +12,7 @@
 #include "cli/sales.hpp"
 #include "http/front/front.hpp"
 #include "http/front/metrics.hpp"
+#include "service/cluster.hpp"
 
 namespace usher::cli {
 
@@ -20,8 +21,7 @@ struct Surroundings {
   std::filesystem::path data;           // on its disk
   std::int64_t certificate_ends_s = 0;  // since 1970; 0: there is none
   std::int64_t backup_taken_s = 0;      // the newest; likewise
-  std::uint64_t records_unlike = 0;     // Comparison
-  std::size_t vital_zones = 0;          // actors/links/zones.hpp
+  ClusterWorries cluster;
 };
 
 // `links`: of a node in a cluster.

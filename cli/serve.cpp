@@ -146,10 +146,10 @@ void log_start(const ServeArguments& arguments, const Sized& sized) {
 
 // Whether the directory is the one that was meant, and one that a node may serve by itself.
 tl::expected<void, std::string> check_directory(const ServeArguments& arguments) {
-  const auto directory =
-      look_at(arguments.data, arguments.expect_data  ? StoreExpected::yes
-                              : arguments.production ? StoreExpected::if_served_before
-                                                     : StoreExpected::no);
+  const auto expected = arguments.expect_data  ? StoreExpected::yes
+                        : arguments.production ? StoreExpected::if_served_before
+                                               : StoreExpected::no;
+  const auto directory = look_at(arguments.data, expected, arguments.config.cluster.is_on());
   if (directory.is_refused) return tl::unexpected{directory.remark};
   if (!arguments.config.cluster.is_on())
     if (const auto why = why_not_alone(arguments.data)) return tl::unexpected{*why};

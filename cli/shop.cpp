@@ -124,12 +124,11 @@ http::RouteServices Shop::route_services() {
 }
 
 std::vector<http::Figure> Shop::figures() const {
-  return node_figures(
-      node_.runtime(), node_.gauges(), parts_.journal,
-      {parts_.data, certificate_ends_s_.load(), backups_.newest_s(),
-       cluster_ ? cluster_->records_unlike() : 0, cluster_ ? cluster_->vital_zones() : 0},
-      front_->stats(), sales_, subscriptions_seen_.rows(),
-      cluster_ ? std::optional{cluster_->figures()} : std::nullopt);
+  return node_figures(node_.runtime(), node_.gauges(), parts_.journal,
+                      {parts_.data, certificate_ends_s_.load(), backups_.newest_s(),
+                       cluster_ ? cluster_->worries() : ClusterWorries{}},
+                      front_->stats(), sales_, subscriptions_seen_.rows(),
+                      cluster_ ? std::optional{cluster_->figures()} : std::nullopt);
 }
 
 std::optional<std::string> Shop::not_ready_because() const {

@@ -10,11 +10,14 @@
 # already (tests/deploy does so).
 ARG PACKAGE=build
 
-FROM node:22-bookworm-slim AS page
+# By Debian's npm, which fetches a Node that is new enough.
+FROM debian:12 AS page
 WORKDIR /usher
+COPY dev .
+COPY deploy/packages.txt deploy/
 COPY docs/openapi.yaml docs/
 COPY web web
-RUN cd web && npm ci && npm run build
+RUN ./dev page
 
 FROM debian:12 AS build
 WORKDIR /usher

@@ -77,7 +77,11 @@ groups:
           summary: "Most payments on {{ $labels.instance }} are declined"
           action: "Somebody tries stolen cards, or the gateway's account has a problem: look at its dashboard."
       - alert: UsherSubscriptionWaits
-        expr: usher_subscription_oldest_seconds > 600 or usher_subscription_behind > 10000
+        # The last: nobody has looked at anything for an hour, as when a webhook pauses in a small shop.
+        expr: >-
+          usher_subscription_oldest_seconds > 600 or usher_subscription_behind > 10000
+          or (usher_subscription_behind offset 1h > 0 and min_over_time(usher_subscription_behind[1h]) > 0
+          and resets(usher_subscription_behind[1h]) == 0 and delta(usher_subscription_behind[1h]) > 0)
         for: 10m
         labels: {severity: ticket}
         annotations:
@@ -133,7 +137,7 @@ groups:
         expr: increase(usher_records_unlike_total[1d]) > 0
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} has found records that two nodes hold differently, or that can't be read any more"
+          summary: "{{ $labels.instance }} has found records that two nodes hold differently, that can't be read any more, or that its lists do not follow from"
           action: "Its log names the shard and the nodes: cluster.md, When nodes differ."
       - alert: UsherNoLeader
         expr: usher_shards_without_leader > 0
@@ -142,6 +146,20 @@ groups:
         annotations:
           summary: "{{ $value }} shards have no leader, as {{ $labels.instance }} sees it: their tickets can't be sold"
           action: "Too few nodes are there or connected: /readyz of each says who is missing."
+      - alert: UsherVotesMissing
+        expr: usher_shards_without_own_vote > 0
+        for: 30m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} has had no vote in {{ $value }} shards for half an hour"
+          action: "If it replaces a node, no other may be lost yet. `usher cluster status` shows whether it gets on; its log says why not."
+      - alert: UsherNodeLags
+        expr: usher_replicated_entries_behind > 50000 and usher_shards_without_own_vote == 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} is {{ $value | humanize }} entries of the log behind"
+          action: "Its disk, its processors or the way to it are too slow. Its lists wait, and so would all writes if another node were lost."
       - alert: UsherZoneIsVital
         expr: usher_vital_zones > 0
         for: 1h

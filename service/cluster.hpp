@@ -73,6 +73,14 @@ struct ClusterFault {
 // Why a node that is alone must not serve this directory; nullopt: it may.
 [[nodiscard]] std::optional<std::string> why_not_alone(const std::filesystem::path& data);
 
+// What an operator should hear of, as one node sees it: all 0 when all is well.
+struct ClusterWorries {
+  std::uint64_t records_unlike = 0;  // Comparison, since the start
+  std::size_t vital_zones = 0;       // zones.hpp
+  std::size_t votes_missing = 0;     // shards in which this node is to vote, and does not yet
+  std::uint64_t entries_behind = 0;  // that another node had applied a second ago, and this one not
+};
+
 class ClusterPart {
  public:
   // Listens for the others and dials them; from now on the cluster may be founded, and the
@@ -119,8 +127,7 @@ class ClusterPart {
   // before a backup was restored on them. 0: it is not founded yet. Any thread.
   [[nodiscard]] std::uint32_t history() const { return history_.load(); }
   [[nodiscard]] LinkFigures figures() const { return links_->figures(); }
-  [[nodiscard]] std::uint64_t records_unlike() const { return comparison_->unlike(); }
-  [[nodiscard]] std::size_t vital_zones() const;  // zones.hpp
+  [[nodiscard]] ClusterWorries worries() const;  // any thread
   // For `usher cluster status`, as JSON; any thread.
   [[nodiscard]] std::string status(const Runtime& runtime) const;
   // Links::change.

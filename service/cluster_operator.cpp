@@ -62,8 +62,19 @@ void ClusterPart::change(const NodeChange& change, Links::Done done) {
   });
 }
 
-std::size_t ClusterPart::vital_zones() const {
-  return usher::vital_zones(links_->standing()).size();
+ClusterWorries ClusterPart::worries() const {
+  const Standing standing = links_->standing();
+  ClusterWorries worries{comparison_->unlike(), vital_zones(standing).size()};
+  // Beside the node that has most: a shard that has just changed its leader is counted for nobody.
+  const auto votes = votes_in_all();
+  const Role role = place_at(standing, self_).role;
+  if (role == Role::member || role == Role::drained)
+    worries.votes_missing = *std::max_element(votes.begin(), votes.end()) - votes[self_ - 1u];
+  const std::lock_guard lock{mutex_};
+  if (shown_.size() < self_) return worries;
+  const auto most = std::ranges::max(shown_, {}, &NodeFigures::applied).applied;
+  worries.entries_behind = most - shown_[self_ - 1u].applied;
+  return worries;
 }
 
 std::optional<std::string> ClusterPart::why_not_force() const {

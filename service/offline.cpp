@@ -1,19 +1,18 @@
 #include "service/offline.hpp"
 
 #include <fcntl.h>
-#include <unistd.h>
+
+#include <cerrno>
 
 namespace usher {
 
-// Closing the file gives up a lock of this process, too: whoever asks has none.
-bool is_in_use(const std::filesystem::path& data) {
+// The file stays open: to close it would give the lock up.
+bool keep_writers_out(const std::filesystem::path& data) {
   const int file = ::open((data / "lock").c_str(), O_RDONLY | O_CLOEXEC);
-  if (file < 0) return false;
-  struct flock any {};
-  any.l_type = F_WRLCK;
-  const bool is_locked = ::fcntl(file, F_GETLK, &any) == 0 && any.l_type != F_UNLCK;
-  ::close(file);
-  return is_locked;
+  if (file < 0) return true;
+  struct flock shared {};
+  shared.l_type = F_RDLCK;
+  return ::fcntl(file, F_SETLK, &shared) == 0 || (errno != EAGAIN && errno != EACCES);
 }
 
 std::string text_of(const VerifyReport& report, const ReplayCounts& counts,

@@ -23,12 +23,14 @@ std::unique_ptr<RocksdbStore> open_ours(const std::filesystem::path& data,
   return nullptr;
 }
 
-// Whether another process has the directory open. What it writes meanwhile would look like damage.
-[[nodiscard]] bool is_in_use(const std::filesystem::path& data);
+// Until this process ends no other one writes there: that would look like damage, and a service
+// manager may start a node at any time. False: one does already.
+[[nodiscard]] bool keep_writers_out(const std::filesystem::path& data);
 
 template <class App>
 std::unique_ptr<RocksdbStore> open_to_look(const std::filesystem::path& data) {
-  if (is_in_use(data)) return fail(data.string() + " is in use: stop its node first"), nullptr;
+  if (!keep_writers_out(data))
+    return fail(data.string() + " is in use: stop its node first"), nullptr;
   RocksdbOptions options;
   options.read_only = true;
   return open_ours<App>(data, options);

@@ -51,7 +51,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
-              summary: "a has found records that two nodes hold differently, or that can't be read any more"
+              summary: "a has found records that two nodes hold differently, that can't be read any more, or that its lists do not follow from"
               action: "Its log names the shard and the nodes: cluster.md, When nodes differ."
       - eval_time: 6m
         alertname: UsherDataUnreadable
@@ -171,3 +171,41 @@ tests:
             exp_annotations:
               summary: "The cluster of a would have no majority without one of its zones"
               action: "`usher cluster status` names it. It takes nodes in three zones: cluster.md, Zones."
+
+  # A node that joins lags, and then votes; one is stuck; one has its votes, and falls behind.
+  - interval: 1m
+    input_series:
+      - {series: 'usher_shards_without_own_vote{job="usher", instance="a"}', values: '64x20 0x20'}
+      - {series: 'usher_replicated_entries_behind{job="usher", instance="a"}', values: '900000x20 0x20'}
+      - {series: 'usher_shards_without_own_vote{job="usher", instance="b"}', values: '5x40'}
+      - {series: 'usher_shards_without_own_vote{job="usher", instance="c"}', values: '0x40'}
+      - {series: 'usher_replicated_entries_behind{job="usher", instance="c"}', values: '60000x40'}
+    alert_rule_test:
+      - eval_time: 35m
+        alertname: UsherVotesMissing
+        exp_alerts:
+          - exp_labels: {job: usher, instance: b, severity: page}
+            exp_annotations:
+              summary: "b has had no vote in 5 shards for half an hour"
+              action: "If it replaces a node, no other may be lost yet. `usher cluster status` shows whether it gets on; its log says why not."
+      - eval_time: 15m
+        alertname: UsherNodeLags
+        exp_alerts:
+          - exp_labels: {job: usher, instance: c, severity: ticket}
+            exp_annotations:
+              summary: "c is 60k entries of the log behind"
+              action: "Its disk, its processors or the way to it are too slow. Its lists wait, and so would all writes if another node were lost."
+
+  # In a small shop: one subscription is never looked at, the other now and then.
+  - interval: 1m
+    input_series:
+      - {series: 'usher_subscription_behind{instance="a", service="mail", subscription="paused"}', values: '1+1x90'}
+      - {series: 'usher_subscription_behind{instance="a", service="mail", subscription="polled"}', values: '1+1x40 1+1x49'}
+    alert_rule_test:
+      - eval_time: 80m
+        alertname: UsherSubscriptionWaits
+        exp_alerts:
+          - exp_labels: {instance: a, service: mail, subscription: paused, severity: ticket}
+            exp_annotations:
+              summary: "Nobody deals with the events of the subscription paused of mail"
+              action: "Does that service run? Its events are kept for it. If it is gone for good, delete the subscription."

@@ -298,7 +298,12 @@ def test_prometheus(binary, folder, _):
     run("promtool", "check", "rules", DEPLOY / "alerts.yml")
     run("promtool", "check", "config", DEPLOY / "prometheus.yml")
     run("promtool", "test", "rules", SOURCE / "tests/deploy/alerts_test.yml")
-    with node(binary, folder) as address:
+    # Two of a cluster have all figures that there are; the first is looked at.
+    first_nodes = ",".join(f"127.0.0.1:{free_port()}" for _ in range(2))
+    first, second = (node(binary, folder / str(k), "--set", f"cluster.first_nodes={first_nodes}",
+                          "--set", f"cluster.node={k}") for k in (1, 2))
+    with first as address, second:
+        wait_for("the cluster is ready", lambda: fetch(address, "/readyz")[0] == 200)
         use(address)
         port = free_port()
         config = (DEPLOY / "prometheus.yml").read_text()
@@ -504,7 +509,8 @@ def test_image_source(_, folder, __):
     shutil.copy(SOURCE / "dev", folder)
     shutil.copy(DEPLOY / "packages.txt", folder / "deploy")
     lines = (DEPLOY / "Dockerfile").read_text().splitlines()
-    (command,) = (line.removeprefix("RUN ").split() for line in lines if line.startswith("RUN ./dev "))
+    (command,) = (line.removeprefix("RUN ").split() for line in lines
+                  if line.startswith("RUN ./dev unpack"))
     done = subprocess.run(command, cwd=folder, text=True, capture_output=True, check=False)
     if "E: " in done.stderr:  # apt-get says so
         skip("Debian's packages can't be fetched here")
@@ -627,6 +633,9 @@ def run_cluster(podman, context):
             wait_for("all nodes are ready", lambda: all(map(is_healthy, nodes)))
             buyer = Buyer(f"http://127.0.0.1:{port}")
             buyer.buy()
+            status = podman("exec", containers["node-1"], "usher", "cluster", "status", "--json",
+                            "--node", "http://127.0.0.1:3000")
+            check(len(json.loads(status)["nodes"]) == 3, f"an operator sees three nodes: {status}")
 
             compose("kill", "node-2")
             buyer.buy()

@@ -171,3 +171,16 @@ TEST_CASE("nothing is begun where a disk is to be mounted and is not") {
     REQUIRE(fs::is_empty(disk));
   }
 }
+
+// A backup on one node of a cluster would be refused by the others.
+TEST_CASE("a node of a cluster that has lost its store is told how to get it from the others") {
+  const TempDir folder;
+  const auto data = folder / "data";
+  sell(data);
+  fs::remove_all(data);
+  const auto refused = run_usher({"serve", "--data", data, "--listen", "127.0.0.1:0",
+                                  "--expect-data", "--set", "cluster.first_nodes=127.0.0.1:4100"});
+  CHECK(refused.status == 1);
+  CHECK_MESSAGE(refused.err.find("usher cluster replace") != std::string::npos, refused.err);
+  CHECK_MESSAGE(refused.err.find("usher restore") == std::string::npos, refused.err);
+}

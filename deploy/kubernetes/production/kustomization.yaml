@@ -14,6 +14,9 @@ images:
   - name: usher
     newName: registry.example.com/usher
     newTag: 0.1.0
+# Nodes are added and removed by `usher cluster`, too: docs/cluster.md.
+replicas:
+  - {name: usher, count: 3}
 patches:
   - target: {kind: StatefulSet, name: usher}
     patch: |
