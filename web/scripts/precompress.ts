@@ -3,11 +3,11 @@
 import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { brotliCompress, constants, gzip } from 'node:zlib';
+import { brotliCompress, constants } from 'node:zlib';
+import zopfli from '@gfx/zopfli';
 import type { Plugin } from 'vite';
 
 const brotli = promisify(brotliCompress);
-const gz = promisify(gzip);
 const compressible = /\.(js|css|svg|json|txt)$/; // not the page: the node writes into it
 const bytes_min = 256; // below it the headers outweigh the saving
 
@@ -30,7 +30,7 @@ export function precompress(): Plugin {
           },
         };
         await writeFile(`${path}.br`, await brotli(content, options));
-        await writeFile(`${path}.gz`, await gz(content, { level: constants.Z_BEST_COMPRESSION }));
+        await writeFile(`${path}.gz`, await zopfli.gzipAsync(content, { numiterations: 5 })); // gzip, and smaller than zlib's best
       }
     },
   };

@@ -39,6 +39,7 @@ export const operatorTexts = {
     here: (node: number) => `${node} (this one)`,
     of: (shards: number, all: number) => `${shards} of ${all}`,
     leaderless: (shards: number) => `${shards} shards have no leader: what is written to them waits.`,
+    elected: (count: string) => `Leaders elected since this page was opened: ${count}`,
     inZone: (address: string, zone: string) => `${address} in ${zone}`,
     vital: (zone: string) => `Without zone ${zone} there would be no majority.`,
   },

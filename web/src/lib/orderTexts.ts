@@ -16,8 +16,9 @@ export const orderTexts = {
     chargingTitle: 'Your card is being charged',
     chargingBody:
       'The bank has not answered yet. You can leave or reload this page: your card is charged at most once, and the ticket is held for you until then.',
-    sendingTitle: 'Waiting for the connection',
-    sendingBody: 'Your payment has not been confirmed yet. Sending it again counts as the same payment: you pay at most once.',
+    awayTitle: 'Waiting for the connection',
+    sendingTitle: 'Sending your payment',
+    sendingBody: 'Keep this page open: your payment has not been confirmed yet. Sending it again counts as the same payment: you pay at most once.',
     spoken: {
       charging: 'Charging the card.',
       paid: (title: string) => `Payment received. ${title} now belongs to you.`,

@@ -10,13 +10,15 @@ export interface SseMessage {
 export function sseParser(): (chunk: string) => SseMessage[] {
   let rest = '';
   let id: string | null = null;
+  let told: string | null = null;
   let event = 'message';
   let data: string[] = [];
 
   const line = (text: string): SseMessage | null => {
     if (text === '') {
-      // EventSource drops an event without data; one that has a name means something here.
-      const done = data.length > 0 || event !== 'message' ? { id, event, data: data.join('\n') } : null;
+      // EventSource drops an event without data; one that has a name means something here, and so does a new id.
+      const done = data.length > 0 || event !== 'message' || id !== told ? { id, event, data: data.join('\n') } : null;
+      told = id;
       event = 'message';
       data = [];
       return done;

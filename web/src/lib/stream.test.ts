@@ -48,6 +48,16 @@ test('cursors are opaque: a stream that broke resumes behind the last id, whatev
   await waitFor(() => expect(kinds()).toEqual(['connecting', 'live', 'gap', 'events', 'offline', 'live'])); // nothing was missed
 });
 
+test('a stream on which nothing has happened yet resumes where it began', async () => {
+  const { kinds } = listen();
+  last().write('retry: 2000\nid: h9:7\n\n:\n\n');
+  await waitFor(() => expect(kinds()).toContain('gap'));
+  last().end();
+  await opened(2);
+  expect(last().url).toBe('/api/events?after=h9%3A7');
+  expect(kinds()).not.toContain('events');
+});
+
 test('another history: what came before it is void, and the stream goes on from its cursor', async () => {
   const { kinds } = listen({ after: 'old.41' });
   last().write(event('old.42') + 'id: new.7\nevent: reset\ndata: {}\n\n' + event('new.8'));
@@ -81,6 +91,23 @@ test('401 says that the session may be another’s', async () => {
   expect(last().headers.get('Usher-Acts-For')).toBe('ada');
   last().refuse(401);
   await waitFor(() => expect(kinds()).toContain('doubt'));
+});
+
+test('a stream that its node ends in good order after a long time is no outage', async () => {
+  vi.useFakeTimers();
+  const { kinds } = listen();
+  last().open();
+  for (const line of [event('h9:41'), ':\n\n']) {
+    await vi.advanceTimersByTimeAsync(50_000);
+    last().write(line);
+  }
+  last().end();
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(last().url).toBe('/api/events?after=h9%3A41');
+  expect(kinds()).not.toContain('offline');
+  last().fail();
+  await vi.advanceTimersByTimeAsync(1);
+  expect(kinds().at(-1)).toBe('offline');
 });
 
 test('a line that goes silent is given up and opened again', async () => {

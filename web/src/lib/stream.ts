@@ -89,6 +89,7 @@ export function openStream(tell: (message: StreamMessage) => void, { headers = {
             cursor = id;
           } else {
             cursor = id ?? cursor;
+            if (data === '') continue; // a place alone: where a new stream begins
             const body: unknown = JSON.parse(data);
             events.push({ id: id ?? '', subject: event, data: body } as LiveEvent);
           }
@@ -123,15 +124,18 @@ export function openStream(tell: (message: StreamMessage) => void, { headers = {
     while (!closed) {
       line = new AbortController();
       asked_ms = 0;
+      let was_handed_on = false; // a node of a cluster ends each stream some time: that is no outage
       try {
         if (failures > failures_before_polling) await poll();
+        const opened_at = Date.now();
         await read();
+        was_handed_on = failures === 0 && Date.now() - opened_at > silence_ms_max;
       } catch {
         // the line broke, or was cut by us
       }
       if (closed) return;
       failures += 1;
-      tell({ kind: 'state', state: 'offline' });
+      if (!was_handed_on) tell({ kind: 'state', state: 'offline' });
       const wait = reopen_ms[Math.min(failures, reopen_ms.length) - 1] ?? 250;
       await pause(Math.max(wait * (0.75 + Math.random() / 2), asked_ms));
     }

@@ -53,6 +53,12 @@ export class FakeFeed {
     this.reject(cut);
   }
 
+  /** The node ends it in good order. */
+  end(): void {
+    this.isClosed = true;
+    this.line?.close();
+  }
+
   send(event: FeedEvent): void {
     this.write(`id: ${event.seq}\nevent: ${event.subject}\ndata: ${JSON.stringify(event.data)}\n\n`);
   }

@@ -9,6 +9,7 @@ import { HeldNotice, SoldNotice, TicketDetails } from '@/features/tickets/Ticket
 import type { TicketState } from '@/features/tickets/useTicketState';
 import { useAnnounced } from '@/lib/announce';
 import { money } from '@/lib/format';
+import { settle } from '@/lib/intent';
 import type { Order, Ticket } from '@/lib/schema';
 import { useCurrency, useCurrentUser } from '@/lib/session';
 import { ticketTexts } from '@/lib/ticketTexts';
@@ -85,7 +86,7 @@ function Standing({ ticket, state, order }: { ticket: Ticket; state: TicketState
         actions={
           <>
             <ButtonLink to={`/tickets/${ticket.id}/edit`}>{ticketTexts.ticketPage.edit}</ButtonLink>
-            <ButtonLink to={`/tickets/new?${new URLSearchParams({ title: ticket.title, price: `${ticket.price}` })}`}>
+            <ButtonLink to={`/tickets/new?${new URLSearchParams({ title: ticket.title, price: `${ticket.price}` })}`} onClick={() => settle('sell')}>
               {ticketTexts.ticketPage.another}
             </ButtonLink>
           </>

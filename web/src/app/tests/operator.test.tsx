@@ -84,6 +84,14 @@ test('the nodes of a cluster are shown, and which of them is away', async () => 
   expect(screen.getByText(/^32 shards have no leader/)).toBeInTheDocument();
 });
 
+test('elections are counted while one watches', async () => {
+  const cluster = { node: 1, shards: 3, shardsWithoutLeader: 0, nodes: [], leaders: [1, 1, 2] };
+  await enter(token, [], cluster);
+  expect(await screen.findByText(/^Leaders elected .*: 0$/)).toBeInTheDocument();
+  cluster.leaders = [2, 3, 2];
+  expect(await screen.findByText(/^Leaders elected .*: 2$/, {}, { timeout: 5_000 })).toBeInTheDocument();
+});
+
 test('zones are shown, who has no vote, and which zone must not be lost', async () => {
   const learner = { node: 4, address: '10.0.0.4:4100', zone: 'west', state: 'learner', isConnected: true, leads: 0, votesIn: 0, behind: 0 };
   await enter(token, [], { node: 1, shards: 64, shardsWithoutLeader: 0, nodes: [learner], vitalZones: ['east'] });

@@ -57,7 +57,7 @@ test('who comes back while the card is being charged is not asked for another on
   await user.click(screen.getAllByRole('link', { name: 'For sale' })[0] as HTMLElement);
   await screen.findByRole('heading', { name: 'Tickets for sale' });
   window.history.back();
-  expect(await screen.findByText('Your card is being charged')).toBeInTheDocument();
+  expect(await screen.findByText('Sending your payment')).toBeInTheDocument();
   answer();
   expect(await screen.findByText('It is yours')).toBeInTheDocument();
 });
@@ -169,7 +169,9 @@ test('a payment that is under way when the time runs out is not told as a ticket
   const { user, feed } = openPage(`/orders/${order.id}`, server);
   server.failNext('POST /api/payments', 'never');
   await user.click(await screen.findByRole('button', { name: 'Pay $20.00' }));
-  await screen.findByText('Your card is being charged');
+  await screen.findByText('Sending your payment'); // a busy node may refuse it yet: nobody is told to leave
+  Object.assign(order, { status: 'awaiting:payment', version: 1 });
+  await screen.findByText('Your card is being charged', {}, { timeout: 10_000 });
   Object.assign(order, { expiresAt: new Date(Date.now() - 60_000).toISOString(), expiresInMs: 0 });
   order.ticket = { ...order.ticket, title: 'Looked at again' };
   (await feed()).send({ seq: 3, subject: 'expiration:complete', data: { orderId: order.id } });

@@ -1,5 +1,6 @@
 // The nodes of a cluster, as the one that is asked sees them; nothing of a node that is alone.
 import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
 import { Notice } from '@/components/Notice';
 import { hasStatus, send } from '@/lib/api';
 import { formatCount } from '@/lib/format';
@@ -9,14 +10,26 @@ import { Table } from './Table';
 
 const period_ms = 1_000;
 
+// How often a shard was seen to get another leader, or one after none.
+function useElections(leaders: number[] | undefined): number {
+  const [seen, setSeen] = useState({ leaders, elections: 0 });
+  if (leaders !== seen.leaders) {
+    const before = seen.leaders ?? leaders;
+    const won = leaders?.filter((leader, shard) => leader !== 0 && leader !== before?.[shard]).length ?? 0;
+    setSeen({ leaders, elections: seen.elections + won });
+  }
+  return seen.elections;
+}
+
 export function Nodes({ token }: { token: string }) {
   const { data } = useQuery({
     queryKey: ['cluster', token],
     queryFn: async ({ signal }) => (await send<Cluster>('GET', '/api/admin/cluster', { bearer: token, fresh: true, signal })).data,
     refetchInterval: ({ state }) => !hasStatus(state.error, 404) && period_ms,
   });
+  const elections = useElections(data?.leaders);
   if (!data) return null;
-  const { title, head, states, away, here, of, leaderless, inZone, vital } = operatorTexts.nodes;
+  const { title, head, states, away, here, of, leaderless, inZone, vital, elected } = operatorTexts.nodes;
   return (
     <>
       {data.shardsWithoutLeader > 0 && <Notice tone="bad">{leaderless(data.shardsWithoutLeader)}</Notice>}
@@ -33,6 +46,7 @@ export function Nodes({ token }: { token: string }) {
           </tr>
         ))}
       </Table>
+      <p className="soft">{elected(formatCount(elections))}</p>
     </>
   );
 }

@@ -1,5 +1,5 @@
 // The part of an open order where money is asked for.
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { lazy, Suspense, useEffect, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Countdown } from '@/components/Countdown';
@@ -15,7 +15,7 @@ import type { Order } from '@/lib/schema';
 import { useConfig, useCurrency } from '@/lib/session';
 import { orderTexts } from '@/lib/orderTexts';
 import { stripeTexts } from '@/lib/stripeTexts';
-import { cancelOrder, lastToken, payOrder } from './api';
+import { cancelOrder, lastToken, orderQuery, payOrder } from './api';
 import type { SandboxToken } from './sandbox';
 import { SandboxCards } from './SandboxCards';
 import type { CardForm } from './stripe';
@@ -131,14 +131,18 @@ function LetGo({ busy, onLetGo }: { busy: boolean; onLetGo: () => void }) {
   );
 }
 
-// Sent, or on its way: without a line nobody knows, and it is not said that a card is being charged.
+// Only the order says that a card is being charged. Until then a busy node may refuse the payment,
+// and whoever left would lose the ticket.
 function Charging({ order }: { order: Order }) {
-  const isAway = useLiveState() === 'offline' && order.status === 'created';
+  const isSending = order.status === 'created';
+  const isAway = useLiveState() === 'offline';
+  useQuery({ ...orderQuery(order.id), refetchInterval: isSending && 1_000 });
+  const { awayTitle, sendingTitle, sendingBody, chargingTitle, chargingBody } = orderTexts.order;
   return (
     <div className={css.charging} role="status" {...outcomeProps}>
-      <h2>{isAway ? orderTexts.order.sendingTitle : orderTexts.order.chargingTitle}</h2>
+      <h2>{!isSending ? chargingTitle : isAway ? awayTitle : sendingTitle}</h2>
       <div className={css.wire} aria-hidden="true" />
-      <p className="soft">{isAway ? orderTexts.order.sendingBody : orderTexts.order.chargingBody}</p>
+      <p className="soft">{isSending ? sendingBody : chargingBody}</p>
     </div>
   );
 }

@@ -20,10 +20,16 @@ export function orderQuery(id: string) {
   });
 }
 
+let charging = { of: '', since: 0 };
+
 // The feed tells when an order ends. It does not tell when a charge begins or is declined, and it
 // may be away at the deadline: then the page asks.
 function refetch_ms(order: Order | undefined): number | false {
-  if (order?.status === 'awaiting:payment') return 1_000;
+  if (order?.status === 'awaiting:payment') {
+    // In a rush thousands wait for minutes: the longer, the less often they ask.
+    if (charging.of !== payment(order)) charging = { of: payment(order), since: Date.now() };
+    return Math.min(10_000, Math.max(1_000, (Date.now() - charging.since) / 2));
+  }
   if (order?.status === 'created') {
     const left = Date.parse(order.expiresAt) - serverNow();
     return Math.min(15_000, Math.max(1_000, left + 200));

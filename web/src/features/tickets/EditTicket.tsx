@@ -13,7 +13,7 @@ import { navigate } from '@/lib/router';
 import type { Ticket } from '@/lib/schema';
 import { useCurrency, useCurrentUser } from '@/lib/session';
 import { sellingTexts } from '@/lib/sellingTexts';
-import { applyTicket } from './cache';
+import { applyTicket, newest } from './cache';
 import { changeTicket, isListedAs, type Listing } from './listing';
 import { ListingForm } from './ListingForm';
 import css from './listing.module.css';
@@ -68,7 +68,7 @@ function EditForm({ current, draft }: { current: Ticket; draft: Draft<Change> })
     onSuccess: (ticket) => {
       draft.forget();
       applyTicket(client, ticket);
-      client.setQueryData(keys.ticket(ticket.id), ticket);
+      client.setQueryData(keys.ticket(ticket.id), newest(ticket));
     },
     onError: () => client.invalidateQueries({ queryKey: keys.ticket(current.id) }),
   });

@@ -4,7 +4,7 @@ import { keys } from '@/lib/keys';
 import { navigate, useLocation } from '@/lib/router';
 import { useCurrency } from '@/lib/session';
 import { sellingTexts } from '@/lib/sellingTexts';
-import { applyTicket } from './cache';
+import { applyTicket, newest } from './cache';
 import { type Listing, listTicket } from './listing';
 import { ListingForm } from './ListingForm';
 import { readPrice, tidyPrice } from './price';
@@ -20,7 +20,7 @@ export function SellTicket() {
     mutationFn: listTicket,
     onSuccess: (ticket) => {
       draft.forget();
-      client.setQueryData(keys.ticket(ticket.id), ticket);
+      client.setQueryData(keys.ticket(ticket.id), newest(ticket));
       applyTicket(client, ticket);
     },
   });

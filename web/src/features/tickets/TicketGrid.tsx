@@ -1,7 +1,7 @@
 // The tickets for sale: searched, sorted, endless, and alive. A row that is taken stays where it is,
 // so that nothing jumps under the pointer; it is gone with the next load.
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { useCallback, useDeferredValue, useEffect, useMemo, useState } from 'react';
+import { memo, useCallback, useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { Empty, LoadFailure, TicketSkeletons } from '@/components/Page';
 import { outcomeProps } from '@/components/Notice';
@@ -72,7 +72,7 @@ export function TicketGrid({ search, onClear }: { search: TicketSearch; onClear:
   );
 }
 
-function TicketCard({ ticket }: { ticket: ListedTicket }) {
+const TicketCard = memo(function TicketCard({ ticket }: { ticket: ListedTicket }) {
   const user = useCurrentUser();
   const state = ticket.orderId === undefined ? 'open' : ticket.sold ? 'sold' : 'held';
   return (
@@ -87,7 +87,7 @@ function TicketCard({ ticket }: { ticket: ListedTicket }) {
       note={user && user.id === ticket.userId ? texts.ticket.yours : texts.ticket.admit}
     />
   );
-}
+});
 
 function NothingFor({ search, onClear }: { search: TicketSearch; onClear: () => void }) {
   return search.q ? (

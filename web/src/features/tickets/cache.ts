@@ -72,12 +72,29 @@ export function applyTicket(client: QueryClient, ticket: Ticket): void {
 
 /** Into the list that has this key; other keys are left alone. */
 function putInto(client: QueryClient, key: QueryKey, ticket: Ticket): void {
+  const wasInvalidated = client.getQueryState(key)?.isInvalidated;
   if (hashKey(key) === hashKey(keys.myTickets)) {
     const user = client.getQueryData<CurrentUser | null>(keys.session);
     client.setQueryData<Ticket[]>(key, (rows) => (rows && ticket.userId === user?.id ? withMine(rows, ticket) : rows));
   } else if (partialMatchKey(key, keys.ticketLists)) {
-    client.setQueryData<List>(key, (list) => list && updated(list, ticket, key[2] as TicketSearch));
+    const list = client.setQueryData<List>(key, (old) => old && updated(old, ticket, key[2] as TicketSearch));
+    if (list?.pages.some(isFull)) loadListsSoon(client);
   }
+  // What it has missed in a gap it still lacks.
+  if (wasInvalidated) void client.invalidateQueries({ queryKey: key, refetchType: 'none' });
+}
+
+// A list that is left open would grow for ever. A full page takes no more, and is asked for anew:
+// not by all browsers at once.
+const page_rows_max = 200;
+const isFull = (page: Page<ListedTicket>) => page.rows.length >= page_rows_max;
+let loading_soon: ReturnType<typeof setTimeout> | undefined;
+
+function loadListsSoon(client: QueryClient): void {
+  loading_soon ??= setTimeout(() => {
+    loading_soon = undefined;
+    void client.invalidateQueries({ queryKey: keys.ticketLists });
+  }, 60_000 * Math.random());
 }
 
 function withMine(rows: Ticket[], ticket: Ticket): Ticket[] {
@@ -119,6 +136,7 @@ function inserted(list: List, ticket: ListedTicket, search: TicketSearch): List 
     const at = page.rows.findIndex((row) => comesBefore(ticket, row, search));
     const isEnd = p === list.pages.length - 1 && page.next === null;
     if (at < 0 && !isEnd) continue;
+    if (isFull(page)) break;
     const place = at < 0 ? page.rows.length : at;
     const rows = [...page.rows.slice(0, place), ticket, ...page.rows.slice(place)];
     return { ...list, pages: list.pages.map((other) => (other === page ? { ...page, rows } : other)) };
