@@ -165,6 +165,10 @@ rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Famil
   rocksdb::ColumnFamilyOptions column;
   if (is_looked_up_by_key(family)) {
     table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(bloom_bits_per_key));
+    // The filter of a full table has megabytes. In one block, each look-up that does not find it
+    // in the cache reads all of it, and with some million tickets none did.
+    table.partition_filters = true;
+    table.index_type = rocksdb::BlockBasedTableOptions::kTwoLevelIndexSearch;
     column.memtable_whole_key_filtering = true;
     column.memtable_prefix_bloom_size_ratio = 0.02;
     column.level0_file_num_compaction_trigger = filtered_tables_together;
@@ -233,7 +237,8 @@ tl::expected<std::shared_ptr<RocksdbDatabase>, std::string> open_rocksdb(
     const std::filesystem::path& folder, const RocksdbOptions& options, OpenMode mode,
     const std::shared_ptr<FirstFailure>& first_failure) {
   auto database = std::make_shared<RocksdbDatabase>();
-  const auto cache = rocksdb::NewLRUCache(options.block_cache_bytes);
+  constexpr int cache_parts_log2 = 3;  // few: the whole filter of an older table has to fit in one
+  const auto cache = rocksdb::NewLRUCache(options.block_cache_bytes, cache_parts_log2);
   std::vector<rocksdb::ColumnFamilyDescriptor> families;
   for (std::size_t i = 0; i < family_count; ++i) {
     const auto family = static_cast<Family>(i);
