@@ -4,6 +4,8 @@
 #include <map>
 #include <utility>
 
+#include "base/invariant.hpp"
+
 namespace usher {
 namespace {
 
@@ -32,6 +34,7 @@ void take_a_share(Hands& hands, NodeNumber place) {
 
 std::vector<NodeNumber> deal_shares(ShardNumber shard_count, NodeNumber founders,
                                     const std::vector<NodeNumber>& nodes) {
+  INVARIANT(founders > 0 && !nodes.empty());
   Hands hands;
   for (NodeNumber place = 1; place <= founders; ++place) hands.try_emplace(place);
   for (ShardNumber shard = 0; shard < shard_count; ++shard)
