@@ -10,9 +10,6 @@
 namespace usher {
 namespace {
 
-// Each has turns of its own among the clients of the readers.
-std::string client_of(const SubscriptionId& id) { return id.service + '/' + id.name; }
-
 // What was read by `version` of a subscription still counts. A change may be under way to its host:
 // whatever happened behind that would be judged by the former subjects, and passed over for good.
 bool is_newest(const Journal& journal, ShardNumber shard, const SubscriptionId& id,
@@ -23,8 +20,9 @@ bool is_newest(const Journal& journal, ShardNumber shard, const SubscriptionId& 
 
 }  // namespace
 
+// Each subscription has turns of its own among the clients of the readers, by its stream's name.
 void DeliveryReads::begin(const Known& known) const {
-  find_out(host_, runtime_.lists, client_of(key_), Begun{known.life, {}},
+  find_out(host_, runtime_.lists, stream_of(key_), Begun{known.life, {}},
            [&journal = runtime_.journal, key = key_, state = known.state](Lookup<Begun>& finding) {
              const auto last = read_position(journal, key);
              if (!last) return;
@@ -40,7 +38,7 @@ void DeliveryReads::begin(const Known& known) const {
 // What was found counts if the subscription is still the one that is known.
 template <class Found, class Read>
 void DeliveryReads::read_as_known(const Known& known, Read read) const {
-  find_out(host_, runtime_.lists, client_of(key_), Found{known.life, {}, known.version},
+  find_out(host_, runtime_.lists, stream_of(key_), Found{known.life, {}, known.version},
            [&journal = runtime_.journal, shard = shard_, key = key_, version = known.version,
             read = std::move(read)](Lookup<Found>& finding) {
              auto found = read(journal);
@@ -72,7 +70,7 @@ void DeliveryReads::find_next(const Known& known,
 
 void DeliveryReads::read_letter(const Known& known, const Delivery::SendAgain& letter,
                                 std::shared_ptr<Ask<Delivery>> ask) const {
-  find_out(host_, runtime_.lists, client_of(key_), LetterRead{known.life, {}, std::move(ask)},
+  find_out(host_, runtime_.lists, stream_of(key_), LetterRead{known.life, {}, std::move(ask)},
            [&journal = runtime_.journal, letter](Lookup<LetterRead>& finding) {
              finding.is(read_listed(journal, std::vector{Unsettled{letter.shard, letter.place}}));
            });

@@ -128,6 +128,14 @@ struct Shop {
   TicketId ticket;
 };
 
+// A gateway that keeps each charge waiting until then.
+auto captured_behind(std::promise<void>& release) {
+  return [held = release.get_future().share()](const Order::ChargeCard&) {
+    held.wait();
+    return ChargeOutcome{Order::Captured{"ch"}};
+  };
+}
+
 }  // namespace
 
 TEST_CASE("a gateway that throws fails one payment, not the workers, and heals by itself") {
@@ -565,17 +573,12 @@ TEST_CASE("a refund that is under way counts as done, and is in the log") {
   CHECK(shop.node.log().find("the refund of payment " + payment.hex()) != std::string::npos);
 }
 
-// In the simulation the first seed that finds this is about 40,000: the pool refuses the job, and
-// the payment must not count as being asked about from then on.
 // With a slow gateway they took all places of the node, and nobody got a list.
 TEST_CASE(
     "given as many wait for payments as may, then the next is answered at once, and charged") {
   Script script;
   std::promise<void> release;
-  script.charge = [held = release.get_future().share()](const Order::ChargeCard&) {
-    held.wait();
-    return ChargeOutcome{Order::Captured{"ch"}};
-  };
+  script.charge = captured_behind(release);
   auto options = impatient();
   options.payments_awaited_max = 1;
   Shop shop{script, options};
@@ -599,10 +602,7 @@ TEST_CASE(
 TEST_CASE("given a payment whose turn never comes, then its order ends at its deadline uncharged") {
   Script script;
   std::promise<void> release;
-  script.charge = [held = release.get_future().share()](const Order::ChargeCard&) {
-    held.wait();
-    return ChargeOutcome{Order::Captured{"ch"}};
-  };
+  script.charge = captured_behind(release);
   auto options = impatient();
   options.gateway_workers = 1;
   options.let_go_after_ms = 10;
@@ -620,6 +620,8 @@ TEST_CASE("given a payment whose turn never comes, then its order ends at its de
   CHECK(script.charges == 1);
 }
 
+// In the simulation the first seed that finds this is about 40,000: the pool refuses the job, and
+// the payment must not count as being asked about from then on.
 TEST_CASE("a refund that had to wait behind charges is made") {
   Script script;
   std::promise<void> release;

@@ -573,8 +573,8 @@ void who_installs_is_no_candidate(Stage& s) {
   s.expect(s.at(3).replica[0]->applied == s.at(1).replica[0]->applied, "has not caught up");
 }
 
-// 1 has removed 2, says so, and 2 goes for good. Then 1 starts again.
-void who_was_removed_is_never_needed_again(Stage& s) {
+// Of two voters. 1 leads, and its disk does not know yet that this is committed.
+void commit_removal_of_second(Stage& s) {
   s.found(0, 2);
   for (int i = 1; i <= 2; ++i) s.at(i).start();
   s.elect(1, {1, 2});
@@ -583,6 +583,11 @@ void who_was_removed_is_never_needed_again(Stage& s) {
   s.deliver(MessageType::append, 1, 2);
   s.sync(2);
   s.deliver(MessageType::append_answer, 2, 1);
+}
+
+// 1 has removed 2, says so, and 2 goes for good. Then 1 starts again.
+void who_was_removed_is_never_needed_again(Stage& s) {
+  commit_removal_of_second(s);
   const auto is_removed = [&] { return s.at(1).replica[0]->members.voters.size() == 1; };
   if (!is_removed()) s.sync(1);
   s.expect(is_removed(), "not removed");
@@ -620,14 +625,7 @@ void earlier_terms_wait_for_the_first_entry(Stage& s) {
 // and dies before its first entry is synced. With that, 2 would have the longest log, and 1 would
 // ask for its vote for ever. (Seed 1269 of tests/replicas.)
 void who_is_removed_gets_nothing_that_may_be_lost(Stage& s) {
-  s.found(0, 2);
-  for (int i = 1; i <= 2; ++i) s.at(i).start();
-  s.elect(1, {1, 2});
-  s.change(1, EntryKind::remove_member, s.replica_on(2));
-  s.sync(1);
-  s.deliver(MessageType::append, 1, 2);
-  s.sync(2);
-  s.deliver(MessageType::append_answer, 2, 1);
+  commit_removal_of_second(s);
   s.tick(1);
   s.deliver(MessageType::heartbeat, 1, 2);
   s.sync(2);
