@@ -16,6 +16,7 @@ endif()
 option(USHER_ASAN "address and undefined-behaviour sanitizers" OFF)
 option(USHER_TSAN "thread sanitizer, for what knows no CAF: the lab (bench/lab)" OFF)
 option(USHER_FUZZ "libFuzzer targets (needs clang)" OFF)
+option(USHER_UNITY "a release is compiled several files at a time" ON)
 option(USHER_TESTS "tests" ON)
 option(USHER_BENCH "benchmarks, loader and lab" ON)
 
@@ -26,6 +27,7 @@ endif()
 
 include(cmake/dependencies.cmake)
 include(cmake/raft.cmake)
+include(cmake/unity.cmake)
 
 add_library(usher_flags INTERFACE)
 target_include_directories(usher_flags INTERFACE ${CMAKE_SOURCE_DIR})
@@ -88,6 +90,10 @@ usher_layer(usher_service FOLDERS service LINK usher_runtime usher_links usher_f
 usher_layer(usher_http FOLDERS http/requests http/views http/routes
             LINK usher_service usher_actors dep_asio dep_crypto dep_json dep_ssl dep_prometheus
                  dep_yaml)
+foreach(layer IN ITEMS persistence runtime actors front service http)
+  usher_unity(usher_${layer})
+endforeach()
+usher_unity(usher_links APART actors/links/link_version.cpp)  # tests link another in its place
 # The node serves its own description.
 file(READ ${CMAKE_SOURCE_DIR}/docs/openapi.yaml OPENAPI_YAML)
 configure_file(cmake/openapi_yaml.cpp.in ${CMAKE_BINARY_DIR}/openapi_yaml.cpp @ONLY)
@@ -105,6 +111,7 @@ if(EXISTS ${CMAKE_SOURCE_DIR}/main.cpp)
   add_executable(usher main.cpp ${cli_sources})
   target_link_libraries(usher PRIVATE usher_http usher_actors usher_links usher_config usher_log dep_cli
                                       dep_httplib)
+  usher_unity(usher)
   target_compile_definitions(usher PRIVATE USHER_VERSION="${PROJECT_VERSION}")
   if(TARGET usher_raft)
     add_dependencies(usher usher_raft)  # lies beside it, and only a node with peers loads it

@@ -5,6 +5,7 @@ add_executable(usher-load
   load/report.cpp load/scenario.cpp load/self_test.cpp load/session.cpp load/wire.cpp
   load/world.cpp)
 target_link_libraries(usher-load PRIVATE usher_base dep_json dep_cli dep_crypto Threads::Threads)
+usher_unity(usher-load)
 add_test(NAME load_self_test COMMAND usher-load self-test)
 set_tests_properties(load_self_test PROPERTIES TIMEOUT 60)
 

@@ -20,7 +20,7 @@
 namespace usher::cli {
 namespace {
 
-using Clock = std::chrono::steady_clock;
+using Steady = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
 constexpr std::chrono::seconds look_interval{1};
@@ -35,7 +35,7 @@ std::string with(std::string text, const std::string& name, const std::string& v
 }
 
 // Empty: it has ended with 0 before that time. Else why not, in words.
-std::string run_program(std::vector<std::string> words, Clock::time_point deadline) {
+std::string run_program(std::vector<std::string> words, Steady::time_point deadline) {
   std::vector<char*> arguments;
   arguments.reserve(words.size() + 1);
   for (auto& word : words) arguments.push_back(word.data());
@@ -47,7 +47,7 @@ std::string run_program(std::vector<std::string> words, Clock::time_point deadli
     return "can't run " + words[0] + ": " + std::strerror(error);
   int status = 0;
   while (::waitpid(pid, &status, WNOHANG) != pid) {
-    if (Clock::now() > deadline) {
+    if (Steady::now() > deadline) {
       ::kill(pid, SIGTERM);
       return "the command has not ended in time";
     }
@@ -69,7 +69,7 @@ class Roll {
       return fail("--from " + std::to_string(rolling_.from) +
                   ": no node has that number, or a later one");
     say("looking whether the cluster can do without a node\n");
-    if (!wait_until_whole(Clock::now() + milliseconds{rolling_.wait_ms_max}, nullptr))
+    if (!wait_until_whole(Steady::now() + milliseconds{rolling_.wait_ms_max}, nullptr))
       return give_up(rolling_.from, complaint_);
     whole_ = seen_;
     for (auto node = next_from(rolling_.from); node; node = next_from(node->number + 1))
@@ -102,7 +102,7 @@ class Roll {
     return wholeness_.missing(seen_);
   }
 
-  bool wait_until_whole(Clock::time_point deadline, const NodeSeen* restarted) {
+  bool wait_until_whole(Steady::time_point deadline, const NodeSeen* restarted) {
     int calm = 0;
     for (int looks = 1;; ++looks) {
       complaint_ = missing(restarted);
@@ -110,14 +110,14 @@ class Roll {
       calm = is_whole ? calm + 1 : 0;
       if (is_whole && (restarted || looks == 1 || calm == looks_of_calm)) return true;
       if (is_whole) complaint_ = "all nodes have only just come back";
-      if (Clock::now() > deadline) return false;
+      if (Steady::now() > deadline) return false;
       if (looks % looks_per_remark == 0) say("  still waiting: " + complaint_ + "\n");
       std::this_thread::sleep_for(look_interval);
     }
   }
 
   bool restart(const NodeSeen& node) {
-    const auto begun = Clock::now();
+    const auto begun = Steady::now();
     const auto deadline = begun + milliseconds{rolling_.wait_ms_max};
     const std::string name = "node " + std::to_string(node.number);
     std::vector<std::string> words;
@@ -138,7 +138,7 @@ class Roll {
       return false;
     }
     whole_ = seen_;
-    const auto took = std::chrono::duration_cast<std::chrono::seconds>(Clock::now() - begun);
+    const auto took = std::chrono::duration_cast<std::chrono::seconds>(Steady::now() - begun);
     say("  it is back, and has all data, after " + std::to_string(took.count()) + " s\n");
     return true;
   }

@@ -20,6 +20,7 @@
 #include "actors/market/ticket_shop.hpp"
 #include "base/hex.hpp"
 #include "base/log/log.hpp"
+#include "cli/command_set.hpp"
 #include "cli/commands.hpp"
 #include "cli/data_directory.hpp"
 #include "cli/label.hpp"
@@ -38,8 +39,6 @@
 
 namespace usher::cli {
 namespace {
-
-constexpr int exit_usage = 2;
 
 // Without JWT_KEY a development key is made once and kept in the data directory, for its owner
 // only.

@@ -15,7 +15,7 @@ asio::awaitable<http::Response> get_health(const http::Request&) {
   co_return http::private_json(200, R"({"status":"ok"})");
 }
 
-asio::awaitable<http::Response> refuse(const http::Request&) {
+asio::awaitable<http::Response> turn_away(const http::Request&) {
   auto response = http::error_response(503, http::code::not_ready,
                                        "This node waits to be added to its cluster");
   response.header("Retry-After", "5");
@@ -29,7 +29,7 @@ std::unique_ptr<http::Front> open_waiting_room(const Config& config) {
   auto options = front_options(config);
   if (options.inherit_sockets) return nullptr;  // they are for the node itself
   http::Router router;
-  router.on("GET", "/healthz", get_health).otherwise(refuse);
+  router.on("GET", "/healthz", get_health).otherwise(turn_away);
   auto front = std::make_unique<http::Front>(std::move(options), std::move(router), nullptr);
   if (const auto started = front->start(); !started) {
     log::warn("nobody can ask whether this node is alive", {{"why", started.error()}});

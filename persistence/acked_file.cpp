@@ -18,7 +18,7 @@ constexpr std::size_t slot_bytes = 8 + 8 + 8 + 8 + 2 + 8 + 4;
 constexpr std::size_t slot_distance = 4096;  // a page each: one torn page damages one slot
 constexpr std::size_t slot_count = 2;
 
-tl::unexpected<std::string> failure(const char* what) {
+tl::unexpected<std::string> failed_call(const char* what) {
   return tl::unexpected(std::string{what} + ": " + std::strerror(errno));
 }
 
@@ -63,17 +63,17 @@ tl::expected<std::unique_ptr<AckedFile>, std::string> AckedFile::create(
     const std::filesystem::path& path, const AckedBound& bound,
     std::chrono::milliseconds sync_interval) {
   const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644);
-  if (file < 0) return failure("can't open the file of the acknowledged bound");
+  if (file < 0) return failed_call("can't open the file of the acknowledged bound");
   std::unique_ptr<AckedFile> acked{new AckedFile(file, FilePlace{path}, bound)};
   // All its blocks at once: a full disk can't stop it later.
   if ((errno = ::posix_fallocate(file, 0, slot_count * slot_distance)) != 0)
-    return failure("can't allocate the file of the acknowledged bound");
+    return failed_call("can't allocate the file of the acknowledged bound");
   const auto written = acked->write_both_and_sync();
   if (!written) return tl::unexpected(written.error());
   const int directory = ::open(path.parent_path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   const bool synced = directory >= 0 && ::fsync(directory) == 0;
   if (directory >= 0) ::close(directory);
-  if (!synced) return failure("can't sync the data directory");
+  if (!synced) return failed_call("can't sync the data directory");
   acked->syncer_ = std::jthread{[self = acked.get(), sync_interval](const std::stop_token& stop) {
     self->sync_periodically(stop, sync_interval);
   }};
@@ -110,7 +110,7 @@ tl::expected<void, std::string> AckedFile::write_slot(std::uint64_t generation,
   const std::string slot = encode_slot(generation, bound);
   const auto at = static_cast<off_t>(generation % slot_count * slot_distance);
   if (::pwrite(file_, slot.data(), slot.size(), at) != static_cast<ssize_t>(slot.size()))
-    return failure("can't write the acknowledged bound");
+    return failed_call("can't write the acknowledged bound");
   return {};
 }
 
@@ -121,7 +121,7 @@ tl::expected<void, std::string> AckedFile::write_both_and_sync() {
     if (!written) return written;
     ++generation_;
   }
-  if (::fdatasync(file_) != 0) return failure("can't sync the acknowledged bound");
+  if (::fdatasync(file_) != 0) return failed_call("can't sync the acknowledged bound");
   return {};
 }
 

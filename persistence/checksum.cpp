@@ -17,15 +17,15 @@ namespace {
 constexpr std::uint32_t polynomial = 0x82f63b78;  // 0x1edc6f41, bits reversed
 
 constexpr std::array<std::uint32_t, 256> make_table() {
-  std::array<std::uint32_t, 256> table{};
+  std::array<std::uint32_t, 256> remainders{};
   for (std::uint32_t byte = 0; byte < 256; ++byte) {
     std::uint32_t crc = byte;
     for (int bit = 0; bit < 8; ++bit) crc = (crc >> 1) ^ ((crc & 1) ? polynomial : 0);
-    table[byte] = crc;
+    remainders[byte] = crc;
   }
-  return table;
+  return remainders;
 }
-constexpr auto table = make_table();
+constexpr auto remainders = make_table();
 
 #if defined(__x86_64__)
 __attribute__((target("sse4.2"))) std::uint32_t crc32c_sse42(std::string_view bytes) {
@@ -52,7 +52,7 @@ struct FreeDigest {
 std::uint32_t crc32c_portable(std::string_view bytes) {
   std::uint32_t crc = 0xffffffff;
   for (const char byte : bytes)
-    crc = (crc >> 8) ^ table[(crc ^ static_cast<std::uint8_t>(byte)) & 0xff];
+    crc = (crc >> 8) ^ remainders[(crc ^ static_cast<std::uint8_t>(byte)) & 0xff];
   return ~crc;
 }
 

@@ -13,7 +13,7 @@ namespace {
 constexpr std::uint8_t form_batch = 1;
 constexpr std::uint8_t form_turn = 2;
 constexpr std::uint8_t form_proposal = 3;
-constexpr std::size_t crc_bytes = 4;
+constexpr std::size_t checksum_bytes = 4;
 constexpr std::size_t head_bytes = 1 + 8 + 2 + 8;
 constexpr std::size_t change_bytes_max = 1 + 2 * varint_bytes_max;  // beside key and value
 // Of an entry of a shard's log, beside its changes.
@@ -36,8 +36,8 @@ std::optional<NewestRecord> read_newest(ByteReader& reader) {
 
 // The bytes before the checksum; nullopt: they are not the ones that it was made of.
 std::optional<std::string_view> checked(std::string_view bytes) {
-  if (bytes.size() < crc_bytes) return std::nullopt;
-  const std::string_view body = bytes.substr(0, bytes.size() - crc_bytes);
+  if (bytes.size() < checksum_bytes) return std::nullopt;
+  const std::string_view body = bytes.substr(0, bytes.size() - checksum_bytes);
   if (ByteReader{bytes.substr(body.size())}.u32() != crc32c(body)) return std::nullopt;
   return body;
 }
@@ -79,7 +79,7 @@ LoggedPromise read_logged_promise(ByteReader& reader) {
   return promise;
 }
 
-std::vector<LoggedPromise> read_logged_promises(ByteReader& reader) {
+std::vector<LoggedPromise> take_promises(ByteReader& reader) {
   std::vector<LoggedPromise> promises;
   for (auto left = reader.varint(); left > 0 && reader.ok(); --left)
     promises.push_back(read_logged_promise(reader));
@@ -104,7 +104,7 @@ LoggedEntry read_logged_entry(ByteReader& reader) {
   return entry;
 }
 
-std::vector<LoggedEntry> read_logged_entries(ByteReader& reader) {
+std::vector<LoggedEntry> take_entries(ByteReader& reader) {
   std::vector<LoggedEntry> entries;
   while (reader.ok() && !reader.rest().empty()) {
     LoggedEntry entry = read_logged_entry(reader);
@@ -116,7 +116,7 @@ std::vector<LoggedEntry> read_logged_entries(ByteReader& reader) {
 std::uint8_t form_of(std::string_view record) { return static_cast<std::uint8_t>(record.front()); }
 
 std::string_view body_of(std::string_view record) {
-  return record.substr(head_bytes, record.size() - head_bytes - crc_bytes);
+  return record.substr(head_bytes, record.size() - head_bytes - checksum_bytes);
 }
 
 // The end of each shard, and the feed's entry: what one node makes of the entries when it applies
@@ -156,8 +156,8 @@ std::string derive(const std::vector<LoggedEntry>& entries,
 std::string read_turn(ByteReader& reader, std::uint8_t form,
                       const std::optional<NewestRecord>& newest, std::vector<RedoChange>& changes) {
   const auto promises =
-      form == form_proposal ? read_logged_promises(reader) : std::vector<LoggedPromise>{};
-  const auto entries = read_logged_entries(reader);
+      form == form_proposal ? take_promises(reader) : std::vector<LoggedPromise>{};
+  const auto entries = take_entries(reader);
   for (const LoggedEntry& entry : entries) {
     ByteReader own{entry.changes};
     read_changes(own, changes);
@@ -186,7 +186,7 @@ std::optional<RedoNumber> read_redo_key(std::string_view key) {
 }
 
 std::string encode_redo(const WriteBatch& batch) {
-  std::size_t size = head_bytes + crc_bytes;
+  std::size_t size = head_bytes + checksum_bytes;
   for (const WriteBatch::Put& put : batch.puts)
     size += change_bytes_max + put.key.size() + (put.value ? put.value->size() : 0);
   ByteWriter bytes;
@@ -244,7 +244,7 @@ std::string encode_turn(const WriteBatch& batch, const std::vector<LoggedEntry>&
                         const std::vector<std::size_t>& ends) {
   INVARIANT(entries.size() == ends.size() && ends.back() == batch.puts.size());
   const auto sizes = sizes_of_changes(batch, ends);
-  std::size_t size = head_bytes + crc_bytes + entries.size() * entry_bytes_max;
+  std::size_t size = head_bytes + checksum_bytes + entries.size() * entry_bytes_max;
   for (const std::size_t changes : sizes) size += changes;
   ByteWriter bytes;
   bytes.reserve(size).u8(form_turn);
@@ -300,7 +300,7 @@ std::optional<LoggedEntry> parse_entry(std::string_view bytes) {
 
 std::string encode_proposal(const std::vector<std::string_view>& entries,
                             const std::vector<LoggedPromise>& promises) {
-  std::size_t size = head_bytes + crc_bytes + promises_bytes_max(promises.size());
+  std::size_t size = head_bytes + checksum_bytes + promises_bytes_max(promises.size());
   for (const std::string_view entry : entries) size += entry.size();
   ByteWriter bytes;
   bytes.reserve(size).u8(form_proposal);
@@ -313,7 +313,7 @@ std::string encode_proposal(const std::vector<std::string_view>& entries,
 std::string encode_committed(const std::optional<NewestRecord>& newest,
                              const std::vector<LoggedEntry>& entries,
                              const std::vector<LoggedPromise>& promises) {
-  std::size_t size = head_bytes + crc_bytes + promises_bytes_max(promises.size());
+  std::size_t size = head_bytes + checksum_bytes + promises_bytes_max(promises.size());
   for (const LoggedEntry& entry : entries) size += entry_bytes_max + entry.changes.size();
   ByteWriter bytes;
   bytes.reserve(size).u8(form_proposal);
@@ -356,14 +356,14 @@ std::string read_redo_changes(std::string_view record, std::vector<RedoChange>& 
 std::vector<LoggedEntry> read_logged_entries(std::string_view record) {
   if (form_of(record) == form_batch) return {};
   ByteReader reader{body_of(record)};
-  if (form_of(record) == form_proposal) (void)read_logged_promises(reader);
-  return read_logged_entries(reader);
+  if (form_of(record) == form_proposal) (void)take_promises(reader);
+  return take_entries(reader);
 }
 
 std::vector<LoggedPromise> read_logged_promises(std::string_view record) {
   if (form_of(record) != form_proposal) return {};
   ByteReader reader{body_of(record)};
-  return read_logged_promises(reader);
+  return take_promises(reader);
 }
 
 bool is_proposal(std::string_view record) { return form_of(record) == form_proposal; }

@@ -108,9 +108,9 @@ BackupInfo info_of(const rocksdb::BackupInfo& from) {
   BackupInfo info{from.backup_id, from.timestamp, from.size};
   const auto bound = decode_slot(from.app_metadata);
   if (bound && bound->second.newest) info.records = bound->second.newest->seq;
-  const std::size_t slot_bytes = encode_slot(1, {}).size();
-  if (!bound || from.app_metadata.size() <= slot_bytes) return info;  // of an earlier version
-  ByteReader more{std::string_view{from.app_metadata}.substr(slot_bytes)};
+  const std::size_t bytes_of_slot = encode_slot(1, {}).size();
+  if (!bound || from.app_metadata.size() <= bytes_of_slot) return info;  // of an earlier version
+  ByteReader more{std::string_view{from.app_metadata}.substr(bytes_of_slot)};
   info.records = std::max(info.records, more.u64());
   if (!more.done()) info.origin = more.u32();
   return info;

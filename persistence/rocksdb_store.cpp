@@ -38,7 +38,7 @@ std::string name_of(const NewestRecord& record) {
          ", offset " + std::to_string(record.offset) + ")";
 }
 
-std::string advice(const fs::path& data_dir) {
+std::string way_out(const fs::path& data_dir) {
   if (const auto closed = closed_file_in(data_dir); !closed.empty())
     return ". But " + closed + ". Give it to the one who runs the node (chown), and start again";
   return ". Nothing was changed in " + data_dir.string() +
@@ -263,19 +263,19 @@ tl::expected<Checked, std::string> check_before_writing(const fs::path& data_dir
     // New, or the very first start was cut short before anything was acknowledged.
     if (bound ? bound->writes == 0 : fs::is_empty(folder)) return Checked{OpenMode::create, {}};
     return tl::unexpected("the database is missing or incomplete: there is no " +
-                          (folder / "CURRENT").string() + advice(data_dir));
+                          (folder / "CURRENT").string() + way_out(data_dir));
   }
   if (options.accept_loss) return Checked{};
-  if (!bound) return tl::unexpected(unusable(data_dir, bound.error()) + advice(data_dir));
+  if (!bound) return tl::unexpected(unusable(data_dir, bound.error()) + way_out(data_dir));
   // The first start was cut short: there may be no families yet, and nothing was promised.
   if (bound->writes == 0) return Checked{OpenMode::create, {}};
   const auto recovered = open_rocksdb(folder, options, OpenMode::read_only, nullptr);
   if (!recovered)
-    return tl::unexpected("the database can't be read: " + recovered.error() + advice(data_dir));
+    return tl::unexpected("the database can't be read: " + recovered.error() + way_out(data_dir));
   auto redo = read_redo(**recovered);
-  if (redo.damage) return tl::unexpected(*redo.damage + advice(data_dir));
+  if (redo.damage) return tl::unexpected(*redo.damage + way_out(data_dir));
   const auto complete = check_nothing_is_lost(bound_of(redo.end), *bound);
-  if (!complete) return tl::unexpected(complete.error() + advice(data_dir));
+  if (!complete) return tl::unexpected(complete.error() + way_out(data_dir));
   return Checked{OpenMode::existing, std::move(redo)};
 }
 
@@ -368,7 +368,7 @@ tl::expected<void, std::string> RocksdbStore::open_to_write(const fs::path& data
   auto redo = is_known ? *std::move(checked->redo) : read_redo(*database_);
   if (redo.damage && !options.accept_loss) return tl::unexpected(*redo.damage);
   auto start = start_of(*database_, redo);
-  if (!start) return tl::unexpected(start.error() + advice(data_dir));
+  if (!start) return tl::unexpected(start.error() + way_out(data_dir));
   behind_ = std::make_unique<WriteBehind>(*database_, redo.applied, options.write_behind);
   for (auto& step : start->steps) behind_->add(std::move(step.entries), step.done);
   if (!start->steps.empty()) behind_->flush_soon();

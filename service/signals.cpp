@@ -18,7 +18,7 @@
 namespace usher {
 namespace {
 
-using Clock = std::chrono::steady_clock;
+using Steady = std::chrono::steady_clock;
 using Milliseconds = std::chrono::milliseconds;
 
 constexpr Milliseconds poll{100};
@@ -68,16 +68,16 @@ struct Signals::State {
   std::condition_variable happened;
   bool ends_with_its_terminal = ends_with_terminal();
   bool reload = false;
-  std::optional<Clock::time_point> stop_until;
+  std::optional<Steady::time_point> stop_until;
   int status = 0;
 
   Milliseconds left() const {  // under the mutex
     if (!stop_until) return stop_time_max;
-    return std::max(std::chrono::duration_cast<Milliseconds>(*stop_until - Clock::now()),
+    return std::max(std::chrono::duration_cast<Milliseconds>(*stop_until - Steady::now()),
                     Milliseconds{0});
   }
   void begin_stop() {  // under the mutex
-    if (!stop_until) stop_until = Clock::now() + stop_time_max;
+    if (!stop_until) stop_until = Steady::now() + stop_time_max;
     happened.notify_all();
   }
 

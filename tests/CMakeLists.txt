@@ -15,9 +15,10 @@ set_source_files_properties(support/source_folder.cpp PROPERTIES COMPILE_DEFINIT
 # compiled: that takes half the time so.
 set(compiled_quickly $<$<CONFIG:Release>:-O0>)
 
-# usher_tests(FOLDER [COMPUTES] TIMEOUT seconds LINK libs...); COMPUTES: its tests are optimised
+# usher_tests(FOLDER [COMPUTES] TIMEOUT seconds LINK libs... [APART files...])
+# COMPUTES: its tests are optimised. APART: those that define something outside their namespace.
 function(usher_tests folder)
-  cmake_parse_arguments(arg "COMPUTES" "TIMEOUT" "LINK" ${ARGN})
+  cmake_parse_arguments(arg "COMPUTES" "TIMEOUT" "LINK;APART" ${ARGN})
   file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*_test.cpp)
   if(NOT sources)
     return()
@@ -28,6 +29,7 @@ function(usher_tests folder)
     set(compiled_quickly $<$<CONFIG:Release>:-O1>)
   endif()
   target_compile_options(${folder}_tests PRIVATE ${compiled_quickly})
+  usher_unity(${folder}_tests APART ${arg_APART})
   add_test(NAME ${folder} COMMAND ${folder}_tests)
   set_tests_properties(${folder} PROPERTIES TIMEOUT ${arg_TIMEOUT})
 endfunction()
@@ -38,11 +40,13 @@ usher_tests(codec TIMEOUT 60 LINK usher_codec)
 usher_tests(persistence COMPUTES TIMEOUT 300 LINK usher_persistence)
 usher_tests(config TIMEOUT 60 LINK usher_config)
 # No application is linked: the runtime stands alone.
-usher_tests(runtime TIMEOUT 120 LINK usher_runtime)
+usher_tests(runtime TIMEOUT 120 LINK usher_runtime
+            APART runtime/slips_test.cpp runtime/worker_pool_failures_test.cpp)
 usher_tests(links TIMEOUT 300 LINK usher_links)
 usher_tests(models COMPUTES TIMEOUT 300 LINK usher_links)
-usher_tests(actors TIMEOUT 300 LINK usher_actors dep_httplib)
-usher_tests(http TIMEOUT 300 LINK usher_http dep_jwt dep_httplib)  # libjwt and cpp-httplib: second opinions
+usher_tests(actors TIMEOUT 300 LINK usher_actors dep_httplib APART actors/start_test.cpp)
+# libjwt and cpp-httplib: second opinions.
+usher_tests(http TIMEOUT 300 LINK usher_http dep_jwt dep_httplib APART http/constant_time_test.cpp)
 target_sources(http_tests PRIVATE support/api_client.cpp)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")  # as in the top folder: GCC 12 does not see the pair
   target_compile_options(http_tests PRIVATE -Wno-mismatched-new-delete)
@@ -51,7 +55,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")  # as in the top folder: GCC 12 does no
 endif()
 usher_tests(subscriptions COMPUTES TIMEOUT 120 LINK usher_subscriptions)
 target_sources(subscriptions_tests PRIVATE subscriptions/simulation.cpp)
-usher_tests(delivery TIMEOUT 120 LINK usher_actors dep_httplib)  # subscriptions over a whole node
+# Subscriptions over a whole node.
+usher_tests(delivery TIMEOUT 120 LINK usher_actors dep_httplib APART delivery/webhook_test.cpp)
 # What turns settings into options; the commands are tested by tests/integration.
 usher_tests(cli TIMEOUT 60 LINK usher_http usher_config)
 target_sources(cli_tests PRIVATE ${CMAKE_SOURCE_DIR}/cli/certificate.cpp

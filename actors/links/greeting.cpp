@@ -134,8 +134,8 @@ bool can_talk(const Greeting& one, const Greeting& other) {
   return std::min(one.version, other.version) >= std::max(one.version_min, other.version_min);
 }
 
-std::string name_of(const Greeting& greeting) {
-  return greeting.node == 0 ? greeting.address : usher::name_of(greeting.node);
+std::string greeter_name(const Greeting& greeting) {
+  return greeting.node == 0 ? greeting.address : name_of(greeting.node);
 }
 
 // "node 1 has 64 and node 2 has 32 as journal.shard_count"
@@ -143,8 +143,8 @@ std::string differ(const Greeting& one, const Greeting& other, std::string_view 
                    const std::string& value, const std::string& other_value) {
   const auto shown = [](const std::string& text) { return text.empty() ? "nothing" : text; };
   const bool is_first = one.node <= other.node;
-  return name_of(is_first ? one : other) + " has " + shown(is_first ? value : other_value) +
-         " and " + name_of(is_first ? other : one) + " has " +
+  return greeter_name(is_first ? one : other) + " has " + shown(is_first ? value : other_value) +
+         " and " + greeter_name(is_first ? other : one) + " has " +
          shown(is_first ? other_value : value) + " as " + std::string{what} +
          ": it must be the same on all nodes";
 }
@@ -154,7 +154,7 @@ std::optional<std::string> comes_later(const Greeting& member, const Greeting& o
   if (member.standing.phase != Phase::founded || other.standing.phase == Phase::founded ||
       other.node <= member.nodes)
     return std::nullopt;
-  return name_of(other) + " is none of the " + std::to_string(member.nodes) +
+  return greeter_name(other) + " is none of the " + std::to_string(member.nodes) +
          " nodes with which the cluster was founded: a further one has cluster.join, with their "
          "addresses, instead of cluster.first_nodes";
 }
@@ -261,7 +261,7 @@ std::optional<StandingTold> decode_standing(std::string_view bytes) {
 std::optional<std::string> mismatch(const Greeting& ours, const Greeting& theirs) {
   if (!can_talk(ours, theirs)) {
     const auto versions = [](const Greeting& greeting) {
-      return name_of(greeting) + " speaks versions " + std::to_string(greeting.version_min) +
+      return greeter_name(greeting) + " speaks versions " + std::to_string(greeting.version_min) +
              " to " + std::to_string(greeting.version);
     };
     return versions(ours) + " of the links, " + versions(theirs) +
@@ -269,8 +269,8 @@ std::optional<std::string> mismatch(const Greeting& ours, const Greeting& theirs
   }
   if (ours.cluster != theirs.cluster)
     return differ(ours, theirs, "cluster.name", ours.cluster, theirs.cluster);
-  if (auto why = why_too_old(name_of(ours), ours.version, theirs.standing)) return why;
-  if (auto why = why_too_old(name_of(theirs), theirs.version, ours.standing)) return why;
+  if (auto why = why_too_old(greeter_name(ours), ours.version, theirs.standing)) return why;
+  if (auto why = why_too_old(greeter_name(theirs), theirs.version, ours.standing)) return why;
   if (auto why = comes_later(ours, theirs)) return why;
   if (auto why = comes_later(theirs, ours)) return why;
   const bool are_nodes = ours.node != 0 && theirs.node != 0;
@@ -280,11 +280,11 @@ std::optional<std::string> mismatch(const Greeting& ours, const Greeting& theirs
   const NodeNumber last = theirs.standing.phase == Phase::founded ? nodes_max : theirs.nodes;
   if (theirs.node > last) return "a node must have a place in the list";
   if (are_nodes && theirs.node == ours.node)
-    return "two nodes believe that they are " + name_of(ours) +
+    return "two nodes believe that they are " + greeter_name(ours) +
            ": look at cluster.node and cluster.first_nodes of both";
   if (theirs.wanted != 0 && theirs.wanted != ours.node)
-    return name_of(theirs) + " wants node " + std::to_string(theirs.wanted) + " where " +
-           name_of(ours) + " is: cluster.first_nodes must have the same order on all nodes";
+    return greeter_name(theirs) + " wants node " + std::to_string(theirs.wanted) + " where " +
+           greeter_name(ours) + " is: cluster.first_nodes must have the same order on all nodes";
   for (const Agreement& own : ours.agreements) {
     const Agreement* same_name = find(theirs.agreements, own.name);
     // A version that does not know it has nothing to say of it.

@@ -26,7 +26,7 @@ constexpr std::array<std::string_view, 3> phase_names = {"unfounded", "offered",
 // By the numbers of Role, which leave one for a member that is joining.
 constexpr std::array<std::string_view, 6> role_names = {"member", "drained", "leaving",
                                                         "gone",   "joining", "learner"};
-constexpr std::size_t role_of_joining = 4;
+constexpr std::size_t word_of_joining = 4;
 
 bool is_lost_disk(const Placement& place) {
   return place.role == Role::member && place.address.empty() && !place.is_joining;
@@ -45,7 +45,7 @@ std::string line_of(const Placement& place, int form) {
   const std::string word =
       std::to_string(place.node) + " " + std::to_string(place.count) + " " + to_hex(place.store);
   if (form == 1) return "replaced " + word + "\n";
-  const auto role = place.is_joining ? role_of_joining : static_cast<std::size_t>(place.role);
+  const auto role = place.is_joining ? word_of_joining : static_cast<std::size_t>(place.role);
   return "place " + word + " " + std::string{role_names[role]} + " " +
          std::to_string(place.let_go_by) + " " + or_dash(place.address) +
          (form >= 5 ? " " + or_dash(place.zone) : "") + "\n";
@@ -137,7 +137,7 @@ std::optional<Membership> from_text(const std::string& text) {
       if (form >= 5) read_or_dash(lines, one.zone);
       const auto known = number_of(role, role_names);
       if (!known) return std::nullopt;
-      one.is_joining = known == role_of_joining;
+      one.is_joining = known == word_of_joining;
       if (!one.is_joining) one.role = static_cast<Role>(*known);
     }
     if (!lines || !is_place() || one.store == 0 || one.node == 0 || one.node > nodes_max)

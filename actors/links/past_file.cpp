@@ -9,7 +9,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* heading = "usher past 1";
+constexpr const char* past_heading = "usher past 1";
 constexpr const char* start_word = "start";
 constexpr const char* seen_word = "seen";
 
@@ -29,7 +29,7 @@ tl::expected<StorePast, std::string> read_past(const fs::path& data) {
   if (!*text) return past;
   std::istringstream lines{**text};
   std::string word;
-  bool is_right = std::getline(lines, word) && word == heading;
+  bool is_right = std::getline(lines, word) && word == past_heading;
   while (is_right && lines >> word) {
     if (word == start_word) {
       lines >> past.starts.emplace_back();
@@ -46,7 +46,7 @@ tl::expected<StorePast, std::string> read_past(const fs::path& data) {
 
 tl::expected<void, std::string> write_past(const fs::path& data, const StorePast& past) {
   std::ostringstream lines;
-  lines << heading << '\n';
+  lines << past_heading << '\n';
   for (const StorePlace& start : past.starts) lines << start_word << ' ' << start;
   for (const Sighting& sighting : past.seen)
     lines << seen_word << ' ' << sighting.node << ' ' << sighting.replica << ' ' << sighting.place;

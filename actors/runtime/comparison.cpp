@@ -28,7 +28,7 @@ namespace {
 constexpr std::size_t piece_bytes_max = 256 << 10;
 constexpr std::size_t audited_records = 64;  // with each piece
 constexpr DurationMs answer_ms_max = 10'000;
-constexpr const char* reader = "the comparison of nodes";  // takes turns with clients
+constexpr const char* comparing_client = "the comparison of nodes";  // takes turns with clients
 
 template <class T>
 std::string bytes_of(const T& value) {
@@ -88,7 +88,7 @@ void answer_comparison(const Runtime& runtime, const std::string& question, Call
   const auto records = read_all<ComparedRecords>(question);
   if (!records) return done(tl::unexpected(Refusal{Failure::unavailable, 0, {}}));
   Job job;
-  job.client = reader;
+  job.client = comparing_client;
   job.run = [&runtime, records = *records, done = std::move(done)] {
     const bool has_all =
         runtime.journal.shard_end(static_cast<ShardNumber>(records.shard)) >= records.until;
@@ -106,7 +106,7 @@ void Comparison::look(const Runtime& runtime) {
   under_way_ = under_way;
   compare(runtime, under_way);
   Job job;
-  job.client = reader;
+  job.client = comparing_client;
   job.run = [&runtime, under_way, seen = seen_] {
     audit(runtime, *seen);
     return caf::message{};
@@ -144,7 +144,7 @@ void Comparison::compare(const Runtime& runtime, const std::shared_ptr<void>& un
     const Offset from = seen_->next.load(), until = runtime.journal.shard_end(shard_);
     if (runtime.leaders[shard_].load() == runtime.cluster.self && from < until) {
       Job job;
-      job.client = reader;
+      job.client = comparing_client;
       job.run = [&runtime, under_way, seen = seen_,
                  records = ComparedRecords{shard_, from, until}]() mutable {
         const RecordsSum here = sum_here(runtime, records);

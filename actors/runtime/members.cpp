@@ -14,7 +14,7 @@ using consensus::Members;
 constexpr std::uint8_t no_change = 255;  // the members came as a copy
 constexpr std::uint8_t raft_replicates = 1;
 // Whoever lacks no more is given a vote.
-constexpr consensus::Index near_the_end = 256;
+constexpr consensus::Index lack_of_voter_max = 256;
 
 bool has(const std::vector<ReplicaId>& replicas, ReplicaId replica) {
   return std::find(replicas.begin(), replicas.end(), replica) != replicas.end();
@@ -145,7 +145,7 @@ NextChange next_change(const consensus::Progress& progress, const Replicas& want
   for (const Peer& peer : progress.peers) {
     if (!peer.is_learner || !wanted_of(peer).has_vote()) continue;
     // After a broken session raft doubts a replica until the next entry, which may never come.
-    const bool is_near = peer.state == raft_replicates && peer.match + near_the_end >= end;
+    const bool is_near = peer.state == raft_replicates && peer.match + lack_of_voter_max >= end;
     const bool has_caught_up = is_active(peer) && (is_near || peer.match == end);
     if (has_caught_up) return changed(EntryKind::add_voter, peer.replica);
     is_done = false;

@@ -16,7 +16,7 @@ namespace usher {
 namespace {
 
 // A lead is handed to whoever lacks no more than so many entries.
-constexpr consensus::Index near_the_end = 256;
+constexpr consensus::Index lack_of_heir_max = 256;
 // Leads that go home in one look (ReplicaOptions::home_interval): the clients of each wait a
 // moment. So many, or of many shards this part of them: more shards are no more clients.
 constexpr std::size_t moves_min = 4, looks_for_all = 16;
@@ -394,7 +394,7 @@ void Replicator::on(const consensus::Progress& progress) {
   std::tuple<bool, bool, consensus::Index> best_rank;
   for (const auto& peer : progress.peers) {
     const NodeNumber node = node_of(peer.replica);
-    const bool is_behind = peer.match + near_the_end < own;
+    const bool is_behind = peer.match + lack_of_heir_max < own;
     if (is_behind) behind_.insert(peer.replica);
     const bool has_all = !peer.is_learner && !is_behind;
     if (!has_all) lacking_.insert(peer.replica);

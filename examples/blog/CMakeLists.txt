@@ -1,6 +1,7 @@
 # The second application: what it links says what an application needs. It links nothing of the shop.
 add_library(usher_blog STATIC blog.cpp moderator.cpp node.cpp queries.cpp routes.cpp model/blog.cpp)
 target_link_libraries(usher_blog PUBLIC usher_service dep_json dep_crypto)
+usher_unity(usher_blog)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # GCC 12 does not see that a coroutine frame's operator new and delete are a pair.
   target_compile_options(usher_blog PRIVATE -Wno-mismatched-new-delete)

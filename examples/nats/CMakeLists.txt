@@ -11,6 +11,7 @@ if(NATS_HEADERS AND NATS_LIBRARY)
   add_executable(usher-nats audit.cpp bridge.cpp broker.cpp shop.cpp
                  ${CMAKE_SOURCE_DIR}/base/host_port.cpp)
   target_link_libraries(usher-nats PRIVATE usher_flags dep_httplib dep_json dep_cli dep_nats)
+  usher_unity(usher-nats)
   if(NOT USHER_ASAN)  # as the shop has it: half of the time goes to small pieces of memory
     target_link_options(usher-nats PRIVATE -Wl,--no-as-needed)
     target_link_libraries(usher-nats PRIVATE dep_malloc)

@@ -11,8 +11,8 @@ namespace {
 
 constexpr std::size_t doublings_max = 20;
 
-std::string account_name(std::string_view account) { return 'a' + std::string{account}; }
-std::string address_name(std::string_view client) { return 'c' + client_key(client); }
+std::string account_key(std::string_view account) { return 'a' + std::string{account}; }
+std::string address_key(std::string_view client) { return 'c' + client_key(client); }
 std::string pair_name(std::string_view account, std::string_view client) {
   return client_key(client) + ' ' + std::string{account};
 }
@@ -62,7 +62,7 @@ std::optional<int> SignInGuard::pause(std::string_view account, std::string_view
   const std::lock_guard lock{mutex_};
   if (find(friends_, pair_name(account, client)) != nullptr) return std::nullopt;
   TimeMs until = 0;
-  for (const auto& name : {account_name(account), address_name(client)})
+  for (const auto& name : {account_key(account), address_key(client)})
     if (const auto* known = find(failures_, name)) until = std::max(until, known->until);
   if (until <= now) return std::nullopt;
   constexpr DurationMs second = 1'000;
@@ -73,8 +73,8 @@ std::optional<int> SignInGuard::pause(std::string_view account, std::string_view
 bool SignInGuard::count_failure(std::string_view account, std::string_view client, TimeMs now) {
   const std::lock_guard lock{mutex_};
   if (find(friends_, pair_name(account, client)) != nullptr) return false;
-  const std::array counted{std::pair{account_name(account), pauses_.failures_free},
-                           std::pair{address_name(client), pauses_.address_failures_free}};
+  const std::array counted{std::pair{account_key(account), pauses_.failures_free},
+                           std::pair{address_key(client), pauses_.address_failures_free}};
   for (const auto& [name, free] : counted) {
     Failures& failures = get(failures_, name);
     if (failures.count > 0 && now - failures.last > pauses_.forgotten_after_ms) failures.count = 0;

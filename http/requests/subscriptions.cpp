@@ -17,9 +17,9 @@ namespace {
 constexpr std::size_t name_length_max = 64;
 constexpr std::size_t subjects_max = 16;
 constexpr DurationMs second = 1'000;
-constexpr DurationMs day = 86'400'000;
-constexpr DurationMs expires_in_ms = 90 * day;
-constexpr DurationMs expires_in_ms_max = 3'650 * day;
+constexpr DurationMs one_day = 86'400'000;
+constexpr DurationMs expires_in_ms = 90 * one_day;
+constexpr DurationMs expires_in_ms_max = 3'650 * one_day;
 
 Complaint complain(std::string message, std::string_view field,
                    ErrorCode code = code::invalid_subscription) {

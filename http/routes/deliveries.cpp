@@ -25,7 +25,7 @@ namespace {
 
 std::size_t shards_of(const Context& context) { return door_of(context)->shards(); }
 
-void write_event(JsonWriter& json, const Lease& lease, const Currency& currency,
+void write_lease(JsonWriter& json, const Lease& lease, const Currency& currency,
                  std::size_t shards) {
   const auto event = public_event(lease.event, currency);
   json.begin_object().field("lease", text_of(lease.id)).field("id", event_id(shards, lease.event));
@@ -100,7 +100,7 @@ asio::awaitable<Response> post_next(Context& context, const Request& request) {
         json.begin_object();
         json.field("ackWaitMs", batch->state->ack_wait_ms);
         json.key("events").array(batch->state->leases, [&](JsonWriter& each, const Lease& lease) {
-          write_event(each, lease, context.options.currency(), shards);
+          write_lease(each, lease, context.options.currency(), shards);
         });
         json.end_object();
       }));

@@ -22,8 +22,8 @@ namespace {
 constexpr std::size_t charge_bytes_max = 255;
 constexpr std::size_t note_bytes_max = 1'000;
 
-constexpr std::string_view scope = "unsettled";  // of its cursors
-constexpr std::string_view path = "/api/admin/payments/unsettled";
+constexpr std::string_view unsettled_scope = "unsettled";  // of its cursors
+constexpr std::string_view unsettled_path = "/api/admin/payments/unsettled";
 
 std::string_view word_for(Order::PaymentStatus status) {
   switch (status) {
@@ -76,7 +76,7 @@ asio::awaitable<Answered<Page<UnsettledRow>>> unsettled(Market& market, PageRequ
 // The oldest first. A row of the page may show no payment (settled meanwhile) or several.
 asio::awaitable<Response> list_unsettled(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  auto page_request = read_page(request, context.options.pages, scope);
+  auto page_request = read_page(request, context.options.pages, unsettled_scope);
   if (!page_request) co_return problem(page_request.error());
   auto reading = unsettled(context.market, std::move(*page_request));
   const auto page = co_await std::move(reading);
@@ -91,7 +91,8 @@ asio::awaitable<Response> list_unsettled(Context& context, const Request& reques
                                                  *each.second);
                                  });
                                }));
-  add_next_link(response, request, path, scope, page->next, context.options.pages);
+  add_next_link(response, request, unsettled_path, unsettled_scope, page->next,
+                context.options.pages);
   co_return response;
 }
 
@@ -166,7 +167,7 @@ asio::awaitable<Response> post_settlement(Context& context, const Request& reque
 }  // namespace
 
 void add_settlement_routes(Routes& routes) {
-  routes.on("GET", path, list_unsettled)
+  routes.on("GET", unsettled_path, list_unsettled)
       .on("POST", "/api/admin/payments/:id/settle", post_settlement);
 }
 

@@ -144,7 +144,6 @@ asio::awaitable<Response> post_ticket(Context& context, const Request& request) 
 // ---- edits under an Idempotency-Key
 
 constexpr int races_max = 10;  // that one edit may lose
-constexpr Version never = 0;   // no ticket has it
 
 // What a key remembers of an edit: the version that it is made on. What was drawn stays behind
 // that: a repeat may come to the same version, and must not be taken for the first.

@@ -14,7 +14,7 @@
 namespace usher::http {
 namespace {
 
-constexpr std::string_view path = "/api/admin/tokens";
+constexpr std::string_view tokens_path = "/api/admin/tokens";
 
 void write_token(JsonWriter& json, const TokenId& id, const ServiceToken::State& token,
                  std::string_view secret = {}) {
@@ -36,7 +36,7 @@ void write_token(JsonWriter& json, const TokenId& id, const ServiceToken::State&
 asio::awaitable<Response> list_tokens(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   if (!door_of(context)) co_return not_found();
-  auto page_request = read_page(request, context.options.pages, path);
+  auto page_request = read_page(request, context.options.pages, tokens_path);
   if (!page_request) co_return problem(page_request.error());
   auto start = [&context, page = *page_request](Callback<Page<TokenRow>> done) {
     door_of(context)->tokens(page, std::move(done));
@@ -49,7 +49,7 @@ asio::awaitable<Response> list_tokens(Context& context, const Request& request) 
                                    write_token(each, row.id, row.state);
                                  });
                                }));
-  add_next_link(response, request, path, path, page->next, context.options.pages);
+  add_next_link(response, request, tokens_path, tokens_path, page->next, context.options.pages);
   co_return response;
 }
 
@@ -97,8 +97,8 @@ asio::awaitable<Response> delete_token(Context& context, const Request& request)
 }  // namespace
 
 void add_token_routes(Routes& routes) {
-  routes.on("GET", path, list_tokens)
-      .on("POST", path, post_token)
+  routes.on("GET", tokens_path, list_tokens)
+      .on("POST", tokens_path, post_token)
       .on("DELETE", "/api/admin/tokens/:id", delete_token);
 }
 

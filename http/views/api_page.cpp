@@ -74,9 +74,9 @@ std::string text_of(const YAML::Node& node, const char* name) {
   return node[name] && node[name].IsScalar() ? node[name].as<std::string>() : std::string{};
 }
 
-class Page {
+class ApiPageWriter {
  public:
-  explicit Page(const YAML::Node& api) : api_(api) {}
+  explicit ApiPageWriter(const YAML::Node& api) : api_(api) {}
 
   [[nodiscard]] std::string html() {
     const auto info = api_["info"];
@@ -209,8 +209,9 @@ ApiPage api_page(std::string_view openapi_yaml) {
   std::array<unsigned char, SHA256_DIGEST_LENGTH> digest{};
   SHA256(reinterpret_cast<const unsigned char*>(style.data()), style.size(), digest.data());
   const std::string hash = base64({reinterpret_cast<const char*>(digest.data()), digest.size()});
-  return {Page{api}.html(), "default-src 'none'; style-src 'sha256-" + hash +
-                                "'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"};
+  return {ApiPageWriter{api}.html(),
+          "default-src 'none'; style-src 'sha256-" + hash +
+              "'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"};
 }
 
 }  // namespace usher::http

@@ -11,8 +11,6 @@
 namespace usher::http {
 namespace {
 
-constexpr Version never = 0;  // no aggregate that exists has this version
-
 std::string mark_of(History history) { return history == 0 ? "" : '-' + to_hex(history); }
 
 // With the mark of its history or, as people and scripts write it, without one.

@@ -19,6 +19,8 @@ namespace usher::http {
 // ids of that one are given again. 0: no backup ever was.
 using History = std::uint32_t;
 
+inline constexpr Version never = 0;  // no aggregate that exists has this version
+
 // "3" for an aggregate's fourth event. Its JSON is a function of id and version.
 [[nodiscard]] std::string version_etag(Version version);
 // The same for an order; weak while `expiresInMs` runs, because the version stays meanwhile.

@@ -77,7 +77,7 @@ struct OrderShown {
   const Order::Bought& ticket;
 };
 
-void write_order(JsonWriter& json, const OrderShown& order, const Currency& currency) {
+void write_shown(JsonWriter& json, const OrderShown& order, const Currency& currency) {
   json.begin_object();
   json.field("userId", order.buyer.text);
   json.field("status", http::name_of(order.status));
@@ -136,7 +136,7 @@ void write_ticket(JsonWriter& json, const TicketId& id, Version version,
 
 void write_order(JsonWriter& json, const OrderId& id, Version version, const Order::State& order,
                  TimeMs now, const Currency& currency) {
-  write_order(json,
+  write_shown(json,
               OrderShown{id, version, order.buyer, order.status, order.deadline,
                          order.has_ended() ? 0 : order.deadline - now, order.ticket},
               currency);
@@ -144,7 +144,7 @@ void write_order(JsonWriter& json, const OrderId& id, Version version, const Ord
 
 void write_reservation(JsonWriter& json, const Reservation& reservation, TimeMs now,
                        const Currency& currency) {
-  write_order(json,
+  write_shown(json,
               OrderShown{reservation.order, 1, reservation.buyer, Order::Status::created,
                          reservation.deadline, reservation.deadline - now, reservation.ticket},
               currency);

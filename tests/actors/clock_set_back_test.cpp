@@ -6,6 +6,8 @@
 
 #include "tests/support/test_node.hpp"
 
+namespace clock_set_back_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -127,3 +129,5 @@ TEST_CASE("a clock that was set back before a start keeps nobody waiting for its
     }
   }
 }
+
+}  // namespace clock_set_back_test

@@ -15,6 +15,8 @@
 #include "tests/support/other_shards.hpp"
 #include "tests/support/test_node.hpp"
 
+namespace derived_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -457,3 +459,5 @@ TEST_CASE("of events of which one can't be read nothing is made in other shards"
   REQUIRE_FALSE(made.has_value());
   CHECK_MESSAGE(made.error().find("read") != std::string::npos, made.error());
 }
+
+}  // namespace derived_test

@@ -17,6 +17,8 @@
 #include "actors/runtime/worker_pool.hpp"
 #include "tests/support/test_node.hpp"
 
+namespace fair_queue_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -233,3 +235,5 @@ TEST_CASE("whoever was let in by a wrong estimate is refused when he has waited 
   CHECK(made == 1);
   CHECK(node.eventually([&] { return node.gauges().password_queue == 0; }));
 }
+
+}  // namespace fair_queue_test

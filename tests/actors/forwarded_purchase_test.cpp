@@ -16,6 +16,8 @@
 #include "tests/support/memory_links.hpp"
 #include "tests/support/turn_by_turn.hpp"
 
+namespace forwarded_purchase_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -353,3 +355,5 @@ TEST_CASE("an account is read at any node while that is known to lag little, els
   shops.pass(lag_ms);
   CHECK(recent()->state->user == bob);
 }
+
+}  // namespace forwarded_purchase_test

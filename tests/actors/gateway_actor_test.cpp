@@ -16,6 +16,8 @@
 #include "tests/support/test_node.hpp"
 #include "tests/support/turn_by_turn.hpp"
 
+namespace gateway_actor_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -393,3 +395,5 @@ TEST_CASE("what was true of one lead of a shard is refused by another") {
   CHECK(rejection_of(asked_under(epoch)) == Rejection::not_found);
   CHECK(std::get<Failure>(asked_under(epoch + 1).error().why) == Failure::unavailable);
 }
+
+}  // namespace gateway_actor_test

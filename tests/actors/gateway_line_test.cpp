@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+namespace gateway_line_test {
+
 using namespace usher;
 
 namespace {
@@ -97,3 +99,5 @@ TEST_CASE("what is asked under another epoch counts instead: somebody else may h
   line.put(charge('a', /*again=*/true), 3);
   CHECK(line.served() == Names{"again a"});
 }
+
+}  // namespace gateway_line_test

@@ -7,6 +7,8 @@
 #include "actors/runtime/projections/history.hpp"
 #include "tests/support/test_node.hpp"
 
+namespace history_page_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -94,3 +96,5 @@ TEST_CASE("every page of a ticket's history is a piece of the whole, and costs t
       read_history<Ticket>(**journal, shard, node.market().new_ticket_id(), 1'000, limit);
   CHECK(rejection_of(unknown) == Rejection::not_found);
 }
+
+}  // namespace history_page_test

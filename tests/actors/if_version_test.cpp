@@ -6,6 +6,8 @@
 
 #include "tests/support/test_node.hpp"
 
+namespace if_version_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -36,3 +38,5 @@ TEST_CASE("of writes that are based on one version one is accepted, however they
     CHECK(node.get(id)->version == version);
   }
 }
+
+}  // namespace if_version_test

@@ -12,6 +12,8 @@
 #include "actors/market/projections/listings.hpp"
 #include "tests/support/test_node.hpp"
 
+namespace live_reservations_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -404,3 +406,5 @@ TEST_CASE("whoever reads that an order has run out may reserve at once, however 
   CHECK(rejection_of(reserve(60'000).second) == Rejection::too_many_reservations);
   gate.set_value();
 }
+
+}  // namespace live_reservations_test

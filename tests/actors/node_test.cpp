@@ -8,6 +8,8 @@
 #include "actors/runtime/aggregate_actor.hpp"
 #include "tests/support/test_node.hpp"
 
+namespace node_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -447,3 +449,5 @@ TEST_CASE_TEMPLATE("given an aggregate in memory, then it takes no more than it 
                    Order) {
   CHECK(sizeof(caf::actor_storage<typename AggregateHost<A>::Self>) <= 1280);
 }
+
+}  // namespace node_test

@@ -18,6 +18,8 @@
 #include "persistence/memory_store.hpp"
 #include "tests/support/counting_store.hpp"
 
+namespace page_cost_test {
+
 using namespace usher;
 using usher::testing::CountingStore;
 
@@ -198,3 +200,5 @@ TEST_CASE("every page of the feed costs what the first one does: polls, streams,
     CHECK(visits(end / 100 * percent) <= first + small_constant);
   }
 }
+
+}  // namespace page_cost_test

@@ -12,6 +12,8 @@
 #include "actors/runtime/messages.hpp"
 #include "tests/support/test_node.hpp"
 
+namespace payments_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -741,3 +743,5 @@ TEST_CASE("an exception behind a durable event asks for a restart, and nobody he
   CHECK(std::get<Failure>(outcome.error().why) == Failure::unknown);
   CHECK(shop.node.eventually([&] { return shop.node.gauges().actor_failed.load(); }));
 }
+
+}  // namespace payments_test

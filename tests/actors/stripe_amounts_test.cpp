@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+namespace stripe_amounts_test {
+
 using namespace usher;
 
 namespace {
@@ -37,3 +39,5 @@ TEST_CASE("limits are in the currency's own unit") {
   CHECK(limits("kwd") == AmountLimits{Money{10}, Money{99'999'990}, 10});
   CHECK(limits("mga") == AmountLimits{Money{100}, Money{9'999'999'900}, 100});
 }
+
+}  // namespace stripe_amounts_test

@@ -11,6 +11,8 @@
 #include "actors/market/domain/decline.hpp"
 #include "tests/support/dice.hpp"
 
+namespace stripe_answers_test {
+
 using namespace usher;
 
 namespace {
@@ -399,3 +401,5 @@ TEST_CASE("what the gateway knows of its charges is found by the payment") {
   CHECK(page.has_more);
   CHECK(page.last_id == "ch_9");
 }
+
+}  // namespace stripe_answers_test

@@ -16,6 +16,8 @@
 #include "tests/support/eventually.hpp"
 #include "tests/support/kept_port.hpp"
 
+namespace stripe_gateway_test {
+
 using namespace usher;
 using usher::testing::eventually;
 using usher::testing::KeptPort;
@@ -391,3 +393,5 @@ TEST_CASE("over TLS the certificate is verified before anything is said") {
   CHECK(charge_id(make_stripe_gateway(options)->charge(ten_dollars)) == "ch_1");
   CHECK(stripe.asked().size() == 1);
 }
+
+}  // namespace stripe_gateway_test

@@ -4,6 +4,8 @@
 
 #include <unordered_set>
 
+namespace byte_id_test {
+
 using namespace usher;
 
 TEST_CASE("an id of few bytes begins with its slot, and is two hex digits a byte") {
@@ -39,3 +41,5 @@ TEST_CASE("there is one id of no bytes") {
   CHECK(ByteId<0>::parse("") == ByteId<0>{});
   CHECK(std::unordered_set<ByteId<0>>{{}, {}}.size() == 1);
 }
+
+}  // namespace byte_id_test

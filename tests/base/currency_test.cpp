@@ -2,6 +2,8 @@
 
 #include <doctest/doctest.h>
 
+namespace currency_test {
+
 using namespace usher;
 
 TEST_CASE("a currency has the decimals of ISO 4217") {
@@ -31,3 +33,5 @@ TEST_CASE("what nobody pays in is no currency") {
     CHECK(find_currency(code) == nullptr);
   }
 }
+
+}  // namespace currency_test

@@ -4,6 +4,8 @@
 
 #include <string>
 
+namespace hex_test {
+
 using namespace usher;
 using namespace std::string_literals;
 
@@ -26,3 +28,5 @@ TEST_CASE("what is no hex is not read") {
     CHECK_FALSE(from_hex(text).has_value());
   }
 }
+
+}  // namespace hex_test

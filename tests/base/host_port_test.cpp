@@ -4,6 +4,8 @@
 
 #include <string>
 
+namespace host_port_test {
+
 using namespace usher;
 using namespace std::string_literals;
 
@@ -44,3 +46,5 @@ TEST_CASE("people leave the scheme out, write it in capitals, and end with a sla
   CHECK(completed_url("shop.example:3000") == "http://shop.example:3000");
   CHECK(completed_url("HTTPS://Shop.example//") == "https://Shop.example");
 }
+
+}  // namespace host_port_test

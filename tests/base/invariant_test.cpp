@@ -14,6 +14,8 @@
 
 #include "base/log/log.hpp"
 
+namespace invariant_test {
+
 using namespace usher;
 using Json = nlohmann::json;
 
@@ -112,3 +114,5 @@ TEST_CASE("what holds costs no word") {
   CHECK(ended.signal == 0);
   CHECK(ended.lines.empty());
 }
+
+}  // namespace invariant_test

@@ -13,6 +13,8 @@
 
 #include "tests/support/eventually.hpp"
 
+namespace log_test {
+
 using namespace usher;
 using Json = nlohmann::json;
 
@@ -136,3 +138,5 @@ TEST_CASE("a full disk keeps nobody from ending") {
   log::stop(hour_ms);  // at once, or this test has no end
   CHECK(file.text().size() == room);
 }
+
+}  // namespace log_test

@@ -6,6 +6,8 @@
 #include <cstdio>
 #include <string>
 
+namespace read_file_test {
+
 using usher::read_file;
 
 TEST_CASE("a file is read as a whole, or not at all") {
@@ -26,3 +28,5 @@ TEST_CASE("a file that can't be read is an error that says why") {
   CHECK(read_file("/").error() == std::errc::is_a_directory);
   CHECK(read_file("/proc/self/mem").error() == std::errc::io_error);  // as of a bad sector
 }
+
+}  // namespace read_file_test

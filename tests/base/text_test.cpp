@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+namespace text_test {
+
 using namespace usher;
 
 namespace {
@@ -192,3 +194,5 @@ TEST_CASE("characters are named as documents name them") {
   CHECK(code_point_name(0x1F3AB) == "U+1F3AB");
   CHECK(code_point_name(0x10FFFF) == "U+10FFFF");
 }
+
+}  // namespace text_test

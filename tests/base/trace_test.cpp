@@ -9,6 +9,8 @@
 #include "base/log/kept_lines.hpp"
 #include "base/log/log.hpp"
 
+namespace trace_test {
+
 using namespace usher;
 
 namespace {
@@ -111,3 +113,5 @@ TEST_CASE("a node remembers its newest lines about requests, and so many of one 
   CHECK(lines.back().text == "last");
   CHECK(lines.front().text == std::to_string(log::kept_lines_max - log::told_lines_max + 1));
 }
+
+}  // namespace trace_test

@@ -2,6 +2,7 @@
 add_executable(blog_tests rules_test.cpp queries_test.cpp golden_test.cpp sim_test.cpp
                $<TARGET_OBJECTS:usher_test_main>)
 target_link_libraries(blog_tests PRIVATE usher_blog usher_sim_world dep_doctest)
+usher_unity(blog_tests)
 add_test(NAME blog COMMAND blog_tests)
 set_tests_properties(blog PROPERTIES TIMEOUT 300)
 
@@ -10,6 +11,7 @@ add_executable(blog_served_tests contract_test.cpp moderation_test.cpp
 target_link_libraries(blog_served_tests PRIVATE usher_integration_support dep_doctest)
 target_compile_definitions(blog_served_tests PRIVATE USHER_BLOG_BIN="$<TARGET_FILE:usher-blog>")
 add_dependencies(blog_served_tests usher-blog)
+usher_unity(blog_served_tests)
 add_test(NAME blog_served COMMAND blog_served_tests)
 set_tests_properties(blog_served PROPERTIES TIMEOUT 300)
 

@@ -7,6 +7,8 @@
 
 #include "tests/blog/support/blog_process.hpp"
 
+namespace contract_test {
+
 using namespace usher::blog_test;
 using usher::integration::Errors;
 
@@ -422,3 +424,5 @@ TEST_CASE("who has seen what an older copy of the blog does not have is told to 
   write(blog, "Another");  // which has its number now
   CHECK(read(blog, last_id, "event: reset").find("event: reset") != std::string::npos);
 }
+
+}  // namespace contract_test

@@ -10,6 +10,8 @@
 #include "examples/blog/codec.hpp"
 #include "tests/support/source_folder.hpp"
 
+namespace golden_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -60,3 +62,5 @@ TEST_CASE("every command of the blog is written and read as its golden file says
         OutsideEvents::Keep{"Outside", R"({"a":1})"});
   check_all_read(folder / "commands", read);
 }
+
+}  // namespace golden_test

@@ -10,6 +10,8 @@
 
 #include "tests/blog/support/blog_process.hpp"
 
+namespace moderation_test {
+
 using namespace usher::blog_test;
 
 namespace {
@@ -245,3 +247,5 @@ wait $blog || exit 1
   CHECK(std::system(command.c_str()) == 0);
   CHECK(run_blog("verify", folder / "data") == 0);
 }
+
+}  // namespace moderation_test

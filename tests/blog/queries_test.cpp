@@ -11,6 +11,8 @@
 #include "examples/blog/node.hpp"
 #include "persistence/memory_store.hpp"
 
+namespace queries_test {
+
 using namespace usher;
 
 namespace {
@@ -144,3 +146,5 @@ TEST_CASE("the blog's directory is refused by another application, and another's
   REQUIRE(Journal::open(shop, journal_options(clock, "tickets")).has_value());
   CHECK_FALSE(Journal::open(shop, journal_options(clock)).has_value());
 }
+
+}  // namespace queries_test

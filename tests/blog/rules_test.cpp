@@ -5,6 +5,8 @@
 #include "examples/blog/moderator.hpp"
 #include "tests/support/aggregate_spec.hpp"
 
+namespace rules_test {
+
 using namespace usher;
 using usher::test::given;
 using usher::test::given_nothing;
@@ -153,3 +155,5 @@ TEST_CASE("a post's row stands right before those of its comments, and no key be
   CHECK(post_prefix(post, at_us) + behind_a_post < next);
   CHECK_FALSE(of_comment.starts_with(first));
 }
+
+}  // namespace rules_test

@@ -12,6 +12,8 @@
 #include "persistence/verify.hpp"
 #include "tests/sim/world.hpp"
 
+namespace sim_test {
+
 using namespace usher;
 
 namespace {
@@ -250,3 +252,5 @@ TEST_CASE("the same seed is the same run") {
   CHECK(hash_of(7) == hash_of(7));
   CHECK(hash_of(7) != hash_of(8));
 }
+
+}  // namespace sim_test

@@ -8,6 +8,8 @@
 #include <fstream>
 #include <string>
 
+namespace certificate_test {
+
 using usher::cli::end_of_certificate;
 
 namespace {
@@ -39,3 +41,5 @@ TEST_CASE("a certificate says when it ends; what is none has no end") {
   std::filesystem::remove(file);
   CHECK(end_of_certificate(file) == 0);
 }
+
+}  // namespace certificate_test

@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+namespace goal_test {
+
 using usher::cli::ClusterSeen;
 using usher::cli::Goal;
 using Kind = Goal::Kind;
@@ -57,3 +59,5 @@ TEST_CASE("a node has gone when it is shown no longer, or has ended while it was
   seen.nodes.pop_back();
   CHECK(other.what_is_left(seen) == "");
 }
+
+}  // namespace goal_test

@@ -4,6 +4,8 @@
 
 #include "cli/settings.hpp"
 
+namespace options_test {
+
 using namespace usher;
 
 TEST_CASE("the options' defaults are those of the settings") {
@@ -31,3 +33,5 @@ TEST_CASE("the figures are everybody's, unless the settings keep them for the op
   config.api.metrics_public = false;
   CHECK_FALSE(cli::route_options(config, Secrets{}, "key", {}).metrics_are_public);
 }
+
+}  // namespace options_test

@@ -7,6 +7,8 @@
 #include "persistence/memory_store.hpp"
 #include "tests/support/source_folder.hpp"
 
+namespace prices_test {
+
 using namespace usher;
 
 namespace {
@@ -80,3 +82,5 @@ TEST_CASE("a directory from before there were labels holds hundredths, so it ope
   options.label = cli::label_of(eur);
   CHECK_FALSE(Journal::open(store, options));
 }
+
+}  // namespace prices_test

@@ -8,6 +8,8 @@
 #include "actors/market/codec/event_codec.hpp"
 #include "tests/support/test_node.hpp"
 
+namespace sales_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -61,3 +63,5 @@ TEST_CASE("sales, expiries, refusals: as many as the journal's events come to") 
   CHECK(sales.payments_refunded == 0);
   CHECK(sales.accounts == 1);
 }
+
+}  // namespace sales_test

@@ -7,6 +7,8 @@
 #include "actors/links/greeting.hpp"
 #include "config/settings.hpp"
 
+namespace told_settings_test {
+
 using namespace usher;
 
 namespace {
@@ -29,3 +31,5 @@ TEST_CASE("a node tells what its answers depend on, and not how large its machin
     CHECK(heard_of(key, 3).empty());
   CHECK(heard_of("limits.connections_max", 300).empty());
 }
+
+}  // namespace told_settings_test

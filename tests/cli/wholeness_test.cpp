@@ -4,6 +4,8 @@
 
 #include <doctest/doctest.h>
 
+namespace wholeness_test {
+
 using usher::cli::cluster_in;
 using usher::cli::ClusterSeen;
 using usher::cli::host_of;
@@ -101,3 +103,5 @@ TEST_CASE("an answer that is no cluster is none") {
   for (const char* other : {"", "[]", "{}", R"({"shards":"64"})", R"({"shards":64,"nodes":[{}]})"})
     CHECK_FALSE(cluster_in(other).has_value());
 }
+
+}  // namespace wholeness_test

@@ -7,6 +7,8 @@
 
 #include "tests/codec/random_values.hpp"
 
+namespace event_codec_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -128,3 +130,5 @@ TEST_CASE("a forged length or count asks for no memory") {
   CHECK(decode_event<Ticket>(1, 1, "\xFF\xFF\xFF\xFF\xFF\xFF\xFF\xFF\xFF\x01").error() ==
         CodecError::malformed);
 }
+
+}  // namespace event_codec_test

@@ -13,6 +13,8 @@
 #include "tests/codec/samples.hpp"
 #include "tests/support/source_folder.hpp"
 
+namespace golden_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -81,3 +83,5 @@ TEST_CASE("every command is written and read as its golden files say") {
   });
   check_all_read(golden_folder / "commands", read);
 }
+
+}  // namespace golden_test

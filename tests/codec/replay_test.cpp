@@ -3,6 +3,8 @@
 #include "actors/market/codec/event_codec.hpp"
 #include "tests/domain/random_walk.hpp"
 
+namespace replay_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -50,3 +52,5 @@ TEST_CASE("an order that is replayed after every event equals the live one") {
     walk_order(seed, 300, [&](const Step<Order>& step) { replayed.see(step); });
   }
 }
+
+}  // namespace replay_test

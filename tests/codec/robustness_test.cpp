@@ -4,6 +4,8 @@
 
 #include "tests/codec/random_values.hpp"
 
+namespace robustness_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -124,3 +126,5 @@ TEST_CASE_TEMPLATE("any command comes back as it was, and damaged it is refused 
   CHECK(read > 100);
   CHECK(refused > 1'000);
 }
+
+}  // namespace robustness_test

@@ -4,6 +4,8 @@
 #include "actors/market/codec/event_codec.hpp"
 #include "tests/codec/random_values.hpp"
 
+namespace stream_names_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -59,3 +61,5 @@ TEST_CASE("a thing's slot comes from its key; an order has the slot of its ticke
   CHECK(slot_of(Email{"foobar"}) == (0xBF9C ^ 0xF968));
   CHECK(slot_of(RequestKeyId{{0xBE, 0xEF, 1, 2}}) == 0xBEEF);
 }
+
+}  // namespace stream_names_test

@@ -9,6 +9,8 @@
 #include <string>
 #include <vector>
 
+namespace config_test {
+
 using namespace usher;
 
 namespace {
@@ -461,3 +463,5 @@ TEST_CASE("a file of a megabyte that goes as deep as it can is an error, not a c
   for (const std::string& text : {dotted + "a=1", "a=" + arrays, "a=" + tables, dotted_table + "]"})
     CHECK_FALSE(parse_config(text, "deep.toml").has_value());
 }
+
+}  // namespace config_test

@@ -12,6 +12,8 @@
 
 #include "tests/support/source_folder.hpp"
 
+namespace consumed_test {
+
 namespace {
 
 namespace fs = std::filesystem;
@@ -67,3 +69,5 @@ TEST_CASE("every setting is read by the program") {
   }
   CHECK_FALSE(read.contains("limits.no_such_setting"));
 }
+
+}  // namespace consumed_test

@@ -13,6 +13,8 @@
 #include "config/settings.hpp"
 #include "tests/support/source_folder.hpp"
 
+namespace profiles_test {
+
 using namespace usher;
 
 namespace {
@@ -143,3 +145,5 @@ TEST_CASE("the production profile passes --production, and has long passwords") 
   CHECK(check_secrets(production, secrets, /*production=*/true).empty());
   CHECK_FALSE(check_secrets(production, {}, true).empty());
 }
+
+}  // namespace profiles_test

@@ -8,6 +8,8 @@
 #include <fstream>
 #include <string>
 
+namespace sizing_test {
+
 using namespace usher;
 
 namespace {
@@ -203,3 +205,5 @@ TEST_CASE("threads go by the processors that the process may use") {
   CHECK(as_set.server.io_threads == 3);
   CHECK(as_set.actors.scheduler_threads == 5);
 }
+
+}  // namespace sizing_test

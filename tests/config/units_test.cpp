@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+namespace units_test {
+
 using namespace usher;
 
 TEST_CASE("a duration is a whole number and a unit") {
@@ -64,3 +66,5 @@ TEST_CASE("what is written can be read back") {
     CHECK(parse_size_bytes(size_text(value)) == value);
   }
 }
+
+}  // namespace units_test

@@ -2,6 +2,7 @@
 # raft's library is left out where it can't be built.
 add_library(usher_consensus_simulation STATIC campaign.cpp cluster.cpp node.cpp scenes.cpp
             weather.cpp)
+usher_unity(usher_consensus_simulation)
 target_link_libraries(usher_consensus_simulation PUBLIC usher_consensus)
 
 add_executable(consensus_tests bytes_test.cpp factory_test.cpp message_test.cpp solo_test.cpp

@@ -10,6 +10,8 @@
 #include "actors/runtime/codec/forms.hpp"
 #include "base/bytes.hpp"
 
+namespace codec_test {
+
 using namespace usher;
 
 namespace {
@@ -93,3 +95,5 @@ TEST_CASE("a subscription's member is asked for by its subscription's name") {
   CHECK_FALSE(key_of<Subscription>("dmailer/new"));
   CHECK(slot_of(id) == slot_of(SubscriptionId{"mailer", "new"}));
 }
+
+}  // namespace codec_test

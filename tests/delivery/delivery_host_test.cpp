@@ -13,6 +13,8 @@
 #include "actors/runtime/messages.hpp"
 #include "tests/support/test_node.hpp"
 
+namespace delivery_host_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -72,3 +74,5 @@ TEST_CASE("given nobody says how a subscription stands, then whoever asks hears 
   caf::anon_send(host, Notice{Farewell{}});
   shard->receive([](const Gone<Delivery>&) {});
 }
+
+}  // namespace delivery_host_test

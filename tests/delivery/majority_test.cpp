@@ -17,6 +17,8 @@
 #include "tests/support/fickle_core.hpp"
 #include "tests/support/turn_by_turn.hpp"
 
+namespace majority_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -222,3 +224,5 @@ TEST_CASE("given as many dead letters as there may be, then what fails goes on t
   REQUIRE(done->front().has_value());
   CHECK(done->front()->state->refused.empty());
 }
+
+}  // namespace majority_test

@@ -18,6 +18,8 @@
 #include "tests/support/other_shards.hpp"
 #include "tests/support/test_node.hpp"
 
+namespace subscriptions_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -628,3 +630,5 @@ TEST_CASE("in other shards a subscription goes on where it was, and has its dead
   CHECK(stream_of(created->id) == dead);
   CHECK(tell(node, Subscription::Settle{letters[0].letter.shard, letters[0].letter.place}));
 }
+
+}  // namespace subscriptions_test

@@ -4,6 +4,8 @@
 
 #include <doctest/doctest.h>
 
+namespace webhook_pace_test {
+
 using namespace usher;
 
 namespace {
@@ -77,3 +79,5 @@ TEST_CASE("what a server wishes is kept, and another server starts afresh") {
   CHECK(server.room() == 0);
   CHECK(server.pace.room(at_once, server.now + 1'000) > 0);
 }
+
+}  // namespace webhook_pace_test

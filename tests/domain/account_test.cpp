@@ -4,6 +4,8 @@
 #include "tests/domain/examples.hpp"
 #include "tests/support/aggregate_spec.hpp"
 
+namespace account_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -56,3 +58,5 @@ TEST_CASE("nobody signs out somebody else, or where there is no account") {
       .when(Account::SignOut{eve, 0}, 2'000)
       .then_rejected(Rejection::not_found);
 }
+
+}  // namespace account_test

@@ -6,6 +6,8 @@
 #include <random>
 #include <string>
 
+namespace ids_test {
+
 using namespace usher;
 
 TEST_CASE("an id shows its seconds, its slot and its random part, in this order") {
@@ -97,3 +99,5 @@ TEST_CASE("texts spread over all slots") {
     CHECK(accounts < 2'000);
   }
 }
+
+}  // namespace ids_test

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+namespace money_test {
+
 using namespace usher;
 
 namespace {
@@ -166,3 +168,5 @@ TEST_CASE("what is written is read again, whatever the decimals") {
       CHECK(parse_money(to_decimal(Money{-minor}, currency), currency) == Money{-minor});
     }
 }
+
+}  // namespace money_test

@@ -3,6 +3,8 @@
 #include "tests/domain/order_examples.hpp"
 #include "tests/support/aggregate_spec.hpp"
 
+namespace order_ending_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -90,3 +92,5 @@ TEST_CASE("an order that has not ended has nothing to tell") {
   for (const auto& order : {order_created, order_awaiting, order_declined})
     order.when(Order::Remind{ReminderName::tell_ticket}, deadline + 1).then_nothing();
 }
+
+}  // namespace order_ending_test

@@ -6,6 +6,8 @@
 #include "tests/domain/order_examples.hpp"
 #include "tests/support/aggregate_spec.hpp"
 
+namespace order_operator_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -157,3 +159,5 @@ TEST_CASE(
     order.when(other, 9'000).then_rejected(Rejection::payment_settled);
   }
 }
+
+}  // namespace order_operator_test

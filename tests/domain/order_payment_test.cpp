@@ -3,6 +3,8 @@
 #include "tests/domain/order_examples.hpp"
 #include "tests/support/aggregate_spec.hpp"
 
+namespace order_payment_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -214,3 +216,5 @@ TEST_CASE("a refund is settled once, and only when it is due") {
     order.when(Order::Remind{ReminderName::refund}, 9'000).then_nothing();
   }
 }
+
+}  // namespace order_payment_test

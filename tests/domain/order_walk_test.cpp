@@ -6,6 +6,8 @@
 
 #include "tests/domain/random_walk.hpp"
 
+namespace order_walk_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -255,3 +257,5 @@ TEST_CASE("an order keeps its invariants under any commands, and does what the m
     CHECK(answers[word] > 20);
   }
 }
+
+}  // namespace order_walk_test

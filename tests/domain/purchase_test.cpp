@@ -3,6 +3,8 @@
 #include "tests/domain/examples.hpp"
 #include "tests/support/aggregate_spec.hpp"
 
+namespace purchase_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -24,3 +26,5 @@ TEST_CASE("the hold and its order have one deadline") {
   CHECK(held.hold->deadline == order.state().deadline);
   order.then_reminders({{ReminderName::expire, 2'500}});
 }
+
+}  // namespace purchase_test

@@ -46,13 +46,13 @@ void walk(std::optional<typename A::State> state, int steps, NextCommand next_co
 inline Ticket::Command any_ticket_command(Dice& dice) {
   static const std::vector<UserId> people{alice, bob, eve};
   static const std::vector<OrderId> orders{bobs_order, eves_order, OrderId::mint(0, slot, 9)};
-  const Money price{dice.between(1, 3) * 500};
+  const Money asked{dice.between(1, 3) * 500};
   switch (dice.below(6)) {
     case 0:
-      return Ticket::Create{{dice.any_of(people), "first", price}};
+      return Ticket::Create{{dice.any_of(people), "first", asked}};
     case 1:
     case 2:
-      return Ticket::Edit{dice.any_of(people), dice.one_in(2) ? "first" : "second", price};
+      return Ticket::Edit{dice.any_of(people), dice.one_in(2) ? "first" : "second", asked};
     case 3:
       return Ticket::Reserve{dice.any_of(orders), dice.any_of(people), dice.between(1, 100)};
     case 4:

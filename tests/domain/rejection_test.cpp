@@ -4,6 +4,8 @@
 
 #include <set>
 
+namespace rejection_test {
+
 using namespace usher;
 
 TEST_CASE("every rejection has a name of its own") {
@@ -16,3 +18,5 @@ TEST_CASE("every rejection has a name of its own") {
   CHECK(name_of(Rejection::not_found) == "not_found");
   CHECK(name_of(Rejection::key_reused) == "key_reused");
 }
+
+}  // namespace rejection_test

@@ -3,6 +3,8 @@
 
 #include "tests/support/aggregate_spec.hpp"
 
+namespace request_key_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -34,3 +36,5 @@ TEST_CASE("another request under the same key is refused") {
   claimed.when(RequestKey::Claim{other_body, first_id}, 2'000)
       .then_rejected(rejections::key_reused);
 }
+
+}  // namespace request_key_test

@@ -3,6 +3,8 @@
 
 #include "tests/support/aggregate_spec.hpp"
 
+namespace service_token_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -39,3 +41,5 @@ TEST_CASE("nobody revokes a token that there is not") {
       .when(ServiceToken::Revoke{}, 100)
       .then_rejected(Rejection::not_found);
 }
+
+}  // namespace service_token_test

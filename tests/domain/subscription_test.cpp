@@ -4,6 +4,8 @@
 #include "actors/market/domain/subject.hpp"
 #include "tests/support/aggregate_spec.hpp"
 
+namespace subscription_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -168,3 +170,5 @@ TEST_CASE("a webhook that wants no more is sent nothing until it is put again") 
       .then({Subscription::Changed{tickets, end}});
   CHECK(stopped.and_then({Subscription::Changed{tickets, end}}).state().stopped.empty());
 }
+
+}  // namespace subscription_test

@@ -4,6 +4,8 @@
 #include "tests/domain/examples.hpp"
 #include "tests/support/aggregate_spec.hpp"
 
+namespace ticket_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -152,3 +154,5 @@ TEST_CASE("T3: a sold ticket never changes again") {
 TEST_CASE("a ticket wants no reminder: the deadline of a hold is the order's business") {
   for (const auto& ticket : {for_sale, held, freed, gone}) ticket.then_reminders({});
 }
+
+}  // namespace ticket_test

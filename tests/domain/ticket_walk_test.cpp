@@ -3,6 +3,8 @@
 
 #include "tests/domain/random_walk.hpp"
 
+namespace ticket_walk_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -104,3 +106,5 @@ TEST_CASE("a ticket keeps its invariants under any commands, and does what the m
   CHECK(rejections > 1'000);
   CHECK(retries > 1'000);
 }
+
+}  // namespace ticket_walk_test

@@ -11,6 +11,8 @@
 #include "http/front/base64.hpp"
 #include "http/requests/token_cache.hpp"
 
+namespace auth_test {
+
 using namespace usher;
 using namespace usher::http;
 
@@ -375,3 +377,5 @@ TEST_CASE("the token cache keeps those that are used, and no more than it may") 
   CHECK_FALSE(holds("once 50"));
   CHECK_FALSE(holds("never"));
 }
+
+}  // namespace auth_test

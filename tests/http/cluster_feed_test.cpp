@@ -6,6 +6,8 @@
 #include "tests/support/api_client.hpp"
 #include "tests/support/test_node.hpp"
 
+namespace cluster_feed_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -89,3 +91,5 @@ TEST_CASE("who polls a node among others sees no orders but his own") {
   CHECK(count_orders(one.poll_all("eve", 100)) == 2);
   CHECK(count_orders(one.poll_all("ada", 100)) == 0);
 }
+
+}  // namespace cluster_feed_test

@@ -7,7 +7,7 @@
 
 #include "tests/http/stream_hub.hpp"
 
-namespace usher::http {
+namespace usher::http::event_crowds_test {
 namespace {
 
 using namespace stream_testing;
@@ -153,4 +153,4 @@ TEST_CASE("a crowd that is far behind has few turns at the readers") {
 }
 
 }  // namespace
-}  // namespace usher::http
+}  // namespace usher::http::event_crowds_test

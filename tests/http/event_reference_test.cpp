@@ -11,6 +11,8 @@
 #include "tests/support/dice.hpp"
 #include "tests/support/source_folder.hpp"
 
+namespace event_reference_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -168,3 +170,5 @@ TEST_CASE("who takes version n only after n-1 never waits, in 10,000 histories")
     CHECK(told[std::string{subject}] > 1'000);  // or nothing was shown about it
   }
 }
+
+}  // namespace event_reference_test

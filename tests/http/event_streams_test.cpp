@@ -10,7 +10,7 @@
 #include "tests/fuzz/framing_property.hpp"
 #include "tests/http/stream_hub.hpp"
 
-namespace usher::http {
+namespace usher::http::event_streams_test {
 namespace {
 
 using namespace stream_testing;
@@ -573,4 +573,4 @@ TEST_CASE("replay and live join without a gap and without a repeat: seeded sched
 }
 
 }  // namespace
-}  // namespace usher::http
+}  // namespace usher::http::event_streams_test

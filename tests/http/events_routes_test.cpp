@@ -4,6 +4,8 @@
 #include "service/feed_names.hpp"
 #include "tests/support/api_client.hpp"
 
+namespace events_routes_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -293,3 +295,5 @@ TEST_CASE("the feed takes subjects, as an array, as a stream, and in the link to
   CHECK(api.get("/api/events?subjects=*", {as_array}).errors() ==
         Errors{"There is no parameter subjects (subjects)"});
 }
+
+}  // namespace events_routes_test

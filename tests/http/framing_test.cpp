@@ -6,7 +6,7 @@
 
 #include "tests/fuzz/framing_property.hpp"
 
-namespace usher::http {
+namespace usher::http::framing_test {
 namespace {
 
 using testing::FramingResult;
@@ -385,4 +385,4 @@ TEST_CASE("the result does not depend on how the bytes are split: seeded inputs"
 }
 
 }  // namespace
-}  // namespace usher::http
+}  // namespace usher::http::framing_test

@@ -3,7 +3,7 @@
 
 #include "tests/http/test_front.hpp"
 
-namespace usher::http {
+namespace usher::http::front_http_test {
 namespace {
 
 using testing::TestFront;
@@ -379,4 +379,4 @@ TEST_CASE("many connections on several threads each get their own answers") {
 }
 
 }  // namespace
-}  // namespace usher::http
+}  // namespace usher::http::front_http_test

@@ -4,7 +4,7 @@
 
 #include "tests/http/test_front.hpp"
 
-namespace usher::http {
+namespace usher::http::front_limits_test {
 namespace {
 
 using testing::get_wait;
@@ -393,4 +393,4 @@ TEST_CASE("without a free file descriptor accepting pauses, and goes on when the
 }
 
 }  // namespace
-}  // namespace usher::http
+}  // namespace usher::http::front_limits_test

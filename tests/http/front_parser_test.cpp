@@ -10,7 +10,7 @@
 #include "http/front/parser.hpp"
 #include "tests/fuzz/framing_property.hpp"
 
-namespace usher::http {
+namespace usher::http::front_parser_test {
 namespace {
 
 tl::expected<Request, std::string> parse(std::string_view bytes) {
@@ -172,4 +172,4 @@ TEST_CASE("cpp-httplib understands the same requests: seeded") {
 }
 
 }  // namespace
-}  // namespace usher::http
+}  // namespace usher::http::front_parser_test

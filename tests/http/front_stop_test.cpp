@@ -6,7 +6,7 @@
 
 #include "tests/http/test_front.hpp"
 
-namespace usher::http {
+namespace usher::http::front_stop_test {
 namespace {
 
 using testing::get_wait;
@@ -226,4 +226,4 @@ TEST_CASE("a socket of the service manager without addresses is refused in words
 }
 
 }  // namespace
-}  // namespace usher::http
+}  // namespace usher::http::front_stop_test

@@ -6,7 +6,7 @@
 
 #include "tests/http/test_front.hpp"
 
-namespace usher::http {
+namespace usher::http::front_streams_test {
 namespace {
 
 using testing::RawClient;
@@ -265,4 +265,4 @@ TEST_CASE("streams end on stop, after what was published, with a hint when to co
 }
 
 }  // namespace
-}  // namespace usher::http
+}  // namespace usher::http::front_streams_test

@@ -17,7 +17,7 @@
 
 #include "tests/http/test_front.hpp"
 
-namespace usher::http {
+namespace usher::http::front_tls_test {
 namespace {
 
 using testing::RawClient;
@@ -361,4 +361,4 @@ TEST_CASE("an event stream runs over TLS, and ends with the front") {
 }
 
 }  // namespace
-}  // namespace usher::http
+}  // namespace usher::http::front_tls_test

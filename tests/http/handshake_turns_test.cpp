@@ -7,6 +7,8 @@
 
 #include "http/front/turns.hpp"
 
+namespace handshake_turns_test {
+
 using namespace usher::http;
 
 namespace {
@@ -68,3 +70,5 @@ TEST_CASE("handshakes: whoever gives up, or is sent away, is granted nothing") {
   CHECK_FALSE(sent_away.granted);
   CHECK(queue.turns.try_begin("d"));
 }
+
+}  // namespace handshake_turns_test

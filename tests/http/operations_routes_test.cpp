@@ -12,6 +12,8 @@
 #include "tests/support/api_client.hpp"
 #include "tests/support/source_folder.hpp"
 
+namespace operations_routes_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -505,3 +507,5 @@ TEST_CASE("a stream is counted by what the front says of it, once it does") {
   CHECK(counted("200"));
   CHECK(counted("503"));
 }
+
+}  // namespace operations_routes_test

@@ -1,6 +1,8 @@
 // docs/contract.md, section 2, orders, and what section 6 adds to them.
 #include "tests/support/api_client.hpp"
 
+namespace orders_routes_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -276,3 +278,5 @@ TEST_CASE("each failure of the market is 503 with Retry-After") {
   }
   CHECK(api.get("/api/tickets").json().size() == 1);
 }
+
+}  // namespace orders_routes_test

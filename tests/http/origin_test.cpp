@@ -5,6 +5,8 @@
 
 #include "tests/support/api_client.hpp"
 
+namespace origin_test {
+
 using namespace usher;
 using namespace usher::http;
 using namespace usher::test;
@@ -148,3 +150,5 @@ TEST_CASE("in the course profile pages of any site may act") {
   CHECK(api.post("/api/users/signup", ada, {host, {"Origin", "https://evil.example"}}).status ==
         201);
 }
+
+}  // namespace origin_test

@@ -7,6 +7,8 @@
 #include "tests/support/api_client.hpp"
 #include "tests/support/source_folder.hpp"
 
+namespace payments_routes_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -196,3 +198,5 @@ TEST_CASE("a payment waits for its outcome longer than other questions for their
   api.pay("bob", order);
   CHECK(api.market.deadlines.back() == api.market.clock + 30'000);
 }
+
+}  // namespace payments_routes_test

@@ -7,7 +7,7 @@
 #include "http/front/end_turn.hpp"
 #include "tests/http/test_front.hpp"
 
-namespace usher::http {
+namespace usher::http::piece_streams_test {
 namespace {
 
 using testing::RawClient;
@@ -151,4 +151,4 @@ TEST_CASE("an answer whose client has gone is given back, any other is not") {
   CHECK(eventually([&] { return server.source.undelivered == 1; }));
 }
 
-}  // namespace usher::http
+}  // namespace usher::http::piece_streams_test

@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+namespace rate_limit_test {
+
 using namespace usher::http;
 
 TEST_CASE("a client may do its burst at once, then as much as flows in") {
@@ -55,3 +57,5 @@ TEST_CASE("an IPv6 client is its /64, an IPv4 client its address") {
   CHECK(client_key("::ffff:192.0.2.1") != client_key("::ffff:192.0.2.2"));
   CHECK(client_key("not an address") == "not an address");
 }
+
+}  // namespace rate_limit_test

@@ -4,7 +4,7 @@
 
 #include "actors/market/domain/rejection.hpp"
 
-namespace usher {
+namespace usher::refusals_test {
 
 // Whoever wrote an application and its first rejection was told "Something went wrong", with 500.
 TEST_CASE("a reason of the application's own is told by its name, where it has no better answer") {
@@ -14,4 +14,4 @@ TEST_CASE("a reason of the application's own is told by its name, where it has n
   CHECK(answer.message == "ticket_reserved");
 }
 
-}  // namespace usher
+}  // namespace usher::refusals_test

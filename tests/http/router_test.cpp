@@ -5,7 +5,7 @@
 
 #include <asio/awaitable.hpp>
 
-namespace usher::http {
+namespace usher::http::router_test {
 namespace {
 
 asio::awaitable<Response> answer(const Request&) { co_return Response{}; }
@@ -108,4 +108,4 @@ TEST_CASE("header names are found without case, the first of several wins") {
 }
 
 }  // namespace
-}  // namespace usher::http
+}  // namespace usher::http::router_test

@@ -2,6 +2,8 @@
 #include "http/requests/validation.hpp"
 #include "tests/support/api_client.hpp"
 
+namespace sessions_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -200,3 +202,5 @@ TEST_CASE("session versions: bounded, never going back, and old look-ups do not 
   }
   CHECK_FALSE(versions.find(user(1), now));
 }
+
+}  // namespace sessions_test

@@ -1,6 +1,8 @@
 // What an operator sees and says of payments that nobody else can settle.
 #include "tests/support/api_client.hpp"
 
+namespace settlements_routes_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -112,3 +114,5 @@ TEST_CASE("a verdict says which, of what, by which charge, and how it is known")
   CHECK(unknown("/api/admin/payments/" + unknown_id + "/settle", order) == 404);
   CHECK(unknown(path_of(row), unknown_id) == 404);
 }
+
+}  // namespace settlements_routes_test

@@ -5,6 +5,8 @@
 
 #include "tests/support/api_client.hpp"
 
+namespace sign_in_guard_test {
+
 using namespace usher;
 using namespace usher::http;
 using namespace usher::test;
@@ -192,3 +194,5 @@ TEST_CASE("POST /signin: a guess counts with its first wrong hash, and once") {
   CHECK(guess() == 400);
   CHECK(of_next == 429);
 }
+
+}  // namespace sign_in_guard_test

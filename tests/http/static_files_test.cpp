@@ -13,7 +13,7 @@
 #include "http/routes/page.hpp"
 #include "tests/support/api_client.hpp"
 
-namespace usher::http {
+namespace usher::http::static_files_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -316,4 +316,4 @@ TEST_CASE("without a folder the node says how to get the page, and the API stays
 }
 
 }  // namespace
-}  // namespace usher::http
+}  // namespace usher::http::static_files_test

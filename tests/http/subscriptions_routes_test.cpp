@@ -17,6 +17,8 @@
 #include "tests/support/source_folder.hpp"
 #include "tests/support/test_node.hpp"
 
+namespace subscriptions_routes_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -572,3 +574,5 @@ TEST_CASE("an operation's answer to a parameter that it does not know is in docs
     CHECK(statuses.contains(std::to_string(answer.status)));
   }
 }
+
+}  // namespace subscriptions_routes_test

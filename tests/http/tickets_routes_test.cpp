@@ -5,6 +5,8 @@
 #include "http/requests/idempotency.hpp"
 #include "tests/support/api_client.hpp"
 
+namespace tickets_routes_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -722,3 +724,5 @@ TEST_CASE("an unchanged ticket or list is 304") {
   api.put(path, {{"title", "Concert"}, {"price", 20}}, {api.as("ada")});
   CHECK(api.get("/api/tickets", {{"If-None-Match", etag}}).status == 200);
 }
+
+}  // namespace tickets_routes_test

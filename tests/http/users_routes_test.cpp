@@ -1,6 +1,8 @@
 // docs/contract.md, section 2, accounts.
 #include "tests/support/api_client.hpp"
 
+namespace users_routes_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -272,3 +274,5 @@ TEST_CASE("all requests of a client can be limited") {
   CHECK(api.get("/api/tickets").status == 200);
   CHECK(api.get("/api/tickets").status == 429);
 }
+
+}  // namespace users_routes_test

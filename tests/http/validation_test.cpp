@@ -7,6 +7,8 @@
 
 #include "http/requests/error_codes.hpp"
 
+namespace validation_test {
+
 using namespace usher;
 using namespace usher::http;
 
@@ -422,3 +424,5 @@ TEST_CASE("a price has the decimals of its currency, and the gateway's limits") 
   in.price_minor_min = 50;
   CHECK(complaint_or_minor("0.3") == "Price must be at least 0.50");
 }
+
+}  // namespace validation_test

@@ -8,6 +8,8 @@
 #include "http/views/conditional.hpp"
 #include "http/views/json_views.hpp"
 
+namespace views_test {
+
 using namespace usher;
 using namespace usher::http;
 
@@ -174,3 +176,5 @@ TEST_CASE("values in links are percent-encoded") {
   CHECK(percent_encoded("aZ09-._~") == "aZ09-._~");
   CHECK(percent_encoded("a b&c=\xC3\xBC>") == "a%20b%26c%3D%C3%BC%3E");
 }
+
+}  // namespace views_test

@@ -3,6 +3,7 @@ add_library(usher_integration_support STATIC support/client.cpp support/crowd.cp
             support/server_process.cpp)
 target_link_libraries(usher_integration_support PUBLIC usher_flags dep_httplib dep_json dep_crypto
                       Threads::Threads)
+usher_unity(usher_integration_support)
 target_compile_definitions(usher_integration_support PRIVATE USHER_BIN="$<TARGET_FILE:usher>")
 
 # Faults below the real binary: preloaded into it, so without the flags of what it is loaded into.
@@ -18,6 +19,7 @@ function(integration name)
   add_executable(integration_${name} ${arg_SOURCES} $<TARGET_OBJECTS:usher_test_main>)
   target_link_libraries(integration_${name} PRIVATE usher_integration_support dep_doctest)
   target_compile_options(integration_${name} PRIVATE ${compiled_quickly})
+  usher_unity(integration_${name})
   add_dependencies(integration_${name} usher)
   add_test(NAME integration_${name} COMMAND integration_${name})
   set_tests_properties(integration_${name} PROPERTIES TIMEOUT ${arg_TIMEOUT})
@@ -74,6 +76,7 @@ if(TARGET usher-nats)
   add_dependencies(integration_nats usher-nats)
   target_compile_definitions(integration_listener PRIVATE USHER_NATS="$<TARGET_FILE:usher-nats>")
   add_dependencies(integration_listener usher-nats)
+  set_tests_properties(integration_nats PROPERTIES COST 100)
   # Where ./dev test has unpacked nats-server.
   set_tests_properties(integration_nats integration_listener PROPERTIES ENVIRONMENT_MODIFICATION
     "PATH=path_list_append:${CMAKE_SOURCE_DIR}/build/nats/usr/sbin")

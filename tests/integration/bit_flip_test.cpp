@@ -10,6 +10,8 @@
 #include "tests/integration/support/crowd.hpp"
 #include "tests/integration/support/server_process.hpp"
 
+namespace bit_flip_test {
+
 using namespace usher::integration;
 namespace fs = std::filesystem;
 
@@ -122,3 +124,5 @@ TEST_CASE("a flipped bit in any file: reported, refused or harmless, never a sil
   CHECK(reported_by_kind[".sst"] > 0);
   CHECK(refused > 0);
 }
+
+}  // namespace bit_flip_test

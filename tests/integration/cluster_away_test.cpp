@@ -13,6 +13,8 @@
 #include "tests/integration/support/server_process.hpp"
 #include "tests/integration/support/shop.hpp"
 
+namespace cluster_away_test {
+
 using namespace usher::integration;
 using usher::testing::KeptPort;
 
@@ -148,3 +150,5 @@ TEST_CASE("a clock that is behind the newest event is in the log") {
   const ServerProcess node{folder / "data"};
   CHECK(node.logs("clock is behind the newest event"));
 }
+
+}  // namespace cluster_away_test

@@ -21,6 +21,8 @@
 #include "tests/integration/support/shop.hpp"
 #include "tests/support/source_folder.hpp"
 
+namespace cluster_test {
+
 using namespace usher::integration;
 using std::chrono::milliseconds;
 using usher::testing::KeptPort;
@@ -691,3 +693,5 @@ TEST_CASE("what an operator asks of a cluster is answered and counted as all els
   const auto metrics = Client{shop.port(1)}.get("/metrics", as_operator).text;
   CHECK(metrics.find("\"/api/admin/cluster\"") != std::string::npos);
 }
+
+}  // namespace cluster_test

@@ -14,6 +14,8 @@
 #include "tests/integration/support/server_process.hpp"
 #include "tests/integration/support/shop.hpp"
 
+namespace cluster_upgrade_test {
+
 using namespace usher::integration;
 
 namespace {
@@ -199,3 +201,5 @@ TEST_CASE("nodes of the last release are upgraded to this one, and no customer n
   REQUIRE(shop.becomes_ready());
   (void)roll_under_load(shop, [&](int node) { shop.start(node); });
 }
+
+}  // namespace cluster_upgrade_test

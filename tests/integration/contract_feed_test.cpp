@@ -6,6 +6,8 @@
 
 #include "tests/integration/support/contract_server.hpp"
 
+namespace contract_feed_test {
+
 using namespace usher::integration;
 
 namespace {
@@ -178,3 +180,5 @@ TEST_CASE(
   eve.offer("Of this history");
   CHECK(eve.get("/api/events?after=" + id, {as_json}).status == 410);
 }
+
+}  // namespace contract_feed_test

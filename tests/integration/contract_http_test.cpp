@@ -4,6 +4,8 @@
 
 #include "tests/integration/support/contract_server.hpp"
 
+namespace contract_http_test {
+
 using namespace usher::integration;
 
 TEST_CASE("unknown routes answer in the contract's error shape") {
@@ -94,3 +96,5 @@ TEST_CASE("the operator's door opens to the operator's token only") {
   CHECK(stats.status == 200);
   CHECK(stats.json().is_object());
 }
+
+}  // namespace contract_http_test

@@ -5,6 +5,8 @@
 
 #include "tests/integration/support/contract_server.hpp"
 
+namespace contract_orders_test {
+
 using namespace usher::integration;
 
 namespace {
@@ -198,3 +200,5 @@ TEST_CASE("Idempotency-Key on orders and payments: once, and the first answer ag
   CHECK(buyer.post("/api/payments", other, key).status == 422);
   CHECK(buyer.post("/api/payments", other).status == 400);  // complete
 }
+
+}  // namespace contract_orders_test

@@ -8,6 +8,8 @@
 
 #include "tests/integration/support/contract_server.hpp"
 
+namespace contract_tickets_test {
+
 using namespace usher::integration;
 
 namespace {
@@ -238,3 +240,5 @@ TEST_CASE("Idempotency-Key: a repeat gets the first answer, another body 422") {
   auto stranger = contract_client("other repeater");
   CHECK(stranger.post("/api/tickets", body, key).json().at("id") != id);
 }
+
+}  // namespace contract_tickets_test

@@ -3,6 +3,8 @@
 
 #include "tests/integration/support/contract_server.hpp"
 
+namespace contract_users_test {
+
 using namespace usher::integration;
 
 namespace {
@@ -136,3 +138,5 @@ TEST_CASE("what can't be verified means signed out, never an error") {
     CHECK(client.post("/api/tickets", {{"title", "x"}, {"price", 1}}, cookie).status == 401);
   }
 }
+
+}  // namespace contract_users_test

@@ -5,6 +5,8 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/server_process.hpp"
 
+namespace course_profile_test {
+
 using namespace usher::integration;
 
 namespace {
@@ -127,3 +129,5 @@ TEST_CASE("the course profile: any title that is not empty, and any price") {
   check_plain(seller.post("/api/tickets", {{"title", "T"}, {"price", "90071992547409.92"}}), 400,
               {"Price must be at most 90071992547409.91 (price)"});
 }
+
+}  // namespace course_profile_test

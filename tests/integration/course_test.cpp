@@ -11,6 +11,8 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/server_process.hpp"
 
+namespace course_test {
+
 using namespace usher::integration;
 using std::chrono::milliseconds;
 using std::chrono::seconds;
@@ -256,3 +258,5 @@ TEST_CASE("who has signed in from here is let in here after a restart, whatever 
   CHECK(sign_in(server, ada, "198.51.100.3") == 429);
   CHECK(sign_in(server, ada, "192.0.2.1") == 200);
 }
+
+}  // namespace course_test

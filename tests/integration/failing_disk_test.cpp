@@ -9,6 +9,8 @@
 #include "tests/integration/support/crowd.hpp"
 #include "tests/integration/support/faults.hpp"
 
+namespace failing_disk_test {
+
 using namespace usher::integration;
 using std::chrono::milliseconds;
 
@@ -286,3 +288,5 @@ TEST_CASE("a backup that runs out of space says so, and the one before it can be
   REQUIRE(run_usher({"restore", backups, restored}).status == 0);
   check_all_there(restored, known);
 }
+
+}  // namespace failing_disk_test

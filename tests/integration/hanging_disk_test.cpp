@@ -11,6 +11,8 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/faults.hpp"
 
+namespace hanging_disk_test {
+
 using namespace usher::integration;
 using usher::http::testing::RawClient;
 
@@ -102,3 +104,5 @@ TEST_CASE("few backups wait for another one, the next is told to come again") {
   CHECK(answer.header("retry-after") != "");
   server.kill();
 }
+
+}  // namespace hanging_disk_test

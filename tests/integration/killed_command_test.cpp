@@ -7,6 +7,8 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/faults.hpp"
 
+namespace killed_command_test {
+
 using namespace usher::integration;
 namespace fs = std::filesystem;
 
@@ -56,3 +58,5 @@ TEST_CASE("a restore or a rebuild that is killed can be repeated, whatever it wa
     }
   CHECK(killed >= 6);
 }
+
+}  // namespace killed_command_test

@@ -9,6 +9,8 @@
 #include "tests/integration/support/crowd.hpp"
 #include "tests/integration/support/faults.hpp"
 
+namespace lying_disk_test {
+
 using namespace usher::integration;
 using std::chrono::milliseconds;
 
@@ -185,3 +187,5 @@ TEST_CASE("one bit of a table is written wrong: it is refused or reported, never
   CHECK(reported > 0);
   MESSAGE(reported, " of ", rounds, " damaged tables were reported; the others had not been used");
 }
+
+}  // namespace lying_disk_test

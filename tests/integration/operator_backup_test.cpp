@@ -15,6 +15,8 @@
 #include "tests/integration/support/taken_port.hpp"
 #include "tests/support/damaged_tables.hpp"
 
+namespace operator_backup_test {
+
 using namespace usher::integration;
 namespace fs = std::filesystem;
 
@@ -529,3 +531,5 @@ TEST_CASE("a start that fails takes nothing from a directory that was used") {
   CHECK(run_usher({"serve", "--data", folder / "data", "--listen", taken.address()}).status == 1);
   CHECK(exported(folder / "data") == before);
 }
+
+}  // namespace operator_backup_test

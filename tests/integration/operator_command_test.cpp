@@ -14,6 +14,8 @@
 #include "tests/integration/support/taken_port.hpp"
 #include "tests/support/source_folder.hpp"
 
+namespace operator_command_test {
+
 using namespace usher::integration;
 namespace fs = std::filesystem;
 
@@ -517,3 +519,5 @@ TEST_CASE("a name to listen on is looked up") {
   Client client{server.port()};
   CHECK(client.get("/healthz").status == 200);
 }
+
+}  // namespace operator_command_test

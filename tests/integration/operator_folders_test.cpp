@@ -10,6 +10,8 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/server_process.hpp"
 
+namespace operator_folders_test {
+
 using namespace usher::integration;
 namespace fs = std::filesystem;
 
@@ -184,3 +186,5 @@ TEST_CASE("a node of a cluster that has lost its store is told how to get it fro
   CHECK_MESSAGE(refused.err.find("usher cluster replace") != std::string::npos, refused.err);
   CHECK_MESSAGE(refused.err.find("usher restore") == std::string::npos, refused.err);
 }
+
+}  // namespace operator_folders_test

@@ -9,6 +9,8 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/server_process.hpp"
 
+namespace operator_log_test {
+
 using namespace usher::integration;
 
 namespace {
@@ -111,3 +113,5 @@ TEST_CASE("what a reload finds is in the log") {
   server.hang_up();
   CHECK(server.logs("the certificate was not reloaded"));
 }
+
+}  // namespace operator_log_test

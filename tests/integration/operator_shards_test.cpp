@@ -9,6 +9,8 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/server_process.hpp"
 
+namespace operator_shards_test {
+
 using namespace usher::integration;
 namespace fs = std::filesystem;
 
@@ -184,3 +186,5 @@ TEST_CASE("what can't be rebuilt in other shards is refused in words, and nothin
   refused({"--shards", "32", "--to", other}, 1, "belongs to a cluster");
   CHECK(exported(data) == before);
 }
+
+}  // namespace operator_shards_test

@@ -20,6 +20,8 @@
 #include "tests/support/eventually.hpp"
 #include "tests/support/kept_port.hpp"
 
+namespace operator_stop_test {
+
 using namespace usher::integration;
 using usher::http::testing::RawClient;
 
@@ -298,3 +300,5 @@ TEST_CASE("a stream that does not drain keeps no node from ending") {
   server.terminate();
   CHECK(server.wait() == 0);
 }
+
+}  // namespace operator_stop_test

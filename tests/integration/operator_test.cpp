@@ -19,6 +19,8 @@
 #include "tests/support/damaged_tables.hpp"
 #include "tests/support/source_folder.hpp"
 
+namespace operator_test {
+
 using namespace usher::integration;
 namespace fs = std::filesystem;
 
@@ -379,3 +381,5 @@ TEST_CASE("a second node on the same directory is refused and does no harm") {
   CHECK(seller.get("/api/tickets/" + ticket).status == 200);
   CHECK_FALSE(seller.offer().empty());
 }
+
+}  // namespace operator_test

@@ -18,6 +18,8 @@
 #include "actors/links/greeting.hpp"
 #include "tests/support/dice.hpp"
 
+namespace ballot_test {
+
 using namespace usher;
 using What = NodeChange::What;
 
@@ -329,3 +331,5 @@ TEST_CASE("given two shards are moved at the same moment through two nodes, both
       CHECK(nodes.standing(node).leads.homes == WantedHomes{false, {{10, 4}, {20, 5}}});
   }
 }
+
+}  // namespace ballot_test

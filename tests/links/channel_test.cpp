@@ -13,6 +13,8 @@
 #include "actors/links/secure_channel.hpp"
 #include "actors/links/small_file.hpp"
 
+namespace channel_test {
+
 using namespace usher;
 
 namespace {
@@ -346,3 +348,5 @@ TEST_CASE("a node finds its own place in the list, or says why not") {
   CHECK(find_own_place(apart, "0.0.0.0:4101").error() ==
         "none of them is an address of this machine");
 }
+
+}  // namespace channel_test

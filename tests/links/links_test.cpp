@@ -20,6 +20,8 @@
 #include "tests/links/support/link_nodes.hpp"
 #include "tests/links/support/puppet.hpp"
 
+namespace links_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -609,3 +611,5 @@ TEST_CASE("idle links cost next to nothing") {
     CHECK(peer.ping_s < 60);
   }
 }
+
+}  // namespace links_test

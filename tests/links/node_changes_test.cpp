@@ -9,6 +9,8 @@
 #include "actors/links/greeting.hpp"
 #include "actors/links/shard_members.hpp"
 
+namespace node_changes_test {
+
 using namespace usher;
 using What = NodeChange::What;
 
@@ -355,3 +357,5 @@ TEST_CASE("a node that is forced is a majority, and no former store is ever let 
   CHECK(is_majority(cluster.own, cluster.seen.are_connected));  // it has nothing yet
   CHECK(cluster.change({What::remove, 4}) == "node 4");
 }
+
+}  // namespace node_changes_test

@@ -11,6 +11,8 @@
 #include "actors/links/greeting.hpp"
 #include "actors/links/node_changes.hpp"
 
+namespace zones_test {
+
 using namespace usher;
 using What = NodeChange::What;
 using Nodes = std::vector<NodeNumber>;
@@ -170,3 +172,5 @@ TEST_CASE("given a node of the release before, then nobody says what that one co
   const auto balanced = change_nodes(own, {What::balance}, {1, all, {}, {}, {}});
   CHECK(balanced.error().starts_with("not all nodes speak version"));
 }
+
+}  // namespace zones_test

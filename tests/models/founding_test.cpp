@@ -17,6 +17,8 @@
 
 #include "tests/models/explorer.hpp"
 
+namespace founding_test {
+
 using namespace usher;
 using namespace usher::models;
 
@@ -267,3 +269,5 @@ TEST_CASE("given a node that says what it has not written yet, then that is noti
   CHECK(explored.wrong != "");
   MESSAGE(explored.wrong);
 }
+
+}  // namespace founding_test

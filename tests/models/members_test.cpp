@@ -32,6 +32,8 @@
 #include "persistence/memory_store.hpp"
 #include "tests/models/explorer.hpp"
 
+namespace members_test {
+
 using namespace usher;
 using namespace usher::models;
 
@@ -598,3 +600,5 @@ TEST_CASE("given a rule that is left out, then that is noticed") {
     MESSAGE(explored.wrong);
   }
 }
+
+}  // namespace members_test

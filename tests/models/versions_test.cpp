@@ -20,6 +20,8 @@
 #include "actors/links/greeting.hpp"
 #include "tests/models/explorer.hpp"
 
+namespace versions_test {
+
 using namespace usher;
 using namespace usher::models;
 
@@ -190,3 +192,5 @@ TEST_CASE("given a rule of upgrades that is left out, then that is noticed") {
     MESSAGE(explored.wrong);
   }
 }
+
+}  // namespace versions_test

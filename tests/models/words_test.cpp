@@ -16,6 +16,8 @@
 #include "actors/links/founding.hpp"
 #include "tests/models/explorer.hpp"
 
+namespace words_test {
+
 using namespace usher;
 using namespace usher::models;
 
@@ -207,3 +209,5 @@ TEST_CASE("given a step of a ballot that is left out, then that is noticed") {
       MESSAGE(explored.wrong);
     }
 }
+
+}  // namespace words_test

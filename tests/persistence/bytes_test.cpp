@@ -12,7 +12,7 @@
 #include "base/hex.hpp"
 #include "persistence/checksum.hpp"
 
-namespace usher {
+namespace usher::bytes_test {
 namespace {
 
 TEST_CASE("integers are big-endian") {
@@ -148,4 +148,4 @@ TEST_CASE("the hash is the beginning of SHA-256") {
 }
 
 }  // namespace
-}  // namespace usher
+}  // namespace usher::bytes_test

@@ -8,7 +8,7 @@
 #include "persistence/verify.hpp"
 #include "tests/persistence/stores.hpp"
 
-namespace usher {
+namespace usher::copy_parts_test {
 namespace {
 
 #define FOR_EVERY_STORE(name) TEST_CASE_TEMPLATE(name, Place, MemoryPlace, DiskPlace)
@@ -194,4 +194,4 @@ TEST_CASE("a part that does not go on where the last one ended is none") {
   CHECK_FALSE(part_of_copy(*journal, shard, next, leader.read(3, 4), {}).has_value());
 }
 
-}  // namespace usher
+}  // namespace usher::copy_parts_test

@@ -6,7 +6,7 @@
 #include "base/bytes.hpp"
 #include "tests/persistence/stores.hpp"
 
-namespace usher {
+namespace usher::filter_cost_test {
 
 TEST_CASE("a look-up reads little of a filter that is larger than a part of the cache") {
   constexpr std::uint64_t keys = 400'000, look_ups = 1'000, bytes_each_max = 32 << 10;
@@ -31,4 +31,4 @@ TEST_CASE("a look-up reads little of a filter that is larger than a part of the 
   CHECK(read < look_ups * bytes_each_max);
 }
 
-}  // namespace usher
+}  // namespace usher::filter_cost_test

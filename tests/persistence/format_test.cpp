@@ -14,7 +14,7 @@
 #include "tests/persistence/damage.hpp"
 #include "tests/support/source_folder.hpp"
 
-namespace usher {
+namespace usher::format_test {
 namespace {
 
 std::string bytes_of(const std::string& hex) {
@@ -211,4 +211,4 @@ TEST_CASE("the range behind a prefix ends with the last key that has it") {
 }
 
 }  // namespace
-}  // namespace usher
+}  // namespace usher::format_test

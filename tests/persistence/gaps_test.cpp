@@ -13,7 +13,7 @@
 #include "persistence/rocksdb_cursor.hpp"
 #include "tests/persistence/stores.hpp"
 
-namespace usher {
+namespace usher::gaps_test {
 namespace {
 
 using Rows = std::vector<std::uint64_t>;
@@ -162,4 +162,4 @@ TEST_CASE("given one row that moves through a gap, then scans on other threads a
 }
 
 }  // namespace
-}  // namespace usher
+}  // namespace usher::gaps_test

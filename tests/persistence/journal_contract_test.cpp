@@ -6,7 +6,7 @@
 #include "persistence/key_layout.hpp"
 #include "tests/persistence/stores.hpp"
 
-namespace usher {
+namespace usher::journal_contract_test {
 namespace {
 
 #define FOR_EVERY_STORE(name) TEST_CASE_TEMPLATE(name, Place, MemoryPlace, DiskPlace)
@@ -658,4 +658,4 @@ TEST_CASE("a store is its application's, and one without a name belongs to whoev
   CHECK(Journal::check_application(empty.store(), {"blog"}).has_value());
 }
 }  // namespace
-}  // namespace usher
+}  // namespace usher::journal_contract_test

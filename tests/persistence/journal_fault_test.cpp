@@ -8,7 +8,7 @@
 #include "tests/support/eventually.hpp"
 #include "tests/support/remove_running.hpp"
 
-namespace usher {
+namespace usher::journal_fault_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -294,4 +294,4 @@ TEST_CASE("a store that can't be made leaves a directory that can be started aga
 }
 
 }  // namespace
-}  // namespace usher
+}  // namespace usher::journal_fault_test

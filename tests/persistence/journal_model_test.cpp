@@ -9,7 +9,7 @@
 #include "persistence/verify.hpp"
 #include "tests/persistence/stores.hpp"
 
-namespace usher {
+namespace usher::journal_model_test {
 namespace {
 
 constexpr ShardNumber shards = 3;
@@ -219,4 +219,4 @@ TEST_CASE("the journal does what the model does, whatever fails") {
 }
 
 }  // namespace
-}  // namespace usher
+}  // namespace usher::journal_model_test

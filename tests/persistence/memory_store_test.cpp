@@ -3,7 +3,7 @@
 
 #include "tests/persistence/stores.hpp"
 
-namespace usher {
+namespace usher::memory_store_test {
 namespace {
 
 constexpr auto unavailable = tl::unexpected(StorageError::unavailable);
@@ -159,4 +159,4 @@ TEST_CASE("the bytes are counted, and go when the last cursor that saw them is g
 }
 
 }  // namespace
-}  // namespace usher
+}  // namespace usher::memory_store_test

@@ -7,7 +7,7 @@
 
 #include "tests/persistence/stores.hpp"
 
-namespace usher {
+namespace usher::moment_test {
 namespace {
 
 constexpr int keys_of_batch = 1'500;  // in several parts, with the first and the last far apart
@@ -48,4 +48,4 @@ TEST_CASE("a moment has the whole of a batch or nothing of it, however many look
 }
 
 }  // namespace
-}  // namespace usher
+}  // namespace usher::moment_test

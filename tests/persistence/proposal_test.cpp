@@ -12,7 +12,7 @@
 #include "tests/persistence/stores.hpp"
 #include "tests/support/eventually.hpp"
 
-namespace usher {
+namespace usher::proposal_test {
 namespace {
 
 #define FOR_EVERY_STORE(name) TEST_CASE_TEMPLATE(name, Place, MemoryPlace, DiskPlace)
@@ -449,4 +449,4 @@ TEST_CASE("many turns that wait, over starts, are each in the feed once") {
 }
 
 }  // namespace
-}  // namespace usher
+}  // namespace usher::proposal_test

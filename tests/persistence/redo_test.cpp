@@ -15,7 +15,7 @@
 #include "tests/persistence/stores.hpp"
 #include "tests/support/eventually.hpp"
 
-namespace usher {
+namespace usher::redo_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -624,4 +624,4 @@ TEST_CASE("the filter of waiting keys never says no to one that waits") {
 }
 
 }  // namespace
-}  // namespace usher
+}  // namespace usher::redo_test

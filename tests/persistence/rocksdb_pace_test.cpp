@@ -11,7 +11,7 @@
 #include "tests/persistence/stores.hpp"
 #include "tests/support/eventually.hpp"
 
-namespace usher {
+namespace usher::rocksdb_pace_test {
 namespace {
 
 using namespace std::chrono_literals;
@@ -80,4 +80,4 @@ TEST_CASE("given flushes that pile up, then compactions do not rest until they h
 }
 
 }  // namespace
-}  // namespace usher
+}  // namespace usher::rocksdb_pace_test

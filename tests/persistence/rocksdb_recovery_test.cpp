@@ -10,7 +10,7 @@
 #include "tests/persistence/stores.hpp"
 #include "tests/support/damaged_tables.hpp"
 
-namespace usher {
+namespace usher::rocksdb_recovery_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -461,4 +461,4 @@ TEST_CASE("a damaged or missing backup is not restored") {
 }
 
 }  // namespace
-}  // namespace usher
+}  // namespace usher::rocksdb_recovery_test

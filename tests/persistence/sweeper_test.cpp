@@ -11,7 +11,7 @@
 #include "tests/persistence/stores.hpp"
 #include "tests/support/eventually.hpp"
 
-namespace usher {
+namespace usher::sweeper_test {
 namespace {
 
 constexpr std::uint64_t rows = 10'000, sold = 2'000;
@@ -138,4 +138,4 @@ TEST_CASE("given sweeps beside writes, then a crash at any moment leaves each wr
 }
 
 }  // namespace
-}  // namespace usher
+}  // namespace usher::sweeper_test

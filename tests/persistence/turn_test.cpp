@@ -8,7 +8,7 @@
 #include "tests/persistence/damage.hpp"
 #include "tests/persistence/stores.hpp"
 
-namespace usher {
+namespace usher::turn_test {
 namespace {
 
 #define FOR_EVERY_STORE(name) TEST_CASE_TEMPLATE(name, Place, MemoryPlace, DiskPlace)
@@ -197,4 +197,4 @@ TEST_CASE("a format that is older than those that are known, or newer, is refuse
 }
 
 }  // namespace
-}  // namespace usher
+}  // namespace usher::turn_test

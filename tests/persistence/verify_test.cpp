@@ -7,7 +7,7 @@
 #include "persistence/record_codec.hpp"
 #include "tests/persistence/stores.hpp"
 
-namespace usher {
+namespace usher::verify_test {
 namespace {
 
 // A small, sound store, whose bytes can then be changed behind the journal's back.
@@ -309,4 +309,4 @@ TEST_CASE("two replicas are compared as far as both have records") {
 }
 
 }  // namespace
-}  // namespace usher
+}  // namespace usher::verify_test

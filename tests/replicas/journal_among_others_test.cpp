@@ -16,6 +16,8 @@
 #include "consensus/factory.hpp"
 #include "tests/runtime/counters.hpp"
 
+namespace journal_among_others_test {
+
 using namespace usher;
 using namespace usher::counters;
 
@@ -72,3 +74,5 @@ TEST_CASE("given readers who are busy, then a piece of a copy is given when they
   CHECK(other.pieces == 1);
   bench.turns.end_all();
 }
+
+}  // namespace journal_among_others_test

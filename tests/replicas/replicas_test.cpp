@@ -6,6 +6,8 @@
 
 #include <cstdlib>
 
+namespace replicas_test {
+
 using namespace usher::replicas;
 
 TEST_CASE("given crashes, cuts, losses and short logs by seed, then what was told is true") {
@@ -57,3 +59,5 @@ TEST_CASE("given a caller that forgets a rule, then some seed notices") {
     MESSAGE("mutant " << static_cast<int>(mutant) << ": " << wrong.substr(0, 120));
   }
 }
+
+}  // namespace replicas_test

@@ -17,6 +17,8 @@
 #include "persistence/after_restore.hpp"
 #include "persistence/memory_store.hpp"
 
+namespace scenes_test {
+
 using namespace usher;
 
 namespace {
@@ -391,3 +393,5 @@ TEST_CASE("given syncs of two seconds, then others lead, and of one and a half, 
   CHECK(leads_after(ticks_per_second * 3 / 2) == 2);
   CHECK(leads_after(ticks_per_second * 2) == 0);
 }
+
+}  // namespace scenes_test

@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+namespace common_clock_test {
+
 using namespace usher;
 
 namespace {
@@ -39,3 +41,5 @@ TEST_CASE("given all others have left, then a clock that is put right is the tim
   own.us += hour;
   CHECK(clock.now_us() == own.us);
 }
+
+}  // namespace common_clock_test

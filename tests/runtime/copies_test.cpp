@@ -10,6 +10,8 @@
 #include "persistence/key_layout.hpp"
 #include "persistence/memory_store.hpp"
 
+namespace copies_test {
+
 using namespace usher;
 
 namespace {
@@ -238,3 +240,5 @@ TEST_CASE("kept rows of a shard are put where they were") {
                              Texts{"", "x"}, Texts{row(kept_views_from, 4), "x"}})
     CHECK_FALSE(put_kept_rows(shard, wrong, changes));
 }
+
+}  // namespace copies_test

@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+namespace copy_pace_test {
+
 using namespace usher;
 
 namespace {
@@ -124,3 +126,5 @@ TEST_CASE("given a node that leads one busy shard, then its copy goes faster tha
   }
   CHECK(pace.bytes_per_tick() * std::int64_t{options.window} == appends * options.append_bytes);
 }
+
+}  // namespace copy_pace_test

@@ -10,6 +10,8 @@
 #include "actors/runtime/projections/stored_state.hpp"
 #include "tests/runtime/counters.hpp"
 
+namespace evolution_test {
+
 using namespace usher;
 using namespace usher::counters;
 
@@ -177,3 +179,5 @@ TEST_CASE("what a newer program wrote is refused, in words, and left as it is") 
         std::vector<std::string>{words, "not rebuilt, as not all of its events could be read"});
   CHECK(newer.snapshot() == theirs);
 }
+
+}  // namespace evolution_test

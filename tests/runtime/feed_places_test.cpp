@@ -15,6 +15,8 @@
 #include "tests/support/counting_store.hpp"
 #include "tests/support/dice.hpp"
 
+namespace feed_places_test {
+
 using namespace usher;
 
 namespace {
@@ -187,3 +189,5 @@ TEST_CASE("a place is found without reading the feed up to it, however far back 
   const Record first = node.journal->read_feed(next.at(0).seq - 1, 1)->front().record;
   CHECK(Place{first.shard, first.offset} == Place{0, seen[0]});
 }
+
+}  // namespace feed_places_test

@@ -20,6 +20,8 @@
 #include "tests/support/led_by_hand.hpp"
 #include "tests/support/memory_links.hpp"
 
+namespace forwarding_test {
+
 using namespace usher;
 using namespace usher::counters;
 using namespace usher::testing;
@@ -774,3 +776,5 @@ TEST_CASE("every ask is answered once, whatever happens, also when its node stop
   CHECK(nodes[1]->stored(1) <= added + unknown);
   for (NodeNumber self = 1; self <= 3; ++self) links.detach(self);
 }
+
+}  // namespace forwarding_test

@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+namespace freshness_test {
+
 using namespace usher;
 
 namespace {
@@ -48,3 +50,5 @@ TEST_CASE("however many ask, there are few rounds, and those who keep asking are
   }
   CHECK(spec.rounds.size() == second / 50);
 }
+
+}  // namespace freshness_test

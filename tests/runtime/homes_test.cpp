@@ -10,6 +10,8 @@
 
 #include "actors/runtime/lead_offers.hpp"
 
+namespace homes_test {
+
 using namespace usher;
 
 namespace {
@@ -231,3 +233,5 @@ TEST_CASE(
   CHECK(offers_in(LeadOffers::rest_max + 2) > 1);
   CHECK(offers_in(10) == 10);
 }
+
+}  // namespace homes_test

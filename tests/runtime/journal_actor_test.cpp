@@ -18,6 +18,8 @@
 #include "tests/runtime/counters.hpp"
 #include "tests/support/fickle_core.hpp"
 
+namespace journal_actor_test {
+
 using namespace usher;
 using namespace usher::counters;
 
@@ -264,3 +266,5 @@ TEST_CASE("given readers who are busy, then the feed has what came as a copy all
   spec.turns.run();
   CHECK(spec.feed == std::vector<FeedSeq>{1, 2, 3});
 }
+
+}  // namespace journal_actor_test

@@ -5,6 +5,8 @@
 
 #include "persistence/redo.hpp"
 
+namespace kept_log_test {
+
 using namespace usher;
 
 namespace {
@@ -78,3 +80,5 @@ TEST_CASE(
   (void)log.trim([](ShardNumber) { return KeptLog::Bounds{100, 100, 100}; });
   CHECK(log.bytes() == 0);
 }
+
+}  // namespace kept_log_test

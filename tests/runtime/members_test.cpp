@@ -10,6 +10,8 @@
 #include "tests/persistence/stores.hpp"
 #include "tests/support/damaged_tables.hpp"
 
+namespace members_test {
+
 using namespace usher;
 
 namespace {
@@ -162,3 +164,5 @@ TEST_CASE("given members that can't be read, then who leaves may still vote") {
   CHECK(read_members(place.store(), 0, cluster) == tl::unexpected(StorageError::corrupt));
   CHECK(may_vote(place.store(), 1, cluster, 3));
 }
+
+}  // namespace members_test

@@ -16,6 +16,8 @@
 #include "tests/runtime/counters.hpp"
 #include "tests/support/dice.hpp"
 
+namespace reminder_actor_test {
+
 using namespace usher;
 using namespace usher::counters;
 
@@ -425,3 +427,5 @@ TEST_CASE("given any order of what is set, cleared and read, then memory is what
     CHECK(spec.runtime.oldest_shown[0] == 0);
   }
 }
+
+}  // namespace reminder_actor_test

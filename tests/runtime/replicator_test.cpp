@@ -14,6 +14,8 @@
 #include "persistence/verify.hpp"
 #include "tests/support/fickle_core.hpp"
 
+namespace replicator_test {
+
 using namespace usher;
 
 namespace {
@@ -621,3 +623,5 @@ TEST_CASE("given commits, depositions, cuts and crashes by seed, then what was t
   CHECK(refused > 50);
   CHECK(crashes > 100);
 }
+
+}  // namespace replicator_test

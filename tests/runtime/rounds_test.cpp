@@ -7,6 +7,8 @@
 
 #include "consensus/operations.hpp"
 
+namespace rounds_test {
+
 using namespace usher;
 
 namespace {
@@ -97,3 +99,5 @@ TEST_CASE("given a shard that nobody leads, then who reads them all is told in t
   REQUIRE(done.size() == 1);
   CHECK_FALSE(done[0].is_fresh);
 }
+
+}  // namespace rounds_test

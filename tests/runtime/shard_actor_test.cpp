@@ -16,6 +16,8 @@
 #include "tests/runtime/counters.hpp"
 #include "tests/support/dice.hpp"
 
+namespace shard_actor_test {
+
 using namespace usher;
 using namespace usher::counters;
 
@@ -518,3 +520,5 @@ TEST_CASE("given a full shard that nobody leaves, then who waits at its door is 
   for (int i = 0; i < 12; ++i) spec.turns.pass(1'000);
   CHECK(spec.failures == std::vector{Failure::timed_out, Failure::timed_out});
 }
+
+}  // namespace shard_actor_test

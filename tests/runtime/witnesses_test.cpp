@@ -5,6 +5,8 @@
 
 #include <map>
 
+namespace witnesses_test {
+
 using namespace usher;
 
 namespace {
@@ -58,3 +60,5 @@ TEST_CASE("given an old copy that was refused, then the right directory is welco
   CHECK(greetings[copied].objection() == "");
   CHECK(greetings[copied].are_heard());
 }
+
+}  // namespace witnesses_test

@@ -12,6 +12,8 @@
 #include "actors/runtime/messages.hpp"
 #include "tests/support/turn_by_turn.hpp"
 
+namespace worker_pool_test {
+
 using namespace usher;
 using namespace usher::testing;
 
@@ -102,3 +104,5 @@ TEST_CASE(
   CHECK(spec.ran == spec.answered);
   CHECK(spec.queued == 0);
 }
+
+}  // namespace worker_pool_test

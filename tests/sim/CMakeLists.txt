@@ -6,6 +6,7 @@ add_library(usher_simulation STATIC campaign.cpp clients.cpp cluster_mutations.c
             disk_checks.cpp ending.cpp gateway.cpp leftovers.cpp mutations.cpp operators.cpp
             oracle.cpp simulation.cpp standings.cpp taps.cpp weather.cpp ${CMAKE_SOURCE_DIR}/cli/wholeness.cpp)
 target_link_libraries(usher_simulation PUBLIC usher_sim_world usher_actors usher_links)
+usher_unity(usher_simulation)
 # A cluster can only be simulated where its core can be built.
 set(raft_library "")
 if(TARGET usher_raft)
@@ -38,7 +39,8 @@ endif()
 # The same world with the front's routes over memory connections.
 add_library(usher_http_simulation STATIC http/http_clients.cpp http/http_simulation.cpp http/wire.cpp)
 target_link_libraries(usher_http_simulation PUBLIC usher_simulation usher_http)
+usher_unity(usher_http_simulation)
 add_executable(http_sim_tests http/http_sim_test.cpp $<TARGET_OBJECTS:usher_test_main>)
 target_link_libraries(http_sim_tests PRIVATE usher_http_simulation dep_doctest)
 add_test(NAME http_sim COMMAND http_sim_tests)
-set_tests_properties(http_sim PROPERTIES TIMEOUT 300)
+set_tests_properties(http_sim PROPERTIES TIMEOUT 300 COST 90)

@@ -4,6 +4,8 @@
 #include "tests/support/golden.hpp"
 #include "tests/support/source_folder.hpp"
 
+namespace codec_test {
+
 using namespace usher;
 using namespace usher::test;
 
@@ -99,3 +101,5 @@ TEST_CASE("keys are read back from the names of streams, and from no others") {
     CHECK_FALSE(key_of<Subscription>(name));
   CHECK_FALSE(key_of<ServiceToken>("v123"));
 }
+
+}  // namespace codec_test

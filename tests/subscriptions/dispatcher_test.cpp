@@ -11,6 +11,8 @@
 
 #include "actors/runtime/codec/forms.hpp"
 
+namespace dispatcher_test {
+
 using namespace usher;
 
 namespace {
@@ -544,3 +546,5 @@ TEST_CASE("a lease has one spelling") {
                                   "99999999999999999999.2.3.4.5.6"})
     CHECK_FALSE(parse_lease(wrong));
 }
+
+}  // namespace dispatcher_test

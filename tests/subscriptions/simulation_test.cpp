@@ -6,6 +6,8 @@
 
 #include <sstream>
 
+namespace simulation_test {
+
 using namespace usher::test;
 
 namespace {
@@ -57,3 +59,5 @@ TEST_CASE("every defect is found") {
   }
   MESSAGE(table.str());
 }
+
+}  // namespace simulation_test

@@ -15,10 +15,6 @@
 namespace usher {
 namespace {
 
-tl::unexpected<Refusal> unavailable() {
-  return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
-}
-
 // To fold so much of a title that is not ASCII may take as long as to read a row: one letter can
 // become eighteen.
 constexpr std::size_t folded_bytes_of_row = 16;
@@ -39,7 +35,7 @@ Answered<Page<R>> read_page(const Journal& journal, RowQuery query, const PageRe
     R row{found.key, found.version, std::move(found.state)};
     if (accept(row)) page.rows.push_back(std::move(row));
   });
-  if (!last) return unavailable();
+  if (!last) return list_unavailable();
   if (*last) page.next = to_hex(**last);
   return page;
 }
@@ -178,7 +174,7 @@ Answered<Page<UnsettledRow>> list_unsettled(const Journal& journal, const PageRe
   std::vector<std::pair<ReminderKey, ShardNumber>> found;
   for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard)
     if (!collect_unsettled(journal, shard, after, now, request.limit + 1, found))
-      return unavailable();
+      return list_unavailable();
   std::sort(found.begin(), found.end());
   Page<UnsettledRow> page;
   for (const auto& [key, shard] : found) {
@@ -188,9 +184,9 @@ Answered<Page<UnsettledRow>> list_unsettled(const Journal& journal, const PageRe
     }
     after = key;
     const auto id = key_of<Order>(key.stream);
-    if (!id) return unavailable();
+    if (!id) return list_unavailable();
     const auto order = stored_aggregate<Order>(journal, shard, *id);
-    if (!order || !order->state) return unavailable();
+    if (!order || !order->state) return list_unavailable();
     page.rows.push_back({*id, key.due, static_cast<ReminderName>(key.name), *order->state});
   }
   return page;

@@ -6,9 +6,15 @@
 #include <tl/expected.hpp>
 #include <utility>
 
+#include "actors/runtime/answers.hpp"
 #include "actors/runtime/projections/row_state.hpp"
 
 namespace usher {
+
+// What a list answers when the store can't be read.
+inline tl::unexpected<Refusal> list_unavailable() {
+  return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
+}
 
 // Takes row after row, until is_full() says so and there is one more. Gives the key of the last one
 // that was taken, which the next page begins behind; or nothing, when there is no more to come.

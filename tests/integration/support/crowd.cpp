@@ -5,7 +5,7 @@
 namespace usher::integration {
 namespace {
 
-constexpr auto answer_time_max = std::chrono::seconds(5);
+constexpr auto crowd_patience = std::chrono::seconds(5);
 
 // All orders of all buyers by id, and the buyers whose orders the node said it can't read.
 struct Orders {
@@ -91,7 +91,7 @@ Answer Crowd::command(Client& client, const std::string& method, const std::stri
 
 void Crowd::sell(int port, int who) {
   Client client{port, "seller" + std::to_string(who)};
-  client.time_out_after(answer_time_max);
+  client.time_out_after(crowd_patience);
   while (!stop_) {
     const auto made = command(client, "POST", "/api/tickets", {{"title", "crash"}, {"price", 5}});
     known_.saw_ticket(made);
@@ -105,7 +105,7 @@ void Crowd::sell(int port, int who) {
 void Crowd::buy(int port, int who, unsigned seed) {
   const auto name = "buyer" + std::to_string(who);
   Client client{port, name};
-  client.time_out_after(answer_time_max);
+  client.time_out_after(crowd_patience);
   std::mt19937 dice{seed};
   while (!stop_) {
     const auto ticket = known_.any_ticket(dice);
