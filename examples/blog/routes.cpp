@@ -154,7 +154,7 @@ Awaitable<Response> post_event(BlogService& blog, const Request& request) {
   const auto now = blog.node.door().runtime().clock.now_ms();
   if (const auto wait_s = blog.outside_events.refuse(request.client, now))
     co_return http::too_many_requests(*wait_s);
-  const auto body = http::parse_body(request, {});
+  const auto body = http::parse_body(request, {.keys_max = limits.event_keys_max});
   if (!body) co_return http::problem(body.error());
   const auto type = http::text_between(*body, "type", 1, limits.event_type_letters_max);
   if (!type || !std::all_of(type->begin(), type->end(), http::is_alpha))

@@ -17,7 +17,8 @@ struct BlogLimits {
   std::size_t text_characters_max = 1'000;  // of a title, of a comment
   ListLimits lists;
   std::size_t event_type_letters_max = 64;
-  std::size_t event_data_bytes_max = 16 * 1024;                    // as compact JSON
+  std::size_t event_data_bytes_max = 16 * 1024;  // as compact JSON
+  std::size_t event_keys_max = 1'024;  // they keep their order, so each is looked for among all
   http::RateLimit outside_events{.per_second = 20, .burst = 100};  // of one client
   std::size_t rate_limit_clients_max = 65'536;                     // remembered
   std::size_t body_bytes_max = 256 * 1024;  // 16 KiB of data may be escaped to six times as much

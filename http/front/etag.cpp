@@ -73,11 +73,13 @@ void apply_preconditions(const Request& request, Response& response) {
   response.status = failed ? 412 : 304;
   response.body.clear();
   response.shared_body = nullptr;
-  std::erase_if(response.headers.entries, [](const auto& header) {
+  std::erase_if(response.headers.entries, [failed](const auto& header) {
     return equal_without_case(header.first, "Content-Type") ||
-           equal_without_case(header.first, "Content-Encoding");
+           equal_without_case(header.first, "Content-Encoding") ||
+           (failed && equal_without_case(header.first, "Cache-Control"));
   });
   if (!failed) return;
+  response.header("Cache-Control", "no-store");  // or a cache would give it to everybody
   auto error = error_response(412, "It is not in a version that If-Match names");
   response.errors = std::move(error.errors);
   for (auto& [name, value] : error.headers.entries) response.header(name, value);

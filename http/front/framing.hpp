@@ -71,7 +71,9 @@ class Framing {
     return in_body() || complete() ? &request_.headers : nullptr;
   }
   // What the request has taken of memory so far.
-  [[nodiscard]] std::size_t bytes() const { return head_bytes_ + request_.body.size(); }
+  [[nodiscard]] std::size_t bytes() const {
+    return head_bytes_ + line_.size() + request_.body.size();
+  }
   // The client holds its body back until it is told to go on.
   [[nodiscard]] bool wants_continue() const { return wants_continue_; }
   void continue_sent() { wants_continue_ = false; }

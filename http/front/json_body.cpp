@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cfloat>
 #include <charconv>
 #include <cmath>
 #include <cstdint>
@@ -44,13 +45,18 @@ std::string number_as_javascript(const std::string& written) {
 // and typed by nlohmann::json_sax; false stops the parser.
 class FieldReader {
  public:
-  explicit FieldReader(const BodyRules& rules) : depth_max_(rules.depth_max), names_(rules.names) {}
+  explicit FieldReader(const BodyRules& rules)
+      : depth_max_(rules.depth_max), keys_max_(rules.keys_max), names_(rules.names) {}
 
   bool null() { return value({Kind::null, ""}); }
   bool boolean(bool b) { return value({Kind::boolean, b ? "true" : "false"}); }
   bool number_integer(std::int64_t n) { return value({Kind::number, std::to_string(n)}); }
   bool number_unsigned(std::uint64_t n) { return value({Kind::number, std::to_string(n)}); }
-  bool number_float(long double, const std::string& written) {
+  bool number_float(long double number, const std::string& written) {
+    const bool is_extreme = (std::abs(number) > DBL_MAX || std::abs(number) < DBL_MIN) &&
+                            written.find_first_of("eE") != std::string::npos;
+    if (is_extreme && ++extremes_ > extremes_max)
+      return refuse("Too many numbers are out of range");
     return value({Kind::number, written});
   }
   bool string(std::string& text) { return value({Kind::string, std::move(text)}); }
@@ -61,6 +67,8 @@ class FieldReader {
   bool end_object() { return close(); }
   bool end_array() { return close(); }
   bool key(std::string& name) {
+    if (++keys_ > keys_max_)
+      return refuse("The JSON has more than " + std::to_string(keys_max_) + " keys");
     if (depth_ == 1) name_ = std::move(name);
     return true;
   }
@@ -76,6 +84,10 @@ class FieldReader {
   [[nodiscard]] JsonBody take() { return std::move(body_); }
 
  private:
+  bool refuse(std::string why) {
+    error_.complaint.message = std::move(why);
+    return false;
+  }
   bool value(JsonField field) {
     if (depth_ == 0) return false;  // the whole body is a number or a word
     if (depth_ == 1 && !top_is_array_) set(std::move(field));
@@ -83,10 +95,7 @@ class FieldReader {
     return true;
   }
   bool open(JsonField field) {
-    if (depth_ == depth_max_) {
-      error_.complaint.message = "The JSON is nested too deeply";
-      return false;
-    }
+    if (depth_ == depth_max_) return refuse("The JSON is nested too deeply");
     if (depth_ == 0) top_is_array_ = field.kind == Kind::empty_array;
     if (depth_ == 1 && !top_is_array_) set(std::move(field));
     if (depth_ == 2) mark_array();
@@ -115,10 +124,12 @@ class FieldReader {
   }
 
   static constexpr std::size_t fields_max = 64;
+  // Numbers that a double cannot hold: to read "1e4931" takes a hundred times as long as usual.
+  static constexpr std::size_t extremes_max = 64;
 
-  std::size_t depth_max_;
+  std::size_t depth_max_, keys_max_;
   std::span<const std::string_view> names_;
-  std::size_t depth_ = 0;
+  std::size_t depth_ = 0, keys_ = 0, extremes_ = 0;
   bool top_is_array_ = false;
   std::string name_;
   JsonBody body_;

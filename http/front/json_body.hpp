@@ -2,6 +2,7 @@
 // the text they were written as, because money must not pass through floating point.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
@@ -47,6 +48,7 @@ struct BodyRules {
   bool json_only = true;
   // What any route reads. Others are ignored, however many there are; empty: the first 64 are kept.
   std::span<const std::string_view> names = {};
+  std::size_t keys_max = SIZE_MAX;  // of all its objects together
 };
 
 // An empty body counts as {}. 400: malformed, not UTF-8, too deep, neither an object nor an array.

@@ -11,7 +11,10 @@ namespace usher::http {
 
 namespace {
 
-bool read_query(std::string_view text, Request& request) {
+// Each takes 64 bytes, however short it is written, until its request is answered.
+constexpr std::size_t query_parameters_max = 100;
+
+tl::expected<void, std::string> read_query(std::string_view text, Request& request) {
   while (!text.empty()) {
     const auto end = std::min(text.find('&'), text.size());
     const auto pair = text.substr(0, end);
@@ -20,10 +23,13 @@ bool read_query(std::string_view text, Request& request) {
     const auto equals = std::min(pair.find('='), pair.size());
     auto name = percent_decoded(pair.substr(0, equals), true);
     auto value = percent_decoded(pair.substr(std::min(equals + 1, pair.size())), true);
-    if (!name || !value) return false;
+    if (!name || !value) return tl::unexpected(std::string("Malformed escape in the query"));
+    if (request.query.size() == query_parameters_max)
+      return tl::unexpected("The query has more than " + std::to_string(query_parameters_max) +
+                            " parameters");
     request.query.emplace_back(std::move(*name), std::move(*value));
   }
-  return true;
+  return {};
 }
 
 // An escaped slash is a character within a segment, not the end of one (RFC 3986, section 2.2), and
@@ -80,8 +86,8 @@ tl::expected<Request, std::string> parse_request(FramedRequest& framed) {
   if (!path) return tl::unexpected(std::string("Malformed escape in the path"));
   if (path->find('\0') != std::string::npos) return tl::unexpected(std::string("NUL in the path"));
   request.path = std::move(*path);
-  if (question < target.size() && !read_query(target.substr(question + 1), request))
-    return tl::unexpected(std::string("Malformed escape in the query"));
+  if (auto read = read_query(target.substr(std::min(question + 1, target.size())), request); !read)
+    return tl::unexpected(std::move(read.error()));
 
   if (is_plain) request.target = std::move(framed.target);
   request.method = std::move(framed.method);

@@ -159,7 +159,7 @@ void Connection<Socket>::feed_pending() {
   if (pending_.empty()) return;
   pending_used_ += framing_.feed(std::string_view(pending_).substr(pending_used_));
   if (pending_used_ < pending_.size()) return;
-  pending_ = std::string();  // gives its memory back
+  std::string().swap(pending_);  // gives its memory back, as an assignment does not
   pending_used_ = 0;
 }
 
@@ -171,7 +171,8 @@ asio::awaitable<std::size_t> Connection<Socket>::read_some() {
   asio::error_code error;
   const bool last_look = phase_ == Phase::idle && thread_.state().stopping;
   if constexpr (is_tls) {
-    if (last_look) co_return 0;
+    // Who has just shaken hands is about to ask, and would not try again.
+    if (last_look && served_one_) co_return 0;
     bytes = co_await socket_.async_read_some(asio::buffer(read_buffer_),
                                              asio::redirect_error(asio::use_awaitable, error));
     if (error) co_return 0;

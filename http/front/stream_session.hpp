@@ -235,7 +235,7 @@ class StreamSession final : public EventStream,
         [self = this->shared_from_this()](asio::error_code error, std::size_t bytes) {
           self->writing_ = false;
           if (error) return self->end_by(error);
-          self->record_ = std::string();
+          std::string().swap(self->record_);
           self->taken(bytes);
           self->write_waiting();
         });

@@ -51,7 +51,8 @@ class ClientTurns {
 
 // TLS handshakes of one io thread: the dearest thing a stranger can ask for, so only some run at a
 // time, and further ones wait. One client has at most half of the places: handshakes that he begins
-// and does not go on with keep nobody else waiting.
+// and does not go on with keep nobody else waiting. Nor do those of a few clients together, as the
+// last eighth is for those who have none.
 class HandshakeTurns {
  public:
   struct Waiter {
@@ -68,6 +69,7 @@ class HandshakeTurns {
     if (running_ >= running_max_) return false;
     auto& of_client = by_client_[client];
     if (of_client >= of_client_max_) return false;
+    if (of_client > 0 && running_ >= running_max_ - running_max_ / 8) return false;
     ++of_client;
     ++running_;
     return true;

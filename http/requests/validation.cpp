@@ -12,6 +12,8 @@
 namespace usher::http {
 namespace {
 
+constexpr std::size_t account_name_bytes_max = 399;  // what the name of a stream has room for
+
 // Text of a field for which numbers are taken as text and everything else is wrong.
 std::string text_or_number(const JsonBody& body, std::string_view name) {
   const auto* field = body.find(name);
@@ -128,7 +130,9 @@ Validated<Credentials> validate_sign_up(const JsonBody& body, const ValidationLi
   auto email = checked_email(body, complaints);
   // Whoever has such an address can sign in. But a new one would look like another's.
   // One at a domain that cannot be reaches nobody.
-  if (complaints.empty() && (has_invisible(email) || has_broken_label(domain_of(email))))
+  // Nor can an account be kept whose name has grown beyond all bounds by Punycode.
+  if (complaints.empty() && (has_invisible(email) || has_broken_label(domain_of(email)) ||
+                             account_name(email).text.size() > account_name_bytes_max))
     complaints.push_back(bad_email());
   auto password = trimmed_password(body);
   const auto length = count_code_points(normal_form(password));

@@ -219,6 +219,11 @@ TEST_CASE("an event from outside: its type is 1 to 64 letters, its data up to 16
     CHECK(answer.errors() == Errors{"Type must be between 1 and 64 letters (type)"});
   }
   CHECK(post_event({{"data", 1}}).status == 400);
+  Json many;  // 32,000 keys held an io thread for 2.5 s
+  for (int key = 0; key < 1'022; ++key) many[std::to_string(key)] = 0;
+  CHECK(post_event({{"type", "A"}, {"data", many}}).status == 200);
+  CHECK(post_event({{"type", "A"}, {"data", many}, {"more", 0}}).errors() ==
+        Errors{"The JSON has more than 1024 keys"});
   CHECK(post_event({{"type", "A"}}).errors() == Errors{"Data is required (data)"});
   const auto too_large = blog.client.call("POST", "/events", {{"Content-Type", "application/json"}},
                                           R"({"type":"A","data":[1e999]})");  // it was a 500
@@ -239,7 +244,7 @@ TEST_CASE("an event from outside: its type is 1 to 64 letters, its data up to 16
             .call("POST", "/events", {{"Content-Type", "application/json"}},
                   R"({"type":"A","data":)" + repeated("[", 5'000) + repeated("]", 5'000) + "}")
             .status == 400);
-  CHECK(blog.client.get("/events").json().size() == 3);
+  CHECK(blog.client.get("/events").json().size() == 4);
 }
 
 TEST_CASE("events from outside are limited for each client, and the blog goes on") {

@@ -50,6 +50,13 @@ TEST_CASE("TLS is refused at its first byte, and nowhere else") {
   CHECK_FALSE(later.refusal().has_value());
 }
 
+TEST_CASE("a line that has not ended counts among what a request holds") {
+  const FramingLimits limits;
+  Framing framing{limits};
+  framing.feed("GET / HTTP/1.1\r\nX: " + std::string(8'000, 'x'));
+  CHECK(framing.bytes() > 8'000);
+}
+
 TEST_CASE("a request without a body ends at the empty line") {
   const auto result = frame("GET /a?b=c HTTP/1.1\r\nHost: h:80\r\nX-Y:  z \r\n\r\n");
   REQUIRE(result.requests.size() == 1);

@@ -52,6 +52,13 @@ TEST_CASE("path and query are percent-decoded, the target is kept as sent") {
   CHECK_FALSE(request->query_param("w").has_value());
 }
 
+TEST_CASE("a query has a hundred parameters at most") {
+  std::string target = "/?a";
+  for (int more = 0; more < 99; ++more) target += "&a";
+  CHECK(get(target)->query.size() == 100);
+  CHECK(get(target + "&a").error() == "The query has more than 100 parameters");
+}
+
 TEST_CASE("an escaped slash ends no segment: no way past a proxy that guards a path") {
   CHECK(get("/api%2Fadmin%2fstats")->path == "/api%2Fadmin%2Fstats");
   CHECK(get("/a%2Fb%20c%C3%A4")->path == "/a%2Fb c\xc3\xa4");

@@ -11,6 +11,7 @@
 #include <asio/write.hpp>
 #include <cstdio>
 #include <filesystem>
+#include <functional>
 #include <future>
 #include <string>
 #include <vector>
@@ -65,13 +66,16 @@ struct Certificate {
 
 class TlsClient {
  public:
-  explicit TlsClient(std::uint16_t port, int version_max = TLS1_3_VERSION)
+  explicit TlsClient(
+      std::uint16_t port, int version_max = TLS1_3_VERSION,
+      const std::function<void()>& before_handshake = [] {})
       : context_(asio::ssl::context::tls_client), stream_(io_, context_) {
     SSL_set_max_proto_version(stream_.native_handle(), version_max);
     SSL_set_min_proto_version(stream_.native_handle(), TLS1_VERSION);
     // Old versions are only offered when old algorithms are allowed at all.
     SSL_set_security_level(stream_.native_handle(), version_max < TLS1_2_VERSION ? 0 : 1);
     stream_.next_layer().connect({asio::ip::address_v4::loopback(), port});
+    before_handshake();
     stream_.handshake(asio::ssl::stream_base::client, error_);
   }
 
@@ -157,6 +161,23 @@ TEST_CASE("a key behind a passphrase is refused, and nobody is asked for it") {
   CHECK_FALSE(TlsContext{certificate.files}.load());
   ::dup2(input, STDIN_FILENO);
   for (const int file : {typed[0], typed[1], input}) ::close(file);
+}
+
+// He was hung up on, with his request unread.
+TEST_CASE("who shakes hands while the front stops gets his first answer") {
+  const Certificate certificate("first");
+  TestFront server(tls_options(certificate, {}, 1));
+  TlsClient idle(server.port);
+  REQUIRE(idle.get("/hello", 5) == "hello");
+  std::future<void> stopping;
+  TlsClient late(server.port, TLS1_3_VERSION, [&] {
+    TestFront::wait_until([&] { return server.front->stats().connections == 2; });
+    stopping = std::async(std::launch::async, [&] { server.front->stop(); });
+    (void)idle.read_bytes(1);  // until it is closed
+  });
+  CHECK(late.get("/hello", 5) == "hello");
+  late.leave();
+  idle.leave();
 }
 
 TEST_CASE("who speaks plain HTTP to the port of HTTPS is told so") {

@@ -57,6 +57,19 @@ TEST_CASE("handshakes: one client has at most half of the places, and keeps nobo
   CHECK(third.granted);
 }
 
+TEST_CASE("handshakes: two clients together keep nobody else waiting") {
+  Queue queue{64};
+  for (const std::string slow : {"one", "other"})
+    while (queue.turns.try_begin(slow)) {
+    }
+  auto& more = queue.wait("other");
+  CHECK(queue.turns.try_begin("honest"));
+  queue.turns.end("honest");
+  CHECK_FALSE(more.granted);
+  queue.turns.end("one");
+  CHECK(more.granted);
+}
+
 TEST_CASE("handshakes: whoever gives up, or is sent away, is granted nothing") {
   Queue queue{1};
   CHECK(queue.turns.try_begin("a"));

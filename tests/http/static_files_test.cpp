@@ -174,6 +174,13 @@ TEST_CASE("a client that has the file is told so") {
     CHECK(files->respond(get("/favicon.ico", {{"If-Match", malformed}})).status == 400);
 }
 
+TEST_CASE("one client's failed condition is not kept for all as the file would be") {
+  const Folder folder;
+  const auto failed = folder.load()->respond(get("/assets/app-1a2b.js", {{"If-Match", "\"x\""}}));
+  CHECK(failed.status == 412);
+  CHECK(failed.headers.joined("Cache-Control") == "no-store");
+}
+
 TEST_CASE("the compressed form that the client accepts is served, each with an ETag of its own") {
   const Folder folder;
   const auto files = folder.load();

@@ -114,6 +114,16 @@ TEST_CASE("these are not") {
   }
 }
 
+// Its sign-up was a 503, and said to try again.
+TEST_CASE("an address that is short only in Punycode is refused at its sign-up") {
+  const std::string label = "xn--fiq" + std::string(54, 'a') + '.';
+  const auto sign_up = [](const std::string& email) {
+    return validate_sign_up(body(R"({"password":"long enough","email":")" + email + "\"}"), {});
+  };
+  CHECK(sign_up("a@" + label + label + "com"));
+  CHECK_FALSE(sign_up("a@" + label + label + label + "com"));
+}
+
 TEST_CASE("a local part has 64 bytes at most, an address 254 characters") {
   std::string umlauts;
   for (int i = 0; i < 32; ++i) umlauts += "\xC3\xBC";
@@ -378,6 +388,22 @@ TEST_CASE("nesting has a largest depth") {
   REQUIRE_FALSE(deep);
   CHECK(deep.error().complaint == Complaint{code::malformed_json, "The JSON is nested too deeply"});
   CHECK_FALSE(parsed(std::string(100'000, '[')));
+}
+
+// 9,000 of them held an io thread for 80 ms, for anybody.
+TEST_CASE("a body has only a few numbers that are slow to read, and any number of others") {
+  const auto list_of = [](const std::string& number, int count) {
+    std::string text = "[" + number;
+    while (--count > 0) text += "," + number;
+    return text + "]";
+  };
+  for (const std::string slow : {"1e4931", "-1E-4940", "1e999"}) {
+    CAPTURE(slow);
+    CHECK(parsed(list_of(slow, 64)));
+    CHECK(parsed(list_of(slow, 65)).error().complaint.message ==
+          "Too many numbers are out of range");
+  }
+  for (const std::string usual : {"0.0", "1.5e10"}) CHECK(parsed(list_of(usual, 1'000)));
 }
 
 TEST_CASE("of several fields with one name the last counts, and nested ones do not") {
