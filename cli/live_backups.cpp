@@ -21,6 +21,8 @@ void log_made(const BackupMade& made, const std::filesystem::path& folder) {
                           {"backup", made.backup.number},
                           {"events", made.backup.records},
                           {"removed", made.removed.size()}});
+  for (const auto& table : made.renewed)
+    log::warn("a table of the earlier backups was damaged, and is copied anew", {{"table", table}});
   for (const auto& spared : made.spared)
     log::warn("an old backup is kept: no newer one holds as much",
               {{"backup", spared.number}, {"events", spared.records}});

@@ -168,7 +168,9 @@ int rebuild_in_shards(const std::filesystem::path& data, std::uint16_t shards,
                 " belongs to a cluster, whose nodes must all change: docs/cluster.md says how");
   const auto store = open_to_change<TicketShop>(data);  // so that no node starts on it meanwhile
   if (!store) return 1;
-  const auto journal = open_journal_of<TicketShop>(*store);
+  JournalOptions of_shards;
+  of_shards.checks_feed = false;  // it is made anew
+  const auto journal = open_journal_of<TicketShop>(*store, of_shards);
   if (!journal) return fail(journal.error());
   if (!*journal) return fail("nothing was ever written to " + data.string());
   if ((*journal)->shard_count() == shards && !store->damage())
@@ -210,6 +212,11 @@ int backup(const std::filesystem::path& data, const std::filesystem::path& backu
   if (!done) return fail(done.error());
   std::string text = "backed up " + data.string() + " to " + backups.string() + ": " +
                      text_of(done->backup) + "\n";
+  for (const auto& table : done->renewed)
+    text += table + " of the earlier backups was damaged, and is copied anew: look at that disk\n";
+  if (std::error_code ignored; std::filesystem::exists(data / "jwt_key", ignored))
+    text += "no secret is in a backup: keep " + (data / "jwt_key").string() +
+            ", too, or a restore signs everybody out\n";
   for (const auto number : done->removed)
     text += "removed backup " + std::to_string(number) + ": " + std::to_string(kept_max) +
             " newer ones are kept\n";

@@ -45,6 +45,20 @@ tl::expected<CopiedPart, StorageError> copied_part(const Store& store, ShardNumb
   return *part;
 }
 
+bool erase_parts(const Store& store, ShardNumber shard, Offset end, WriteBatch& batch) {
+  const auto cursor = store.scan(Family::journal, keys::all_with(keys::shard_prefix(shard)));
+  for (Offset offset = 0; cursor->valid(); cursor->next(), ++offset) {
+    if (offset < end) continue;
+    const auto record = decode_record(cursor->value(), shard, offset);
+    if (!record) return false;
+    batch.erase(Family::journal, std::string{cursor->key()});
+    batch.erase(Family::streams,
+                keys::with_version(keys::stream_prefix(shard, record->stream), record->version));
+  }
+  batch.erase(Family::meta, keys::copied_part(shard));
+  return !cursor->error();
+}
+
 // What came of an earlier copy may go further: a start has to know how far there are records.
 std::optional<std::string> part_of_copy(const Journal& journal, ShardNumber shard,
                                         const keys::ShardTail& from,

@@ -36,6 +36,11 @@ namespace usher {
                                                       std::span<const std::string> records,
                                                       const WriteBatch& derived);
 
+// Adds what takes away the records from `end` on, and the note of them; not what was derived.
+// False: they can't be read.
+[[nodiscard]] bool erase_parts(const Store& store, ShardNumber shard, Offset end,
+                               WriteBatch& batch);
+
 // How far there are parts; zeros: nothing ever came.
 [[nodiscard]] tl::expected<CopiedPart, StorageError> copied_part(const Store& store,
                                                                  ShardNumber shard);

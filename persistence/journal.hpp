@@ -165,6 +165,8 @@ struct JournalOptions {
   // What the application must not change while a store lives, in its own words ("currency usd"):
   // kept by the first start that names it; a start with another one is refused. Empty: not asked.
   std::string label;
+  // False: for who only reads shards, and must get at them though the feed is damaged.
+  bool checks_feed = true;
 };
 
 struct LoggedEntry;  // redo.hpp

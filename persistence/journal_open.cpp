@@ -197,9 +197,14 @@ tl::expected<void, std::string> Journal::check_ends() const {
 }
 
 tl::expected<void, std::string> Journal::recover_feed() {
+  FeedSeq records = 0;
+  for (const keys::ShardTail& tail : tails_) records += tail.next;
   const auto last = store_.scan(Family::feed, {{}, {}, Direction::descending});
-  if (last->error()) return failure(unreadable("the feed", *last->error()));
-  if (last->valid()) {
+  if (!options_.checks_feed) {
+    feed_end_.store(records);
+  } else if (last->error()) {
+    return failure(unreadable("the feed", *last->error()));
+  } else if (last->valid()) {
     const auto seq = keys::read_feed_key(last->key());
     const auto runs = keys::read_feed_value(last->value());
     if (!seq || !runs || runs->back().shard >= options_.shard_count ||
@@ -207,8 +212,6 @@ tl::expected<void, std::string> Journal::recover_feed() {
       return failure("the feed's last entry is not the last record of its shard");
     feed_end_.store(*seq);
   }
-  FeedSeq records = 0;
-  for (const keys::ShardTail& tail : tails_) records += tail.next;
   if (records != feed_end_.load())
     return failure("the feed ends at " + std::to_string(feed_end_.load()) + ", but there are " +
                    std::to_string(records) + " records");

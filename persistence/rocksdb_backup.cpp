@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <iterator>
 #include <limits>
+#include <map>
+#include <ranges>
 #include <set>
 
 #include "base/bytes.hpp"
@@ -44,24 +46,35 @@ struct Unlock {
 };
 // Whoever adds or removes a backup throws away the files that no backup has: those of one that
 // another process is just making, too. So one at a time has the folder.
-struct Changing {
-  std::unique_ptr<rocksdb::FileLock, Unlock> lock;
-  std::unique_ptr<rocksdb::BackupEngine> engine;
-};
+using FolderLock = std::unique_ptr<rocksdb::FileLock, Unlock>;
 
-tl::expected<Changing, std::string> open_to_change(const fs::path& folder) {
+tl::expected<FolderLock, std::string> lock_to_change(const fs::path& folder) {
   rocksdb::FileLock* lock = nullptr;
   const auto locked = rocksdb::Env::Default()->LockFile(folder / "lock", &lock);
   if (!locked.ok())
     return tl::unexpected("another backup is being made or removed in " + folder.string() +
                           ", or it can't be locked: " + locked.ToString());
-  Changing backups{std::unique_ptr<rocksdb::FileLock, Unlock>{lock, Unlock{folder}}, nullptr};
+  return FolderLock{lock, Unlock{folder}};
+}
+
+tl::expected<std::unique_ptr<rocksdb::BackupEngine>, std::string> open_to_change(
+    const fs::path& folder, const FolderLock&) {
   rocksdb::BackupEngine* engine = nullptr;
   const auto opened =
       rocksdb::BackupEngine::Open(rocksdb::Env::Default(), engine_options(folder), &engine);
-  backups.engine.reset(engine);
+  std::unique_ptr<rocksdb::BackupEngine> backups{engine};
   if (!opened.ok()) return tl::unexpected(unopened(folder, opened));
   return backups;
+}
+
+// Of a folder without backups. RocksDB takes all that is in these for its own, and removes it.
+std::string fault_of_contents(const fs::path& folder) {
+  std::error_code none;
+  for (const char* name : {"private", "shared", "shared_checksum"})
+    if (fs::exists(folder / name, none) && !fs::is_empty(folder / name, none))
+      return (folder / name).string() +
+             " is no backup's, and would be removed with one: choose an empty folder";
+  return {};
 }
 
 tl::expected<void, std::string> check_is_there(const fs::path& folder) {
@@ -116,12 +129,21 @@ BackupInfo info_of(const rocksdb::BackupInfo& from) {
   return info;
 }
 
+// A shared table says in its name how long it is: 000012_s7Q..._4711.sst
+bool is_cut_short(const rocksdb::BackupFileInfo& file) {
+  return file.relative_filename.starts_with("shared_checksum/") &&
+         !file.relative_filename.ends_with('_' + std::to_string(file.size) + ".sst");
+}
+
 std::vector<BackupInfo> infos_of(const rocksdb::BackupEngineReadOnlyBase& backups) {
   std::vector<rocksdb::BackupInfo> found;
-  backups.GetBackupInfo(&found);
+  backups.GetBackupInfo(&found, /*include_file_details=*/true);
   std::vector<BackupInfo> infos;
   infos.reserve(found.size());
-  for (const auto& each : found) infos.push_back(info_of(each));
+  for (const auto& each : found)
+    infos.push_back(std::ranges::any_of(each.file_details, is_cut_short)
+                        ? BackupInfo{.number = each.backup_id, .is_whole = false}
+                        : info_of(each));
   std::vector<rocksdb::BackupID> damaged;
   backups.GetCorruptedBackups(&damaged);
   for (const auto number : damaged) infos.push_back({.number = number, .is_whole = false});
@@ -152,27 +174,40 @@ void choose(std::vector<BackupInfo> backups, std::size_t kept_max, BackupMade& m
   std::reverse(made.spared.begin(), made.spared.end());
 }
 
-// What the next backup takes: all but the tables that an earlier one has brought.
-std::uint64_t bytes_to_copy(rocksdb::DB& db, const fs::path& folder) {
-  std::set<std::string> there;  // 000012_s7Q..._4711.sst as 000012_4711.sst
+struct NextBackup {
+  std::uint64_t bytes_to_copy = 0;   // all but the tables that an earlier one has brought
+  std::vector<std::string> damaged;  // of those; they are removed
+};
+
+// RocksDB shares a table by its name, whatever has become of it: one that is damaged would spoil
+// every backup for as long as the data has that table. Without it, it is copied anew.
+NextBackup prepare_next(rocksdb::DB& db, const fs::path& folder, const FolderLock&) {
+  std::multimap<std::string, fs::path> there;  // 000012_s7Q..._4711.sst by 000012_4711.sst
   std::error_code none;
   for (const auto& entry : fs::directory_iterator{folder / "shared_checksum", none}) {
     const std::string name = entry.path().filename().string();
     if (name.find('_') != std::string::npos)
-      there.insert(name.substr(0, name.find('_')) + name.substr(name.rfind('_')));
+      there.emplace(name.substr(0, name.find('_')) + name.substr(name.rfind('_')), entry.path());
   }
   rocksdb::LiveFilesStorageInfoOptions options;
   options.wal_size_for_flush = std::numeric_limits<std::uint64_t>::max();  // never
   std::vector<rocksdb::LiveFileStorageInfo> files;
-  if (!db.GetLiveFilesStorageInfo(options, &files).ok()) return 0;  // the backup will say why
-  std::uint64_t bytes = 0;
+  if (!db.GetLiveFilesStorageInfo(options, &files).ok()) return {};  // the backup will say why
+  NextBackup next;
   for (const auto& file : files) {
     const fs::path name = file.relative_filename;
-    const std::string shared =
-        name.stem().string() + "_" + std::to_string(file.size) + name.extension().string();
-    if (!there.contains(shared)) bytes += file.size;
+    const auto [first, last] = there.equal_range(
+        name.stem().string() + "_" + std::to_string(file.size) + name.extension().string());
+    bool is_there = false;
+    for (const auto& [_, table] : std::ranges::subrange{first, last}) {
+      if (!rocksdb::VerifySstFileChecksum({}, {}, table).IsCorruption())
+        is_there = true;
+      else if (fs::remove(table, none))
+        next.damaged.push_back(table.string());
+    }
+    if (!is_there) next.bytes_to_copy += file.size;
   }
-  return bytes;
+  return next;
 }
 
 // RocksDB copies a table as it lies there. So those that this backup is the first to have are read
@@ -240,15 +275,19 @@ tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
   if (!acked_) return tl::unexpected<std::string>("a store that is opened to read has no backup");
   const std::lock_guard lock{backup_mutex_};
   if (!check_is_there(dest))
-    if (auto fault = fault_of_disk(dest); !fault.empty()) return tl::unexpected(std::move(fault));
+    for (const std::string& fault : {fault_of_disk(dest), fault_of_contents(dest)})
+      if (!fault.empty()) return tl::unexpected(fault);
   std::error_code failed;
   fs::create_directories(dest, failed);
   if (failed) return tl::unexpected("can't make " + dest.string() + ": " + failed.message());
-  const auto backups = open_to_change(dest);
+  const auto locked = lock_to_change(dest);
+  if (!locked) return tl::unexpected(locked.error());
+  const NextBackup next = prepare_next(*database_->db, dest, *locked);
+  const auto backups = open_to_change(dest, *locked);
   if (!backups) return tl::unexpected(backups.error());
-  if (auto fault = fault_of_room(dest, bytes_to_copy(*database_->db, dest)); !fault.empty())
+  if (auto fault = fault_of_room(dest, next.bytes_to_copy); !fault.empty())
     return tl::unexpected("the backup failed: " + fault);
-  rocksdb::BackupEngine& engine = *backups->engine;
+  rocksdb::BackupEngine& engine = **backups;
   // Taken before the copy starts: the copy has at least this.
   const AckedBound acked = acked_->bound();
   const auto last = scan(Family::feed, {{}, {}, Direction::descending});
@@ -270,7 +309,9 @@ tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
   BackupMade made;
   for (const auto& info : infos)
     if (info.number == number) made.backup = info;
-  choose(infos, std::max(kept_max, 1U), made);
+  made.renewed = next.damaged;
+  // The engine has seen those without that table, and would throw their other ones away.
+  if (made.renewed.empty()) choose(infos, std::max(kept_max, 1U), made);
   for (const auto old : made.removed)
     if (const auto removed = engine.DeleteBackup(old); !removed.ok())
       return tl::unexpected("the backup is made, but backup " + std::to_string(old) +
@@ -296,9 +337,11 @@ std::optional<BackupInfo> RocksdbStore::newest_backup_in(const fs::path& folder)
 tl::expected<void, std::string> RocksdbStore::remove_backup(const fs::path& folder,
                                                             std::uint32_t number) {
   if (auto there = check_is_there(folder); !there) return there;
-  const auto backups = open_to_change(folder);
+  const auto locked = lock_to_change(folder);
+  if (!locked) return tl::unexpected(locked.error());
+  const auto backups = open_to_change(folder, *locked);
   if (!backups) return tl::unexpected(backups.error());
-  const auto removed = backups->engine->DeleteBackup(number);
+  const auto removed = (*backups)->DeleteBackup(number);
   if (!removed.ok())
     return tl::unexpected("backup " + std::to_string(number) + " of " + folder.string() +
                           " can't be removed: " + removed.ToString());

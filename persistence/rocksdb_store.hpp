@@ -86,6 +86,7 @@ struct BackupMade {
   BackupInfo backup;
   std::vector<std::uint32_t> removed;  // beyond those to keep
   std::vector<BackupInfo> spared;      // likewise, but not removed: they hold more than newer ones
+  std::vector<std::string> renewed;    // tables that it shares with earlier ones, and were damaged
 };
 
 class RocksdbStore final : public Store {

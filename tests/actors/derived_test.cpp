@@ -8,7 +8,10 @@
 #include <vector>
 
 #include "actors/market/codec/event_codec.hpp"
+#include "actors/market/projections/restored_shop.hpp"
 #include "actors/market/ticket_shop.hpp"
+#include "actors/runtime/projections/audit.hpp"
+#include "actors/runtime/projections/copied.hpp"
 #include "actors/runtime/projections/offline.hpp"
 #include "actors/runtime/shard_map.hpp"
 #include "persistence/key_layout.hpp"
@@ -180,6 +183,54 @@ TEST_CASE("without snapshots that can be read everything is shown as with them")
         stream_of(tickets[0]));
     REQUIRE((stored.has_value() && stored->has_value()));
     CHECK((*stored)->version == edited->version);
+  }
+}
+
+TEST_CASE("given a node that has only the first parts of copies") {
+  const auto leaders = std::make_shared<MemoryDisk>(), disk = std::make_shared<MemoryDisk>();
+  const auto tickets = [&] {
+    TestNode node{{}, leaders};
+    return use(node);
+  }();
+  (void)TestNode{{}, disk};
+  {
+    MemoryStore leaders_store{leaders}, store{disk};
+    const auto leader = *open_journal_of<TicketShop>(leaders_store);
+    const auto journal = *open_journal_of<TicketShop>(store);
+    const auto bring = [&](ShardNumber shard, const keys::ShardTail& from, Offset until) {
+      const auto records = *leader->read_bytes(shard, from.next, until, 1 << 20);
+      const auto derived = derive_copied<TicketShop>(*journal, shard, from.next, records);
+      auto part = *part_of_copy(*journal, shard, from, records, derived.value());
+      const auto number = *journal->sync(part);
+      journal->keep(number, std::move(part));
+      return end_of_part(from, records);
+    };
+    for (ShardNumber shard = 0; shard < journal->shard_count(); ++shard) {
+      if (leader->shard_end(shard) < 2) continue;
+      const keys::ShardTail start = journal->applied_tail(shard);
+      bring(shard, bring(shard, start, 1), leader->shard_end(shard));
+      bring(shard, start, 1);  // its leader has changed
+    }
+    // They set off the alarm that nodes differ.
+    for (const TicketId& id : tickets)
+      CHECK_FALSE(is_derived_wrongly<TicketShop>(
+          *journal, ShardMap{journal->shard_count()}.shard_of(id.slot()), stream_of(id)));
+  }
+  // It served tickets whose events were gone, and wrote their next ones behind a gap.
+  SUBCASE("when it is forced or restored, then nothing is left of them") {
+    {
+      MemoryStore store{disk};
+      REQUIRE(begin_restored_shop(store).has_value());
+      TicketShop::Tally counts;
+      CHECK(verified(store, counts).empty());
+    }
+    TestNode node{{}, disk};
+    CHECK(shown_by(node) == Shown{});
+    for (const TicketId& id : tickets) CHECK_FALSE(node.get(id));
+  }
+  SUBCASE("when it is rebuilt in other shards, likewise") {
+    TestNode node{{}, in_shards(disk, TestNode{}.journal().shard_count())};
+    CHECK(shown_by(node) == Shown{});
   }
 }
 

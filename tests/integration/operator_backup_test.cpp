@@ -389,9 +389,45 @@ TEST_CASE("damaged data is not backed up, and pushes out no backup that is whole
   CHECK(run_usher({"verify", made}).status == 0);
 }
 
+// Every later backup shared it, said "backed up", and could not be restored.
+TEST_CASE("a table that was damaged among the backups is copied anew by the next one") {
+  const TempDir folder;
+  const auto data = folder / "data", backups = folder / "backups";
+  sell(data, 3);
+  for (int i = 0; i < 2; ++i) REQUIRE(run_usher({"backup", data, "--to", backups}).status == 0);
+  const std::vector<fs::path> tables{fs::directory_iterator{backups / "shared_checksum"}, {}};
+  SUBCASE("a byte is another") {
+    for (const auto& table : tables)
+      std::fstream{table, std::ios::in | std::ios::out | std::ios::binary}.seekp(5).write("xyz", 3);
+  }
+  SUBCASE("it is cut short") {
+    for (const auto& table : tables) fs::resize_file(table, fs::file_size(table) / 2);
+    CHECK(listed(backups).back() == Json{{"number", 2}, {"isDamaged", true}});
+  }
+  REQUIRE(run_usher({"restore", backups, folder / "not"}).status == 1);
+  const auto next = run_usher({"backup", data, "--to", backups});
+  CHECK_MESSAGE(next.out.find("is copied anew") != std::string::npos, next.out, next.err);
+  REQUIRE(run_usher({"restore", backups, folder / "made"}).status == 0);
+  CHECK(exported(folder / "made") == exported(data));
+}
+
+// The first backup that pushed out an older one took them with it.
+TEST_CASE("no backup is begun in a folder whose files would be taken for those of backups") {
+  const TempDir folder;
+  sell(folder / "data", 1);
+  for (const fs::path own : {"shared/contract.pdf", "private/2024/return.pdf"}) {
+    const TempDir disk;
+    fs::create_directories((disk / "nas" / own).parent_path());
+    std::ofstream{disk / "nas" / own} << "mine";
+    const auto refused = run_usher({"backup", folder / "data", "--to", disk / "nas"});
+    CHECK(refused.status == 1);
+    CHECK_MESSAGE(refused.err.find("choose an empty folder") != std::string::npos, refused.err);
+  }
+}
+
 // It said "rebuilt", and the damage was still there.
 TEST_CASE("where only what is derived is damaged, the way that rebuild names loses nothing") {
-  for (const std::string family : {"views", "snapshots", "streams"}) {
+  for (const std::string family : {"views", "snapshots", "streams", "feed"}) {
     CAPTURE(family);
     const TempDir folder;
     const auto data = folder / "data", made = folder / "made";

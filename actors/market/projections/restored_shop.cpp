@@ -35,6 +35,7 @@ tl::expected<void, std::string> begin_restored_shop(Store& store) {
   if (!opened) return tl::unexpected(opened.error());
   if (!*opened) return {};  // nothing was ever written
   const Journal& journal = **opened;
+  if (auto dropped = drop_half_copies<TicketShop>(store, journal); !dropped) return dropped;
   const tl::unexpected<std::string> unreadable{"how far subscriptions got can't be read"};
   const auto subscriptions = list_subscriptions(journal, {});
   if (!subscriptions) return unreadable;

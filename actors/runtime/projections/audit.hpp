@@ -28,6 +28,8 @@ bool is_derived_wrongly(const Journal& journal, ShardNumber shard, const std::st
   const auto key = key_of<A>(stream);
   const auto records = journal.read_stream(shard, stream, 0, audited_events_max);
   if (!key || !records || records->empty() || records->size() == audited_events_max) return false;
+  // Of a copy that is still coming: one that begins anew takes a snapshot back for a moment.
+  if (records->back().offset >= journal.shard_end(shard)) return false;
   std::optional<typename A::State> state;
   std::map<std::string, bool> is_due;  // by the key of a row
   for (const Record& record : *records) {

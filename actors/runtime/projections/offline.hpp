@@ -2,6 +2,7 @@
 // is the application's; looks whether it is whole; makes anew what follows from its records.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
@@ -11,6 +12,7 @@
 #include <utility>
 
 #include "actors/runtime/projections/replay.hpp"
+#include "persistence/copied_parts.hpp"
 #include "persistence/journal.hpp"
 #include "persistence/rocksdb_store.hpp"
 #include "persistence/verify.hpp"
@@ -29,16 +31,44 @@ tl::expected<std::unique_ptr<RocksdbStore>, std::string> open_store_of(
 
 // The journal of a store, to read it. Null: nothing was ever written.
 template <class App>
-tl::expected<std::unique_ptr<Journal>, std::string> open_journal_of(Store& store) {
+tl::expected<std::unique_ptr<Journal>, std::string> open_journal_of(Store& store,
+                                                                    JournalOptions options = {}) {
   const auto count = Journal::stored_shard_count(store);
   if (!count) return tl::unexpected(count.error());
   if (!*count) return nullptr;
-  JournalOptions options;
   options.shard_count = **count;
   options.version_cache_entries = 0;
   options.clock_us = [] { return CommitStamp{0}; };
   options.application = App::application();
   return Journal::open(store, options);
+}
+
+// Of a node that begins a new history with what it has: what had come of a copy from another node
+// stands behind the end of its shard, where other records will be. It goes, with all that was
+// derived from it. Each shard in one write, so it may be done again.
+template <class App>
+tl::expected<void, std::string> drop_half_copies(Store& store, const Journal& journal) {
+  constexpr std::size_t page_records = 1'000;
+  for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
+    const tl::unexpected failed{"what came of a copy of shard " + std::to_string(shard) +
+                                " can't be taken back"};
+    const Offset end = journal.shard_end(shard);
+    const auto part = copied_part(store, shard);
+    if (!part) return failed;
+    if (part->next <= end) continue;
+    ReplayOf<App> replay;
+    for (Offset next = 0; next < end;) {
+      const auto records =
+          journal.read_shard(shard, next, std::min<Offset>(page_records, end - next));
+      if (!records || records->empty()) return failed;
+      for (const Record& record : *records) replay.see(record);
+      next += records->size();
+    }
+    WriteBatch batch = replay.rebuild_shard(store, shard);
+    if (!replay.findings().empty() || !erase_parts(store, shard, end, batch) || !store.write(batch))
+      return failed;
+  }
+  return {};
 }
 
 using OfflineProgress = std::function<void(std::uint64_t done, std::uint64_t all)>;

@@ -114,9 +114,10 @@ class ReplayOf {
       return batch;
     }
     if (!stored_rows_.are(replayed.rows, store, number)) {
-      StoredRows::for_each(number, store, [&](std::string_view key, std::string_view) {
-        batch.erase(Family::views, std::string{key});
-      });
+      if (stored_rows_.had_any(number))  // it reads those of all shards
+        StoredRows::for_each(number, store, [&](std::string_view key, std::string_view) {
+          batch.erase(Family::views, std::string{key});
+        });
       for (auto& [key, value] : replayed.rows) batch.put(Family::views, key, value);
     }
     const auto prefix = keys::shard_prefix(number);

@@ -36,7 +36,8 @@ class AllRecords {
       lanes_.push_back(
           {journal.store().scan(Family::journal, keys::all_with(keys::shard_prefix(shard))),
            {},
-           0});
+           0,
+           journal.shard_end(shard)});
       read_on(shard);
     }
   }
@@ -55,12 +56,13 @@ class AllRecords {
     std::unique_ptr<Cursor> cursor;
     Record next;
     Offset offset = 0;
+    Offset end = 0;  // behind it may stand half of a copy
   };
   using Turn = std::pair<CommitStamp, ShardNumber>;
 
   void read_on(ShardNumber shard) {
     Lane& lane = lanes_[shard];
-    if (!lane.cursor->valid()) return;
+    if (lane.offset == lane.end || !lane.cursor->valid()) return;
     auto record = decode_record(lane.cursor->value(), shard, lane.offset++);
     if (!record) return;
     lane.next = *std::move(record);

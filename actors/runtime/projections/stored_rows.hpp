@@ -30,6 +30,9 @@ class StoredRows {
   [[nodiscard]] bool are(const std::map<std::string, std::string>& rows, const Store& store,
                          ShardNumber shard);
 
+  // When are() was first asked.
+  [[nodiscard]] bool had_any(ShardNumber shard) const { return digests_->contains(shard); }
+
   // Each row of the shard, as stored. One whose key cannot be read, or whose shard does not exist,
   // counts as one of shard 0, so that somebody tells of it and clears it away.
   using Visit = std::function<void(std::string_view key, std::string_view value)>;
