@@ -770,7 +770,7 @@ paths:
       operationId: extendLeases
       summary: Ask for more time, another `ackWaitMs` from now on.
       description: |
-        409 also when an event was held for as long as it may be.
+        Less where an event would be held for longer than it may be: the answer says how long.
       security: [{operator: []}, {service: []}]
       requestBody:
         required: true

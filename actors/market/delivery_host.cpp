@@ -184,6 +184,7 @@ class Host {
         break;
       case WebhookCalls::Verdict::stop:
         dispatcher_->take_back(lease);
+        dispatcher_->end_rests();  // whoever hears of the next server may not know this one
         stop();
         break;
     }
@@ -217,12 +218,18 @@ class Host {
   // ---- the end
 
   void on(Passivate) {
+    if (dispatcher_ && !is_leaving_) {
+      dispatcher_->close();
+      write();
+    }
+    on(Deposed{});
+  }
+  void on(Deposed) {
     is_leaving_ = true;
     for (auto& member : std::exchange(members_, {})) answer_with({}, member.ask);
     for (auto& ask : std::exchange(held_, {})) unheard_.emplace_back(std::move(ask));
     leave_if_idle();
   }
-  void on(Deposed) { on(Passivate{}); }
   void on(Overdue) {}
   void on(Farewell) {
     self_->send(place_.shard_actor, Gone<Delivery>{place_.key, std::move(unheard_), {}});
@@ -399,7 +406,8 @@ class Host {
     else if (const auto* extended = std::get_if<Delivery::Extend>(&ask.command))
       each(extended->leases, [&](const LeaseId& lease) {
         const auto wait_ms = dispatcher_->extend(lease, extended->lease_ms_max, now());
-        if (wait_ms) state.ack_wait_ms = *wait_ms;
+        if (wait_ms && (state.ack_wait_ms == 0 || *wait_ms < state.ack_wait_ms))
+          state.ack_wait_ms = *wait_ms;
         return wait_ms.has_value();
       });
     else if (const auto* back = std::get_if<Delivery::TakeBack>(&ask.command))

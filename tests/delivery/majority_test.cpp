@@ -187,6 +187,20 @@ TEST_CASE("a dead letter that is to be sent again waits for whoever asks next") 
   CHECK(shop.take().size() == 1);
 }
 
+// Each visit found somebody who had just begun, and waited for leases that nobody had.
+TEST_CASE("given a member that asks seldom and never waits, then it gets every event") {
+  LeadingShop shop{/*passivate_idle_ms=*/3'000};
+  const LeaseId lease = shop.take_first();
+  SUBCASE("one was listed for it, and not handed out") {
+    REQUIRE(shop.ask(Delivery::TakeBack{{lease}})->size() == 1);
+  }
+  SUBCASE("it has not said what became of one") {}
+  shop.pass(60'000);
+  const auto visit = shop.ask(Delivery::Next{1, 0, 64});
+  REQUIRE(visit->size() == 1);
+  CHECK(visit->front().value().state->leases.size() == 1);
+}
+
 TEST_CASE("what was refused for a while rests for that long, also when nobody asks meanwhile") {
   LeadingShop shop{/*passivate_idle_ms=*/7'000};
   REQUIRE(shop.ask(Delivery::Refuse{{shop.take_first()}, 30'000})->size() == 1);

@@ -168,7 +168,9 @@ TEST_CASE("a member keeps an event for as long as it says so, and no longer than
   it.pass(wait - 1);
   CHECK(it.dispatcher.extend(lease, 2 * wait, it.now) == wait);
   it.pass(wait - 1);
-  CHECK_FALSE(it.dispatcher.extend(lease, 2 * wait, it.now));
+  // It was told that its lease had ended: from the first moment, with the longest wait there is.
+  CHECK(it.dispatcher.extend(lease, 2 * wait, it.now) == 2);
+  it.pass(1);
   CHECK(it.dispatcher.in_flight() == 1);
   it.pass(1);
   CHECK(it.dispatcher.in_flight() == 0);

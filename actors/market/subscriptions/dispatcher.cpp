@@ -65,10 +65,14 @@ Dispatcher::Dispatcher(Subscription::Definition definition, Position last,
 }
 
 void Dispatcher::redefine(Subscription::Definition definition) {
-  if (definition.url != definition_.url)  // what the former server did not take waits for no hour
-    for (Entry& entry : entries_) entry.rests_until = 0;
+  if (definition.url != definition_.url) end_rests();
   definition_ = std::move(definition);
   ++revision_;  // a longer wait has to be durable before a lease has it
+}
+
+void Dispatcher::end_rests() {
+  for (Entry& entry : entries_) entry.rests_until = 0;
+  ++revision_;
 }
 
 // ---- the log
@@ -144,7 +148,8 @@ std::optional<Position> Dispatcher::write(TimeMs now) {
   position.generation = generation_;
   position.incarnation = incarnation_;
   position.is_hushed = is_hushed_;
-  position.longest_wait_ms = std::max(definition_.ack_wait_ms, is_quiet_ ? quiet_ms_ : 0);
+  position.longest_wait_ms =
+      std::max(is_closed_ ? 0 : definition_.ack_wait_ms, is_quiet_ ? quiet_ms_ : 0);
   position.marks = marks_;
   position.unsettled.reserve(entries_.size());
   for (const Entry& entry : entries_) {
@@ -161,6 +166,11 @@ std::optional<Position> Dispatcher::write(TimeMs now) {
         {letter.event.shard, letter.event.place, letter.delivery, Stage::dead});
   longest_writing_ms_ = position.longest_wait_ms;
   return position;
+}
+
+void Dispatcher::close() {
+  if (leased_ > 0 || is_quiet_ || entries_.empty() || std::exchange(is_closed_, true)) return;
+  ++revision_;
 }
 
 void Dispatcher::written() {
@@ -194,7 +204,8 @@ Lease Dispatcher::lease(Entry& entry, TimeMs now) {
 
 std::vector<Lease> Dispatcher::take(std::size_t limit, TimeMs now, bool has_others) {
   std::vector<Lease> leases;
-  if (durable_ == 0 || limit == 0) return leases;  // who hands out is not in the row yet
+  if (durable_ == 0) return leases;  // who hands out is not in the row yet
+  if (limit == 0 || is_closed_) return leases;
   for (Entry& letter : letters_) {
     if (letter.is_leased || letter.since > durable_ || is_quiet_) continue;  // D1, D5
     if (!has_others) leases.push_back(lease(letter, now));
@@ -290,8 +301,10 @@ bool Dispatcher::refuse(const LeaseId& id, DurationMs pause_ms, TimeMs now) {
 std::optional<DurationMs> Dispatcher::extend(const LeaseId& id, DurationMs lease_ms_max,
                                              TimeMs now) {
   Entry* entry = find_leased(id);
-  const DurationMs wait_ms = std::min(definition_.ack_wait_ms, longest_durable_ms_);
-  if (!entry || now + wait_ms > entry->leased_at + lease_ms_max) return std::nullopt;
+  if (!entry) return std::nullopt;
+  const DurationMs wait_ms = std::min(
+      {definition_.ack_wait_ms, longest_durable_ms_, entry->leased_at + lease_ms_max - now});
+  if (wait_ms <= 0) return std::nullopt;
   entry->ends_at = std::max(entry->ends_at, now + wait_ms);
   entry->wait_ms = std::max(entry->wait_ms, wait_ms);
   return wait_ms;

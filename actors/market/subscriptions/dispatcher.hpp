@@ -74,6 +74,8 @@ class Dispatcher {
              TimeMs now, std::uint64_t incarnation_min = 0);
 
   void redefine(Subscription::Definition definition);
+  // What a webhook's server did not take waits no longer: another one is to get it.
+  void end_rests();
 
   // ---- the log
 
@@ -102,6 +104,9 @@ class Dispatcher {
   void written();
   // Everything decided until then is durable.
   [[nodiscard]] Revision durable() const { return durable_; }
+  // Nothing is handed out any more. If no lease lives the next row says so, and whoever begins next
+  // needs not wait (D5): a member that asks seldom would always find it waiting.
+  void close();
   // A row that is written behind this moment, though nothing in it has changed.
   [[nodiscard]] Revision touch() { return ++revision_; }
 
@@ -119,8 +124,8 @@ class Dispatcher {
   [[nodiscard]] std::optional<Revision> acknowledge(const LeaseId& id);
   // The member can't deal with it; it comes again after the pause. False: its lease has ended.
   [[nodiscard]] bool refuse(const LeaseId& id, DurationMs pause_ms, TimeMs now);
-  // It lasts for another wait from now on, which is told; nullopt: it has ended, or would last
-  // longer than `lease_ms_max` in all.
+  // It lasts for another wait from now on, but no longer than `lease_ms_max` in all; how long is
+  // told. nullopt: it has ended, or has had all that.
   [[nodiscard]] std::optional<DurationMs> extend(const LeaseId& id, DurationMs lease_ms_max,
                                                  TimeMs now);
   // It never reached its member, and does not count.
@@ -150,12 +155,12 @@ class Dispatcher {
   void pass_time(TimeMs now);
   // Something will happen as time passes.
   [[nodiscard]] bool needs_time(TimeMs now) const {
-    return is_quiet_ || has_moved_ || knows_more_than_its_row(now);
+    return has_moved_ || knows_more_than_its_row(now);
   }
-  // Whoever begins anew would not know who has which event. And nobody might begin when a rest is
-  // over, or for a letter that is to be sent again.
+  // Whoever begins anew would not know who has which event, and would wait all over again. And
+  // nobody might begin when a rest is over, or for a letter that is to be sent again.
   [[nodiscard]] bool knows_more_than_its_row(TimeMs now) const {
-    return leased_ > 0 || !letters_.empty() || now < last_rest_ends_;
+    return leased_ > 0 || is_quiet_ || !letters_.empty() || now < last_rest_ends_;
   }
 
   [[nodiscard]] std::size_t in_flight() const { return leased_; }
@@ -207,6 +212,7 @@ class Dispatcher {
   TimeMs wrote_at_ = 0;
   DurationMs longest_writing_ms_ = 0, longest_durable_ms_ = 0;
 
+  bool is_closed_ = false;
   bool is_quiet_ = false, is_hushed_ = false;
   TimeMs quiet_until_ = 0;
   DurationMs quiet_ms_ = 0;
