@@ -84,6 +84,7 @@ class Reminders {
     }
     fire_due();
     look_at_doubtful();
+    read_on();
   }
 
   void look_at_doubtful() {
@@ -172,25 +173,32 @@ class Reminders {
     self_->request(runtime_->duty, caf::infinite, std::move(job))
         .then([this](const RemindersRead& read) { on_read(read.reminders); },
               [this](const caf::error&) {  // the readers are busy: the next tick tries again
-                reading_ = false;
+                reading_ = has_more_ = false;
                 cleared_while_reading_.clear();
               });
   }
 
+  // As fast as they are worked off. Where that is not so, each tick brings a page.
+  void read_on() {
+    if (has_more_ && near_.size() < runtime_->options.reminder_page) read_ahead();
+  }
+
   void on_read(const tl::expected<std::vector<ReminderKey>, StorageError>& read) {
     const auto cleared = std::exchange(cleared_while_reading_, {});
-    reading_ = false;
+    reading_ = has_more_ = false;
     if (!read) return;
-    const bool more = read->size() >= runtime_->options.reminder_page;
+    has_more_ = read->size() >= runtime_->options.reminder_page;
     // A full page may end in the middle of a millisecond; else all that is due was read, and the
     // next read goes on behind it, whatever was in between.
-    read_through_ = more ? read->back() : ReminderKey{reading_until_, std::string(1, '\xff'), 0xff};
+    read_through_ =
+        has_more_ ? read->back() : ReminderKey{reading_until_, std::string(1, '\xff'), 0xff};
     // A read may be faster than the message about what it finds: whoever set that is awake here,
     // and has set off the effect.
     for (const auto& key : *read)
       if (!cleared.contains(key))
         add(key, key.due >= began_ ? first_attempt(key) : Attempt{time_of(key), 0});
     fire_due();
+    read_on();
   }
 
   // ---- firing
@@ -239,10 +247,10 @@ class Reminders {
   }
 
   // Those whose time came more than a tick ago and that are still there: what they set off has not
-  // happened, or was not answered.
+  // happened, or was not answered. Those that are not even read yet count as one.
   void count_overdue() {
     const TimeMs late = now() - 2 * runtime_->options.reminder_tick_ms;
-    std::int64_t count = 0;
+    std::int64_t count = (read_through_ ? read_through_->due : began_) < late ? 1 : 0;
     for (auto next = near_.begin(); next != near_.end() && next->first.due < late; ++next) ++count;
     runtime_->gauges.reminders_overdue.fetch_add(count - std::exchange(overdue_, count),
                                                  std::memory_order_relaxed);
@@ -289,6 +297,7 @@ class Reminders {
   // Everything in the store up to this key is in near_, and nothing behind it is looked for there.
   std::optional<ReminderKey> read_through_;
   bool reading_ = false;
+  bool has_more_ = false;     // the last page was full
   TimeMs reading_until_ = 0;  // while reading: what is set up to here is kept, the read may miss it
   std::set<ReminderKey> cleared_while_reading_;
   Offset newest_ = 0;  // of the commits that it was told of

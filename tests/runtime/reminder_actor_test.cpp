@@ -265,6 +265,31 @@ TEST_CASE("given more than a page of them, then all fire, also while others are 
   for (const auto& stream : streams) CHECK(spec.times(stream) >= 1);
 }
 
+// A shard let 512 reservations expire in a second, however many were due.
+TEST_CASE("given many pages that are due, then the next is read when one is worked off") {
+  RuntimeOptions options;
+  options.reminder_page = 2;
+  RemindersSpec spec{options};
+  for (int i = 10; i < 30; ++i) spec.set(spec.key(std::to_string(i), -1'000));
+  spec.start();
+  for (std::size_t done = 0; done < spec.fired.size(); ++done) {  // and no time passes
+    spec.clear(spec.key(spec.fired[done], -1'000));
+    spec.turns.run();
+  }
+  CHECK(spec.fired.size() == 20);
+}
+
+TEST_CASE("given that none can be read, then the figures say that something is overdue") {
+  RemindersSpec spec;
+  spec.refuses = true;
+  spec.start();
+  spec.pass(5'000);
+  CHECK(spec.gauges.reminders_overdue == 1);
+  spec.refuses = false;
+  spec.pass(3'000);
+  CHECK(spec.gauges.reminders_overdue == 0);
+}
+
 TEST_CASE("given the wall clock set back by an hour, then nobody waits an hour for a repeat") {
   RemindersSpec spec;
   spec.set(spec.key("a", 0));
