@@ -126,12 +126,10 @@ class Audit {
   // What happened meanwhile is on its way, if the bridge is at work.
   void wait_for_missing() {
     for (int look = 0; look < looks_max && !missing_.empty(); ++look) {
-      const Json state = bridge_.look();
-      const bool is_idle =
-          state.is_null() || (state.at("behind") == 0 && state.at("unsettled") == 0);
+      const bool was_idle = is_idle(bridge_.look());
       read_stream();
       std::erase_if(missing_, [this](const auto& one) { return confirm(one.first, one.second); });
-      if (is_idle) return;
+      if (was_idle) return;
       std::this_thread::sleep_for(std::chrono::milliseconds{wait_ms});
     }
   }

@@ -55,13 +55,15 @@ void prepare(Shop& shop, Broker& broker, const Options& options) {
   if (!is_subscribed) shop.subscribe();
 }
 
-void publish(Shop& shop, Broker& broker, const Json& events) {
+// False: one of them is too large.
+bool publish(Shop& shop, Broker& broker, const Json& events) {
   std::vector<Message> messages;
   Json leases = Json::array(), too_large = Json::array();
   for (const Json& event : events) {
     auto message = message_of(event);
     if (!broker.takes(message)) {
-      say(message.id + " is larger than the broker takes (max_payload): its order waits");
+      say(message.id +
+          " is larger than the broker takes (max_payload, max_msg_size): its order waits");
       too_large.push_back(event.at("lease"));
       continue;
     }
@@ -84,20 +86,23 @@ void publish(Shop& shop, Broker& broker, const Json& events) {
     throw;
   }
   acknowledge();
+  return too_large.empty();
 }
 
 // Several members at a time: while one waits for the shop's disk another publishes. The shop gives
 // no two events of one ticket at a time. Until there is nothing more, if that is wanted.
 void carry(const Options& options) {
-  std::atomic<bool> is_over{false};
+  std::atomic<bool> is_over{false}, are_all_taken{true};
   const auto member = [&] {
     try {
       Shop shop{options.shop, options.subscription};
       Broker broker{options.broker};
+      (void)broker.look();  // how much its stream takes
       while (!is_over) {
         const Json events = shop.next(batch, options.is_once ? once_wait_ms : shop_wait_ms);
-        if (events.empty() && options.is_once) return;
-        publish(shop, broker, events);
+        // The shop gives nothing either while others hold events, such as a bridge that was killed.
+        if (events.empty() && options.is_once && (!are_all_taken || is_idle(shop.look()))) return;
+        if (!publish(shop, broker, events)) are_all_taken = false;
       }
     } catch (...) {
       is_over = true;

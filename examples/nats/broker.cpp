@@ -78,6 +78,7 @@ Broker::Stream Broker::look() {
   if (error == JSStreamNotFoundErr || status == NATS_NOT_FOUND) return {};
   expect(status, "the stream " + options_.stream);
   const Stream stream{true, info->State.Msgs, info->State.LastSeq};
+  message_bytes_max_ = info->Config->MaxMsgSize;
   jsStreamInfo_Destroy(info);
   return stream;
 }
@@ -99,9 +100,10 @@ void Broker::make_stream() {
 // Its headers count, too: their names and line ends, and what insist() adds to the id.
 bool Broker::takes(const Message& message) const {
   constexpr std::size_t around_values = 64;
-  const auto bytes =
-      message.body.size() + message.id.size() + options_.stream.size() + around_values;
-  return static_cast<std::int64_t>(bytes) <= natsConnection_GetMaxPayload(connection_.get());
+  const auto bytes = static_cast<std::int64_t>(message.body.size() + message.id.size() +
+                                               options_.stream.size() + around_values);
+  return bytes <= natsConnection_GetMaxPayload(connection_.get()) &&
+         (message_bytes_max_ <= 0 || bytes <= message_bytes_max_);
 }
 
 void Broker::send(const Message& message, const std::string& id) {

@@ -66,6 +66,7 @@ class Broker {
   [[nodiscard]] Owned<natsMsg> message_at(std::uint64_t number);
 
   const Options& options_;
+  std::int64_t message_bytes_max_ = 0;  // of the stream, at the last look(); up to 0: it has none
   Owned<natsConnection> connection_;
   Owned<jsCtx> context_;
   Owned<natsSubscription> answers_;

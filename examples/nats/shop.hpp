@@ -42,4 +42,10 @@ class Shop {
   const std::unique_ptr<Connection> connection_;
 };
 
+// Of what Shop::look() gives: nothing is on its way.
+[[nodiscard]] inline bool is_idle(const Json& subscription) {
+  return subscription.is_null() ||
+         (subscription.at("behind") == 0 && subscription.at("unsettled") == 0);
+}
+
 }  // namespace usher::nats

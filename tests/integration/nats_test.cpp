@@ -62,6 +62,11 @@ class Town {  // a shop, a broker, and who carries events from the one to the ot
                      {{"Authorization", "Bearer " + operator_token}})
                 .status == 201);
   }
+  void take_and_vanish() const {
+    const auto taken = Client{server_.port()}.post("/api/subscriptions/nats/next", {{"limit", 1}},
+                                                   {{"Authorization", "Bearer " + token_}});
+    REQUIRE(taken.json().at("events").size() == 1);
+  }
   void edit_all(int price) {
     for (const auto& ticket : tickets)
       REQUIRE(
@@ -175,6 +180,39 @@ TEST_CASE("what a broker does not take is left out, and all else is there") {
   town.offer(10);
   CHECK(town.run("--once") == 0);
   town.check_stream(20);
+}
+
+// It connected anew every second, for ever, and did not say which event it was.
+TEST_CASE("what a stream does not take is left out likewise") {
+  Town town;
+  if (!town.broker.is_there()) return;
+  with_stream(town.broker, [](jsCtx* context) {
+    const char* subjects[] = {"usher.>"};
+    jsStreamConfig config;
+    jsStreamConfig_Init(&config);
+    config.Name = "usher";
+    config.Subjects = subjects;
+    config.SubjectsLen = 1;
+    config.MaxMsgSize = 512;
+    REQUIRE(js_AddStream(nullptr, context, &config, nullptr, nullptr) == NATS_OK);
+  });
+  std::string longest;
+  for (int i = 0; i < 200; ++i) longest += "\u20ac";
+  town.offer(longest);
+  town.offer(10);
+  CHECK(town.run("--once") == 0);
+  town.check_stream(10);
+}
+
+// It ended with status 0 as soon as the shop had nothing to give for a second.
+TEST_CASE("--once waits for what a bridge that was killed had taken") {
+  Town town;
+  if (!town.broker.is_there()) return;
+  CHECK(town.run("--once") == 0);
+  town.offer(5);
+  town.take_and_vanish();
+  CHECK(town.run("--once") == 0);
+  town.check_stream(5);
 }
 
 TEST_CASE("the password of a broker that does not answer is not in the log") {
