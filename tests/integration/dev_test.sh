@@ -126,4 +126,23 @@ start_cluster
 kill -HUP -- "-$node"
 wait "$node" || true
 [ "$(last_words | grep -c stopped)" = 3 ] || fail "the nodes go on unseen: $(last_words)"
+
+# So did Ctrl-C where the output went through a pipe.
+: >log
+# shellcheck disable=SC2016
+LC_ALL=C PATH=$folder/bin:$PATH setsid bash -c 'trap : TERM; "$0" cluster 2>&1 | cat >log' "$odd/dev" &
+node=$!
+until grep -q 'as its operator' log; do
+  kill -0 "$node" 2>/dev/null || fail "the cluster has ended"
+  sleep 0.1
+done
+kill -TERM -- "-$node"
+wait "$node" || true
+[ "$(last_words | grep -c stopped)" = 3 ] || fail "the nodes go on behind a pipe: $(last_words)"
+
+# It waited for ever for the first node, which waited for one that had ended.
+mkdir -p broken/node-2/data
+touch broken/node-2/data/foreign
+! PATH=$folder/bin:$PATH timeout 60 "$odd/dev" cluster 2 --port $port --data broken >log 2>&1 || fail "ready with one of two"
+grep -q 'node 2 has ended' log || fail "it does not say who has ended"
 node=
