@@ -107,8 +107,7 @@ int follow(const Changing& changing, const std::string& first, Goal goal) {
     (void)out.flush();
     std::this_thread::sleep_for(std::chrono::seconds{1});  // nodes show themselves so often
     const auto seen = look_at_cluster(changing.node);
-    const bool has_ended = !seen && goal.ends_asked_node();
-    const std::string left = has_ended ? "" : seen ? goal.what_is_left(*seen) : seen.error();
+    const std::string left = seen ? goal.what_is_left(*seen) : seen.error();
     const std::string line = "  " + (left.empty() ? "done" : left) + "\n";
     if (!changing.json && std::exchange(said, line) != line) out.print(line);
     if (left.empty()) return out.finish(0);
@@ -181,6 +180,11 @@ int drain_node(const Changing& changing, std::uint16_t number) {
 }
 
 int remove_node(const Changing& changing, std::uint16_t number) {
+  // That it answers no longer may as well be a crash, with its votes still needed.
+  if (changing.wait_ms_max > 0)
+    if (const auto seen = look_at_cluster(changing.node); seen && seen->asked == number)
+      return fail("nothing was changed: node " + std::to_string(number) +
+                  " can't tell when it has gone. With --wait, name another one as --node");
   return report(changing, delete_of_cluster(changing.node, path_of(number)), Goal::Kind::gone,
                 [](const Json& answer) {
                   return node_in(answer) + " leaves, and ends when the others can do without it";

@@ -166,6 +166,9 @@ int run(int argc, char** argv) {
     words.emplace_back("--help");
   }
   if (const auto wrong = wrong_command(app, words); !wrong.empty()) return wrong_usage(wrong);
+  if (words.size() > 2 && words[0] == "cluster" && words[1] == "roll")
+    for (auto word = std::ranges::find(words, "--"); word != words.end() && ++word != words.end();)
+      *word += verbatim_mark;
   try {
     // As CLI11 takes them.
     app.parse(std::vector<std::string>{words.rbegin(), words.rend()});

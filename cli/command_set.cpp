@@ -526,6 +526,7 @@ void add_roll(CommandSet& all, CLI::App* cluster) {
   take_node(roll, told.node, any_node);
   roll->add_option("command", told.command,
                    "Restarts one: ssh {host} systemctl restart usher; {node} is its number")
+      ->transform([](const std::string& word) { return word.substr(0, word.find(verbatim_mark)); })
       ->option_text("-- COMMAND...")
       ->required()
       ->take_all();

@@ -16,6 +16,10 @@ namespace usher::cli {
 
 inline constexpr int exit_usage = 2;
 
+// CLI11 takes "[a,b]" for two words, also behind "--". So those of another program's command get
+// this at their end, which no argument can have, until they are read.
+inline constexpr char verbatim_mark = '\0';
+
 // Says so on standard error; gives exit_usage.
 int wrong_usage(const std::string& why);
 

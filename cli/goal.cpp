@@ -27,7 +27,6 @@ std::string left_to_balance(const ClusterSeen& seen) {
 }  // namespace
 
 std::string Goal::what_is_left(const ClusterSeen& seen) {
-  asked_ = seen.asked;
   if (kind_ == Kind::balanced) return left_to_balance(seen);
   const auto node = std::find_if(seen.nodes.begin(), seen.nodes.end(),
                                  [&](const NodeSeen& each) { return each.number == node_; });

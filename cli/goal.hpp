@@ -24,15 +24,12 @@ class Goal {
 
   // In words; empty: nothing.
   [[nodiscard]] std::string what_is_left(const ClusterSeen& seen);
-  // The node that has shown it is the one that is to go: it will not tell that it has.
-  [[nodiscard]] bool ends_asked_node() const { return kind_ == Kind::gone && asked_ == node_; }
 
  private:
   [[nodiscard]] std::string left_to_join(const NodeSeen& node, const ClusterSeen& seen);
 
   Kind kind_;
   std::uint64_t node_, shard_;
-  std::uint64_t asked_ = 0;
   // What the others had at the first look: while they take writes, nobody is ever level with them.
   std::optional<std::uint64_t> entries_;
 };

@@ -130,8 +130,14 @@ int backup_node(const std::string& address) {
 static std::string for_each_row(Client& client, const httplib::Headers& headers,
                                 const std::string& node, const std::string& path,
                                 const std::function<bool(const Json&)>& visit) {
-  for (std::optional<std::string> page = path; page;) {
+  constexpr int bad_request = 400;
+  const std::string in_hundreds = path + (path.find('?') == std::string::npos ? '?' : '&') + "limit=100";
+  for (std::optional<std::string> page = in_hundreds; page;) {
     const auto answer = client.Get(page->c_str(), headers);
+    if (answer && answer->status == bad_request && page == in_hundreds) {  // readers.page_limit_max
+      page = path;
+      continue;
+    }
     if (auto why = complaint(answer, node); !why.empty()) return why;
     const auto rows = Json::parse(answer->body, nullptr, /*allow_exceptions=*/false);
     if (!rows.is_array()) return node + " answered what is no list";
@@ -146,7 +152,7 @@ static std::string for_each_row(Client& client, const httplib::Headers& headers,
 static int print_list(const std::string& node, const std::string& path) {
   return ask(node, [&](Client& client, const httplib::Headers& headers) {
     Output out;
-    const auto why = for_each_row(client, headers, node, path + "?limit=100", [&](const Json& row) {
+    const auto why = for_each_row(client, headers, node, path, [&](const Json& row) {
       out.print(row.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n");
       return !out.failed();
     });
@@ -197,13 +203,17 @@ static std::string words_for_webhooks(Client& client, const httplib::Headers& he
 // Whoever has found a token where it should not be has no id of it. The token itself is not sent: a
 // path stands in the logs.
 int revoke_token(const std::string& node, const std::string& id_or_token) {
-  const std::string id = id_or_token.starts_with(http::token_prefix)
-                             ? http::id_text(http::id_of_token(id_or_token))
-                             : percent_encoded(id_or_token);
+  // It may have been copied with what stood around it: "Bearer usher_...".
+  const auto begin = id_or_token.find(http::token_prefix);
+  const auto end = id_or_token.find_first_of(" \t\r\n\"'", begin);
+  const std::string id =
+      begin == std::string::npos
+          ? percent_encoded(id_or_token)
+          : http::id_text(http::id_of_token(id_or_token.substr(begin, end - begin)));
   return ask(node, [&](Client& client, const httplib::Headers& headers) {
     std::string service;  // known as long as the token is
     const auto unread =
-        for_each_row(client, headers, node, "/api/admin/tokens?limit=100", [&](const Json& row) {
+        for_each_row(client, headers, node, "/api/admin/tokens", [&](const Json& row) {
           if (text_in(row, "id") == id) service = text_in(row, "service");
           return service.empty();
         });

@@ -314,6 +314,11 @@ Errors check(const Config& config) {
        "empty where cluster.first_nodes is set: a node founds a cluster, or joins one");
   must(!cluster.is_on() || cluster.node <= cluster.first_nodes.size(), "cluster.node",
        "a place in cluster.first_nodes, or 0");
+  // Or it would be a shop of its own, and take the sessions of the cluster's.
+  const char* const part_of_none = "unset without cluster.first_nodes or cluster.join";
+  must(cluster.is_on() || cluster.node == 0, "cluster.node", part_of_none);
+  must(cluster.is_on() || cluster.listen.empty(), "cluster.listen", part_of_none);
+  must(cluster.is_on() || cluster.advertise.empty(), "cluster.advertise", part_of_none);
   must(cluster.heartbeat_ms % cluster_tick_ms == 0, "cluster.heartbeat", "a multiple of 50ms");
   must(cluster.election_ms % cluster_tick_ms == 0, "cluster.election", "a multiple of 50ms");
   must(cluster.election_ms >= 2 * cluster.heartbeat_ms, "cluster.election",

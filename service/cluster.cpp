@@ -425,8 +425,16 @@ void ClusterPart::speak_for_itself(const Runtime& runtime) {
   links_->change(*std::move(change), [this](const auto&) { is_speaking_ = false; });
 }
 
-void ClusterPart::note_majority() {
-  if (!links_->not_joined_because()) had_majority_us_ = steady_us_of_machine();
+// Most nodes may be there, and yet not most of those who vote: one of them has a new disk.
+void ClusterPart::note_majority(const Runtime& runtime) {
+  if (links_->not_joined_because() || (has_started_ && shards_without_leader(runtime) > 0)) return;
+  had_majority_us_ = steady_us_of_machine();
+}
+
+std::ptrdiff_t ClusterPart::shards_without_leader(const Runtime& runtime) {
+  return std::count_if(runtime.leaders.begin(), runtime.leaders.end(), [](const auto& leader) {
+    return leader.load(std::memory_order_relaxed) == 0;
+  });
 }
 
 // While it leads, its shards fail through every node, though the others have all of them whole.
@@ -465,9 +473,7 @@ std::optional<std::string> ClusterPart::not_ready_because(const Runtime& runtime
   if (joined_->whole.load() == now) return std::nullopt;
   // From then on a shard without a leader is without one for all nodes: to take this one from a
   // balancer would help nobody.
-  const auto missing =
-      std::count_if(runtime.leaders.begin(), runtime.leaders.end(),
-                    [](const auto& leader) { return leader.load(std::memory_order_relaxed) == 0; });
+  const auto missing = shards_without_leader(runtime);
   if (missing > 0) return std::to_string(missing) + " shards have no leader yet";
   if (!joined_->is_asked.exchange(true))
     runtime.fence([joined = joined_, now](bool has_all) {

@@ -102,7 +102,7 @@ class ClusterPart {
   template <class Node>
   void look_after(Node& node) {
     keep_past();
-    note_majority();
+    note_majority(node.runtime());
     let_go_of_leavers(node.runtime());
     if (!has_started_ && links_->is_founded() && begin_start(node.runtime())) {
       node.start();
@@ -143,9 +143,10 @@ class ClusterPart {
   ClusterPart() = default;
   void tell_when_joined(const Runtime& runtime);
   void speak_for_itself(const Runtime& runtime);
-  void note_majority();
+  void note_majority(const Runtime& runtime);
+  [[nodiscard]] static std::ptrdiff_t shards_without_leader(const Runtime& runtime);
   void stand_aside_if_damaged(const Journal& journal);
-  [[nodiscard]] std::optional<std::string> why_not_force() const;
+  [[nodiscard]] std::optional<std::string> why_not_force(const Runtime& runtime) const;
   [[nodiscard]] bool begin_start(const Runtime& runtime);  // false: it has failed
   void keep_past();
   void let_go_of_leavers(const Runtime& runtime);

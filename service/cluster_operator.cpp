@@ -77,11 +77,11 @@ ClusterWorries ClusterPart::worries() const {
   return worries;
 }
 
-std::optional<std::string> ClusterPart::why_not_force() const {
+std::optional<std::string> ClusterPart::why_not_force(const Runtime& runtime) const {
   const Standing standing = links_->standing();
   const std::vector<bool> are_there = links_->are_connected();
   if (standing.phase != Phase::founded) return "the cluster is not founded yet";
-  if (is_majority(standing, are_there))
+  if (is_majority(standing, are_there) && shards_without_leader(runtime) == 0)
     return "most nodes are connected, so nothing has to be forced: remove or replace the others";
   if (standing.version < link_version_of_placement)
     return "the cluster was not upgraded to version " + std::to_string(link_version_of_placement) +
@@ -102,7 +102,7 @@ tl::expected<std::string, std::string> ClusterPart::force(const Runtime& runtime
   const std::lock_guard lock{forcing_};
   const std::string loss = what_may_be_lost(self_, runtime.journal);
   if (is_forced_) return loss;
-  if (auto why = why_not_force()) return tl::unexpected(*std::move(why));
+  if (auto why = why_not_force(runtime)) return tl::unexpected(*std::move(why));
   if (!accepts_loss)
     return tl::unexpected(loss +
                           ", and if they still run somewhere, there will be two shops that sell "

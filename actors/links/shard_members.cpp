@@ -55,6 +55,8 @@ std::optional<std::string> why_not_remove(const Standing& standing, NodeNumber n
     return name_of(node) +
            " is joining: repeat this when `usher cluster status` says so no longer, or stop it "
            "before";
+  if (whole > 0 && votes[node - 1u] == 0 && place_at(standing, node).is_joining)
+    return std::nullopt;  // nobody has ever counted on it
   std::size_t stay = 0, are_whole = 0;
   std::string others;
   for (NodeNumber other = 1; other <= nodes_max; ++other) {

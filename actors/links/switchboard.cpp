@@ -50,6 +50,9 @@ void Switchboard::begin(int socket) {
   ::sched_setscheduler(0, SCHED_OTHER, &no_priority);
   door_->switchboard = caf::actor_cast<caf::actor>(self_);
   self_->add_doorman(socket);
+  // Nobody else has to agree to that. But nodes that came later may be looking for this one.
+  if (options_.nodes.size() == 1 && options_.standing.contents.empty())
+    founds_from_ms_ = now_ms() + options_.pause_ms_max + options_.dial_ms_max;
   advance();
   beat_due_ms_ = now_ms();
   beat();
@@ -357,9 +360,10 @@ void Switchboard::hear_greeting(const ConnectionPtr& connection, std::string_vie
     note_returning(*theirs);
     take_farewell(theirs->standing);
     // Who was away when it was removed hears of it, and ends.
-    if (!connection->has_dialled && theirs->node <= nodes_max &&
-        place_at(founding_.own(), theirs->node).role == Role::gone)
-      greet(*connection);
+    const bool has_gone =
+        theirs->node <= nodes_max && place_at(founding_.own(), theirs->node).role == Role::gone;
+    // And they hear of a new disk that does not know where they are.
+    if ((is_missed_by(*theirs) || has_gone) && !connection->has_dialled) greet(*connection);
     return refuse(*connection, theirs->node, *why);
   }
   if (connection->has_dialled && theirs->node != connection->node)
@@ -522,6 +526,10 @@ void Switchboard::beat() {
     }
   }
   forget_newcomers();
+  if (founds_from_ms_ != 0 && now >= founds_from_ms_) {
+    founds_from_ms_ = 0;
+    advance();
+  }
   hold_ballots();
   beat_due_ms_ = now + options_.ping_ms;
   tell_later(options_.ping_ms, Beat{});

@@ -65,7 +65,10 @@ bool Switchboard::keep(const Standing& standing) {
 // What is to be kept next: what follows from what the others have said, or that the last of them
 // was upgraded. Who is not there may come back as he was.
 std::optional<Standing> Switchboard::next_standing() const {
-  if (auto next = founding_.next()) return next;
+  if (auto next = founding_.next()) {
+    const bool founds = !founding_.is_founded() && next->stores.front() == next->store;
+    return founds && now_ms() < founds_from_ms_ ? std::nullopt : next;
+  }
   if (!founding_.is_founded()) return std::nullopt;
   std::vector<std::uint16_t> spoken;
   for (const Peer& them : peers_) spoken.push_back(them.session ? them.session->version : 0);
@@ -235,6 +238,16 @@ void Switchboard::note_returning(const Greeting& theirs) {
   refused_.erase(at);
   peer(theirs.node).newcomer = standing.store;
   peer(theirs.node).newcomer_ms = now_ms();
+}
+
+// It comes from a cluster of this name, which has a node at this place: one whose disk was lost.
+// To found another would be to sell from an empty shop, at that node's address.
+bool Switchboard::is_missed_by(const Greeting& theirs) {
+  if (founding_.is_founded() || theirs.standing.phase != Phase::founded ||
+      theirs.cluster != options_.cluster)
+    return false;
+  founds_from_ms_ = now_ms() + options_.greeting_ms_max + options_.pause_ms_max;
+  return true;
 }
 
 // For the operator who is about to give it a place, and does not read its log.

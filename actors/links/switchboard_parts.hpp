@@ -104,6 +104,7 @@ class Switchboard {
   void hear_in_session(Connection& connection, const FrameReader::Frame& frame);
   [[nodiscard]] std::optional<std::string> why_not(const Connection& connection,
                                                    const Greeting& theirs) const;
+  [[nodiscard]] bool is_missed_by(const Greeting& theirs);
   void note_returning(const Greeting& theirs);
   void hear_newcomer(Connection& connection, const Greeting& theirs);
   void note_refused(const std::string& at, const std::string& why);
@@ -151,6 +152,7 @@ class Switchboard {
   const std::uint64_t start_ = new_store_id();  // as random as that
   const std::shared_ptr<Door> door_ = std::make_shared<Door>();
   Founding founding_;
+  std::int64_t founds_from_ms_ = 0;  // before that this node founds no cluster
   PeerListener listener_;
   bool is_listening_ = false;
   std::shared_ptr<std::promise<void>> done_;  // it hangs up

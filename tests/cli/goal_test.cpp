@@ -49,13 +49,10 @@ TEST_CASE("leads are where they were to go when the status shows them there") {
   CHECK(Goal{Kind::balanced, 0}.what_is_left(seen) == "");
 }
 
-TEST_CASE("a node has gone when it is shown no longer, or has ended while it was asked") {
+TEST_CASE("a node has gone when it is shown no longer") {
   auto seen = three();
-  Goal other{Kind::gone, 3}, asked{Kind::gone, 1};
+  Goal other{Kind::gone, 3};
   CHECK(other.what_is_left(seen) == "node 3 votes in 4 of 4 shards");
-  CHECK(asked.what_is_left(seen) != "");
-  CHECK_FALSE(other.ends_asked_node());
-  CHECK(asked.ends_asked_node());
   seen.nodes.pop_back();
   CHECK(other.what_is_left(seen) == "");
 }

@@ -316,6 +316,9 @@ TEST_CASE("a list of first nodes makes a cluster, and what can't be one is refus
         "settings: cluster.leader_wait = \"1999ms\": at least cluster.election, or every election "
         "costs requests");
   CHECK(complaint("[cluster]\npeer_asks_max = 0") != "accepted");
+  // Who had forgotten `join` got a second shop, which was ready.
+  for (const std::string half : {"node = 2", "listen = \"a:1\"", "advertise = \"a:1\""})
+    CHECK(complaint("[cluster]\n" + half).ends_with("cluster.first_nodes or cluster.join"));
 }
 
 TEST_CASE("a cluster needs a JWT_KEY, with --production or without") {

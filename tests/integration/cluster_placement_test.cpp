@@ -1,6 +1,7 @@
 // Real nodes, and an operator who says who leads, where they stand, and who goes on alone.
 #include <doctest/doctest.h>
 
+#include <csignal>
 #include <filesystem>
 #include <set>
 #include <string>
@@ -122,10 +123,35 @@ TEST_CASE("a zone is lost with half of the nodes, and the shop goes on") {
 
   // One of the two comes back, and takes the other one's vote.
   shop.start(further_node, in_zone("a"));
+  // Any silence of the node that was asked was taken for "done".
+  CHECK(has(ask_cluster(shop[2], {"remove", "2", "--wait", "1m"}).err, "name another one"));
   (void)change(shop[2], {"remove", "1"});
   CHECK(eventually([&] { return shown(shop[2], further_node).at("state") == "member"; }));
   shop.kill(2);
   CHECK(shows_all(shop, further_node, known));
+}
+
+// "Most nodes are connected, so nothing has to be forced", while no shard could elect anybody.
+TEST_CASE("a second disk is lost before the first new one has a vote: the last one is forced") {
+  Shop shop;
+  for (const int node : all_nodes) shop.start(node);
+  REQUIRE(shop.becomes_ready());
+  const auto ticket = Client{shop.port(1), "seller"}.offer();
+  shop.kill(2);
+  std::filesystem::remove_all(shop.data(2));
+  shop.start(2);
+  REQUIRE(eventually([&] {
+    ::kill(shop[2].pid(), SIGSTOP);
+    const bool is_replaced = ask_cluster(shop[1], {"replace", "2"}).status == 0;
+    if (is_replaced) shop.kill(3);
+    ::kill(shop[2].pid(), SIGCONT);
+    return is_replaced;
+  }));
+  REQUIRE(eventually([&] { return ask_cluster(shop[1], {"force", "--accept-loss"}).status == 0; }));
+  CHECK(shop[1].wait() == 3);
+  shop.start(1);
+  CHECK(
+      eventually([&] { return Client{shop.port(1)}.get("/api/tickets/" + ticket).status == 200; }));
 }
 
 TEST_CASE("two of three are lost for good: the last one is forced, and the cluster grows again") {

@@ -235,6 +235,17 @@ TEST_CASE("an existing shop becomes a cluster where it is, and others join it wh
     CHECK(eventually([&] { return missing(shop.port(node), known, all).empty(); }));
   }
   CHECK(Client{shop.port(3), "buyer"}.pay(order).status == 201);
+
+  // With a new disk it founded a second cluster, and sold from an empty shop.
+  std::filesystem::remove_all(shop.data(1));
+  shop.start(1);
+  REQUIRE(shop[1].logs("the store of node 1 is not the one that the cluster knows"));
+  std::this_thread::sleep_for(std::chrono::seconds{3});  // it would have by now
+  CHECK(shop.readiness(1).status == 503);
+  REQUIRE(eventually([&] { return ask_cluster(shop[2], {"replace", "1"}).status == 0; }));
+  REQUIRE(shop.becomes_ready());
+  Client buyer{shop.port(1), "buyer"};
+  CHECK(status_of(buyer, order) == "complete");
 }
 
 TEST_CASE("a cluster gets other shards by one rebuild that is restored on every node") {

@@ -126,6 +126,9 @@ TEST_CASE("all nodes are restarted, one after the other, and no customer notices
   CHECK_MESSAGE(
       failed.err.find("status 7. When that is mended, go on with: --from 2") != std::string::npos,
       failed.err);
+  const auto as_typed = roll(shop, {"--", "false", "[ -f a,b ]", "[{host}]", "[]"});
+  CHECK_MESSAGE(as_typed.out.find("false [ -f a,b ] [127.0.0.1] []\n") != std::string::npos,
+                as_typed.out);
   const auto names_none = roll(shop, {"--", "systemctl", "restart", "usher"});
   CHECK(names_none.status == 2);
   CHECK_MESSAGE(names_none.err.find("neither {host} nor {node}") != std::string::npos,

@@ -238,14 +238,20 @@ TEST_CASE("whoever asks a node needs the operator's token, and no other secret")
 
 TEST_CASE("a token is revoked by itself, too, and stands in no log for that") {
   const TempDir folder;
-  const ServerProcess server{folder / "data", {"--set", "log.access=true"}};
+  const ServerProcess server{folder / "data",
+                             {"--set", "log.access=true", "--set", "readers.page_limit_max=50"}};
   const auto made =
       run_usher({"token", "create", "--node", server.address(), "--service", "mailer"});
   REQUIRE_MESSAGE(made.status == 0, made.err);
   const std::string token = Json::parse(made.out).at("token");
-  const auto revoked = run_usher({"token", "revoke", "--node", server.address(), token});
+  std::string pasted = token;
+  SUBCASE("as it is") {}
+  SUBCASE("as it stood in a header") { pasted = "Bearer " + token + "\r"; }
+  const auto revoked = run_usher({"token", "revoke", "--node", server.address(), pasted});
   CHECK_MESSAGE(revoked.status == 0, revoked.err);
-  CHECK(run_usher({"token", "list", "--node", server.address()}).out.empty());
+  const auto listed = run_usher({"token", "list", "--node", server.address()});
+  CHECK_MESSAGE(listed.status == 0, listed.err);  // it insisted on pages of a hundred
+  CHECK(listed.out.empty());
   CHECK(server.log().find(token) == std::string::npos);
 }
 

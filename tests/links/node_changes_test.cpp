@@ -196,6 +196,17 @@ TEST_CASE("given a node that is joining, then it can be removed when it is dead,
   CHECK_FALSE(why_not_remove(cluster.own, 4, votes, true));
 }
 
+// Each was refused, as the other one did not vote yet.
+TEST_CASE("given one node and two that died while they joined, then those can be removed") {
+  Standing own{11, Phase::founded, {11}, {}};
+  for (const NodeNumber node : {NodeNumber{2}, NodeNumber{3}})
+    own = with_word(own, Placement{node, node, Role::member, 10u + node, at_4, 0, true});
+  std::vector<std::size_t> votes(nodes_max);
+  votes[0] = 64;
+  CHECK_FALSE(why_not_remove(own, 2, votes, false));
+  CHECK(why_not_remove(own, 1, votes, true));
+}
+
 TEST_CASE("a node can be spared when those that are here have a majority in every shard") {
   const auto is_spared = [](std::vector<std::size_t> votes, std::vector<bool> are_connected) {
     return can_be_spared(1, votes, are_connected, 64);
