@@ -9,6 +9,12 @@
 namespace usher {
 namespace {
 
+void put_place(const Record& record, WriteBatch& batch) {
+  batch.put(Family::streams,
+            keys::with_version(keys::stream_prefix(record.shard, record.stream), record.version),
+            keys::stream_value(record.offset));
+}
+
 // False: they are not the shard's records behind `from`.
 bool put_records(ShardNumber shard, const keys::ShardTail& from,
                  std::span<const std::string> records, WriteBatch& batch) {
@@ -19,9 +25,8 @@ bool put_records(ShardNumber shard, const keys::ShardTail& from,
     if (!record || record->previous_hash != last) return false;
     last = hash_of(bytes);
     batch.put(Family::journal, keys::journal(shard, offset), bytes);
-    batch.put(Family::streams,
-              keys::with_version(keys::stream_prefix(shard, record->stream), record->version),
-              keys::stream_value(offset++));
+    put_place(*record, batch);
+    ++offset;
   }
   return true;
 }
@@ -45,18 +50,34 @@ tl::expected<CopiedPart, StorageError> copied_part(const Store& store, ShardNumb
   return *part;
 }
 
+tl::expected<std::vector<ShardNumber>, StorageError> half_copied(const Journal& journal) {
+  std::vector<ShardNumber> shards;
+  for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
+    const auto part = copied_part(journal.store(), shard);
+    if (!part) return tl::unexpected(part.error());
+    if (part->next > journal.shard_end(shard)) shards.push_back(shard);
+  }
+  return shards;
+}
+
+// Entries that had waited may stand where the first records of the parts did: so the places of all
+// streams are written anew.
 bool erase_parts(const Store& store, ShardNumber shard, Offset end, WriteBatch& batch) {
-  const auto cursor = store.scan(Family::journal, keys::all_with(keys::shard_prefix(shard)));
-  for (Offset offset = 0; cursor->valid(); cursor->next(), ++offset) {
-    if (offset < end) continue;
-    const auto record = decode_record(cursor->value(), shard, offset);
+  const auto all = keys::all_with(keys::shard_prefix(shard));
+  const auto places = store.scan(Family::streams, all);
+  for (; places->valid(); places->next()) batch.erase(Family::streams, std::string{places->key()});
+  const auto records = store.scan(Family::journal, all);
+  for (Offset offset = 0; records->valid(); records->next(), ++offset) {
+    if (offset >= end) {
+      batch.erase(Family::journal, std::string{records->key()});
+      continue;
+    }
+    const auto record = decode_record(records->value(), shard, offset);
     if (!record) return false;
-    batch.erase(Family::journal, std::string{cursor->key()});
-    batch.erase(Family::streams,
-                keys::with_version(keys::stream_prefix(shard, record->stream), record->version));
+    put_place(*record, batch);
   }
   batch.erase(Family::meta, keys::copied_part(shard));
-  return !cursor->error();
+  return !places->error() && !records->error();
 }
 
 // What came of an earlier copy may go further: a start has to know how far there are records.

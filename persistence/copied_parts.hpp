@@ -12,6 +12,7 @@
 #include <span>
 #include <string>
 #include <tl/expected.hpp>
+#include <vector>
 
 #include "persistence/journal.hpp"
 #include "persistence/redo.hpp"
@@ -36,6 +37,9 @@ namespace usher {
                                                       std::span<const std::string> records,
                                                       const WriteBatch& derived);
 
+// The shards that have parts behind their end.
+[[nodiscard]] tl::expected<std::vector<ShardNumber>, StorageError> half_copied(
+    const Journal& journal);
 // Adds what takes away the records from `end` on, and the note of them; not what was derived.
 // False: they can't be read.
 [[nodiscard]] bool erase_parts(const Store& store, ShardNumber shard, Offset end,

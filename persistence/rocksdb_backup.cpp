@@ -1,6 +1,7 @@
 // Backups: a folder of incremental copies, each with the bound that it fulfils.
 #include <rocksdb/convenience.h>
 #include <rocksdb/env.h>
+#include <rocksdb/sst_file_reader.h>
 #include <rocksdb/utilities/backup_engine.h>
 
 #include <algorithm>
@@ -174,14 +175,41 @@ void choose(std::vector<BackupInfo> backups, std::size_t kept_max, BackupMade& m
   std::reverse(made.spared.begin(), made.spared.end());
 }
 
+// By what the data has, unless `shared` is another shop's table of the same number and size. The
+// earlier backups keep what they have until a whole one is there. True: it is renewed.
+tl::expected<bool, std::string> renew(const fs::path& shared, const fs::path& own) {
+  const auto failure = [&](const std::string& why) {
+    return tl::unexpected(shared.string() + " is damaged, and can't be copied anew: " + why);
+  };
+  rocksdb::SstFileReader table{rocksdb::Options{}};
+  auto status = table.Open(own);
+  if (!status.ok()) return failure(status.ToString());
+  if (shared.filename().string().find(table.GetTableProperties()->db_session_id) ==
+      std::string::npos)
+    return false;
+  const fs::path copy = shared.parent_path() / ".renewed";
+  std::error_code failed;
+  fs::copy_file(own, copy, fs::copy_options::overwrite_existing, failed);
+  if (failed) return failure(failed.message());
+  rocksdb::Env& env = *rocksdb::Env::Default();
+  std::unique_ptr<rocksdb::WritableFile> file;
+  status = rocksdb::VerifySstFileChecksum({}, {}, copy);
+  if (status.ok()) status = env.ReopenWritableFile(copy, &file, {});
+  if (status.ok()) status = file->Fsync();
+  if (status.ok()) status = env.RenameFile(copy, shared);
+  if (!status.ok()) return failure(status.ToString());
+  return true;
+}
+
 struct NextBackup {
   std::uint64_t bytes_to_copy = 0;   // all but the tables that an earlier one has brought
-  std::vector<std::string> damaged;  // of those; they are removed
+  std::vector<std::string> renewed;  // of those
 };
 
 // RocksDB shares a table by its name, whatever has become of it: one that is damaged would spoil
-// every backup for as long as the data has that table. Without it, it is copied anew.
-NextBackup prepare_next(rocksdb::DB& db, const fs::path& folder, const FolderLock&) {
+// every backup for as long as the data has that table.
+tl::expected<NextBackup, std::string> prepare_next(rocksdb::DB& db, const fs::path& folder,
+                                                   const FolderLock&) {
   std::multimap<std::string, fs::path> there;  // 000012_s7Q..._4711.sst by 000012_4711.sst
   std::error_code none;
   for (const auto& entry : fs::directory_iterator{folder / "shared_checksum", none}) {
@@ -192,20 +220,19 @@ NextBackup prepare_next(rocksdb::DB& db, const fs::path& folder, const FolderLoc
   rocksdb::LiveFilesStorageInfoOptions options;
   options.wal_size_for_flush = std::numeric_limits<std::uint64_t>::max();  // never
   std::vector<rocksdb::LiveFileStorageInfo> files;
-  if (!db.GetLiveFilesStorageInfo(options, &files).ok()) return {};  // the backup will say why
   NextBackup next;
+  if (!db.GetLiveFilesStorageInfo(options, &files).ok()) return next;  // the backup will say why
   for (const auto& file : files) {
     const fs::path name = file.relative_filename;
     const auto [first, last] = there.equal_range(
         name.stem().string() + "_" + std::to_string(file.size) + name.extension().string());
-    bool is_there = false;
+    if (first == last) next.bytes_to_copy += file.size;
     for (const auto& [_, table] : std::ranges::subrange{first, last}) {
-      if (!rocksdb::VerifySstFileChecksum({}, {}, table).IsCorruption())
-        is_there = true;
-      else if (fs::remove(table, none))
-        next.damaged.push_back(table.string());
+      if (rocksdb::VerifySstFileChecksum({}, {}, table).ok()) continue;
+      const auto is_renewed = renew(table, fs::path{file.directory} / name.filename());
+      if (!is_renewed) return tl::unexpected(is_renewed.error());
+      if (*is_renewed) next.renewed.push_back(table.string());
     }
-    if (!is_there) next.bytes_to_copy += file.size;
   }
   return next;
 }
@@ -282,10 +309,11 @@ tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
   if (failed) return tl::unexpected("can't make " + dest.string() + ": " + failed.message());
   const auto locked = lock_to_change(dest);
   if (!locked) return tl::unexpected(locked.error());
-  const NextBackup next = prepare_next(*database_->db, dest, *locked);
+  const auto next = prepare_next(*database_->db, dest, *locked);
+  if (!next) return tl::unexpected("the backup failed: " + next.error());
   const auto backups = open_to_change(dest, *locked);
   if (!backups) return tl::unexpected(backups.error());
-  if (auto fault = fault_of_room(dest, next.bytes_to_copy); !fault.empty())
+  if (auto fault = fault_of_room(dest, next->bytes_to_copy); !fault.empty())
     return tl::unexpected("the backup failed: " + fault);
   rocksdb::BackupEngine& engine = **backups;
   // Taken before the copy starts: the copy has at least this.
@@ -309,9 +337,8 @@ tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
   BackupMade made;
   for (const auto& info : infos)
     if (info.number == number) made.backup = info;
-  made.renewed = next.damaged;
-  // The engine has seen those without that table, and would throw their other ones away.
-  if (made.renewed.empty()) choose(infos, std::max(kept_max, 1U), made);
+  made.renewed = next->renewed;
+  choose(infos, std::max(kept_max, 1U), made);
   for (const auto old : made.removed)
     if (const auto removed = engine.DeleteBackup(old); !removed.ok())
       return tl::unexpected("the backup is made, but backup " + std::to_string(old) +

@@ -427,8 +427,10 @@ void ClusterPart::speak_for_itself(const Runtime& runtime) {
 
 // Most nodes may be there, and yet not most of those who vote: one of them has a new disk.
 void ClusterPart::note_majority(const Runtime& runtime) {
-  if (links_->not_joined_because() || (has_started_ && shards_without_leader(runtime) > 0)) return;
-  had_majority_us_ = steady_us_of_machine();
+  const bool are_most_there = !links_->not_joined_because();
+  const bool have_just_come = !std::exchange(were_most_there_, are_most_there);
+  if (are_most_there && (have_just_come || !has_started_ || shards_without_leader(runtime) == 0))
+    had_majority_us_ = steady_us_of_machine();
 }
 
 std::ptrdiff_t ClusterPart::shards_without_leader(const Runtime& runtime) {

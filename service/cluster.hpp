@@ -164,6 +164,7 @@ class ClusterPart {
   bool has_started_ = false;
   std::uint64_t told_ = 0;  // the log, that it takes part: as Joined::whole
   bool is_removal_told_ = false;
+  bool were_most_there_ = false;                                       // at the last look
   std::atomic<bool> is_speaking_{false};                               // for itself
   std::atomic<std::int64_t> had_majority_us_{steady_us_of_machine()};  // last; or it has begun then
   std::mutex forcing_;

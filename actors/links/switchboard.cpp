@@ -50,8 +50,7 @@ void Switchboard::begin(int socket) {
   ::sched_setscheduler(0, SCHED_OTHER, &no_priority);
   door_->switchboard = caf::actor_cast<caf::actor>(self_);
   self_->add_doorman(socket);
-  // Nobody else has to agree to that. But nodes that came later may be looking for this one.
-  if (options_.nodes.size() == 1 && options_.standing.contents.empty())
+  if (would_found_from_nothing())  // nodes that came later may be looking for this one
     founds_from_ms_ = now_ms() + options_.pause_ms_max + options_.dial_ms_max;
   advance();
   beat_due_ms_ = now_ms();

@@ -1,5 +1,6 @@
 // Which nodes there are, where they are, and who takes part.
 #include <algorithm>
+#include <limits>
 
 #include "actors/links/switchboard.hpp"
 #include "actors/links/switchboard_parts.hpp"
@@ -246,7 +247,9 @@ bool Switchboard::is_missed_by(const Greeting& theirs) {
   if (founding_.is_founded() || theirs.standing.phase != Phase::founded ||
       theirs.cluster != options_.cluster)
     return false;
-  founds_from_ms_ = now_ms() + options_.greeting_ms_max + options_.pause_ms_max;
+  founds_from_ms_ = would_found_from_nothing()
+                        ? std::numeric_limits<std::int64_t>::max()
+                        : now_ms() + options_.greeting_ms_max + options_.pause_ms_max;
   return true;
 }
 

@@ -218,7 +218,8 @@ class Host {
   // ---- the end
 
   void on(Passivate) {
-    if (dispatcher_ && !is_leaving_) {
+    // Not in a stop, which would wait for nodes that may be stopping, too.
+    if (dispatcher_ && !is_leaving_ && !parts().doorbell.is_closed()) {
       dispatcher_->close();
       write();
     }

@@ -26,11 +26,13 @@
 namespace {
 
 using namespace usher::nats;
+using Steady = std::chrono::steady_clock;
 
 constexpr std::chrono::seconds pause_after_fault{1};
 constexpr int members_at_once = 4, batch = 250;  // as many as the shop gives at a time
 constexpr int shop_wait_ms = 5'000;              // for the next events
 constexpr int once_wait_ms = 1'000;
+constexpr std::chrono::seconds once_patience{40};  // longer than a lease lasts
 constexpr int too_large_pause_ms = 600'000;
 
 struct Options {
@@ -93,6 +95,7 @@ bool publish(Shop& shop, Broker& broker, const Json& events) {
 // no two events of one ticket at a time. Until there is nothing more, if that is wanted.
 void carry(const Options& options) {
   std::atomic<bool> is_over{false}, are_all_taken{true};
+  std::atomic<Steady::time_point> last_events{Steady::now()};
   const auto member = [&] {
     try {
       Shop shop{options.shop, options.subscription};
@@ -100,8 +103,14 @@ void carry(const Options& options) {
       (void)broker.look();  // how much its stream takes
       while (!is_over) {
         const Json events = shop.next(batch, options.is_once ? once_wait_ms : shop_wait_ms);
+        if (!events.empty()) last_events = Steady::now();
         // The shop gives nothing either while others hold events, such as a bridge that was killed.
-        if (events.empty() && options.is_once && (!are_all_taken || is_idle(shop.look()))) return;
+        if (events.empty() && options.is_once) {
+          if (!are_all_taken || is_idle(shop.look())) return;
+          if (Steady::now() - last_events.load() > once_patience)
+            throw Hopeless{
+                "some events are not published: they were put off, or another holds them"};
+        }
         if (!publish(shop, broker, events)) are_all_taken = false;
       }
     } catch (...) {
@@ -189,7 +198,8 @@ int main(int argc, char** argv) {
   app.add_option("--stream", options.broker.stream, "Made if it is missing at the first start")
       ->capture_default_str();
   app.add_option("--prefix", options.broker.prefix, "PREFIX.ticket.created")->capture_default_str();
-  app.add_flag("--once", options.is_once, "End when there is nothing more");
+  app.add_flag("--once", options.is_once,
+               "End when there is nothing more; with 1 if events stay held or put off");
   app.require_subcommand(0, 1);
   app.fallthrough();
   const auto* audits = app.add_subcommand("audit", "Compare the stream with the shop's journal");

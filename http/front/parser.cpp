@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/hex.hpp"
+#include "base/text.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/text.hpp"
 
@@ -49,11 +50,6 @@ std::optional<std::string> path_from(std::string_view text) {
     path += slash;
     text.remove_prefix(end + slash.size());
   }
-}
-
-bool is_ascii(std::string_view text) {
-  return std::all_of(text.begin(), text.end(),
-                     [](char c) { return static_cast<unsigned char>(c) < 0x80; });
 }
 
 }  // namespace

@@ -409,6 +409,7 @@ TEST_CASE("a table that was damaged among the backups is copied anew by the next
   CHECK_MESSAGE(next.out.find("is copied anew") != std::string::npos, next.out, next.err);
   REQUIRE(run_usher({"restore", backups, folder / "made"}).status == 0);
   CHECK(exported(folder / "made") == exported(data));
+  CHECK(run_usher({"restore", backups, folder / "earlier", "--backup", "2"}).status == 0);
 }
 
 // The first backup that pushed out an older one took them with it.

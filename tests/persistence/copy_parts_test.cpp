@@ -141,6 +141,26 @@ FOR_EVERY_STORE("given a copy that is given up, then the shard's entries come al
   }
 }
 
+// A former leader's own entries count when it is forced, and stand where the parts began.
+FOR_EVERY_STORE("given parts under records of another history, then nothing is left of them") {
+  Leader leader;
+  JournalOn<Place> journal;
+  keys::ShardTail from = journal->applied_tail(shard);
+  const Append own = to_stream(shard, "own", 0, records({"own"}));
+  keep(journal, {journal->encode(journal->prepare({&own, 1})).front()});
+  bring_part(journal, leader, from, 4);
+  CHECK(*half_copied(*journal) == std::vector<ShardNumber>{shard});
+  apply(journal, 1);
+  WriteBatch batch;
+  REQUIRE(erase_parts(journal.place.store(), shard, journal->shard_end(shard), batch));
+  REQUIRE(journal.place.store().write(batch).has_value());
+  journal.restart();
+  CHECK(half_copied(*journal)->empty());
+  CHECK(journal->read_stream(shard, "a", 0, 10).value().empty());
+  CHECK(journal->read_stream(shard, "own", 0, 10).value().size() == 1);
+  CHECK(verify(journal.place.store()).is_clean());
+}
+
 // A start that knew of the second one alone would take what the first has left for damage.
 FOR_EVERY_STORE(
     "given two copies that are given up, the second one earlier, then a start goes on") {

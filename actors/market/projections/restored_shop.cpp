@@ -30,12 +30,15 @@ Position within(Position position, const Journal& journal) {
 }  // namespace
 
 tl::expected<void, std::string> begin_restored_shop(Store& store) {
-  if (auto begun = begin_after_restore(store); !begun) return begun;
   const auto opened = open_journal_of<TicketShop>(store);
   if (!opened) return tl::unexpected(opened.error());
   if (!*opened) return {};  // nothing was ever written
-  const Journal& journal = **opened;
-  if (auto dropped = drop_half_copies<TicketShop>(store, journal); !dropped) return dropped;
+  Journal& journal = **opened;
+  const auto halves = half_copied(journal);
+  if (!halves) return tl::unexpected<std::string>("what came of copies can't be read");
+  if (!begin_after_restore(journal)) return tl::unexpected<std::string>("a write failed");
+  for (const ShardNumber shard : *halves)
+    if (auto dropped = drop_half_copy<TicketShop>(store, journal, shard); !dropped) return dropped;
   const tl::unexpected<std::string> unreadable{"how far subscriptions got can't be read"};
   const auto subscriptions = list_subscriptions(journal, {});
   if (!subscriptions) return unreadable;

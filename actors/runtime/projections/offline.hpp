@@ -44,30 +44,26 @@ tl::expected<std::unique_ptr<Journal>, std::string> open_journal_of(Store& store
 }
 
 // Of a node that begins a new history with what it has: what had come of a copy from another node
-// stands behind the end of its shard, where other records will be. It goes, with all that was
-// derived from it. Each shard in one write, so it may be done again.
+// stands where other records will be. It goes, with all that was derived from it, in one write.
+// `shard`: one that was half_copied() before that history began.
 template <class App>
-tl::expected<void, std::string> drop_half_copies(Store& store, const Journal& journal) {
+tl::expected<void, std::string> drop_half_copy(Store& store, const Journal& journal,
+                                               ShardNumber shard) {
   constexpr std::size_t page_records = 1'000;
-  for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
-    const tl::unexpected failed{"what came of a copy of shard " + std::to_string(shard) +
-                                " can't be taken back"};
-    const Offset end = journal.shard_end(shard);
-    const auto part = copied_part(store, shard);
-    if (!part) return failed;
-    if (part->next <= end) continue;
-    ReplayOf<App> replay;
-    for (Offset next = 0; next < end;) {
-      const auto records =
-          journal.read_shard(shard, next, std::min<Offset>(page_records, end - next));
-      if (!records || records->empty()) return failed;
-      for (const Record& record : *records) replay.see(record);
-      next += records->size();
-    }
-    WriteBatch batch = replay.rebuild_shard(store, shard);
-    if (!replay.findings().empty() || !erase_parts(store, shard, end, batch) || !store.write(batch))
-      return failed;
+  const tl::unexpected failed{"what came of a copy of shard " + std::to_string(shard) +
+                              " can't be taken back"};
+  const Offset end = journal.shard_end(shard);
+  ReplayOf<App> replay;
+  for (Offset next = 0; next < end;) {
+    const auto records =
+        journal.read_shard(shard, next, std::min<Offset>(page_records, end - next));
+    if (!records || records->empty()) return failed;
+    for (const Record& record : *records) replay.see(record);
+    next += records->size();
   }
+  WriteBatch batch = replay.rebuild_shard(store, shard);
+  if (!replay.findings().empty() || !erase_parts(store, shard, end, batch) || !store.write(batch))
+    return failed;
   return {};
 }
 
