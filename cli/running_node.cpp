@@ -131,7 +131,8 @@ static std::string for_each_row(Client& client, const httplib::Headers& headers,
                                 const std::string& node, const std::string& path,
                                 const std::function<bool(const Json&)>& visit) {
   constexpr int bad_request = 400;
-  const std::string in_hundreds = path + (path.find('?') == std::string::npos ? '?' : '&') + "limit=100";
+  const std::string in_hundreds =
+      path + (path.find('?') == std::string::npos ? '?' : '&') + "limit=100";
   for (std::optional<std::string> page = in_hundreds; page;) {
     const auto answer = client.Get(page->c_str(), headers);
     if (answer && answer->status == bad_request && page == in_hundreds) {  // readers.page_limit_max
