@@ -8,7 +8,6 @@
 #include <iterator>
 #include <limits>
 #include <map>
-#include <ranges>
 #include <set>
 
 #include "base/bytes.hpp"
@@ -227,7 +226,8 @@ tl::expected<NextBackup, std::string> prepare_next(rocksdb::DB& db, const fs::pa
     const auto [first, last] = there.equal_range(
         name.stem().string() + "_" + std::to_string(file.size) + name.extension().string());
     if (first == last) next.bytes_to_copy += file.size;
-    for (const auto& [_, table] : std::ranges::subrange{first, last}) {
+    for (auto same = first; same != last; ++same) {
+      const fs::path& table = same->second;
       if (rocksdb::VerifySstFileChecksum({}, {}, table).ok()) continue;
       const auto is_renewed = renew(table, fs::path{file.directory} / name.filename());
       if (!is_renewed) return tl::unexpected(is_renewed.error());
