@@ -452,7 +452,7 @@ export interface paths {
         put?: never;
         /**
          * Ask for more time, another `ackWaitMs` from now on.
-         * @description 409 also when an event was held for as long as it may be.
+         * @description Less where an event would be held for longer than it may be: the answer says how long.
          */
         post: operations["extendLeases"];
         delete?: never;
