@@ -125,7 +125,10 @@ TEST_CASE("a zone is lost with half of the nodes, and the shop goes on") {
   shop.start(further_node, in_zone("a"));
   // Any silence of the node that was asked was taken for "done".
   CHECK(has(ask_cluster(shop[2], {"remove", "2", "--wait", "1m"}).err, "name another one"));
-  (void)change(shop[2], {"remove", "1"});
+  // It is refused until the new leaders have shown who votes, which they do once a second.
+  REQUIRE(eventually([&] {
+    return ask_cluster(shop[2], {"remove", "1", "--wait", "2m"}).status == 0;
+  }));
   CHECK(eventually([&] { return shown(shop[2], further_node).at("state") == "member"; }));
   shop.kill(2);
   CHECK(shows_all(shop, further_node, known));
