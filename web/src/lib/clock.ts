@@ -30,8 +30,9 @@ export function useRemaining(until: string | null): number {
     const tick = () => {
       const now = left();
       setRemaining(now);
-      // Wakes just after the shown second changes.
-      if (now > 0) timer = setTimeout(tick, (now % 1000) + 20);
+      // Wakes just after the shown second changes. Zero is not the end: this computer's clock may have
+      // jumped ahead, and the server's next answer gives the time back.
+      if (until !== null) timer = setTimeout(tick, now > 0 ? (now % 1000) + 20 : 1000);
     };
     tick();
     return () => clearTimeout(timer);
