@@ -94,8 +94,11 @@ tl::expected<Evidence, std::string> read_evidence(std::istream& in) {
   for (std::uint64_t rest = calls; rest > 0;) {
     Records records(std::min(rest, records_at_once));
     if (!read(in, records.data(), records.size())) return fail("it ends within its records");
-    for (const Record& record : records)
+    for (const Record& record : records) {
       if (record.ticket >= tickets) return fail("a record is of no ticket");
+      if (record.deed > Deed::pay_late) return fail("a record is of no deed");
+      if (record.end_ns < record.start_ns) return fail("a record ends before it starts");
+    }
     rest -= records.size();
     evidence.records.push_back(std::move(records));
   }

@@ -196,6 +196,8 @@ int run_one(const Options& options) {
   if (known == nullptr) throw CLI::ValidationError("workload", "see: usher-lab list");
   WorkloadKind workload = *known;
   options.overrides.apply_to(workload.workload);
+  if (arrivals_of(workload.workload) > arrivals_max)
+    throw CLI::ValidationError("--rate", "within --seconds more would come than a run can hold");
 
   const Run result = run(*strategy, workload, options.seed, options.actors);
   auto row = row_of(options, workload.workload, result);

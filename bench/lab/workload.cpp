@@ -25,14 +25,26 @@ void choose_neighbours(const Workload& workload, bench::Random& random, Step& st
   step.count = static_cast<std::uint8_t>(count);
 }
 
+// So many times as many come as without the burst.
+double growth_of(const Workload& workload) { return 1 + burst_share * (workload.burst - 1); }
+
+// An open crowd does not go round its plans, so they must last until the time limit: by all odds.
+Workload lasting(Workload workload) {
+  const double expected = arrivals_of(workload) / static_cast<double>(workload.clients);
+  if (expected == 0) return workload;
+  constexpr double deviations = 6;
+  const double enough = expected + deviations * (std::sqrt(expected) + 1);
+  workload.steps = std::max(workload.steps, static_cast<std::size_t>(enough));
+  return workload;
+}
+
 // When one client's measured steps are due. Drawn as if there was no burst; then the time that the
 // burst takes from is made shorter.
 void draw_times(const Workload& workload, bench::Random& random, Plan& plan) {
   const double rate = workload.rate / static_cast<double>(workload.clients);
-  const double growth = 1 + burst_share * (workload.burst - 1);
   const double seconds = workload.seconds > 0
                              ? workload.seconds
-                             : static_cast<double>(workload.steps) / (rate * growth);
+                             : static_cast<double>(workload.steps) / (rate * growth_of(workload));
   const double burst_seconds = burst_share * seconds;
   const double before = (seconds - burst_seconds) / 2;
   double time = 0;
@@ -44,6 +56,10 @@ void draw_times(const Workload& workload, bench::Random& random, Plan& plan) {
 }
 
 }  // namespace
+
+double arrivals_of(const Workload& workload) {
+  return workload.rate * growth_of(workload) * workload.seconds;
+}
 
 Plan draw_shares(const Workload& workload, std::size_t, bench::Random& random) {
   const bench::Zipf popularity{workload.tickets, workload.zipf};
@@ -78,11 +94,12 @@ const WorkloadKind* find_workload(std::string_view name) {
 
 std::vector<Plan> draw_plans(const WorkloadKind& kind, std::uint64_t seed) {
   bench::Random seeds{seed};
+  const Workload workload = lasting(kind.workload);
   std::vector<Plan> plans;
-  for (std::size_t client = 0; client < kind.workload.clients; ++client) {
+  for (std::size_t client = 0; client < workload.clients; ++client) {
     bench::Random random{seeds.next()};
-    plans.push_back(kind.draw(kind.workload, client, random));
-    if (kind.workload.is_open()) draw_times(kind.workload, random, plans.back());
+    plans.push_back(kind.draw(workload, client, random));
+    if (workload.is_open()) draw_times(workload, random, plans.back());
   }
   return plans;
 }

@@ -40,6 +40,11 @@ struct Workload {
   [[nodiscard]] bool is_open() const { return rate > 0; }
 };
 
+// How many of an open crowd are due within its time limit, on average; 0: it is none, or has none.
+// Each has a step of its own in a plan, so a run takes no more than so many.
+[[nodiscard]] double arrivals_of(const Workload& workload);
+inline constexpr double arrivals_max = 50'000'000;
+
 enum class StepKind : std::uint8_t {
   read,
   edit,    // one Edit

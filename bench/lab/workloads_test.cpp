@@ -26,7 +26,7 @@ void test_late_payers() {
 }
 
 void test_arrivals() {
-  WorkloadKind kind = crowd("burst", 10'000);
+  WorkloadKind kind = crowd("burst", 10);  // fewer than come within the second
   kind.workload.warm_up = 0;
   kind.workload.rate = 1'000;
   kind.workload.burst = 100;

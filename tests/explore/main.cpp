@@ -158,19 +158,23 @@ int replay(const Options& options) {
 
   unsigned alike = 0;
   Seen seen;
+  std::string first;  // hash
   for (unsigned i = 0; i < options.times; ++i) {
     Run each = run;
     if (options.is_traced && i == 0)
       each.print = [](const std::string& line) { std::cout << line << '\n' << std::flush; };
     seen = subject->run(each);
-    const bool is_alike =
-        header.contains("hash") ? std::to_string(seen.hash) == header.at("hash") : true;
-    alike += is_alike ? 1 : 0;
+    if (i == 0) first = std::to_string(seen.hash);
+    alike += std::to_string(seen.hash) == first ? 1 : 0;
   }
   if (!options.svg.empty() || !options.shiviz.empty())
     draw(*subject, run, options.file + ": " + seen.finding, options.svg, options.shiviz);
-  std::cout << (seen.finding.empty() ? "nothing found" : seen.finding) << '\n'
-            << alike << " of " << options.times << " runs were as the file says, byte for byte\n";
+  const bool is_as_said = header.contains("hash") && header.at("hash") == first;
+  std::cout << (seen.finding.empty() ? "nothing found" : seen.finding) << '\n';
+  if (header.contains("hash") && !is_as_said)
+    std::cout << "this is not the run that was written down: the file or the program has changed\n";
+  std::cout << alike << " of " << options.times << " runs were as "
+            << (is_as_said ? "the file says" : "the first") << ", byte for byte\n";
   if (alike < options.times) return exit_usage;
   return seen.finding.empty() ? exit_clean : exit_found;
 }

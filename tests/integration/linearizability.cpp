@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 #include <stdexcept>
 #include <unordered_set>
 #include <utility>
@@ -37,15 +38,15 @@ struct TicketModel {
 };
 
 // A reservation whose answer was lost has an order that nobody knows. Which one shows only when
-// somebody reads it.
+// somebody reads or pays it; but it is none of those that other reservations were answered with.
 const std::string some_order = "?";
-
-bool is_same_order(const std::string& held, const std::string& seen) {
-  return held == seen || (held == some_order && !seen.empty());
-}
+using Orders = std::unordered_set<std::string>;
 
 // The ticket after the operation; nullopt when a ticket would not have answered so.
-std::optional<TicketModel> step(TicketModel ticket, const Operation& op) {
+std::optional<TicketModel> step(TicketModel ticket, const Operation& op, const Orders& told) {
+  const bool is_its_order =
+      ticket.order == op.order ||
+      (ticket.order == some_order && !op.order.empty() && !told.contains(op.order));
   const bool is_unknown = op.outcome == Outcome::unknown;
   const bool is_done = op.outcome == Outcome::done || is_unknown;
   // Some answers say no version.
@@ -75,21 +76,19 @@ std::optional<TicketModel> step(TicketModel ticket, const Operation& op) {
       ticket.order = is_unknown ? some_order : op.order;
       return answered(true);
     case Call::cancel:
-      if (!is_done) return std::nullopt;
-      if (!is_same_order(ticket.order, op.order)) return std::nullopt;
+      if (!is_done || op.order.empty() || !is_its_order) return std::nullopt;
       ++ticket.version;
       ticket.order.clear();
       return answered(true);
-    case Call::pay: {
-      const bool has_it = !op.order.empty() && is_same_order(ticket.order, op.order);
-      if (op.outcome == Outcome::refused_reserved) return answered(!has_it);
-      if (!is_done || !has_it) return std::nullopt;
+    case Call::pay:
+      if (op.outcome == Outcome::refused_reserved)
+        return answered(op.order.empty() || ticket.order != op.order);
+      if (!is_done || op.order.empty() || !is_its_order) return std::nullopt;
       ++ticket.version;
+      ticket.order = op.order;
       return answered(true);
-    }
     case Call::get:
-      if (is_unknown) return ticket;
-      if (!is_same_order(ticket.order, op.order)) return std::nullopt;
+      if (!is_its_order) return std::nullopt;
       ticket.order = op.order;
       return answered(op.price == ticket.price);
   }
@@ -102,10 +101,16 @@ std::optional<TicketModel> step(TicketModel ticket, const Operation& op) {
 class Search {
  public:
   Search(std::vector<Operation> history, std::size_t states_max)
-      : history_(std::move(history)), is_placed_(history_.size(), '0'), states_max_(states_max) {
+      : history_(std::move(history)), states_max_(states_max) {
+    // A read without an answer says nothing, and could stand anywhere.
+    std::erase_if(history_,
+                  [](const auto& op) { return op.call == Call::get && !is_answered(op); });
     std::sort(history_.begin(), history_.end(),
               [](const auto& a, const auto& b) { return a.invoked_ns < b.invoked_ns; });
-    for (const auto& op : history_) open_ += is_answered(op) ? 1 : 0;
+    for (std::size_t i = 0; i < history_.size(); ++i) {
+      take_back(i);
+      if (history_[i].call == Call::reserve) told_.insert(history_[i].order);
+    }
   }
 
   Verdict run() {
@@ -138,16 +143,9 @@ class Search {
 
   // An operation that can stand here, and leads to where the search has not been.
   std::optional<Placed> place_next(const TicketModel& ticket, std::size_t from) {
-    // Next can be only what began before every open operation had ended.
-    std::int64_t earliest_end = std::numeric_limits<std::int64_t>::max();
-    const auto may_be_next = [&](std::size_t i) {
-      return i < history_.size() && history_[i].invoked_ns <= earliest_end;
-    };
-    for (std::size_t i = first_; may_be_next(i); ++i)
-      if (is_placed_[i] == '0') earliest_end = std::min(earliest_end, history_[i].end_ns());
-    for (std::size_t i = std::max(first_, from); may_be_next(i); ++i) {
-      if (is_placed_[i] == '1') continue;
-      auto next = step(ticket, history_[i]);
+    for (const std::size_t i : may_be_next()) {
+      if (i < from) continue;
+      auto next = step(ticket, history_[i], told_);
       if (!next) continue;
       place(i);
       if (seen_.insert(here() + next->key()).second) return Placed{i, std::move(*next)};
@@ -156,32 +154,42 @@ class Search {
     return std::nullopt;
   }
 
-  void place(std::size_t i) {
-    is_placed_[i] = '1';
-    if (is_answered(history_[i])) --open_;
-    last_ = std::max(last_, i + 1);
-    while (first_ < history_.size() && is_placed_[first_] == '1') ++first_;
-  }
-  void take_back(std::size_t i) {
-    is_placed_[i] = '0';
-    if (is_answered(history_[i])) ++open_;
-    first_ = std::min(first_, i);
-    while (last_ > 0 && is_placed_[last_ - 1] == '0') --last_;
+  // What is not placed, and began before any such operation had ended.
+  [[nodiscard]] std::vector<std::size_t> may_be_next() const {
+    std::vector<std::size_t> next;
+    std::int64_t earliest_end = std::numeric_limits<std::int64_t>::max();
+    for (const std::size_t i : left_) {
+      if (history_[i].invoked_ns > earliest_end) break;
+      earliest_end = std::min(earliest_end, history_[i].end_ns());
+      next.push_back(i);
+    }
+    return next;
   }
 
-  // Which operations are placed: all before first_, none from last_ on, and these between them.
+  void place(std::size_t i) {
+    left_.erase(i);
+    if (is_answered(history_[i])) --open_;
+  }
+  void take_back(std::size_t i) {
+    left_.insert(i);
+    if (is_answered(history_[i])) ++open_;
+  }
+
+  // What may be next says what is placed: all else that began before the earliest of their ends.
   [[nodiscard]] std::string here() const {
-    std::string text = std::to_string(first_) + ':';
-    if (first_ < last_) text.append(is_placed_, first_, last_ - first_);
+    std::string text;
+    std::size_t before = 0;
+    for (const std::size_t i : may_be_next())
+      text += std::to_string(i - std::exchange(before, i)) + ' ';
     return text + ':';
   }
 
   static bool is_answered(const Operation& op) { return op.outcome != Outcome::unknown; }
 
   std::vector<Operation> history_;
-  std::string is_placed_;  // '1': it stands in the order so far
-  std::size_t first_ = 0, last_ = 0;
-  std::size_t open_ = 0;  // answered operations that are not placed
+  Orders told_;
+  std::set<std::size_t> left_;  // that do not stand in the order so far
+  std::size_t open_ = 0;        // those of them that were answered
   std::size_t states_max_;
   std::unordered_set<std::string> seen_;
 };

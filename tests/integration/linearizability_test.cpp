@@ -248,3 +248,28 @@ TEST_CASE("the checker refuses an edit of a reserved ticket, and versions out of
   refused.if_version = 0;  // it was 0: nothing was stale
   CHECK(check_ticket({created, refused}) == Verdict::not_linearizable);
 }
+
+TEST_CASE("a reservation whose answer was lost has one order, and none that another was told") {
+  const auto lost = [](std::int64_t start, Call call, std::string order = "") {
+    return op(start, start + 1, call, -1, 0, std::move(order), Outcome::unknown);
+  };
+  const auto reserved = lost(2, Call::reserve), paid = op(4, 5, Call::pay, 2, 0, "a");
+  CHECK(check_ticket({created, reserved, paid}) == Verdict::linearizable);
+  CHECK(check_ticket({created, reserved, paid, op(6, 7, Call::pay, 3, 0, "b")}) ==
+        Verdict::not_linearizable);
+  CHECK(check_ticket({created, reserved, op(4, 5, Call::pay, 1, 0, "a", Outcome::refused_reserved),
+                      op(6, 7, Call::get, 1, 5, "b")}) == Verdict::linearizable);
+
+  // An order that is cancelled again frees the ticket that another one has by now.
+  CHECK(check_ticket({created, op(2, 3, Call::reserve, -1, 0, "a"), lost(4, Call::cancel, "a"),
+                      op(6, 7, Call::get, 2, 5), lost(8, Call::reserve),
+                      lost(10, Call::cancel, "a"), op(12, 13, Call::get, 4, 5)}) ==
+        Verdict::not_linearizable);
+}
+
+TEST_CASE("reads without an answer do not make the search longer") {
+  std::vector history{created, op(2, 3, Call::edit, -1, 7, "", Outcome::unknown)};
+  for (int i = 0; i < 40; ++i) history.push_back(op(4, 5, Call::get, -1, 0, "", Outcome::unknown));
+  history.push_back(op(6, 7, Call::get, 0, 5));
+  CHECK(check_ticket(history, 100) == Verdict::linearizable);
+}

@@ -21,6 +21,7 @@ type question struct {
 	Price     int
 	IfVersion *int
 	Order     string
+	isTold    bool // some reservation was answered with the order that this names, or has read
 }
 
 type answer struct {
@@ -40,8 +41,23 @@ type ticket struct {
 // Has a reservation whose answer was lost: which order it is shows when somebody reads it.
 const someOrder = "?"
 
-func isSame(held, seen string) bool {
-	return held == seen || held == someOrder && seen != ""
+func (q question) isSame(held, seen string) bool {
+	return held == seen || held == someOrder && seen != "" && !q.isTold
+}
+
+// Ids of orders are not used again.
+func noteTold(history []porcupine.Operation) {
+	told := map[string]bool{}
+	for _, operation := range history {
+		if order := operation.Output.(answer).Order; operation.Input.(question).Op == "reserve" {
+			told[order] = order != ""
+		}
+	}
+	for i, operation := range history {
+		q := operation.Input.(question)
+		q.isTold = told[q.Order] || told[operation.Output.(answer).Order]
+		history[i].Input = q
+	}
 }
 
 // The ticket behind the operation; false: it refuses.
@@ -65,7 +81,7 @@ func (t ticket) after(q question, a answer) (ticket, bool) {
 			t.order = someOrder
 		}
 	case "cancel", "pay":
-		if q.Order == "" || !isSame(t.order, q.Order) {
+		if q.Order == "" || !q.isSame(t.order, q.Order) {
 			return t, false
 		}
 		if t.order = q.Order; q.Op == "cancel" {
@@ -82,7 +98,7 @@ func step(state, input, output interface{}) (bool, interface{}) {
 	t, q, a := state.(ticket), input.(question), output.(answer)
 	saysItsVersion := func(t ticket) bool { return a.Version == nil || *a.Version == t.version }
 	if q.Op == "get" {
-		isSeen := a.Price == t.price && isSame(t.order, a.Order)
+		isSeen := a.Price == t.price && q.isSame(t.order, a.Order)
 		if a.Outcome == "unknown" {
 			return true, t
 		}
@@ -98,7 +114,10 @@ func step(state, input, output interface{}) (bool, interface{}) {
 	case "stale":
 		return !isAccepted && q.IfVersion != nil && *q.IfVersion != t.version, t
 	case "reserved":
-		return !isAccepted && (t.order != "" || q.Op == "pay") && saysItsVersion(t), t
+		if q.Op == "pay" {
+			return t.exists && (q.Order == "" || q.Order != t.order) && saysItsVersion(t), t
+		}
+		return !isAccepted && t.order != "" && saysItsVersion(t), t
 	}
 	panic("no such outcome: " + a.Outcome)
 }
@@ -112,6 +131,7 @@ var model = porcupine.Model{
 		}
 		var parts [][]porcupine.Operation
 		for _, part := range byTicket {
+			noteTold(part)
 			parts = append(parts, part)
 		}
 		return parts
