@@ -1,6 +1,7 @@
 // Judges histories that clients of real nodes have written down (docs/history_format.md):
 //   usher-histories FILE...
-// One line for each ticket that no order of its operations explains. Status 0: there is none.
+// One line for each ticket that no order of its operations explains. Status 0: there is none;
+// 1: there is one; 3: of some ticket that is not known.
 #include <fstream>
 #include <iostream>
 #include <map>
@@ -12,7 +13,7 @@ using namespace usher::integration;
 
 namespace {
 
-// Of one ticket, where many answers were lost. A search that ends here has found no fault either.
+// Of one ticket, where many answers were lost. To refuse a history takes the whole search.
 constexpr std::size_t states_max = 300'000;
 
 }  // namespace
@@ -43,5 +44,5 @@ int main(int count, char** arguments) {
   }
   std::cerr << operations << " operations on " << by_ticket.size() << " tickets: " << refused
             << " refused, " << undecided << " undecided\n";
-  return refused == 0 ? 0 : 1;
+  return refused > 0 ? 1 : undecided > 0 ? 3 : 0;
 }

@@ -5,6 +5,7 @@ import hmac
 import http.client
 import json
 import random
+import re
 import threading
 import time
 from collections import Counter
@@ -15,9 +16,9 @@ from hosts import HTTP_PORT, NETWORK
 JWT_KEY = "the signing key of the chaos test"
 ANSWER_SECONDS_MAX = 8
 TRIES_MAX = 8  # of one request with a key
+KEYED = "key-"  # a title or a buyer that begins so is the key of the request that made it
 NEWEST_TICKETS = 6  # what buyers fight for
 HOT_TICKETS, HOT_OPERATIONS_MAX = 3, 60  # a history is judged by a search, which must end
-BUYERS = 5
 
 
 def cookie(user: str) -> str:
@@ -54,6 +55,7 @@ class Memory:
     answers: Counter = field(default_factory=Counter)
     surprises: list[str] = field(default_factory=list)
     history: list[dict] = field(default_factory=list)  # docs/history_format.md
+    polled: Counter = field(default_factory=Counter)  # tickets' events, by id and version
 
 
 class Client(threading.Thread):
@@ -64,6 +66,7 @@ class Client(threading.Thread):
         self.dice = random.Random(f"{seed} {number}")
         self.pause = pause
         self.connections: dict[int, http.client.HTTPConnection] = {}
+        self.link = ""  # of the last answer
 
     def ask(self, expected: tuple[int, ...], method: str, path: str, body: dict | None = None,
             user: str = "seller", headers: dict | None = None, node: int = 0):
@@ -79,12 +82,13 @@ class Client(threading.Thread):
             answer = connection.getresponse()
             text = answer.read()
             status, said = answer.status, json.loads(text) if text else None
+            self.link = answer.getheader("Link", "")
         except (OSError, http.client.HTTPException):
             connection.close()
             self.connections.pop(node)
             status, said = 0, None
         answered = time.monotonic_ns()
-        kind = f"{method} {'/'.join(path.split('/')[:3])}"
+        kind = f"{method} {'/'.join(path.partition('?')[0].split('/')[:3])}"
         with self.memory.lock:
             self.memory.answers[f"{kind} {status}"] += 1
             if status not in (*expected, 0, 503):
@@ -95,9 +99,12 @@ class Client(threading.Thread):
                     said.get("orderId", "")))
         return status, said, asked, answered
 
-    def insist(self, expected: tuple[int, ...], path: str, body: dict, user: str):
+    def new_key(self) -> str:
+        return f"{KEYED}{self.number}-{self.dice.getrandbits(64):x}"
+
+    def insist(self, expected: tuple[int, ...], path: str, body: dict, user: str, key: str):
         """Repeats a POST, at any node, until somebody knows what became of it."""
-        headers = {"Idempotency-Key": f"{self.number}-{self.dice.getrandbits(64):x}"}
+        headers = {"Idempotency-Key": key}
         for _ in range(TRIES_MAX):
             status, said, *_ = self.ask(expected, "POST", path, body, user, headers)
             if status not in (0, 503) or self.stop_event.is_set():
@@ -107,7 +114,10 @@ class Client(threading.Thread):
 
     def run(self) -> None:
         while not self.stop_event.is_set():
-            self.turn()
+            try:
+                self.turn()
+            except Exception as error:  # of an answer that is none: it must not end this client
+                self.memory.surprises.append(f"client {self.number}: {error!r}")
             time.sleep(self.dice.uniform(0, 2 * self.pause))  # a client that thinks
 
 
@@ -115,16 +125,17 @@ class Shopper(Client):
     """Sells, and fights with others for what is new."""
 
     def turn(self) -> None:
+        key = self.new_key()
         if self.dice.random() < 0.4 or not self.memory.newest:
             status, ticket = self.insist((201,), "/api/tickets", {
-                "title": "chaos", "price": self.dice.randint(1, 500)}, "seller")
+                "title": key, "price": self.dice.randint(1, 500)}, "seller", key)
             if status == 201:
                 with self.memory.lock:
                     self.memory.newest = [*self.memory.newest[1 - NEWEST_TICKETS:], ticket["id"]]
             return
-        buyer = f"buyer{self.dice.randrange(BUYERS)}"
+        buyer = key
         ticket = self.dice.choice(self.memory.newest)
-        status, order = self.insist((201, 400), "/api/orders", {"ticketId": ticket}, buyer)
+        status, order = self.insist((201, 400), "/api/orders", {"ticketId": ticket}, buyer, key)
         if status != 201:
             return
         with self.memory.lock:
@@ -132,13 +143,27 @@ class Shopper(Client):
         fate = self.dice.randrange(4)  # one of four just waits
         if fate < 2:
             payment = {"orderId": order["id"], "token": "tok_visa"}
-            status, _ = self.insist((201,), "/api/payments", payment, buyer)
+            status, _ = self.insist((201,), "/api/payments", payment, buyer, self.new_key())
             if status == 201:
                 self.memory.paid.add(order["id"])
         elif fate == 2:
             status, *_ = self.ask((204,), "DELETE", f"/api/orders/{order['id']}", None, buyer)
             if status == 204:
                 self.memory.cancelled.add(order["id"])
+
+
+class Follower(Client):
+    """Polls the feed, each time at any node, from where the last answer has led."""
+    next = "/api/events?subject=ticket:*&after=0"
+
+    def turn(self) -> bool:
+        """Whether there may be more."""
+        status, events, *_ = self.ask((200,), "GET", self.next, headers={"Accept": "application/json"})
+        if status != 200:
+            return True
+        self.next = re.search(r'<([^>]*)>; rel="next"', self.link)[1]
+        self.memory.polled.update((event["data"]["id"], event["data"]["version"]) for event in events)
+        return bool(events)
 
 
 class Historian(Client):

@@ -42,14 +42,36 @@ def all_killed(cluster, dice):
 
 
 @contextmanager
+def disk_faults(hosts, *rules):
+    for host in hosts:
+        host.disk_faults += rules
+        host.apply_disk_faults()
+    yield
+    for host in hosts:
+        for rule in rules:
+            host.disk_faults.remove(rule)
+        host.apply_disk_faults()
+
+
+@contextmanager
 def power_cut(cluster, dice):
     """kill -9, and of the files that grow only what was synced is left."""
     host = any_host(cluster, dice)
-    host.set_disk_fault(f"power_cut db/ {dice.randrange(6)} 1\n")
-    yield f"{host.number}"
-    host.set_disk_fault("")
+    with disk_faults([host], f"power_cut db/ {dice.randrange(6)} 1"):
+        yield f"{host.number}"
     host.kill()  # nothing was written meanwhile
     host.start()
+
+
+@contextmanager
+def blackout(cluster, dice):
+    """A power cut of all, whose syncs take so long that an answer in front of one would be out."""
+    hosts = list(cluster.hosts.values())
+    with disk_faults(hosts, "sync_takes_100ms db/ 0 -1", f"power_cut db/ {dice.randrange(6)} 1"):
+        yield "all"
+    for host in hosts:
+        host.kill()
+        host.start()
 
 
 @contextmanager
@@ -113,10 +135,12 @@ def bridge(cluster, dice):
 def full_disk(cluster, dice):
     host = any_host(cluster, dice)
     host.fill_disk()
-    yield f"{host.number}"
+    # Else it goes on for minutes, in the room that RocksDB has taken ahead for its log.
+    with disk_faults([host], f"write_enospc db/ {dice.randrange(20)} -1"):
+        yield f"{host.number}"
     host.set_disk_size(DISK_BYTES)
     host.kill()  # it ends by itself, unless it had nothing to write
-    host.may_fail = False
+    host.may_fail = any(rule.startswith("write_enospc") for rule in host.disk_faults)
     host.start()
 
 
@@ -124,12 +148,9 @@ def full_disk(cluster, dice):
 def slow_syncs(cluster, dice):
     hosts = dice.choice([[any_host(cluster, dice)], list(cluster.hosts.values())])
     time_ms = dice.choice([100, 500])
-    for host in hosts:
-        host.set_disk_fault(f"sync_takes_{time_ms}ms db/ 0 -1\n")
-    yield f"{[host.number for host in hosts]} {time_ms} ms"
-    for host in hosts:
-        host.set_disk_fault("")
+    with disk_faults(hosts, f"sync_takes_{time_ms}ms db/ 0 -1"):
+        yield f"{[host.number for host in hosts]} {time_ms} ms"
 
 
 KINDS = [killed, killed, killed_while_it_starts, all_killed, power_cut, restarted, paused, paused,
-         partition, partition, one_way, one_way, bridge, full_disk, slow_syncs]
+         partition, partition, one_way, one_way, bridge, full_disk, slow_syncs, blackout]

@@ -63,6 +63,7 @@ class Host:
         self.disk = ROOM / self.name
         self.data = self.disk / "data"
         self.faults = ROOM / f"{self.name}.faults"  # what tests/integration/support/faulty_io reads
+        self.disk_faults: list[str] = []  # its rules
         self.child: subprocess.Popen | None = None
         self.may_fail = False  # its disk was full since it was started
         self.strange_ends: list[str] = []
@@ -146,10 +147,15 @@ class Host:
                     pass
         return threads
 
-    def set_disk_fault(self, rule: str) -> None:
+    def apply_disk_faults(self) -> None:
         following = self.faults.with_suffix(".next")
-        following.write_text(rule)
+        following.write_text("".join(f"{rule}\n" for rule in self.disk_faults))
         following.rename(self.faults)
+
+    def disk_faults_met(self) -> list[str]:
+        """The kind of each that a write or a sync has run into."""
+        fired = Path(f"{self.faults}.fired")
+        return [line.split()[0] for line in fired.read_text().splitlines()] if fired.exists() else []
 
     def set_disk_size(self, size: int) -> None:
         run("mount", "-o", f"remount,size={size}", str(self.disk))

@@ -2,10 +2,10 @@
 what the gateway has charged."""
 import json
 import subprocess
-from collections import defaultdict
+from collections import Counter, defaultdict
 from pathlib import Path
 
-from clients import Memory, Sighting
+from clients import KEYED, Memory, Sighting
 
 SHOWN_MAX = 5  # of each kind of complaint
 NEVER = 1 << 62  # nanoseconds
@@ -103,12 +103,33 @@ def settled(history: list[dict], events: dict) -> list[dict]:
     return out
 
 
+def done_twice(events: dict) -> list[str]:
+    """Keys that have made more than one ticket, or order."""
+    made = Counter(event.get("title" if kind == "ticket" else "userId", "")
+                   for (kind, _, version), event in events.items() if version == 0)
+    return [key for key, count in made.items() if key.startswith(KEYED) and count > 1]
+
+
+def not_polled_once(polled: Counter, events: dict) -> list[str]:
+    there = Counter((name, version) for kind, name, version in events if kind == "ticket")
+
+    def may_be_late(name: str, version: int) -> bool:
+        """What an order tells its ticket may come by a reminder, behind the last poll."""
+        was_held = "orderId" in events.get(("ticket", name, version - 1), {})
+        return was_held and (name, version + 1) not in there and polled[name, version] == 0
+
+    return [f"{event} {polled[event]} times" for event in there | polled
+            if polled[event] != there[event] and not may_be_late(*event)]
+
+
 def judge(memory: Memory, events: dict, charges: dict[str, str], refunded: set[str]) -> Complaints:
     wrong = Complaints()
     wrong.expect(memory.surprises, "answers are not as the contract says")
     wrong.expect([str(seen) for seen in memory.sightings if unlike(events, seen)],
                  "answers show what never was, or is lost")
     wrong.expect(back_in_time(memory.sightings), "reads are stale")
+    wrong.expect(done_twice(events), "requests with a key were done twice")
+    wrong.expect(not_polled_once(memory.polled, events), "events were not polled once")
 
     holder, payments, ended = {}, defaultdict(list), set()
     twice = []

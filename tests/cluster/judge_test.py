@@ -36,6 +36,7 @@ class Judge(unittest.TestCase):
         self.memory = Memory(orders={"a": ("buyer", "t"), "b": ("buyer", "t")}, paid={"b"},
                              cancelled={"a"},
                              sightings=[seen(0, 1, 0), seen(2, 3, 1, "a"), seen(4, 9, 2)])
+        self.memory.polled.update(("t", version) for version in range(5))
         self.charges = {"p": "ch_p"}
 
     def judged(self, refunded: set[str] | None = None) -> str:
@@ -73,6 +74,22 @@ class Judge(unittest.TestCase):
         self.assertEqual(self.judged(refunded={"ch_q"}), "")
         self.events.update([payment("q", "b")])
         self.assertIn("paid twice", self.judged())
+
+    def test_a_key_that_has_made_two(self):
+        self.events["order", "a", 0]["userId"] = "key-1"
+        self.assertEqual(self.judged(), "")
+        self.events["order", "b", 0]["userId"] = "key-1"
+        self.assertIn("1 requests with a key were done twice", self.judged())
+        self.events.update([ticket(0, name="u")])
+        self.events["ticket", "t", 0]["title"] = self.events["ticket", "u", 0]["title"] = "key-2"
+        self.assertIn("2 requests with a key were done twice", self.judged())
+
+    def test_a_cursor_that_misses_repeats_or_invents(self):
+        self.memory.polled.subtract([("t", 4)])  # it was sold behind the last poll
+        self.assertEqual(self.judged(), "")
+        self.memory.polled.subtract([("t", 2)])
+        self.memory.polled.update([("t", 1), ("t", 9)])
+        self.assertIn("3 events were not polled once", self.judged())
 
     def test_nodes_that_differ(self):
         self.assertEqual(differences(self.events, dict(self.events)), [])

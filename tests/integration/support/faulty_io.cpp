@@ -233,6 +233,8 @@ int faulty_sync(long call, int fd) {
   if (slow_ms > 0) {
     const timespec pause{0, slow_ms * 1'000'000L};
     (void)nanosleep(&pause, nullptr);  // the disk is slow
+    const std::lock_guard lock{s.mutex};
+    cut_power_if_told(s, path);
   }
   const auto result = static_cast<int>(syscall(call, fd));
   if (result == 0 && !path.empty()) {
