@@ -103,7 +103,8 @@ void Front::close_listeners() {
   std::promise<void> closed;
   asio::post(threads_.front()->context(), [&] {
     for (const auto& listener : listeners_) listener->close();
-    closed.set_value();
+    // Behind those who are accepted already, and not yet counted.
+    asio::post(threads_.front()->context(), [&] { closed.set_value(); });
   });
   closed.get_future().wait();
 }

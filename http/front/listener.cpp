@@ -129,8 +129,7 @@ void Listener::close() {
 }
 
 void Listener::on_accept(asio::error_code error, tcp::socket socket, IoThread& thread) {
-  if (!acceptor_.is_open()) return;
-  if (is_out_of_resources(error)) return pause();
+  if (is_out_of_resources(error) && acceptor_.is_open()) return pause();
   asio::error_code gone;
   const auto peer = error ? tcp::endpoint{} : socket.remote_endpoint(gone);
   if (!error && !gone) {
@@ -148,7 +147,8 @@ void Listener::on_accept(asio::error_code error, tcp::socket socket, IoThread& t
       thread.adopt(std::move(socket), client, tls_);
     }
   }
-  accept();
+  // Who was accepted just before the end is served: no successor would get him.
+  if (acceptor_.is_open()) accept();
 }
 
 // Without a descriptor the connection stays in the kernel's queue: trying again at once would spin.

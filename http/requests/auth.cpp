@@ -65,6 +65,18 @@ std::optional<std::uint64_t> session_version(const Json& payload) {
   return version <= session_version_max ? std::optional(version) : std::nullopt;
 }
 
+// Ours, and that of most libraries.
+const std::string& usual_header() {
+  static const std::string header = base64_url(R"({"alg":"HS256","typ":"JWT"})");
+  return header;
+}
+
+bool is_known_header(std::string_view text) {
+  if (text == usual_header()) return true;
+  const auto header = json_part(text);
+  return header && text_member(*header, "alg") == "HS256" && !header->contains("crit");
+}
+
 // nullopt unless a holder of the key has signed it and it is a session.
 std::optional<Claims> signed_claims(const AuthOptions& options, std::string_view token) {
   const auto first = token.find('.');
@@ -78,9 +90,7 @@ std::optional<Claims> signed_claims(const AuthOptions& options, std::string_view
   if (!mac || expected.empty() || !equal_in_constant_time(*mac, expected)) return std::nullopt;
 
   // From here on the text is one that a holder of the key has signed.
-  const auto header = json_part(token.substr(0, first));
-  if (!header || text_member(*header, "alg") != "HS256" || header->contains("crit"))
-    return std::nullopt;
+  if (!is_known_header(token.substr(0, first))) return std::nullopt;
   const auto payload = json_part(token.substr(first + 1, second - first - 1));
   if (!payload) return std::nullopt;
   for (const char* name : {"exp", "nbf", "iat"})
@@ -162,7 +172,7 @@ std::string issue_token(const AuthOptions& options, const Session& session, Time
     if (options.token_ttl_ms > 0) json.field("exp", issued_s + options.token_ttl_ms / 1000);
     json.end_object();
   });
-  std::string token = base64_url(R"({"alg":"HS256","typ":"JWT"})") + '.' + base64_url(payload);
+  std::string token = usual_header() + '.' + base64_url(payload);
   const std::string mac = hmac_of(options.key, token);
   return token + '.' + base64_url(mac);
 }
