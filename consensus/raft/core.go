@@ -265,7 +265,7 @@ func (c *core) do(op byte, g *group, in *reader) {
 			g.rn.TransferLeader(to)
 		}
 	case 7:
-		if ticket := append([]byte(nil), in.take(8)...); g.isLeader() {
+		if ticket := append([]byte(nil), in.take(8)...); g.isLeader() && g.mayRead() {
 			g.rn.ReadIndex(ticket)
 		}
 	case 8:
@@ -319,6 +319,10 @@ func (g *group) tick() {
 func (g *group) isLeader() bool {
 	return mutated(readAnywhere) || g.rn.BasicStatus().RaftState == raft.StateLeader
 }
+
+// Raft lets a leader go on that has inherited its own removal. If one voter is left, it takes itself for that one and asks
+// nobody, though the other needs no vote to lead.
+func (g *group) mayRead() bool { return mutated(readRemoved) || contains(g.conf.Voters, g.id) }
 
 // Raft sets index and term in the entries that it takes, and turns a change it refuses into a normal entry.
 func (c *core) propose(g *group, es []pb.Entry) {

@@ -15,4 +15,5 @@ const (
 	unsyncedMembers                            // a change of the members counts before the disk knows that it is committed
 	earlyOldCommit                             // a heartbeat tells as committed what a first entry commits that is not synced
 	earlyFirstEntry                            // who is being removed gets the first entry of a lead before its leader has it
+	readRemoved                                // a leader reads although it has applied its own removal
 )

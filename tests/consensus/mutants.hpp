@@ -57,6 +57,7 @@ enum class CoreMutant : std::int32_t {
   unsynced_members,
   early_old_commit,
   early_first_entry,
+  read_removed,
 };
 inline constexpr std::array core_mutant_names = {
     std::pair{CoreMutant::early_term, std::string_view{"early_term"}},
@@ -70,6 +71,7 @@ inline constexpr std::array core_mutant_names = {
     std::pair{CoreMutant::unsynced_members, std::string_view{"unsynced_members"}},
     std::pair{CoreMutant::early_old_commit, std::string_view{"early_old_commit"}},
     std::pair{CoreMutant::early_first_entry, std::string_view{"early_first_entry"}},
+    std::pair{CoreMutant::read_removed, std::string_view{"read_removed"}},
 };
 
 }  // namespace usher::consensus::sim

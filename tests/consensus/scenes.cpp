@@ -642,6 +642,30 @@ void who_is_removed_gets_nothing_that_may_be_lost(Stage& s) {
   s.expect(s.at(1).leads(0), "nobody is ever elected again");
 }
 
+// 2 alone has its removal, so it is elected and commits that. Then 1 leads by its own vote.
+void who_has_removed_itself_does_not_read(Stage& s) {
+  s.found(0, 2);
+  for (int i = 1; i <= 2; ++i) s.at(i).start();
+  s.elect(1, {1, 2});
+  s.change(1, EntryKind::remove_member, s.replica_on(2));
+  s.deliver(MessageType::append, 1, 2);
+  s.sync(2);
+  s.restart(1);
+  s.mail.clear();
+  s.pass(3 * s.plan.election_ticks, {2}, {});
+  s.mail.clear();
+  s.elect(2, {1, 2});
+  s.pass(2, {1, 2}, {});
+  s.expect(s.at(1).replica[0]->members.voters.size() == 1, "not removed");
+  s.elect(1, {1});
+  s.propose(1);
+  s.quiesce({1});
+  s.expect(s.at(2).leads(0), "has heard of it");
+  s.read(2);
+  s.quiesce({2});
+  s.expect(!s.at(2).replica[0]->reads.empty(), "read by who has no vote");
+}
+
 constexpr std::array all_scenes = {
     Scene{"vote outlives a restart", vote_outlives_a_restart},
     Scene{"acknowledgement waits for its term", acknowledgement_waits_for_its_term},
@@ -667,6 +691,7 @@ constexpr std::array all_scenes = {
     Scene{"earlier terms wait for the first entry", earlier_terms_wait_for_the_first_entry},
     Scene{"who is removed gets nothing that may be lost",
           who_is_removed_gets_nothing_that_may_be_lost},
+    Scene{"who has removed itself does not read", who_has_removed_itself_does_not_read},
 };
 
 }  // namespace
