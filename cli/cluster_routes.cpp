@@ -191,7 +191,7 @@ asio::awaitable<Response> hash_records(Door& door, const Request& request) {
     door.run(door.runtime().lists, {}, std::move(done),
              [&journal = door.runtime().journal, shard, from, until]() -> Answered<std::string> {
                const auto sum = sum_of_records(journal, shard, from, until, hashed_bytes_max);
-               if (!sum) return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
+               if (!sum) return failed_with(Failure::unavailable);
                std::string hash, text;
                for (const std::uint8_t byte : sum->hash) append_hex(hash, byte);
                JsonWriter json{text};

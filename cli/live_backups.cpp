@@ -51,7 +51,7 @@ void LiveBackups::look_for_newest() {
 
 void LiveBackups::make(const Callback<std::string>& done) {
   const std::shared_ptr<void> turn{nullptr, [asked = asked_](void*) { --*asked; }};
-  if (++*asked_ > asked_max) return done(tl::unexpected(Refusal{Failure::overloaded, 0, {}}));
+  if (++*asked_ > asked_max) return done(failed_with(Failure::overloaded));
   const auto begin = [this, turn, done](bool has_all) {
     if (has_all) return asio::post(worker_, [this, turn, done] { back_up(done); });
     refuse(done,

@@ -50,12 +50,30 @@ tl::expected<CopiedPart, StorageError> copied_part(const Store& store, ShardNumb
   return *part;
 }
 
-tl::expected<std::vector<ShardNumber>, StorageError> half_copied(const Journal& journal) {
+tl::expected<bool, StorageError> has_records_ahead(const Store& store, ShardNumber shard,
+                                                   Offset end) {
+  const auto part = copied_part(store, shard);
+  const auto promise = store.get(Family::meta, keys::promise(shard));
+  if (!part || !promise) return tl::unexpected(part ? promise.error() : part.error());
+  if (part->next > end) return true;
+  if (!*promise) return false;  // it was always alone, and there nothing waits
+  return store.get(Family::journal, keys::journal(shard, end)).map([](const auto& record) {
+    return record.has_value();
+  });
+}
+
+tl::expected<std::vector<ShardNumber>, StorageError> half_copied(const Store& store) {
+  const auto count = Journal::stored_shard_count(store);
+  if (!count) return tl::unexpected(StorageError::corrupt);
   std::vector<ShardNumber> shards;
-  for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
-    const auto part = copied_part(journal.store(), shard);
-    if (!part) return tl::unexpected(part.error());
-    if (part->next > journal.shard_end(shard)) shards.push_back(shard);
+  for (ShardNumber shard = 0; shard < count->value_or(0); ++shard) {
+    const auto stored = store.get(Family::meta, keys::tail(shard));
+    if (!stored) return tl::unexpected(stored.error());
+    const auto tail = *stored ? keys::read_tail_value(**stored) : keys::ShardTail{};
+    if (!tail) return tl::unexpected(StorageError::corrupt);
+    const auto is_ahead = has_records_ahead(store, shard, tail->next);
+    if (!is_ahead) return tl::unexpected(is_ahead.error());
+    if (*is_ahead) shards.push_back(shard);
   }
   return shards;
 }

@@ -186,9 +186,7 @@ tl::expected<void, StorageError> Journal::log(Turn& turn) {
 std::vector<tl::expected<Appended, StorageError>> Journal::apply(Turn&& turn) {
   if (turn.entries_.empty()) return std::move(turn.outcomes_);
   INVARIANT(turn.number_ != 0);
-  // Behind this record the log has none of them any more.
-  if (auto promised = waiting_->take_promised(); !promised.empty())
-    store_.apply(encode_committed(std::nullopt, {}, promised), waiting_->last);
+  store_promises();
   store_.apply(std::move(turn.record_), turn.number_);
   for (const auto& [stream, version] : turn.versions_) versions_->put(stream, version);
   for (std::size_t i = 0; i < turn.entries_.size(); ++i) {

@@ -355,6 +355,7 @@ class Journal {
   [[nodiscard]] static std::vector<LoggedEntry> logged_entries(const Turn& turn);
   void check_turn(const Turn& turn) const;
   [[nodiscard]] const keys::ShardTail& end_of(ShardNumber shard) const;
+  void store_promises();
   void check_kept(const LoggedEntry& entry) const;
   [[nodiscard]] std::optional<StreamVersion> waiting_version(ShardNumber shard,
                                                              std::string_view stream) const;

@@ -199,10 +199,10 @@ tl::expected<void, std::string> Journal::check_ends() const {
 tl::expected<void, std::string> Journal::recover_feed() {
   FeedSeq records = 0;
   for (const keys::ShardTail& tail : tails_) records += tail.next;
-  const auto last = store_.scan(Family::feed, {{}, {}, Direction::descending});
   if (!options_.checks_feed) {
     feed_end_.store(records);
-  } else if (last->error()) {
+  } else if (const auto last = store_.scan(Family::feed, {{}, {}, Direction::descending});
+             last->error()) {
     return failure(unreadable("the feed", *last->error()));
   } else if (last->valid()) {
     const auto seq = keys::read_feed_key(last->key());

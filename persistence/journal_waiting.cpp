@@ -6,6 +6,7 @@
 
 #include "base/invariant.hpp"
 #include "persistence/record_codec.hpp"
+#include "persistence/redo_start.hpp"
 #include "persistence/version_cache.hpp"
 
 namespace usher {
@@ -200,8 +201,15 @@ std::string Journal::waiting_again() const {
   return encode_committed(std::nullopt, entries, {});
 }
 
+// Before the log forgets the records that have them.
+void Journal::store_promises() {
+  if (const auto promised = waiting_->take_promised(); !promised.empty())
+    store_.apply(encode_committed(std::nullopt, {}, promised), waiting_->forget_done());
+}
+
 void Journal::keep(RedoNumber number, std::string record, bool is_again) {
   if (const auto part = copied_part_in(record)) {
+    store_promises();
     waiting_->last = number;
     const RedoNumber done = waiting_->forget_done();
     // Else it is of no use any more: a start passes over it, too (redo_start.cpp).
@@ -306,12 +314,15 @@ std::vector<AppliedEntry> Journal::apply(std::span<const LogPlace> committed,
   return applied;
 }
 
-// ---- a copy
-
 // ---- a start
 
 tl::expected<void, std::string> Journal::recover_waiting() {
-  for (WaitingRecord& record : store_.take_waiting()) keep(record.number, std::move(record.record));
+  auto records = store_.take_waiting();
+  // Who had written that was killed too early. Else each start would make it again.
+  if (std::ranges::any_of(records, &WaitingRecord::holds_up_batch) && !store_.failure())
+    if (!write_before(records, {}, store_))
+      return tl::unexpected<std::string>("can't write to the store");
+  for (WaitingRecord& record : records) keep(record.number, std::move(record.record));
   // The store has all promises, also those of records that wait no longer.
   waiting_->promised.clear();
   for (ShardNumber shard = 0; shard < options_.shard_count; ++shard) {

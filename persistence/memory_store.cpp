@@ -1,5 +1,6 @@
 #include "persistence/memory_store.hpp"
 
+#include <set>
 #include <utility>
 
 #include "base/invariant.hpp"
@@ -170,13 +171,19 @@ void MemoryDisk::flush() {
   unflushed_.emplace();
 }
 
-void MemoryDisk::forget_unflushed() {
+void MemoryDisk::forget_unflushed(std::size_t caught) {
   const std::lock_guard lock{mutex_};
   INVARIANT(unflushed_ && readers_ == 0);
   Unflushed forgotten = std::exchange(unflushed_, Unflushed{}).value();
   ++moment_;
+  std::set<std::pair<Family, std::string_view>> stay;
+  for (const WriteBatch::Put& put : forgotten.undo)
+    if (put.family != Family::meta && put.family != Family::feed) stay.emplace(put.family, put.key);
+  const auto count = static_cast<std::ptrdiff_t>(stay.size() * caught / 100);
+  stay.erase(std::next(stay.begin(), count), stay.end());
   for (auto put = forgotten.undo.rbegin(); put != forgotten.undo.rend(); ++put)
-    assign(put->family, put->key, std::move(put->value));
+    if (!stay.contains({put->family, put->key}))
+      assign(put->family, put->key, std::move(put->value));
   log_.merge(forgotten.done);
   undo_.clear();
   waiting_.clear();

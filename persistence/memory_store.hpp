@@ -38,9 +38,10 @@ class MemoryDisk {
   // What is applied stands in the families of a real store when they are flushed, all at once; a
   // process that is killed leaves them as they were then, and the log behind that
   // (write_behind.hpp). So from the first flush() on, forget_unflushed() is such an end. No cursor
-  // may be open then.
+  // may be open then. `caught`: a last flush has come in the middle of writing all that, and has so
+  // many percent of its keys, in their order; but not where shards end, nor the feed.
   void flush();
-  void forget_unflushed();
+  void forget_unflushed(std::size_t caught = 0);
   // Forgets what was acknowledged: the operator accepts a loss.
   void forget_acknowledged();
 

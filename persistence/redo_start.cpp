@@ -13,9 +13,10 @@ using ReadOne = std::function<std::optional<std::string>(Family, const std::stri
 
 // What is known of one shard's log.
 struct Shard {
-  LogIndex applied = 0;   // up to here
-  LogIndex commit = 0;    // stored
-  LogIndex replaced = 0;  // from here on by records that were looked at already; 0: nothing
+  LogIndex applied = 0;      // up to here
+  LogIndex commit = 0;       // stored
+  LogIndex replaced = 0;     // from here on by records that were looked at already; 0: nothing
+  std::uint64_t copied = 0;  // CopiedPart::next: up to here there may be records of copies
 };
 
 class Plan {
@@ -47,6 +48,9 @@ class Plan {
     if (const auto value = read_(Family::meta, keys::promise(number)))
       if (const auto promise = keys::read_promise_value(number, *value))
         found->second.commit = promise->commit;
+    const std::string key = keys::copied_part(number);
+    if (const auto value = read_(Family::meta, key))
+      if (const auto part = keys::read_copied_part(key, *value)) found->second.copied = part->next;
     return found->second;
   }
 
@@ -74,14 +78,24 @@ class Plan {
   // shard ended then.
   void take_whole(std::size_t i) {
     const auto part = copied_part_in(records_[i]);
-    if (part && shard(part->shard).applied != part->since) {
-      start_.steps.push_back({encode_committed(std::nullopt, {}, {}), 0});
-      return;
+    if (part) {
+      Shard& log = shard(part->shard);
+      log.copied = std::max(log.copied, part->next);
+      if (log.applied != part->since) return pass_over({part->shard, part->since, log.copied});
+    } else if (!start_.waiting.empty()) {
+      start_.waiting.back().holds_up_batch = true;
     }
     if (const auto newest = read_redo_newest(records_[i])) feed_end_ = newest->seq;
     for (const LoggedEntry& entry : read_logged_entries(records_[i]))
       shard(entry.shard).applied = std::max(shard(entry.shard).applied, entry.index);
     start_.steps.push_back({std::move(records_[i]), 0});
+  }
+
+  // It may have been of use in its time, and a flush may have come behind the first of its records.
+  void pass_over(const CopiedPart& part) {
+    WriteBatch batch;
+    batch.put(Family::meta, keys::copied_part(part.shard), keys::copied_part_value(part));
+    start_.steps.push_back({encode_redo(batch), 0});
   }
 
   void take_proposal(RedoNumber number, std::size_t i) {

@@ -101,6 +101,7 @@ class Moment {
 struct WaitingRecord {
   RedoNumber number = 0;
   std::string record;
+  bool holds_up_batch = false;  // of Store::write, which is to stand in front of all that waits
 };
 
 class Store {

@@ -132,10 +132,10 @@ void Verification::read_tails() {
 
 // Then there is more than its end says, and nothing to compare that with.
 bool Verification::is_half_copied(ShardNumber shard) {
-  const auto part = copied_part(store_, shard);
-  if (!part) find(shard, {}, "what came of a copy " + unreadable(part.error()));
-  if (!part || part->next <= tails_[shard].next) return false;
-  find(shard, {}, "half of a copy from another node: the rest comes when this node is started");
+  const auto is_ahead = has_records_ahead(store_, shard, tails_[shard].next);
+  if (!is_ahead) find(shard, {}, "what stands behind the end " + unreadable(is_ahead.error()));
+  if (!is_ahead.value_or(false)) return false;
+  find(shard, {}, "half of a copy or of an entry: the rest comes when this node is started");
   return true;
 }
 

@@ -54,9 +54,7 @@ std::optional<ShardPlaces> unpacked(std::string_view bytes) {
   return places;
 }
 
-tl::unexpected<Refusal> unreadable() {
-  return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
-}
+tl::unexpected<Refusal> unreadable() { return failed_with(Failure::unavailable); }
 
 }  // namespace
 

@@ -100,6 +100,8 @@ template <class App>
 int forget_directory(const std::filesystem::path& data) {
   const auto store = open_to_change<App>(data);
   if (!store) return 1;
+  if (const auto why = why_not_derivable(*store))
+    return fail("nothing was thrown away, as " + *why);
   WriteBatch batch;
   for (const auto family : {Family::views, Family::snapshots}) {
     const auto entry = store->scan(family, {});

@@ -44,7 +44,7 @@ tl::expected<OpenData, std::string> open_data(const std::filesystem::path& data,
   if (!store) return tl::unexpected(std::move(store.error()));
   const bool is_forgotten =
       (*store)->scan(Family::journal, {})->valid() && !(*store)->scan(Family::views, {})->valid();
-  if (is_forgotten) {
+  if (is_forgotten && !why_not_derivable(**store)) {
     ReplayOf<App> replay;
     if (auto rebuilt = rebuild_all(**store, replay); !rebuilt)
       return tl::unexpected(std::move(rebuilt.error()));

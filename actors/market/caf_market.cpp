@@ -97,7 +97,7 @@ void CafMarket::read_live_orders(const UserId& buyer, DurationMs quiet_ms,
   door_.read(now() + runtime.options.stalled_append_ms, Callback<std::vector<OrderId>>{on_read},
              [&journal = runtime.journal, buyer]() -> Answered<std::vector<OrderId>> {
                auto orders = live_orders_of(journal, buyer);
-               if (!orders) return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
+               if (!orders) return failed_with(Failure::unavailable);
                return *std::move(orders);
              });
 }
@@ -129,7 +129,7 @@ Callback<Seen<Order>> CafMarket::with_ticket(OrderId id, TimeMs deadline,
                  done = std::move(done)](Answered<Seen<Ticket>> heard) mutable {
       // Whatever became of that, the order's own end is durable.
       if (!heard && std::holds_alternative<Failure>(heard.error().why))
-        return done(tl::unexpected(Refusal{Failure::unknown, 0, {}}));
+        return done(failed_with(Failure::unknown));
       done(std::move(answer));
     };
     Ask<Ticket> ask{
@@ -159,7 +159,7 @@ void CafMarket::reserve(TicketId id, Ticket::Reserve reservation, AskOptions opt
 
 void CafMarket::answer(const std::string& question, TimeMs deadline, Callback<Told> done) {
   auto asked = decode_question(question);
-  if (!asked) return done(tl::unexpected(Refusal{Failure::unavailable, 0, {}}));
+  if (!asked) return done(failed_with(Failure::unavailable));
   if (const auto* over = std::get_if<OrderEnded>(&*asked)) {
     live_->ended(over->order);
     return done(Told{});
@@ -189,7 +189,7 @@ void CafMarket::count_and_reserve(TicketId id, Ticket::Reserve reservation, AskO
             if (!is_sure) return count_again(id, std::move(reservation), options, std::move(done));
             return done(tl::unexpected(Refusal{Rejection::too_many_reservations, 0, {}}));
           case Claim::unavailable:
-            return done(tl::unexpected(Refusal{Failure::unavailable, 0, {}}));
+            return done(failed_with(Failure::unavailable));
           case Claim::granted:
             done = [live = live_, user = reservation.buyer, claimed = reservation.order,
                     then = std::move(done)](Answered<Seen<Ticket>> answer) {
@@ -213,7 +213,7 @@ void CafMarket::count_again(TicketId id, Ticket::Reserve reservation, AskOptions
   auto look = [&journal = runtime.journal,
                taken = live_->taken_by(buyer)]() -> Answered<std::vector<OrderId>> {
     auto ended = ended_among(journal, taken);
-    if (!ended) return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
+    if (!ended) return failed_with(Failure::unavailable);
     return *std::move(ended);
   };
   auto then = [this, id, reservation = std::move(reservation), options,
@@ -415,7 +415,7 @@ void CafMarket::hash_password(const std::string& client, std::string password,
   door_.run(passwords_, client, std::move(done),
             [password = std::move(password), scrypt = scrypt_]() -> Answered<std::string> {
               auto hash = usher::hash_password(password, random_salt(), scrypt);
-              if (hash.empty()) return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
+              if (hash.empty()) return failed_with(Failure::unavailable);
               return hash;
             });
 }

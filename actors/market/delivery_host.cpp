@@ -33,6 +33,9 @@ constexpr std::chrono::milliseconds tick{100};
 constexpr DurationMs retry_ms = 1'000;     // after a read that failed, or a letter
 constexpr DurationMs look_ms_max = 2'000;  // for somebody who does not wait
 constexpr DurationMs lead_ms_min = 100;    // no shard has another leader sooner
+// So long a member's place is its own. Nobody here hears when one hangs up, and a service that is
+// started again and again would keep all places from itself.
+constexpr DurationMs place_kept_ms = 5'000;
 // Events of a webhook: in a crowd each reading waits for its turn, and would bring only a few.
 constexpr std::size_t listed_ahead = 64;
 
@@ -223,14 +226,9 @@ class Host {
       dispatcher_->close();
       write();
     }
-    on(Deposed{});
+    begin_to_leave();
   }
-  void on(Deposed) {
-    is_leaving_ = true;
-    for (auto& member : std::exchange(members_, {})) answer_with({}, member.ask);
-    for (auto& ask : std::exchange(held_, {})) unheard_.emplace_back(std::move(ask));
-    leave_if_idle();
-  }
+  void on(Deposed) { begin_to_leave(); }
   void on(Overdue) {}
   void on(Farewell) {
     self_->send(place_.shard_actor, Gone<Delivery>{place_.key, std::move(unheard_), {}});
@@ -271,7 +269,7 @@ class Host {
   struct Member {
     Ask<Delivery> ask;
     std::size_t room = 0;  // for events, beside those that it has
-    TimeMs until = 0;
+    TimeMs since = 0, until = 0;
   };
   struct Telling {
     Dispatcher::Revision revision = 0;
@@ -285,14 +283,19 @@ class Host {
   caf::actor me() const { return caf::actor{self_}; }
   DeliveryReads::Known known() const { return {life_, definition_, version_}; }
 
-  static void refuse(const Ask<Delivery>& ask, Failure failure) {
-    ask.done(tl::unexpected(Refusal{failure, 0, {}}));
-  }
+  static void refuse(const Ask<Delivery>& ask, Failure failure) { ask.done(failed_with(failure)); }
   void answer_with(Delivery::State state, const Ask<Delivery>& ask) const {
     // What was leased or extended has its own: a longer wait holds only when it is durable.
     if (definition_ && state.ack_wait_ms == 0)
       state.ack_wait_ms = definition_->definition.ack_wait_ms;
     ask.done(Seen<Delivery>{1, std::make_shared<const Delivery::State>(std::move(state))});
+  }
+
+  void begin_to_leave() {
+    is_leaving_ = true;
+    for (auto& member : std::exchange(members_, {})) answer_with({}, member.ask);
+    for (auto& ask : std::exchange(held_, {})) unheard_.emplace_back(std::move(ask));
+    leave_if_idle();
   }
 
   // Most of the nodes may be away, for however long, and no row becomes durable meanwhile: whoever
@@ -381,10 +384,11 @@ class Host {
 
   void hear(Ask<Delivery>& ask) {
     if (const auto* next = std::get_if<Delivery::Next>(&ask.command)) {
-      if (members_.size() >= next->members_max) return refuse(ask, Failure::overloaded);
+      if (members_.size() >= next->members_max && !dismiss_oldest())
+        return refuse(ask, Failure::overloaded);
       const auto limit = next->limit;
       const auto until = now() + next->wait_ms;
-      return members_.push_back({std::move(ask), limit, until});
+      return members_.push_back({std::move(ask), limit, now(), until});
     }
     if (std::holds_alternative<Delivery::SendAgain>(ask.command)) return send_again(std::move(ask));
     Delivery::State state;
@@ -502,6 +506,13 @@ class Host {
       answer_with({}, member->ask);
       member = members_.erase(member);
     }
+  }
+
+  bool dismiss_oldest() {
+    if (members_.empty() || now() < members_.front().since + place_kept_ms) return false;
+    answer_with({}, members_.front().ask);
+    members_.pop_front();
+    return true;
   }
 
   // There may be something for whoever does not want to wait.
@@ -676,9 +687,7 @@ caf::behavior AggregateHost<Delivery>::make(caf::event_based_actor* self, Place 
   return {
       [host](Ask<Delivery>& ask) { host->on_ask(std::move(ask)); },
       [host](Get<Delivery>& get) { host->on_get(get); },
-      [](const Watch<Delivery>& watch) {
-        watch.done(tl::unexpected(Refusal{Failure::unavailable, 0, {}}));
-      },
+      [](const Watch<Delivery>& watch) { watch.done(failed_with(Failure::unavailable)); },
       [host](const Defined& defined) { host->on_defined(defined.subscription); },
       [host](Begun& begun) { host->on_begun(begun); },
       [host](ReadOn& read) { host->on_read(read); },

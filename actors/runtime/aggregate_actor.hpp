@@ -133,40 +133,56 @@ class AggregateHost {
 
   void on_ask(Ask<A> ask) {
     if (left_) return unheard_.emplace_back(std::move(ask)), void();
-    if (must_recover()) {
-      auto held = std::make_shared<Ask<A>>(std::move(ask));
-      // A duty is repeated until it is done. Were it not read when it is late, its repeat would go
-      // to the end of the same line, and be late again.
-      const bool is_duty = held->options.is_duty;
-      return recover(
-          is_duty ? runtime().duty : runtime().readers,
-          is_duty ? std::numeric_limits<TimeMs>::max() : held->options.deadline,
-          [this, held] { enqueue(std::move(*held)); },
-          [held](Failure failure) { refuse(held->done, failure); });
-    }
-    enqueue(std::move(ask));
+    when_recovered(std::move(ask), [this](Ask<A> heard) {
+      if (!must_recover() || !runtime().has_rounds) return enqueue(std::move(heard));
+      when_fresh(std::move(heard), [this](Ask<A> fresh) { enqueue(std::move(fresh)); });
+    });
   }
 
   void on_get(Get<A> get) {
     if (left_) return unheard_.emplace_back(std::move(get)), void();
-    if (must_recover()) {
-      auto held = std::make_shared<Get<A>>(std::move(get));
-      return recover(
-          runtime().readers, held->deadline, [this, held] { when_fresh(std::move(*held)); },
-          [held](Failure failure) { refuse(held->done, failure); });
-    }
-    when_fresh(std::move(get));
+    when_recovered(std::move(get), [this](Get<A> heard) {
+      if (!runtime().has_rounds) return answer(heard);
+      when_fresh(std::move(heard), [this](const Get<A>& fresh) { answer(fresh); });
+    });
   }
 
-  // What is durable here may be old when another node leads the shard, and nobody here knows.
-  void when_fresh(Get<A> get) {
-    if (!runtime().has_rounds) return answer(get);
-    ++reading_;
-    ask_if_fresh([this, get = std::move(get)](bool is_fresh) {
-      --reading_;
-      is_fresh ? answer(get) : refuse(get.done, Failure::unavailable);
-      leave_if_idle();
+  // A duty is repeated until it is done. Were it not read when it is late, its repeat would go to
+  // the end of the same line, and be late again.
+  template <class Request, class Then>
+  void when_recovered(Request request, Then then) {
+    if (!must_recover()) return then(std::move(request));
+    const auto held = std::make_shared<Request>(std::move(request));
+    const AskOptions options = options_of(*held);
+    recover(
+        options.is_duty ? runtime().duty : runtime().readers,
+        options.is_duty ? std::numeric_limits<TimeMs>::max() : options.deadline,
+        [held, then] { then(std::move(*held)); },
+        [this, held](Failure failure) { turn_away(held->done, failure); });
+  }
+  static AskOptions options_of(const Ask<A>& ask) { return ask.options; }
+  static AskOptions options_of(const Get<A>& get) { return {get.deadline, {}}; }
+
+  // What is durable here may be old when another node leads the shard, and nobody here knows. And
+  // one that is born elsewhere may have been shown by a node that has applied its birth sooner.
+  template <class Request, class Then>
+  void when_fresh(Request request, Then then) {
+    const auto held = reading_.emplace(reading_.end(), std::move(request));
+    ask_if_fresh([this, held, then](bool is_fresh) {
+      if (left_) return;  // its successor has it
+      Request fresh = std::get<Request>(std::move(*held));
+      reading_.erase(held);
+      if (!is_fresh) return turn_away(fresh.done, Failure::unavailable);
+      when_recovered(std::move(fresh), [this, then](Request known) {
+        then(std::move(known));
+        leave_if_idle();
+      });
     });
+  }
+
+  void turn_away(const Callback<Seen<A>>& done, Failure failure) {
+    refuse(done, failure);
+    leave_if_idle();
   }
 
   template <class Then>
@@ -430,7 +446,7 @@ class AggregateHost {
 
   // Who waits for something that may take long, such as a payment, keeps nobody in memory.
   void leave_if_idle() {
-    if (leaving_ && !left_ && !batch_ && waiting_.empty() && reading_ == 0) leave();
+    if (leaving_ && !left_ && !batch_ && waiting_.empty() && reading_.empty()) leave();
   }
 
   // Its next incarnation starts from the journal. What came for this one and was not looked at is
@@ -458,6 +474,7 @@ class AggregateHost {
     left_ = true;
     for (auto& ask : waiting_) refuse(ask.done, Failure::unavailable);
     waiting_.clear();
+    unheard_.splice(unheard_.end(), reading_);
     self_->send(place_->shard_actor, Leaving<A>{place_->key});
   }
 
@@ -479,8 +496,8 @@ class AggregateHost {
   std::list<Ask<A>> waiting_;           // while it is empty a list holds no memory; a deque does
   std::unique_ptr<Batch> batch_;        // in flight
   std::vector<Watch<A>> watchers_;
-  std::size_t solo_ = 0;     // so many commands are appended alone
-  std::size_t reading_ = 0;  // so many reads wait to hear that they are fresh
+  std::size_t solo_ = 0;                             // so many commands are appended alone
+  std::list<std::variant<Ask<A>, Get<A>>> reading_;  // they wait to hear that all here is fresh
   bool recovered_ = false;
   bool is_damaged_ = false;  // and that was said
   bool leaving_ = false;

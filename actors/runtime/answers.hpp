@@ -38,6 +38,10 @@ using Answered = tl::expected<T, Refusal>;
 template <class T>
 using Callback = std::function<void(Answered<T>)>;
 
+inline tl::unexpected<Refusal> failed_with(Failure failure) {
+  return tl::unexpected(Refusal{failure, 0, {}});
+}
+
 // The aggregate behind the command: durable, never older than the answer that it is.
 template <class A>
 struct Seen {

@@ -86,7 +86,7 @@ tl::expected<RecordsSum, StorageError> sum_of_records(const Journal& journal, Sh
 
 void answer_comparison(const Runtime& runtime, const std::string& question, Callback<Told> done) {
   const auto records = read_all<ComparedRecords>(question);
-  if (!records) return done(tl::unexpected(Refusal{Failure::unavailable, 0, {}}));
+  if (!records) return done(failed_with(Failure::unavailable));
   Job job;
   job.client = comparing_client;
   job.run = [&runtime, records = *records, done = std::move(done)] {

@@ -3,8 +3,28 @@
 #include <algorithm>
 
 #include "persistence/copied_parts.hpp"
+#include "persistence/record_codec.hpp"
 
 namespace usher {
+namespace {
+
+// The last entry may go on behind these records, so its own are taken away, to be asked for again;
+// false: there are no others. Should the copy be given up, that entry would not erase the rows of a
+// state in its middle, as it never made them. An entry's records have one time.
+bool end_with_entry(ShardNumber shard, Offset first, std::vector<std::string>& records) {
+  const auto last = decode_record(records.back(), shard, first + records.size() - 1);
+  if (!last) return true;  // for whoever derives to refuse
+  const auto is_of_last = [&](std::size_t place) {
+    const auto record = decode_record(records[place], shard, first + place);
+    return record && record->time == last->time;
+  };
+  std::size_t before = records.size() - 1;
+  while (before > 0 && is_of_last(before - 1)) --before;
+  if (before > 0) records.resize(before);
+  return before > 0;
+}
+
+}  // namespace
 
 // ---- that come here
 
@@ -56,7 +76,8 @@ void Copies::ask(ShardNumber shard, Coming& coming) {
 }
 
 void Copies::go_on(ShardNumber shard, Coming& coming) {
-  const bool is_part = coming.bytes >= options_.held_bytes_max && coming.next() < coming.end.next;
+  const bool is_part = coming.bytes >= options_.held_bytes_max && coming.next() < coming.end.next &&
+                       end_with_entry(shard, coming.from.next, *coming.records);
   if (!coming.kept && !is_part) return ask(shard, coming);
   coming.stage = Coming::Stage::deriving;
   came_.push_back({shard, coming.number, coming.from, coming.records, coming.kept});
@@ -96,9 +117,9 @@ void Copies::derived(ShardNumber shard, std::uint64_t number, std::optional<Deri
   }
 }
 
-std::optional<Copies::Part> Copies::take_part() {
+std::optional<Copies::Part> Copies::take_part(const std::function<bool(ShardNumber)>& may_write) {
   for (auto& [shard, coming] : coming_)
-    if (coming.part)
+    if (coming.part && may_write(shard))
       return Part{shard, coming.number, coming.from.index,
                   *std::exchange(coming.part, std::nullopt)};
   return std::nullopt;

@@ -14,6 +14,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -81,7 +82,8 @@ class Copies {
   // nullopt: the records can't be read.
   void derived(ShardNumber shard, std::uint64_t number, std::optional<Derived> what);
   // To be synced, and what came of that: the next records are asked for, or the copy is given up.
-  [[nodiscard]] std::optional<Part> take_part();
+  // `may_write`: whether a part of that shard may be next.
+  [[nodiscard]] std::optional<Part> take_part(const std::function<bool(ShardNumber)>& may_write);
   void wrote_part(ShardNumber shard, std::uint64_t number, bool is_of_use);
   [[nodiscard]] std::vector<ShardNumber> whole() const;
   [[nodiscard]] Whole take(ShardNumber shard);

@@ -40,7 +40,7 @@ class Door {
     auto admitted = admit(std::move(done));
     if (!admitted) return;
     if (runtime_.gauges.journal_failed.load(std::memory_order_relaxed))
-      return admitted(tl::unexpected(Refusal{Failure::unavailable, 0, {}}));
+      return admitted(failed_with(Failure::unavailable));
     send_to_leader(runtime_, Ask<A>{std::move(key), std::move(command), options, std::move(until),
                                     std::move(admitted)});
   }
@@ -73,7 +73,7 @@ class Door {
     const auto look = [&runtime = runtime_, key](Reach reach) -> Answered<Seen<A>> {
       auto stored =
           stored_aggregate<A>(runtime.journal, runtime.shards.shard_of(slot_of(key)), key, reach);
-      if (!stored) return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
+      if (!stored) return failed_with(Failure::unavailable);
       if (stored->version == 0) return tl::unexpected(Refusal{rejections::not_found, 0, {}});
       return *std::move(stored);
     };
@@ -129,7 +129,7 @@ class Door {
         [&journal = runtime_.journal,
          piece = std::move(piece)]() -> Answered<std::vector<FeedRecord>> {
           auto records = journal.read_feed(piece.after, piece.limit);
-          if (!records) return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
+          if (!records) return failed_with(Failure::unavailable);
           return *std::move(records);
         });
   }
@@ -152,7 +152,7 @@ class Door {
   template <class Work>
   [[nodiscard]] auto not_behind(TimeMs deadline, Work work) const {
     return [&clock = runtime_.clock, deadline, work = std::move(work)]() -> decltype(work()) {
-      if (clock.now_ms() > deadline) return tl::unexpected(Refusal{Failure::timed_out, 0, {}});
+      if (clock.now_ms() > deadline) return failed_with(Failure::timed_out);
       return work();
     };
   }
@@ -165,7 +165,7 @@ class Door {
       refusal.retry_after_ms = wait_ms;
       admitted(tl::unexpected(std::move(refusal)));
     };
-    job.abandoned = [admitted] { admitted(tl::unexpected(Refusal{Failure::unavailable, 0, {}})); };
+    job.abandoned = [admitted] { admitted(failed_with(Failure::unavailable)); };
     // A job that is dropped is answered by `admitted` itself.
     job.run = [admitted = std::move(admitted), work = std::move(work)] {
       admitted(work());

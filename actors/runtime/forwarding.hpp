@@ -337,7 +337,7 @@ void ask_here(const Runtime& runtime, const AskFrame& frame, Callback<Told> done
                     [&]<class A>(std::type_identity<A>) {
                       is_asked = detail::ask_aggregate<A>(runtime, frame, done);
                     });
-  if (!is_asked) done(tl::unexpected(Refusal{Failure::unavailable, 0, {}}));
+  if (!is_asked) done(failed_with(Failure::unavailable));
 }
 
 // The one way to an aggregate from outside its shard: Ask<A> or Get<A>.

@@ -15,6 +15,7 @@
 
 #include "actors/runtime/copy_pace.hpp"
 #include "actors/runtime/failures.hpp"
+#include "actors/runtime/feed_publisher.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/replicator.hpp"
 #include "actors/runtime/steady_time.hpp"
@@ -24,78 +25,6 @@
 
 namespace usher {
 namespace {
-
-struct FeedBatch {
-  std::vector<FeedRecord> records;
-};
-
-}  // namespace
-}  // namespace usher
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::FeedBatch)
-
-namespace usher {
-namespace {
-
-// Formatting events for the feed is not the journal's work: this actor hands them on, one batch
-// after the other, in the order of the commits.
-class FeedPublisher {
- public:
-  using Self = caf::stateful_actor<FeedPublisher>;
-
-  static caf::behavior make(Self* self, const Runtime* runtime) {
-    // Whoever listens would miss what was not handed on, and not know it.
-    needs_a_restart(self, *runtime, "the feed");
-    self->state.self_ = self;
-    self->state.runtime_ = runtime;
-    self->state.told_ = runtime->journal.feed_end();
-    return {
-        [self](FeedBatch& batch) { self->state.publish(std::move(batch.records)); },
-        [self](Stop) {
-          self->quit();
-          return Stopped{};
-        },
-    };
-  }
-
- private:
-  static constexpr std::size_t page = 1'000;
-
-  void publish(std::vector<FeedRecord> records) {
-    if (records.front().seq > told_ + 1) return read_before(std::move(records));
-    hand_on(std::move(records));
-  }
-
-  void hand_on(std::vector<FeedRecord> records) {
-    told_ = records.back().seq;
-    runtime_->on_committed(std::move(records));
-  }
-
-  // Most records of a large copy are on the disk alone. They are read by the reader on duty, whose
-  // line is never full: what strangers ask for must leave no hole, by which sign-outs would not be
-  // heard of, nor the ends of orders.
-  void read_before(std::vector<FeedRecord> records) {
-    const std::size_t missing = records.front().seq - told_ - 1;
-    Job job;
-    job.run = [runtime = runtime_, after = told_, limit = std::min(missing, page)] {
-      auto read = runtime->journal.read_feed(after, limit);
-      return caf::make_message(FeedBatch{read ? *std::move(read) : std::vector<FeedRecord>{}});
-    };
-    const auto rest = std::make_shared<std::vector<FeedRecord>>(std::move(records));
-    self_->request(runtime_->duty, caf::infinite, std::move(job))
-        .await(
-            [this, rest](FeedBatch& read) {
-              if (read.records.empty()) return hand_on(std::move(*rest));
-              hand_on(std::move(read.records));
-              publish(std::move(*rest));
-            },
-            [this, rest](const caf::error&) { hand_on(std::move(*rest)); });
-  }
-
-  Self* self_ = nullptr;
-  const Runtime* runtime_ = nullptr;
-  FeedSeq told_ = 0;
-};
 
 // How often the core hears that time passes.
 constexpr std::chrono::milliseconds core_tick{50};
@@ -220,7 +149,7 @@ class JournalActor {
     actor.self_ = self;
     actor.runtime_ = runtime;
     needs_a_restart(self, *runtime, "the journal's actor");
-    actor.publisher_ = self->system().spawn(FeedPublisher::make, runtime);
+    actor.publisher_ = spawn_feed_publisher(self->system(), *runtime);
     if (runtime->cluster.peers)
       actor.writer_ = runtime->options.simulated
                           ? self->system().spawn(log_writer, runtime)
@@ -511,7 +440,6 @@ class JournalActor {
   // One piece after the other, of all shards by turns, and no faster than clients can bear: they
   // wait for the same readers.
   void give_copies() {
-    constexpr std::size_t piece_bytes = 256 << 10;
     if (is_giving_ || copies_asked_.empty() || !pace_.may_give()) return;
     auto next = copies_asked_.upper_bound(gave_last_);
     if (next == copies_asked_.end()) next = copies_asked_.begin();
@@ -519,7 +447,8 @@ class JournalActor {
     is_giving_ = true;
     Job job;
     job.run = [runtime = runtime_, by = next->first.first, ask = next->second] {
-      const auto records = runtime->journal.read_bytes(ask.shard, ask.from, ask.until, piece_bytes);
+      const auto records = runtime->journal.read_bytes(ask.shard, ask.from, ask.until,
+                                                       runtime->options.copy_piece_bytes);
       CopyPiece piece{ask.shard, ask.from, {}};
       if (records) piece.records.assign(records->begin(), records->end());
       send_piece(*runtime, by, piece);

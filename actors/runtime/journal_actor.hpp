@@ -10,8 +10,8 @@
 
 namespace usher {
 
-// Takes AppendRequest -> AppendAnswer, Stop -> Stopped (what arrived
-// before it is written first). `publisher` takes what was committed, as FeedBatch.
+// Takes AppendRequest -> AppendAnswer, Stop -> Stopped (what arrived before it is written first).
+// What is committed goes on to the feed (feed_publisher.hpp).
 caf::actor spawn_journal_actor(caf::actor_system& system, Runtime& runtime);
 
 // After a storage failure every append is answered with StorageError::unavailable, and

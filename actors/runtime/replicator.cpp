@@ -513,9 +513,10 @@ bool Replicator::take_waiting_again() {
   return true;
 }
 
-// By turns with what others wait for.
+// By turns with what others wait for. But never in front of something of its own shard: if that is
+// the end of an earlier copy, it would set back what the parts of that one have brought.
 bool Replicator::take_part() {
-  auto part = copies_.take_part();
+  auto part = copies_.take_part([this](ShardNumber shard) { return !groups_[shard].is_out; });
   if (!part) return false;
   under_way_ = std::make_unique<Record>();
   under_way_->bytes = std::make_shared<std::string>(std::move(part->record));

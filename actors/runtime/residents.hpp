@@ -143,7 +143,7 @@ class Residents {
     for (auto it = away_.begin(); it != away_.end();) {
       std::erase_if(it->second, [&](Watch<A>& watcher) {
         if (now <= watcher.deadline) return false;
-        watcher.done(tl::unexpected(Refusal{Failure::unknown, 0, {}}));
+        watcher.done(failed_with(Failure::unknown));
         return true;
       });
       it = it->second.empty() ? away_.erase(it) : std::next(it);
@@ -208,7 +208,7 @@ class Residents {
       return std::visit(
           [&](auto& each) {
             if (now <= deadline_of(each)) return false;
-            each.done(tl::unexpected(Refusal{failure, 0, {}}));
+            each.done(failed_with(failure));
             return true;
           },
           message);

@@ -141,7 +141,7 @@ class Shard {
   template <class A>
   void ask(Ask<A> ask) {
     if (ask.epoch != 0 && ask.epoch != runtime_->epochs[number_].load())
-      return ask.done(tl::unexpected(Refusal{Failure::unavailable, 0, {}}));
+      return ask.done(failed_with(Failure::unavailable));
     deliver<A>(std::move(ask));
   }
 
@@ -149,7 +149,7 @@ class Shard {
   template <class A, class M>
   void deliver(M message) {
     if (!is_open_ || (stopping_ && !of<A>().is_inside(message.key)))
-      return message.done(tl::unexpected(Refusal{Failure::unavailable, 0, {}}));
+      return message.done(failed_with(Failure::unavailable));
     const auto key = message.key;
     if (of<A>().deliver(std::move(message), steady_now())) at_the_door<A>(key);
   }

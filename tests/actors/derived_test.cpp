@@ -105,6 +105,29 @@ std::vector<Finding> verified(const Store& store, TicketShop::Tally& counts) {
   return findings;
 }
 
+// Gives where it ends.
+keys::ShardTail bring_part(Journal& journal, ShardNumber shard, const keys::ShardTail& from,
+                           const std::vector<std::string>& records) {
+  const auto derived = derive_copied<TicketShop>(journal, shard, from.next, records);
+  auto part = part_of_copy(journal, shard, from, records, derived.value()).value();
+  const auto number = *journal.sync(part);
+  journal.keep(number, std::move(part));
+  return end_of_part(from, records);
+}
+
+// All that the leader has more, by the copy's entry.
+void bring_copy(Journal& journal, const Journal& leader, ShardNumber shard) {
+  const keys::ShardTail from = journal.applied_tail(shard), end = leader.applied_tail(shard);
+  const auto records = *leader.read_bytes(shard, from.next, end.next, 1 << 20);
+  const auto derived = derive_copied<TicketShop>(journal, shard, from.next, records);
+  const auto entry = rest_of_copy(journal, shard, end, from, records, derived.value()).value();
+  std::string record = encode_proposal({entry}, {{.shard = shard, .term = end.epoch, .vote = 2}});
+  const auto number = *journal.sync(record);
+  journal.keep(number, std::move(record));
+  const LogPlace place{shard, end.index, end.epoch};
+  journal.apply({&place, 1});
+}
+
 bool mentions(const std::vector<Finding>& findings, std::string_view part) {
   return std::any_of(findings.begin(), findings.end(), [&](const Finding& finding) {
     return finding.what.find(part) != std::string::npos;
@@ -198,12 +221,8 @@ TEST_CASE("given a node that has only the first parts of copies") {
     const auto leader = *open_journal_of<TicketShop>(leaders_store);
     const auto journal = *open_journal_of<TicketShop>(store);
     const auto bring = [&](ShardNumber shard, const keys::ShardTail& from, Offset until) {
-      const auto records = *leader->read_bytes(shard, from.next, until, 1 << 20);
-      const auto derived = derive_copied<TicketShop>(*journal, shard, from.next, records);
-      auto part = *part_of_copy(*journal, shard, from, records, derived.value());
-      const auto number = *journal->sync(part);
-      journal->keep(number, std::move(part));
-      return end_of_part(from, records);
+      return bring_part(*journal, shard, from,
+                        *leader->read_bytes(shard, from.next, until, 1 << 20));
     };
     for (ShardNumber shard = 0; shard < journal->shard_count(); ++shard) {
       if (leader->shard_end(shard) < 2) continue;
@@ -228,10 +247,57 @@ TEST_CASE("given a node that has only the first parts of copies") {
     CHECK(shown_by(node) == Shown{});
     for (const TicketId& id : tickets) CHECK_FALSE(node.get(id));
   }
+  // It left those shards out, and said that it had rebuilt all.
+  SUBCASE("when it is to be rebuilt in place, then that is refused") {
+    MemoryStore store{disk};
+    Replay replay;
+    const auto rebuilt = rebuild_all(store, replay);
+    REQUIRE_FALSE(rebuilt.has_value());
+    CHECK(rebuilt.error().find("half of a copy") != std::string::npos);
+  }
   SUBCASE("when it is rebuilt in other shards, likewise") {
     TestNode node{{}, in_shards(disk, TestNode{}.journal().shard_count())};
     CHECK(shown_by(node) == Shown{});
   }
+}
+
+// Reminders were left that fired for ever; rows were wrong for good.
+TEST_CASE("given snapshots that are ahead of their shards, then a copy derives all the same") {
+  const auto leaders = std::make_shared<MemoryDisk>();
+  const auto tickets = [&] {
+    TestNode node{{}, leaders};
+    return use(node);
+  }();
+  const auto disk = leaders->copy();
+  {
+    TestNode node{{}, leaders};
+    const auto order = node.market().new_order_id(tickets[0].slot());
+    REQUIRE(node.ask(tickets[0], Ticket::Reserve{order, bob, quarter_hour_ms}));
+    REQUIRE(node.ask(order, Order::Cancel{bob}));
+    REQUIRE(node.eventually([&] { return !node.get(tickets[0])->state->hold; }));
+    REQUIRE(node.ask(tickets[1], Ticket::Edit{seller, "Opera", Money{77}}));
+  }
+  MemoryStore leaders_store{leaders}, store{disk};
+  const auto leader = *open_journal_of<TicketShop>(leaders_store);
+  const auto journal = *open_journal_of<TicketShop>(store);
+  SUBCASE("by a copy that was given up") {
+    for (ShardNumber shard = 0; shard < journal->shard_count(); ++shard)
+      bring_part(
+          *journal, shard, journal->applied_tail(shard),
+          *leader->read_bytes(shard, journal->shard_end(shard), leader->shard_end(shard), 1 << 20));
+  }
+  SUBCASE("by entries of which a flush has caught all but the rows and reminders") {
+    WriteBatch flushed;
+    for (const auto family : {Family::journal, Family::streams, Family::snapshots})
+      for (auto cursor = leaders_store.scan(family, {}); cursor->valid(); cursor->next())
+        flushed.put(family, std::string{cursor->key()}, std::string{cursor->value()});
+    REQUIRE(store.write(flushed).has_value());
+  }
+  for (ShardNumber shard = 0; shard < journal->shard_count(); ++shard)
+    bring_copy(*journal, *leader, shard);
+  TicketShop::Tally counts;
+  const auto findings = verified(store, counts);
+  CHECK_MESSAGE(findings.empty(), text_of(findings.front()));
 }
 
 TEST_CASE("a node that runs finds rows and snapshots that do not follow from its records") {

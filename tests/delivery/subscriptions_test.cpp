@@ -302,6 +302,21 @@ TEST_CASE("a member that waits while all begins again has nothing, and may ask a
   CHECK(answer->state->leases.empty());
 }
 
+// Members that had hung up kept all others out for as long as they had wanted to wait.
+TEST_CASE("a member that has waited for some seconds makes room for a new one") {
+  TestNode node;
+  subscribe(node, wanting({"order:created"}));
+  auto waiting = std::async(std::launch::async, [&] {
+    return ask(node, Delivery::Next{1, 600'000, 64});
+  });
+  const auto is_heard = [&] { return ask(node, Delivery::Next{1, 0, 1}).has_value(); };
+  CHECK(node.eventually([&] { return !is_heard(); }));
+  CHECK(node.eventually(is_heard));
+  const auto answer = waiting.get();
+  REQUIRE(answer);
+  CHECK(answer->state->leases.empty());
+}
+
 // What happened right behind the answer was judged by the former subjects, and passed over for
 // good.
 TEST_CASE("whoever is answered that a subscription wants more gets all that happens from then on") {
@@ -554,6 +569,7 @@ TEST_CASE(
     subscribe(node, wanting({"ticket:created"}));
     offer(node);
     CHECK(acknowledge(node, next(node, 1)) == 1);
+    REQUIRE(tell(node, Subscription::Bury{1, {.shard = 0, .place = 2 * 20}}));
   }
   constexpr Place lost = 2 * 5;
   {
@@ -570,11 +586,16 @@ TEST_CASE(
     put_position(batch, id, **position, (*journal)->shard_count());
     REQUIRE(store.write(batch));
   }
-  {
+  const auto restore = [&] {
     MemoryStore store{disk};
     REQUIRE(begin_restored_shop(store));
-  }
-  TestNode node{{}, disk};
+  };
+  auto served = disk;
+  SUBCASE("when it is restored") { restore(); }
+  SUBCASE("when it is rebuilt in other shards") { served = in_shards(in_shards(disk, 3), 8); }
+  SUBCASE("when both is done") { restore(), served = in_shards(in_shards(disk, 3), 8); }
+  TestNode node{{}, served};
+  CHECK(list_subscriptions(node.journal(), {}).value().at(0).state.letters.empty());
   std::set<std::string> offered;
   for (int i = 0; i < 40; ++i) offered.insert(stream_of(offer(node)));
   while (!offered.empty()) {

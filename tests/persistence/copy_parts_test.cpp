@@ -149,13 +149,13 @@ FOR_EVERY_STORE("given parts under records of another history, then nothing is l
   const Append own = to_stream(shard, "own", 0, records({"own"}));
   keep(journal, {journal->encode(journal->prepare({&own, 1})).front()});
   bring_part(journal, leader, from, 4);
-  CHECK(*half_copied(*journal) == std::vector<ShardNumber>{shard});
+  CHECK(*half_copied(journal.place.store()) == std::vector<ShardNumber>{shard});
   apply(journal, 1);
   WriteBatch batch;
   REQUIRE(erase_parts(journal.place.store(), shard, journal->shard_end(shard), batch));
   REQUIRE(journal.place.store().write(batch).has_value());
   journal.restart();
-  CHECK(half_copied(*journal)->empty());
+  CHECK(half_copied(journal.place.store())->empty());
   CHECK(journal->read_stream(shard, "a", 0, 10).value().empty());
   CHECK(journal->read_stream(shard, "own", 0, 10).value().size() == 1);
   CHECK(verify(journal.place.store()).is_clean());
@@ -200,6 +200,41 @@ FOR_EVERY_STORE("given entries that were applied meanwhile, then a part is of no
   CHECK_FALSE(is_there());
   keep(journal, {leader.entries[5]});
   apply(journal, 6);
+  check_is_whole(journal, leader);
+}
+
+// It could vote twice in one term.
+FOR_EVERY_STORE("given a vote, and then a part of a copy, then a start knows of the vote") {
+  Leader leader;
+  JournalOn<Place> journal;
+  const LoggedPromise vote{.shard = 2, .term = 7, .vote = 3, .commit = 0};
+  std::string record = encode_proposal({}, {vote});
+  const RedoNumber number = journal->sync(record).value();
+  journal->keep(number, std::move(record));
+  keys::ShardTail from = journal->applied_tail(shard);
+  bring_part(journal, leader, from, 3);
+  journal.restart();
+  CHECK(journal->promise(2) == vote);
+}
+
+// It refused to start: "a record stands behind the end".
+FOR_EVERY_STORE("given a part that a flush has cut, and a start passes over, then it goes on") {
+  Leader leader;
+  JournalOn<Place> journal;
+  WriteBatch flushed;
+  for (Offset offset = 0; offset < 2; ++offset)
+    flushed.put(Family::journal, keys::journal(shard, offset), leader.read(offset, 6).front());
+  REQUIRE(journal.place.store().write(flushed).has_value());
+  keep(journal, {leader.entries[0]});
+  const auto part = part_of_copy(*journal, shard, {}, leader.read(0, 4), {});
+  REQUIRE(journal->sync(part.value()).has_value());
+  REQUIRE(journal->sync(encode_proposal({}, {{.shard = shard, .commit = 1}})).has_value());
+  journal.restart();
+  CHECK(journal->shard_end(shard) == 1);
+  for (LogIndex index = 2; index <= leader.entries.size(); ++index) {
+    keep(journal, {leader.entries[index - 1]});
+    apply(journal, index);
+  }
   check_is_whole(journal, leader);
 }
 

@@ -164,6 +164,8 @@ TEST_CASE("a start goes on with what waits, also when the families have a part o
   killed.restart();
   CHECK(killed->log_end(0).index == 1);
   CHECK(killed->feed_end() == 0);
+  // Nothing is rebuilt of it, and it is not called damaged.
+  CHECK(*half_copied(killed.place.store()) == std::vector<ShardNumber>{0});
   killed->apply(Places{{0, 1, 0}});
   CHECK(killed->feed_end() == count);
   killed.restart();
@@ -228,6 +230,25 @@ FOR_EVERY_STORE("what is written beside the logs takes and commits nothing that 
   check_it_waits();
   CHECK(records_of(journal, 1, "b") == 2);
   CHECK(*journal.place.store().get(Family::views, row) == "third");
+}
+
+FOR_EVERY_STORE("what was written beside the logs just before a kill is not made a second time") {
+  JournalOn<Place> journal;
+  propose(journal, {{0, "a"}}, {with_others});
+  const std::string row = keys::row(1, "k", 1);
+  WriteBatch batch;
+  batch.put(Family::views, row, "old");
+  REQUIRE(journal->sync(encode_redo(batch)).has_value());  // the first half of Store::write
+  journal.restart();
+
+  Append newer = to_stream(1, "b", 0, records({"x"}));
+  newer.rows.push_back({1, "k", "new"});
+  propose(*journal.journal, journal->prepare({&newer, 1}));
+  CHECK(journal->apply(Places{{1, 1, 0}}).size() == 1);
+  journal.restart();
+  CHECK(journal->log_end(0).index == 1);
+  CHECK(journal->applied_end(0).index == 0);
+  CHECK(*journal.place.store().get(Family::views, row) == "new");
 }
 
 FOR_EVERY_STORE("a promise is kept, whatever becomes of its record") {

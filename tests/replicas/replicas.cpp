@@ -7,6 +7,8 @@
 #include "base/invariant.hpp"
 #include "consensus/factory.hpp"
 #include "persistence/copied_parts.hpp"
+#include "persistence/key_layout.hpp"
+#include "persistence/record_codec.hpp"
 #include "persistence/verify.hpp"
 #include "tests/support/right_members.hpp"
 
@@ -15,6 +17,19 @@ namespace {
 
 constexpr ShardNumber shard_count = 3;
 constexpr ClusterId cluster = 77;
+
+// Each record writes one of a few rows, so what is made in another order shows in the end.
+constexpr std::uint8_t view = 1;
+std::string row_of(const std::string& stream) { return stream.substr(stream.size() - 1); }
+
+WriteBatch derived_from(ShardNumber shard, Offset first, const std::vector<std::string>& records) {
+  WriteBatch rows;
+  for (const std::string& bytes : records) {
+    const std::string stream = decode_record(bytes, shard, first++).value().stream;
+    rows.put(Family::views, keys::row(view, row_of(stream), shard), stream);
+  }
+  return rows;
+}
 
 }  // namespace
 
@@ -41,6 +56,8 @@ struct Replicas::Node {
   std::map<ShardNumber, Epoch> leads;
   std::map<ShardNumber, Offset> looked_at;
   Rounds::Ticket tickets = 0;
+  // By shard, on this disk, when the node was killed last.
+  std::map<ShardNumber, LoggedPromise> promised;
   std::uint64_t unsynced = 0;  // the batch that was said to be on the disk, and is not; 0: none
 };
 
@@ -90,6 +107,12 @@ void Replicas::start(Node& node) {
   auto journal = Journal::open(*node.store, journal_options);
   if (!journal) return fail("a journal does not open: " + journal.error());
   node.journal = *std::move(journal);
+  for (const auto& [shard, before] : std::exchange(node.promised, {})) {
+    const LoggedPromise now = node.journal->promise(shard);
+    if (now.term < before.term ||
+        (now.term == before.term && before.vote != 0 && now.vote != before.vote))
+      return fail("node " + std::to_string(node.number) + " has forgotten a term or a vote");
+  }
   node.looked_at.clear();
   look_at(node);
   consensus::CoreConfig config;
@@ -127,12 +150,14 @@ void Replicas::crash(Node& node) {
   ++counts_.crashes;
   if (node.record && dice_.one_in(2)) (void)node.journal->sync(*node.record);
   node.record.reset();
+  for (ShardNumber shard = 0; shard < shard_count; ++shard)
+    node.promised[shard] = node.journal->promise(shard);
   node.replicator.reset();
   node.journal.reset();
   node.store.reset();
   if (node.unsynced == node.disk->batches_written()) (void)node.disk->lose_last_batch();
   node.unsynced = 0;
-  if (has_lazy_disks()) node.disk->forget_unflushed();
+  if (has_lazy_disks()) node.disk->forget_unflushed(step_ % 2 == 0 ? 0 : step_ % 101);
   node.asked.clear();
   node.reads.clear();
   node.leads.clear();
@@ -196,6 +221,7 @@ void Replicas::see_off() {
 
 void Replicas::lose_disk(Node& node) {
   ++counts_.lost_disks;
+  node.promised.clear();
   node.disk = std::make_shared<MemoryDisk>();
   node.past = {};
   node.copy = {};
@@ -221,6 +247,7 @@ bool Replicas::is_old(const Node& node) const {
 
 void Replicas::put_old_disk_back(Node& node) {
   ++counts_.old_disks;
+  node.promised.clear();
   if (plan_.mutant != Mutant::no_past) node.right_disk = {node.disk, node.past};
   node.disk = std::exchange(node.copy.disk, nullptr);
   node.past = node.copy.past;
@@ -230,6 +257,7 @@ void Replicas::put_old_disk_back(Node& node) {
 void Replicas::put_right_disk_back(Node& node) {
   crash(node);
   node.must_end = false;
+  node.promised.clear();
   node.disk = std::exchange(node.right_disk.disk, nullptr);
   node.past = node.right_disk.past;
 }
@@ -287,6 +315,8 @@ void Replicas::append(Node& node) {
                        {{"s" + std::to_string(++streams_), 0, {NewRecord{1, 1, "x"}}}},
                        {},
                        {}});
+    const std::string& stream = appends.back().streams[0].stream;
+    appends.back().rows.push_back({view, row_of(stream), stream});
   }
   if (appends.empty()) return;
   auto written = node.replicator->write(appends);
@@ -368,7 +398,11 @@ void Replicas::take(Node& node, Replicator::News news) {
     ++counts_.depositions;
     node.leads.erase(shard);
   }
-  for (const LogPlace& led : news.led) node.leads[led.shard] = led.term;
+  for (const LogPlace& led : news.led) {
+    node.leads[led.shard] = led.term;
+    if (leaders_.try_emplace({led.shard, led.term}, node.number).first->second != node.number)
+      fail("shard " + std::to_string(led.shard) + " has two leaders in one term");
+  }
   for (const auto& wanted : news.wanted) {
     const auto records = *node.journal->read_bytes(wanted.ask.shard, wanted.ask.from,
                                                    wanted.ask.until, /*bytes_max=*/300);
@@ -377,12 +411,13 @@ void Replicas::take(Node& node, Replicator::News news) {
   }
   for (const auto& came : news.came) {
     ++(came.kept ? counts_.copies : counts_.parts);
+    const WriteBatch rows = derived_from(came.shard, came.from.next, *came.records);
     if (came.kept)
-      node.replicator->copied(came.shard, came.number, WriteBatch{});
+      node.replicator->copied(came.shard, came.number, rows);
     else
       node.replicator->copied(
           came.shard, came.number,
-          part_of_copy(*node.journal, came.shard, came.from, *came.records, {}));
+          part_of_copy(*node.journal, came.shard, came.from, *came.records, rows));
   }
   begin_sync(node);
 }
@@ -479,10 +514,22 @@ void Replicas::quiesce() {
   fail("no end is reached though all is calm" + where);
 }
 
+void Replicas::check_rows(const Node& node) {
+  std::map<std::string, std::string> wanted, there;
+  for (const auto& [place, record] : truth_)
+    for (const auto& row : derived_from(place.first, place.second, {record}).puts)
+      wanted[row.key] = *row.value;
+  for (auto row = node.store->scan(Family::views, {}); row->valid(); row->next())
+    there.emplace(row->key(), row->value());
+  if (there != wanted)
+    fail("the rows of node " + std::to_string(node.number) + " do not follow from its records");
+}
+
 void Replicas::check_the_end() {
   for (const auto& node : nodes_) {
     if (is_gone(*node)) continue;
     if (!verify(*node->store).is_clean()) return fail("a directory is not whole");
+    check_rows(*node);
     for (const auto& [stream, told] : told_) {
       const auto& [shard, is_there] = told;
       const auto records = node->journal->read_stream(shard, stream, 0, 2);

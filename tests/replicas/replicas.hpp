@@ -100,6 +100,7 @@ class Replicas {
   void deliver();
   void look_at(Node& node);
   void quiesce();
+  void check_rows(const Node& node);
   void check_the_end();
   void fail(const std::string& what);
   [[nodiscard]] bool is_cut(NodeNumber from, NodeNumber to) const;
@@ -116,6 +117,7 @@ class Replicas {
   std::map<std::string, std::pair<ShardNumber, bool>> told_;  // by stream: it is there, or is not
   std::map<std::pair<ShardNumber, Offset>, std::string> truth_;  // what any replica has applied
   std::map<ShardNumber, Offset> known_;  // the end that somebody was told of
+  std::map<std::pair<ShardNumber, Epoch>, NodeNumber> leaders_;
   std::string wrong_;
   Counts counts_;
 };

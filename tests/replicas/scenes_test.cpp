@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -15,6 +16,8 @@
 #include "consensus/consensus_core.hpp"
 #include "consensus/factory.hpp"
 #include "persistence/after_restore.hpp"
+#include "persistence/copied_parts.hpp"
+#include "persistence/key_layout.hpp"
 #include "persistence/memory_store.hpp"
 
 namespace scenes_test {
@@ -24,6 +27,8 @@ using namespace usher;
 namespace {
 
 constexpr ShardNumber shard_count = 4;  // at home on nodes 1, 2, 3, 1
+// Each part of a copy writes there where it begins.
+const std::string row_of_parts = keys::row(1, "part", 0);
 
 class Scene {
  public:
@@ -36,6 +41,7 @@ class Scene {
     std::map<ShardNumber, Epoch> leads;
     std::shared_ptr<const std::string> record;  // whose sync does not end
     std::size_t copies = 0;                     // that have come
+    std::vector<std::string> parts;             // likewise: where each begins
 
     bool is_away = false;
     bool has_hung_disk = false;
@@ -109,9 +115,12 @@ class Scene {
     for (Letter& letter : std::exchange(held_, {})) letters_.push_back(std::move(letter));
   }
 
+  static constexpr ClusterId cluster = 5;
+  // Whether that frame does not arrive; empty: all do.
+  std::function<bool(NodeNumber from, NodeNumber to, std::string_view frame)> loses;
+
  private:
   static constexpr NodeNumber first_nodes = 3;
-  static constexpr ClusterId cluster = 5;
 
   struct Letter {
     NodeNumber from = 0, to = 0;
@@ -133,6 +142,7 @@ class Scene {
     options.self = number;
     options.nodes = first_nodes;
     options.log_bytes_max = log_bytes_max_;
+    options.copies.held_bytes_max = log_bytes_max_;
     node.replicator =
         std::make_unique<Replicator>(*node.journal, std::shared_ptr{std::move(core)}, options);
     NodeStores stores{cluster, [this] { return replicas_; }, {}, {}};
@@ -145,14 +155,24 @@ class Scene {
     for (const ShardNumber shard : news.deposed) node.leads.erase(shard);
     for (const LogPlace& led : news.led) node.leads[led.shard] = led.term;
     for (const auto& [by, ask] : news.wanted) {
-      const auto records = *node.journal->read_bytes(ask.shard, ask.from, ask.until, 1 << 20);
+      const auto records =
+          *node.journal->read_bytes(ask.shard, ask.from, ask.until, log_bytes_max_);
       const CopyPiece piece{ask.shard, ask.from, {records.begin(), records.end()}};
       (held_shard_ == ask.shard ? held_ : letters_)
           .push_back({node.number, by, encode_frame(piece)});
     }
     for (const auto& came : news.came) {
-      ++node.copies;
-      node.replicator->copied(came.shard, came.number, WriteBatch{});
+      if (came.kept) {
+        ++node.copies;
+        node.replicator->copied(came.shard, came.number, WriteBatch{});
+        continue;
+      }
+      node.parts.push_back(std::to_string(came.from.next));
+      WriteBatch rows;
+      rows.put(Family::views, row_of_parts, node.parts.back());
+      node.replicator->copied(
+          came.shard, came.number,
+          part_of_copy(*node.journal, came.shard, came.from, *came.records, rows));
     }
     if (auto record = node.replicator->take_record()) {
       node.record = std::move(record);
@@ -172,6 +192,7 @@ class Scene {
       letters_.pop_front();
       Node& to = at(letter.to);
       if (to.is_away || at(letter.from).is_away) continue;
+      if (loses && loses(letter.from, letter.to, letter.frame)) continue;
       to.replicator->hear(letter.from, letter.frame);
       take(to, to.replicator->turn());
     }
@@ -211,6 +232,33 @@ TEST_CASE("given a replica that gets a copy while others write, then it needs no
   scene.pass(60);
   CHECK(late.copies == 1);
   CHECK(late.journal->applied_end(0) == leader.journal->applied_end(0));
+}
+
+// Its first part set back what the parts of the first copy had brought: sold tickets were for sale.
+TEST_CASE("given a copy whose end waits for a sync, then no part of a second one passes it") {
+  Scene scene{/*log_bytes_max=*/1'000};
+  Scene::Node& late = scene.at(3);
+  late.is_away = true;
+  scene.write(0, 100);
+  late.is_away = false;
+  scene.loses = [](NodeNumber, NodeNumber, std::string_view bytes) {
+    const auto frame = parse_frame(bytes);
+    const auto* piece = std::get_if<CopyPiece>(&frame.value());
+    return piece && piece->records.empty();  // the last one
+  };
+  scene.pass(20);
+  REQUIRE(late.parts.size() > 1);
+  const auto of_first_copy = std::exchange(late.parts, {});
+  late.has_hung_disk = true;
+  scene.write(1, 1);
+  scene.loses = {};
+  scene.pass(100);
+  REQUIRE(late.copies == 1);
+  REQUIRE(late.parts.size() == 1);
+  scene.repair_disk(late);
+  scene.pass(100);
+  CHECK(late.journal->applied_end(0) == scene.at(1).journal->applied_end(0));
+  CHECK(*late.store->get(Family::views, row_of_parts) == of_first_copy.back());
 }
 
 // The store forgot nothing behind that entry, neither copies nor what came live, and a start read
@@ -313,6 +361,39 @@ TEST_CASE("given a node that is told to leave before it has its votes, then it g
 }
 
 // They would have handed them to each other for as long as the third one was away.
+// It led a shard of which it was no member, for ever, and nothing could be written there.
+TEST_CASE("given a node that inherits its own removal and is to stay, then it gets its vote back") {
+  constexpr ShardNumber shard = 2;  // at home on node 3
+  const auto changes_members = [](std::string_view bytes) {
+    const auto frame = parse_frame(bytes);
+    const auto* said = std::get_if<CoreMessages>(&frame.value());
+    return said && std::ranges::any_of(said->messages, [](const CoreMessages::One& one) {
+             return one.shard == shard && !one.entries.empty() &&
+                    change_in(read_entry(one.entries.back()), Scene::cluster);
+           });
+  };
+  Scene scene;
+  NodeNumber proposer = 0;
+  scene.loses = [&](NodeNumber from, NodeNumber to, std::string_view frame) {
+    if (!changes_members(frame) || (proposer != 0 && from != proposer))
+      return from == proposer || to == proposer;
+    proposer = from;
+    return to != 3;
+  };
+  scene.give_role(3, Role::leaving);
+  for (int ticks = 0; proposer == 0 && ticks < 200; ++ticks) scene.pass(1);
+  REQUIRE(proposer != 0);
+  scene.give_role(3, Role::member);
+  scene.at(proposer).is_away = true;
+  for (int ticks = 0; scene.leader_of(shard) == 0 && ticks < 200; ++ticks) scene.pass(1);
+  REQUIRE(scene.leader_of(shard) == 3);
+  scene.loses = {};
+  scene.at(proposer).is_away = false;
+  scene.pass(400);
+  CHECK(scene.voters_of(shard) == 3);
+  scene.write(shard, 1);
+}
+
 TEST_CASE("given nodes that are drained and nobody else is there, then each keeps what it leads") {
   Scene scene;
   scene.at(3).is_away = true;

@@ -9,6 +9,7 @@
 #include "persistence/kept_rows.hpp"
 #include "persistence/key_layout.hpp"
 #include "persistence/memory_store.hpp"
+#include "persistence/record_codec.hpp"
 
 namespace copies_test {
 
@@ -157,6 +158,31 @@ TEST_CASE("a copy that has waited for its turn has as long for an answer as the 
   CHECK(is_asked_for_second());
 }
 
+bool of_any_shard(ShardNumber) { return true; }
+
+TEST_CASE("a part ends where an entry does, and the rest of that is asked for again") {
+  CopyOptions options;
+  options.held_bytes_max = 1;
+  Copies copies{options};
+  keys::ShardTail end;
+  end.next = 9;
+  copies.hear(leader, {shard, end, "message"}, {});
+  CHECK(asked(copies).size() == 1);
+  Texts records;
+  for (const CommitStamp time : {1, 1, 2, 3, 3})
+    records.push_back(encode_record(
+        {.shard = shard, .offset = records.size(), .time = time, .stream = "s", .payload = "x"}));
+  copies.hear(leader, {shard, 0, {records[0], records[1]}});
+  CHECK(copies.take_came().empty());  // that entry may go on
+  CHECK(asked(copies).at(0).from == 2);
+  copies.hear(leader, {shard, 2, {records.begin() + 2, records.end()}});
+  const auto came = copies.take_came().at(0);
+  CHECK(came.records->size() == 3);
+  copies.derived(shard, came.number, "part");
+  copies.wrote_part(shard, copies.take_part(of_any_shard).value().number, true);
+  CHECK(asked(copies).at(0).from == 3);
+}
+
 // A shard was in memory several times, however large it was.
 TEST_CASE("given a shard with many records, then they are written while others come") {
   CopyOptions options;
@@ -178,10 +204,10 @@ TEST_CASE("given a shard with many records, then they are written while others c
       CHECK(came.records->size() == 4);
       CHECK(came.from.next + 4 == next + 1);
       copies.derived(shard, came.number, "part " + std::to_string(++parts));
-      const auto part = copies.take_part();
+      const auto part = copies.take_part(of_any_shard);
       REQUIRE(part);
       CHECK(part->record == "part " + std::to_string(parts));
-      CHECK_FALSE(copies.take_part());
+      CHECK_FALSE(copies.take_part(of_any_shard));
       CHECK(copies.take_letters().empty());
       copies.wrote_part(part->shard, part->number, true);
     }
@@ -208,7 +234,7 @@ TEST_CASE("a copy whose part is of no use is given up, and offered again") {
   // While it is written none can begin, as it would begin before it.
   copies.hear(leader + 1, {shard, end, "message"}, {});
   CHECK(copies.take_letters().empty());
-  const auto part = copies.take_part();
+  const auto part = copies.take_part(of_any_shard);
   REQUIRE(part);
   copies.wrote_part(part->shard, part->number, false);
   const auto letters = copies.take_letters();

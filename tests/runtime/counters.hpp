@@ -150,6 +150,7 @@ inline tl::expected<counters::Counter::Command, CodecError> decode_command<count
 template <>
 struct Hosted<counters::Counter> : HostedPlainly<counters::Counter> {
   using Wait = counters::Reached;
+  static constexpr bool born_elsewhere = true;
   static void derive_births(const counters::CounterId&, Version, const counters::Counter::Event&,
                             Derived&);
   static bool is_repeatable(const counters::Counter::Command& command) {

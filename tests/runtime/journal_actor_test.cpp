@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/runtime/feed_publisher.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/replicator.hpp"
 #include "actors/runtime/worker_pool.hpp"
@@ -265,6 +266,24 @@ TEST_CASE("given readers who are busy, then the feed has what came as a copy all
   spec.send(spec.append("c", 0));
   spec.turns.run();
   CHECK(spec.feed == std::vector<FeedSeq>{1, 2, 3});
+}
+
+// Entries of other shards were applied with the copy, and in front of it. Streams left its parts
+// out.
+TEST_CASE("given gaps within what is applied at once, then the feed has none") {
+  JournalSpec spec;
+  spec.runtime.duty =
+      spawn_worker_pool(spec.turns.system(),
+                        {.name = "duty", .workers = 1, .queue_max = 1, .simulated = true}, {}, {});
+  const auto publisher = spawn_feed_publisher(spec.turns.system(), spec.runtime);
+  std::vector<Append> appends;
+  for (const char* stream : {"a", "b", "c", "d", "e", "f"})
+    appends.push_back(spec.append(stream, 0));
+  (void)spec.runtime.replicator->write(appends);
+  const auto all = spec.journal->read_feed(0, 6).value();
+  caf::anon_send(publisher, FeedBatch{{all[0], all[3], all[5]}});
+  spec.turns.run();
+  CHECK(spec.feed == std::vector<FeedSeq>{1, 2, 3, 4, 5, 6});
 }
 
 }  // namespace journal_actor_test

@@ -15,6 +15,7 @@
 #include "actors/runtime/door.hpp"
 #include "tests/runtime/counters.hpp"
 #include "tests/support/dice.hpp"
+#include "tests/support/fickle_core.hpp"
 
 namespace shard_actor_test {
 
@@ -26,7 +27,8 @@ namespace {
 constexpr DurationMs patience_ms = 10'000;
 
 struct ShardSpec : Bench {
-  explicit ShardSpec(RuntimeOptions wanted = {})
+  explicit ShardSpec(RuntimeOptions wanted = {},
+                     std::shared_ptr<consensus::ConsensusCore> core = nullptr)
       : Bench(wanted),
         node(turns.system(),
              {.clock = turns.clock(),
@@ -35,7 +37,8 @@ struct ShardSpec : Bench {
               .reminder_rules = {},
               .gauges = gauges,
               .on_committed = {},
-              .log = [this](const std::string& line) { lines.push_back(line); }},
+              .log = [this](const std::string& line) { lines.push_back(line); },
+              .core = std::move(core)},
              {spawn_shard_actor<Counters>}),
         door(node.runtime(), 1) {}
   ~ShardSpec() { turns.end_all(); }
@@ -91,7 +94,7 @@ struct ShardSpec : Bench {
 using Totals = std::vector<std::int64_t>;
 
 // In the place of the journal's actor: it takes what is appended, and says nothing until it hears
-// that another node leads.
+// that another node leads. Rounds end with a Tick.
 struct HungJournal {
   explicit HungJournal(ShardSpec& spec)
       : turns(spec.turns),
@@ -99,6 +102,10 @@ struct HungJournal {
         true_one(place) {
     place = turns.system().spawn([this](caf::event_based_actor* self) -> caf::behavior {
       return {[this, self](AppendRequest&) { kept.push_back(self->make_response_promise()); },
+              [this, self](ReadRequest) { rounds.push_back(self->make_response_promise()); },
+              [this](Tick) {
+                for (auto& each : std::exchange(rounds, {})) each.deliver(ReadAnswer{true});
+              },
               [this](Deposed) {
                 for (auto& each : std::exchange(kept, {}))
                   each.deliver(AppendAnswer{tl::unexpected(StorageError::stale_epoch)});
@@ -109,11 +116,22 @@ struct HungJournal {
     turns.end_all();
     place = true_one;
   }
+  void end_rounds() {
+    for (turns.run(); !rounds.empty(); turns.run()) caf::anon_send(place, Tick{});
+  }
   testing::TurnByTurn& turns;
   caf::actor& place;
   const caf::actor true_one;
-  std::vector<caf::response_promise> kept;
+  std::vector<caf::response_promise> kept, rounds;
 };
+
+// Of a node that has to ask others before it answers by what it has.
+std::shared_ptr<consensus::ConsensusCore> core_among_others() {
+  const auto others = std::make_shared<test::FickleCluster>(1);
+  others->is_calm = true;
+  others->led_meanwhile = 0;
+  return std::make_shared<test::FickleCore>(others);
+}
 
 }  // namespace
 
@@ -519,6 +537,41 @@ TEST_CASE("given a full shard that nobody leaves, then who waits at its door is 
   CHECK(spec.answered() == 0);
   for (int i = 0; i < 12; ++i) spec.turns.pass(1'000);
   CHECK(spec.failures == std::vector{Failure::timed_out, Failure::timed_out});
+}
+
+// An order that a list on another node had just shown was not found.
+TEST_CASE("given a birth that is applied during a round, then who has asked before finds it") {
+  ShardSpec spec{{}, core_among_others()};
+  spec.node.start();
+  spec.turns.run();
+  HungJournal hung{spec};
+  SUBCASE("by a read") { spec.get(1); }
+  SUBCASE("by a command") { spec.add(1, {0}); }
+  spec.turns.run();
+  REQUIRE(hung.rounds.size() == 1);
+  const Counter::Event born = Counter::Added{7, 0};
+  const Append birth{
+      0, spec.journal->log_end(0).term, {{stream_of(ShardSpec::id(1)), 0, {encode(born)}}}, {}, {}};
+  REQUIRE(spec.journal->write({&birth, 1}).front().has_value());
+  hung.end_rounds();
+  CHECK(spec.totals == Totals{7});
+}
+
+// Its client got 503 while a lead was handed over.
+TEST_CASE("given a read in its round and an append that is refused, then the read goes on") {
+  ShardSpec spec{{}, core_among_others()};
+  spec.node.start();
+  spec.add(1, {5});
+  spec.turns.run();
+  REQUIRE(spec.totals == Totals{5});
+  HungJournal hung{spec};
+  spec.add(1, {1});
+  spec.get(1);
+  spec.turns.run();
+  caf::anon_send(hung.place, Deposed{});
+  hung.end_rounds();
+  CHECK(spec.failures == std::vector{Failure::unavailable});
+  CHECK(spec.totals == Totals{5, 5});
 }
 
 }  // namespace shard_actor_test

@@ -68,8 +68,12 @@ void Clients::check_seen(const typename A::Key& key, const Seen<A>& seen) {
     return report("P2", name + " was answered before it was durable; the journal has version " +
                             std::to_string(oracle_.version<A>(key)));
   if (!(*durable == *seen.state)) report("P6", name + " was answered with another state");
-  auto& shown = shown_[stream_of(key)];
-  shown = std::max(shown, seen.version);
+  was_shown(stream_of(key), seen.version);
+}
+
+void Clients::was_shown(const std::string& stream, Version version) {
+  auto& shown = shown_[stream];
+  shown = std::max(shown, version);
 }
 
 template <class A>

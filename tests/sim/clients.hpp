@@ -56,6 +56,9 @@ class Clients {
   // says, and not one more, whatever became of those before. `finish`: until all is answered.
   void reserve_as_many(Market& market, std::size_t live_max, const std::function<void()>& finish);
 
+  // By an answer, or by the feed of any node: nothing older is right from now on.
+  void was_shown(const std::string& stream, Version version);
+
   // While the node is being killed answers mean nothing: connections break.
   void cut(bool is_cut) { is_cut_ = is_cut; }
   // P8: while all nodes work, nobody waits for much longer than he has said.

@@ -102,7 +102,7 @@ struct Member {
 
   static constexpr std::uint64_t never = std::numeric_limits<std::uint64_t>::max();
 
-  // `is_lazy`: what is applied from now on is not flushed (MemoryDisk).
+  // `is_lazy`: what is applied from now on is flushed only now and then (MemoryDisk).
   void open_store(bool is_lazy) {
     has_lazy_disk = is_lazy;
     if (is_lazy) disk->flush();
@@ -112,7 +112,12 @@ struct Member {
   void lose_store() {
     store.reset();
     ballot.reset();
-    if (has_lazy_disk) disk->forget_unflushed();
+    // Without the dice, so that the seeds which have found something stay what they were.
+    const std::uint64_t batches = disk->batches_written();
+    if (has_lazy_disk) disk->forget_unflushed(may_tear && batches % 2 == 1 ? batches % 101 : 0);
+  }
+  void flush_now_and_then() {
+    if (has_lazy_disk && disk->batches_written() % 50 == 0) disk->flush();
   }
 
   // The next write fails, if that is wanted.
@@ -139,6 +144,7 @@ struct Member {
   std::optional<MemoryDisk::Outcome> fail_next;
   std::unique_ptr<CommonClock> clock;
   bool has_lazy_disk = false;
+  bool may_tear = true;  // a flush, as it is killed
   std::unique_ptr<MemoryStore> store;
   std::unique_ptr<Journal> journal;
   std::unique_ptr<Node> node;  // null: it is down

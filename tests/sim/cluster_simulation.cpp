@@ -67,6 +67,7 @@ class ClusterSimulation {
     oracle_.let_the_node_draw_ids();  // of what is asked for under a key
     oracle_.let_travel(2'000);        // a frame waits for those that were sent before it
     if (!before) options_.replicated_log_bytes_max = dice_.one_in(2) ? 3'000 : 64 << 20;
+    if (plan.seed % 8 < 4 && plan.minutes == 0) options_.copy_piece_bytes = 400;  // so in parts
     for (NodeNumber number = 1; number <= plan.nodes; ++number) {
       members_.push_back(std::make_unique<Member>(trace_, network_, number));
       members_.back()->standing = standings_.first(number, cluster_);
@@ -118,7 +119,12 @@ class ClusterSimulation {
                   .scrypt = {.n = 16, .r = 1, .p = 1},
                   .live_per_buyer_max = live_per_buyer_max_,
                   .id_seed = plan_.seed * 100'000 + member.number * 1'000 + member.lives,
-                  .on_committed = [this, &member](auto fed) { truth_.check_feed(member, fed); },
+                  .on_committed =
+                      [this, &member](auto fed) {
+                        truth_.check_feed(member, fed);
+                        for (const auto& each : fed)
+                          clients_.was_shown(each.record.stream, each.record.version);
+                      },
                   .log = {},
                   .core = std::shared_ptr{*std::move(core)},
                   .cluster = {member.number, plan_.nodes, &member.peers}});
@@ -342,6 +348,7 @@ class ClusterSimulation {
       member.paused_to = 0;
     }
     if (member.has_failed()) return crash(member, "it has to be restarted");
+    member.flush_now_and_then();
     if (is_quiet()) return go_on(member);
     if (dice_.one_in(1'000) && cluster_weather_.old_disks > 0)
       member.copy = {member.disk->copy(), member.past, member.standing};
@@ -712,6 +719,9 @@ class ClusterSimulation {
         return findings_.report("P2", name_of(*member) + " has " +
                                           std::to_string(member->journal->feed_end()) + " of " +
                                           std::to_string(truth_.size()) + " records");
+      if (member->published != truth_.size())
+        return findings_.report("reads", name_of(*member) + " has not told the end of its feed");
+      member->may_tear = false;  // only a start would make that whole again
       crash(*member, "the end");
       check_disk(member->disk, findings_);
     }

@@ -35,7 +35,7 @@ Answered<Page<R>> read_page(const Journal& journal, RowQuery query, const PageRe
     R row{found.key, found.version, std::move(found.state)};
     if (accept(row)) page.rows.push_back(std::move(row));
   });
-  if (!last) return list_unavailable();
+  if (!last) return failed_with(Failure::unavailable);
   if (*last) page.next = to_hex(**last);
   return page;
 }
@@ -174,7 +174,7 @@ Answered<Page<UnsettledRow>> list_unsettled(const Journal& journal, const PageRe
   std::vector<std::pair<ReminderKey, ShardNumber>> found;
   for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard)
     if (!collect_unsettled(journal, shard, after, now, request.limit + 1, found))
-      return list_unavailable();
+      return failed_with(Failure::unavailable);
   std::sort(found.begin(), found.end());
   Page<UnsettledRow> page;
   for (const auto& [key, shard] : found) {
@@ -184,9 +184,9 @@ Answered<Page<UnsettledRow>> list_unsettled(const Journal& journal, const PageRe
     }
     after = key;
     const auto id = key_of<Order>(key.stream);
-    if (!id) return list_unavailable();
+    if (!id) return failed_with(Failure::unavailable);
     const auto order = stored_aggregate<Order>(journal, shard, *id);
-    if (!order || !order->state) return list_unavailable();
+    if (!order || !order->state) return failed_with(Failure::unavailable);
     page.rows.push_back({*id, key.due, static_cast<ReminderName>(key.name), *order->state});
   }
   return page;

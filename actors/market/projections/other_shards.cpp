@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "actors/market/codec/subscription_codec.hpp"
+#include "actors/market/projections/restored_shop.hpp"
 #include "actors/market/projections/subscription_lists.hpp"
 #include "actors/market/projections/subscription_log.hpp"
 #include "actors/market/ticket_shop.hpp"
@@ -39,13 +40,20 @@ class Mover {
   void operator()(Subscription::Made& e) { move(e.start.places); }
   void operator()(Subscription::Changed& e) { move(e.end); }
   void operator()(Subscription::Replayed& e) { move(e.start.places); }
-  void operator()(Subscription::Buried& e) { move(e.letter.shard, e.letter.place); }
-  void operator()(Subscription::Settled& e) { move(e.shard, e.place); }
+  void operator()(Subscription::Buried& e) { move_letter(e.letter.shard, e.letter.place); }
+  void operator()(Subscription::Settled& e) { move_letter(e.shard, e.place); }
   void operator()(Subscription::Deleted&) {}
   void operator()(Subscription::Rotated&) {}
   void operator()(Subscription::Stopped&) {}
 
  private:
+  // One whose event is lost gets a place that nothing will ever have.
+  void move_letter(std::uint64_t& shard, Place& place) {
+    constexpr Place nowhere = Place{1} << 62;
+    if (!places_.is_lost({static_cast<ShardNumber>(shard), place / 2})) return move(shard, place);
+    shard = 0;
+    place = nowhere;
+  }
   void fail() { has_failed_ = true; }
 
   const NewPlaces& places_;
@@ -76,7 +84,7 @@ tl::expected<WriteBatch, std::string> moved_positions(const Journal& from, const
     auto last = read_position(from, row.id);
     if (!last) return unreadable;
     if (!*last || (*last)->marks.size() != from.shard_count()) continue;  // it is at its start
-    Position& position = **last;
+    Position position = within(**last, from);
     Mover mover{places};
     mover.move(position.marks);
     for (Unsettled& each : position.unsettled) mover.move(each.shard, each.place);
@@ -112,7 +120,7 @@ tl::expected<void, std::string> copy_in_shards(
   const auto positions = moved_positions(from, **to);
   if (!positions) return tl::unexpected(positions.error());
   if (!into.write(*positions)) return tl::unexpected(std::string{"a write failed"});
-  return {};
+  return begin_restored_shop(into);
 }
 
 }  // namespace usher

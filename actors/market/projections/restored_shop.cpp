@@ -2,19 +2,44 @@
 
 #include <algorithm>
 
+#include "actors/market/codec/subscription_codec.hpp"
 #include "actors/market/projections/subscription_lists.hpp"
 #include "actors/market/projections/subscription_log.hpp"
 #include "actors/market/projections/subscription_rows.hpp"
 #include "actors/market/ticket_shop.hpp"
 #include "actors/runtime/projections/offline.hpp"
+#include "actors/runtime/projections/stored_state.hpp"
+#include "actors/runtime/shard_map.hpp"
 #include "persistence/after_restore.hpp"
 
 namespace usher {
 namespace {
 
-// Each shard has a log of its own. So a node that lagged behind its cluster may have heard how far
-// a subscription got before it had all that this is about. What it lacked is lost, and something
-// else will stand in its place.
+// Its dead letters whose events are lost are settled: others will stand in their places.
+std::optional<Append> settling_lost_letters(const Journal& journal, const SubscriptionRow& row) {
+  Subscription::State state = row.state;
+  StreamAppend settled{stream_of(row.id), 0, {}};
+  for (const auto& letter : row.state.letters) {
+    if (letter.place < 2 * journal.shard_end(static_cast<ShardNumber>(letter.shard))) continue;
+    const Subscription::Event event = Subscription::Settled{letter.shard, letter.place};
+    settled.records.push_back(encode(event));
+    state = Subscription::evolve(&state, event);
+  }
+  if (settled.records.empty()) return std::nullopt;
+  Append append;
+  append.shard = ShardMap{journal.shard_count()}.shard_of(slot_of(row.id));
+  append.epoch = journal.log_end(append.shard).term;
+  // If that can't be read, the append is refused.
+  settled.expected = stored_aggregate<Subscription>(journal, append.shard, row.id)
+                         .value_or(Seen<Subscription>{})
+                         .version;
+  settled.state = encode_state(state);
+  append.streams.push_back(std::move(settled));
+  return append;
+}
+
+}  // namespace
+
 Position within(Position position, const Journal& journal) {
   const auto end_of = [&](std::uint64_t shard) {
     return 2 * journal.shard_end(static_cast<ShardNumber>(shard));
@@ -27,14 +52,12 @@ Position within(Position position, const Journal& journal) {
   return position;
 }
 
-}  // namespace
-
 tl::expected<void, std::string> begin_restored_shop(Store& store) {
   const auto opened = open_journal_of<TicketShop>(store);
   if (!opened) return tl::unexpected(opened.error());
   if (!*opened) return {};  // nothing was ever written
   Journal& journal = **opened;
-  const auto halves = half_copied(journal);
+  const auto halves = half_copied(store);
   if (!halves) return tl::unexpected<std::string>("what came of copies can't be read");
   if (!begin_after_restore(journal)) return tl::unexpected<std::string>("a write failed");
   for (const ShardNumber shard : *halves)
@@ -43,7 +66,9 @@ tl::expected<void, std::string> begin_restored_shop(Store& store) {
   const auto subscriptions = list_subscriptions(journal, {});
   if (!subscriptions) return unreadable;
   WriteBatch batch;
+  std::vector<Append> appends;
   for (const SubscriptionRow& row : *subscriptions) {
+    if (auto append = settling_lost_letters(journal, row)) appends.push_back(*std::move(append));
     const auto last = read_position(journal, row.id);
     if (!last) return unreadable;
     const Position position = position_of(row.state, *last, journal.shard_count());
@@ -52,6 +77,8 @@ tl::expected<void, std::string> begin_restored_shop(Store& store) {
   }
   if (!batch.puts.empty() && !store.write(batch))
     return tl::unexpected<std::string>("a write failed");
+  for (const auto& written : journal.write(appends))
+    if (!written) return tl::unexpected<std::string>("a write failed");
   return {};
 }
 

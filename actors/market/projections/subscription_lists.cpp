@@ -24,13 +24,13 @@ Answered<Subscription::Start> start_at(const Journal& journal, const BeginAt& be
   if (begin.is_end) return Subscription::Start{begin.from, ends_of(journal)};
   if (!begin.after || *begin.after == 0) return Subscription::Start{begin.from, {}};
   const auto found = journal.read_feed(*begin.after - 1, 1);
-  if (!found) return list_unavailable();
+  if (!found) return failed_with(Failure::unavailable);
   if (found->empty() || (begin.mark && *begin.mark != feed_entry(found->front()).mark))
     return tl::unexpected(Refusal{Rejection::not_found, 0, {}});
   // The feed is in the order in which this node has heard of things: not in that of time, if it was
   // ever one of several.
   const auto read = places_behind(journal, *begin.after);
-  if (!read) return list_unavailable();
+  if (!read) return failed_with(Failure::unavailable);
   Places places;
   for (const Offset offset : *read) places.push_back(2 * offset);
   if (!begin.is_second) --places[found->front().record.shard];  // its second event, if it shows one
@@ -48,10 +48,10 @@ Answered<std::vector<SubscriptionRow>> list_subscriptions(
       [&](const Row&, RowState<Subscription>&& found) {
         rows.push_back({std::move(found.key), std::move(found.state)});
       });
-  if (!read) return list_unavailable();
+  if (!read) return failed_with(Failure::unavailable);
   for (auto& row : rows) {
     const auto last = read_position(journal, row.id);
-    if (!last) return list_unavailable();
+    if (!last) return failed_with(Failure::unavailable);
     const auto position = position_of(row.state, *last, journal.shard_count());
     row.unsettled = position.unsettled.size();
     row.oldest_at = position.oldest_at;
@@ -68,7 +68,7 @@ Answered<std::vector<DeadLetter>> read_letters(const Journal& journal,
   std::vector<DeadLetter> letters;
   for (const auto& letter : state.letters) {
     auto records = journal.read_shard(static_cast<ShardNumber>(letter.shard), letter.place / 2, 1);
-    if (!records || records->empty()) return list_unavailable();
+    if (!records || records->empty()) return failed_with(Failure::unavailable);
     const FeedRecord fed{0, std::move(records->front())};
     letters.push_back({letter,
                        {letter.shard, letter.place, std::make_shared<const Record>(fed.record)},
@@ -87,7 +87,7 @@ Answered<Page<TokenRow>> list_tokens(const Journal& journal, const PageRequest& 
       [&](const Row&, RowState<ServiceToken>&& found) {
         page.rows.push_back({found.key, found.version, std::move(found.state)});
       });
-  if (!last) return list_unavailable();
+  if (!last) return failed_with(Failure::unavailable);
   if (*last) page.next = to_hex(**last);
   return page;
 }

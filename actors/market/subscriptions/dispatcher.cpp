@@ -337,8 +337,7 @@ void Dispatcher::settle(Entry& entry) {
     settled_letters_.push_back(entry.event);
     return letters_.remove_if([&](const Entry& letter) { return &letter == &entry; }), void();
   }
-  if (entry.is_probe)
-    for (Entry& other : entries_) other.rests_until = 0;
+  if (entry.is_probe) end_rests();
   if (!entry.has_more) return remove(entry);
   entry.stage = Stage::settled;
   entry.delivery = 1;

@@ -31,6 +31,17 @@ struct CopyDerivation {
   // By stored key.
   std::unordered_map<std::string, std::optional<std::string>> rows, reminders, snapshots;
 
+  // What is stored may be ahead: by a copy that was given up, or an entry that a flush has cut.
+  // That does not say that all the rest of it is there, or stays; so no record is passed over.
+  template <class A>
+  tl::expected<Seen<A>, StorageError> aggregate_at(const typename A::Key& key,
+                                                   Version version) const {
+    if (version == 0) return Seen<A>{};
+    auto stored = stored_aggregate<A>(journal, shard, key);
+    if (stored && stored->version == version) return stored;
+    return replay_aggregate<A>(journal, shard, key, Reach::disk, version);
+  }
+
   template <class A>
   bool take(const Record& record, StatesBefore<A>& states) {
     const auto key = key_of<A>(record.stream);
@@ -38,14 +49,11 @@ struct CopyDerivation {
     if (!key || !event) return false;
     auto known = states.find(record.stream);
     if (known == states.end()) {
-      // Of whom this is the first event nothing is stored.
-      const auto stored =
-          record.version == 1 ? Seen<A>{} : stored_aggregate<A>(journal, shard, *key);
+      const auto stored = aggregate_at<A>(*key, record.version - 1);
       if (!stored) return false;
       known = states.emplace(record.stream, *stored).first;
     }
     Seen<A>& seen = known->second;
-    if (record.version <= seen.version) return true;  // a copy that was given up has brought it
     if (record.version != seen.version + 1) return false;
     auto after = A::evolve(seen.state.get(), *event);
     const Derived derived =

@@ -23,7 +23,7 @@ Answered<std::vector<HistoryEntry<A>>> read_history(const Journal& journal, Shar
                                                     std::size_t limit) {
   using H = Hosted<A>;
   const std::string stream = stream_of(key);
-  const auto unavailable = tl::unexpected(Refusal{Failure::unavailable, 0, {}});
+  const auto unavailable = failed_with(Failure::unavailable);
   std::vector<HistoryEntry<A>> entries;
   std::optional<typename A::State> state;
   Version version = 0;

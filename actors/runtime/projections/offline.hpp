@@ -87,6 +87,15 @@ VerifyReport verify_all(
   return report;
 }
 
+// Nothing can be derived anew of a shard that has half of a copy, and the rest brings only what has
+// changed. Why the store must be left as it is; nullopt: it need not.
+inline std::optional<std::string> why_not_derivable(const Store& store) {
+  const auto halves = half_copied(store);
+  if (!halves || halves->empty()) return std::nullopt;  // damage is for the caller to find
+  return "shard " + std::to_string(halves->front()) +
+         " has half of a copy or of an entry: start this node, and let it catch up first";
+}
+
 // Gives the number of records. What kept a shard from being rebuilt is in replay.findings(): a
 // shard of whose records one is damaged keeps what was derived when it was not.
 template <class App>
@@ -99,6 +108,8 @@ tl::expected<std::uint64_t, std::string> rebuild_all(
         "nothing was rebuilt, as a table is damaged: " + *damage +
         ". If the events are whole, `usher rebuild DATA --shards N --to NEW` makes "
         "a new directory of them; if not, restore a backup");
+  if (const auto why = why_not_derivable(store))
+    return tl::unexpected("nothing was rebuilt, as " + *why);
   bool written = true;
   VerifyOptions options;
   options.visit = [&](const Record& record) { replay.see(record); };

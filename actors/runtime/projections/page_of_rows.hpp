@@ -11,11 +11,6 @@
 
 namespace usher {
 
-// What a list answers when the store can't be read.
-inline tl::unexpected<Refusal> list_unavailable() {
-  return tl::unexpected(Refusal{Failure::unavailable, 0, {}});
-}
-
 // Takes row after row, until is_full() says so and there is one more. Gives the key of the last one
 // that was taken, which the next page begins behind; or nothing, when there is no more to come.
 template <class A, class IsFull, class Take>

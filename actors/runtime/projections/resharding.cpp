@@ -108,6 +108,12 @@ tl::expected<NewPlaces::Place, StorageError> NewPlaces::of(Place record) const {
   return tl::unexpected(StorageError::corrupt);
 }
 
+bool NewPlaces::is_lost(Place record) const {
+  if (record.offset >= from_.shard_end(record.shard)) return true;
+  const auto there = from_.read_shard(record.shard, record.offset, 1);
+  return there && !there->empty() && is_after_restore(there->front().epoch) && !of(record);
+}
+
 tl::expected<std::vector<Offset>, StorageError> NewPlaces::seen(std::vector<Offset> below) const {
   below.resize(from_.shard_count(), 0);
   constexpr auto never = std::numeric_limits<CommitStamp>::max();

@@ -29,6 +29,9 @@ class NewPlaces {
     Offset offset = 0;
   };
   [[nodiscard]] tl::expected<Place, StorageError> of(Place record) const;
+  // What was meant is not in `from`, whose node had lagged behind its cluster: nothing has that
+  // place, or something that came behind a restore, and later than what asks.
+  [[nodiscard]] bool is_lost(Place record) const;
 
   // Of each shard the records below this offset were seen (of those that are missing: none). Gives
   // the same for the new ones, which may leave out some that were seen, but counts none that was

@@ -2,6 +2,8 @@
 // where there is none that can be read, all of its events.
 #pragma once
 
+#include <algorithm>
+#include <limits>
 #include <memory>
 #include <utility>
 
@@ -13,16 +15,16 @@ namespace usher {
 
 inline constexpr std::size_t replay_page_records = 512;
 
-// version 0 and no state: the stream does not exist.
+// version 0 and no state: the stream does not exist. `last`: no event behind it is looked at.
 template <class A>
-tl::expected<Seen<A>, StorageError> replay_aggregate(const Journal& journal, ShardNumber shard,
-                                                     const typename A::Key& key,
-                                                     Reach reach = Reach::disk) {
+tl::expected<Seen<A>, StorageError> replay_aggregate(
+    const Journal& journal, ShardNumber shard, const typename A::Key& key,
+    Reach reach = Reach::disk, Version last = std::numeric_limits<Version>::max()) {
   const std::string stream = stream_of(key);
   Seen<A> seen;
   for (;;) {
-    const auto records =
-        journal.read_stream(shard, stream, seen.version, replay_page_records, reach);
+    const auto page = std::min<Version>(replay_page_records, last - seen.version);
+    const auto records = journal.read_stream(shard, stream, seen.version, page, reach);
     if (!records) return tl::unexpected(records.error());
     for (const auto& record : *records) {
       const auto event = decode_event<A>(record.type, record.schema, record.payload);
