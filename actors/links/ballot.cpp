@@ -46,13 +46,19 @@ Ballot::Next Ballot::next(const Founding& founding, const NodesSeen& seen, std::
   if (!changed) return no(Failure::unavailable, std::move(changed.error()));
   if (!is_latest) return begin(own, seen.self, now_ms);
   about_ = changed->node;
+  Standing now = std::move(changed->standing);
+  has_spoken_ = has_spoken_ || now != own;
+  // What is so already is said again, by this number: else a word that a few have of an earlier
+  // ballot would undo it when they come back.
+  if (has_ballots && now == own)
+    now = change_.is_of_leads() ? with_word(own, own.leads.homes)
+                                : with_word(own, place_at(own, about_));
   if (change_.is_of_leads())
-    word_ = changed->standing.leads;
+    word_ = now.leads;
   else
-    word_ = place_at(changed->standing, about_);
-  if (changed->standing == own) return next(founding, seen, now_ms);  // it was said before
-  has_spoken_ = true;
-  return {std::move(changed->standing), {}};
+    word_ = place_at(now, about_);
+  if (now == own) return next(founding, seen, now_ms);
+  return {std::move(now), {}};
 }
 
 Ballot::Next Ballot::begin(Standing own, NodeNumber self, std::int64_t now_ms) {

@@ -57,7 +57,7 @@ class Ballot {
   NodeChange change_;
   std::int64_t due_ms_;
   std::uint32_t number_ = 0;                            // 0: it has none yet
-  std::optional<std::variant<Placement, Leads>> word_;  // that was said by that number, or before
+  std::optional<std::variant<Placement, Leads>> word_;  // that was said by that number
   NodeNumber about_ = 0;                                // as Changed::node
   bool has_spoken_ = false;
   // Who is outvoted before waits until then. That differs from node to node, and grows, or two

@@ -50,12 +50,7 @@ class Changer {
       return no("a cluster has at most " + std::to_string(nodes_max) +
                 " nodes, as each keeps all data: remove one before");
     Placement word{.node = node, .store = found->second, .address = address};
-    // Whether it is to vote shows when it has said where it is.
-    if (has_zones(own_))
-      word.role = Role::learner;
-    else
-      word.is_joining = own_.version >= link_version_of_joining;
-    return said(std::move(word));
+    return said(as_newcomer(std::move(word)));
   }
 
   [[nodiscard]] Answer replace(NodeNumber node) const {
@@ -234,7 +229,15 @@ class Changer {
     Placement word = place_at(own_, node);
     word.store = store;
     word.let_go_by = 0;
+    if (word.role == Role::leaving) return as_newcomer(std::move(word));
     if (word.role != Role::learner) word.role = Role::member;
+    return word;
+  }
+
+  // Nobody counts on it yet. Among zones, whether it is to vote shows when it has said where it is.
+  [[nodiscard]] Placement as_newcomer(Placement word) const {
+    word.role = has_zones(own_) ? Role::learner : Role::member;
+    word.is_joining = word.role == Role::member && own_.version >= link_version_of_joining;
     return word;
   }
 

@@ -104,10 +104,8 @@ class Switchboard {
   void hear_in_session(Connection& connection, const FrameReader::Frame& frame);
   [[nodiscard]] std::optional<std::string> why_not(const Connection& connection,
                                                    const Greeting& theirs) const;
-  // With no data, and nobody else who has to agree.
-  [[nodiscard]] bool would_found_from_nothing() const {
-    return options_.nodes.size() == 1 && options_.standing.contents.empty();
-  }
+  // As the first nodes would, too, that have all lost their disks.
+  [[nodiscard]] bool would_found_from_nothing() const { return options_.standing.contents.empty(); }
   [[nodiscard]] bool is_missed_by(const Greeting& theirs);
   void note_returning(const Greeting& theirs);
   void hear_newcomer(Connection& connection, const Greeting& theirs);

@@ -248,6 +248,22 @@ TEST_CASE("an existing shop becomes a cluster where it is, and others join it wh
   CHECK(status_of(buyer, order) == "complete");
 }
 
+TEST_CASE("first nodes that have all lost their disks found no second shop beside a later one") {
+  Shop shop{/*founders=*/2};
+  for (const int node : {1, 2}) shop.start(node);
+  REQUIRE(eventually([&] { return shop.readiness(1).status == 200; }));
+  REQUIRE(add_node(shop, 3));
+  REQUIRE(shop.becomes_ready());
+  for (const int node : {1, 2}) {
+    shop.kill(node);
+    std::filesystem::remove_all(shop.data(node));
+  }
+  for (const int node : {1, 2}) shop.start(node);
+  REQUIRE(shop[1].logs("the store of node 1 is not the one that the cluster knows"));
+  std::this_thread::sleep_for(std::chrono::seconds{3});  // they would have by now
+  for (const int node : {1, 2}) CHECK(shop.readiness(node).status == 503);
+}
+
 TEST_CASE("a cluster gets other shards by one rebuild that is restored on every node") {
   const TempDir folder;
   Shop former;

@@ -303,6 +303,32 @@ TEST_CASE("given a node is cut off when it is asked, then it does not say yes") 
   }
 }
 
+// The operator was told that it was undone. Then the node was drained, or removed for good.
+TEST_CASE(
+    "given a word that one node has, then a yes to its opposite holds when that one is back") {
+  Nodes nodes{1};
+  nodes.settle();
+  NodeChange said{What::drain, 2}, undone{What::undrain, 2};
+  SUBCASE("of a node") {}
+  SUBCASE("of the leads") { said = {What::balance}, undone = {What::unbalance}; }
+  const auto is_so = [&](NodeNumber at) {
+    const Standing& known = nodes.standing(at);
+    return place_at(known, 2).role == Role::drained || known.leads.homes.are_spread;
+  };
+  nodes.say(1, said);
+  nodes.pass(0);
+  while (!is_so(1)) REQUIRE(nodes.deliver());
+  nodes.cut_off(1);
+  nodes.say(3, undone);
+  nodes.pass(0);
+  while (nodes.deliver()) {
+  }
+  REQUIRE(nodes.answer(3).value().has_value());
+  nodes.restart(1);
+  nodes.settle();
+  for (const NodeNumber node : nodes.numbers()) CHECK_FALSE(is_so(node));
+}
+
 TEST_CASE("given what would be wrong, then no ballot is held for it") {
   Nodes nodes{1};
   nodes.settle();

@@ -132,6 +132,8 @@ TEST_CASE("given a node that dies while it joins, then its cluster never counts 
   Three other = cluster;
   CHECK(other.add("10.0.0.5:4100", 55) == "node 5");
   CHECK(other.change({What::remove, 4}) == "node 4");
+  CHECK(other.add(at_4, 66) == "node 4");  // emptied, before it has gone
+  CHECK_FALSE(counts(other.own, 4));
   CHECK(cluster.change({What::drain, 4}) == "node 4 is joining, and leads nothing yet");
   CHECK(cluster.change({What::admit, 4}) == "node 4");
   CHECK(counts(cluster.own, 4));
