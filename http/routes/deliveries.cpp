@@ -17,6 +17,7 @@
 #include "http/requests/subscriptions.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/meant_subscription.hpp"
+#include "http/routes/sessions.hpp"
 #include "http/views/delivery_view.hpp"
 #include "http/views/feed_view.hpp"
 
@@ -154,6 +155,7 @@ NextPiece pieces_of(Context& context, Meant member, Delivery::Next wanted) {
 // GET /api/subscriptions/:id/next?limit  ->  a stream | 400 | 401 | 403 | 404 | 503
 // The same as server-sent events: the id of each is its lease.
 asio::awaitable<Response> stream_next(Context& context, const Request& request) {
+  if (const auto why = context.not_ready_because()) co_return not_ready(*why);
   auto asking = meant_by(context, request, "limit");
   auto meant = co_await std::move(asking);
   if (!meant) co_return meant.error();
@@ -171,6 +173,7 @@ asio::awaitable<Response> stream_next(Context& context, const Request& request) 
   if (meant->caller.token)
     stream.ends_in_ms = meant->caller.grant.expires_at - context.market.now();
   stream.has_ended = end_of_token(context, meant->caller);
+  end_when_not_ready(context, stream);
   Response response;
   response.header("Content-Type", "text/event-stream; charset=utf-8");
   response.stream = std::move(stream);

@@ -283,22 +283,6 @@ asio::awaitable<Response> answer_poll(Context& context, const Request& request, 
   co_return response;
 }
 
-// Who hears too few others hears nothing of what happens there, and neither would a stream: it ends
-// as for a session that was signed out, and its client goes on at another node.
-void end_when_not_ready(const Context& context, OpenStream& stream) {
-  if (!context.services.not_ready_because) return;
-  stream.has_ended = [why_not = context.services.not_ready_because,
-                      has_ended = std::move(stream.has_ended)] {
-    return why_not().has_value() || (has_ended && has_ended());
-  };
-}
-
-Response not_ready(const std::string& why) {
-  auto response = error_response(503, code::not_ready, why);
-  response.header("Retry-After", "2");
-  return response;
-}
-
 // GET /api/events?after&limit&subject  ->  a stream | 200 | 400 | 410 | 503
 asio::awaitable<Response> get_events(Context& context, const Request& request) {
   if (auto unknown = unknown_parameters(request, {"after", "limit", "subject"}); !unknown.empty())

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "http/front/errors.hpp"
+#include "http/requests/error_codes.hpp"
 #include "http/requests/validation.hpp"
 #include "http/views/problem.hpp"
 
@@ -56,6 +57,7 @@ asio::awaitable<Answered<std::optional<Session>>> current_session(Context& conte
   const TimeMs began = context.steady_now();
   auto version = versions.find(session->user, began);
   if (!version) {
+    if (versions.has_ended(session->user, session->version)) co_return std::optional<Session>{};
     auto looking = look_up_version(context, *session);
     const auto looked_up = co_await std::move(looking);
     if (!looked_up) co_return tl::unexpected{looked_up.error()};
@@ -98,9 +100,25 @@ std::function<bool()> end_of_session(const Context& context, const Session& sess
   };
 }
 
+void end_when_not_ready(const Context& context, OpenStream& stream) {
+  if (!context.services.not_ready_because) return;
+  stream.has_ended = [why_not = context.services.not_ready_because,
+                      has_ended = std::move(stream.has_ended)] {
+    return why_not().has_value() || (has_ended && has_ended());
+  };
+}
+
+Response not_ready(const std::string& why) {
+  auto response = error_response(503, code::not_ready, why);
+  response.header("Retry-After", "2");
+  return response;
+}
+
 void hear_of_sign_out(Context& context, const Account::SignedOut& sign_out) {
-  if (context.session_versions->is_on())
-    context.session_versions->learn(sign_out.user, sign_out.session_version, context.steady_now());
+  SessionVersions& versions = *context.session_versions;
+  // This node may lag, and there may be a later one: so it spares no look-up.
+  const TimeMs long_ago = context.steady_now() - versions.age_ms_max();
+  if (versions.is_on()) versions.learn(sign_out.user, sign_out.session_version, long_ago);
 }
 
 }  // namespace usher::http

@@ -25,4 +25,9 @@ namespace usher::http {
 // For a stream that this session opens: whether it has ended since.
 [[nodiscard]] std::function<bool()> end_of_session(const Context& context, const Session& session);
 
+// A node that is not ready may hear nothing of what happens at the others, such as sign-outs and
+// revocations. So it opens no stream, and those that it has end: their clients go on at another.
+[[nodiscard]] Response not_ready(const std::string& why);
+void end_when_not_ready(const Context& context, OpenStream& stream);
+
 }  // namespace usher::http

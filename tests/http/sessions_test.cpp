@@ -111,6 +111,19 @@ TEST_CASE("a node that hears of a sign-out need not look it up, and ends the str
   CHECK_FALSE(here.get("/api/events").stream.value().has_ended);  // nobody's ends with nobody
 }
 
+TEST_CASE("a node that hears of a sign-out late does not take it for the last one") {
+  ApiClient here{looked_up()};
+  Node there{here.market};
+  const auto first = cookie_of(here.post("/api/users/signup", ada));
+  REQUIRE(here.post("/api/users/signout", Json::object(), {first}).status == 200);
+  const auto so_far = here.market.committed();
+  const auto second = cookie_of(sign_in(here));
+  REQUIRE(here.post("/api/users/signout", Json::object(), {second}).status == 200);
+  for (const auto& record : so_far)
+    if (const auto told = sign_out_in(record)) http::hear_of_sign_out(*there.context, *told);
+  CHECK(there.ask("GET", "/api/orders", {second}).status == 401);
+}
+
 TEST_CASE("an account that has kept its former name is signed out like any other") {
   ApiClient here{looked_up()};
   Node there{here.market};

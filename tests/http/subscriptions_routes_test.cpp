@@ -26,12 +26,15 @@ namespace {
 
 // The routes over a whole node, asked without sockets.
 struct Shop {
+  std::optional<std::string> not_ready_because;
+
   explicit Shop(SubscriptionLimits limits = {},
                 std::shared_ptr<MemoryDisk> disk = std::make_shared<MemoryDisk>(),
                 bool is_alone = false)
       : node({}, std::move(disk)) {
     delivery_parts(node.runtime()).limits = limits;
     http::RouteServices services;
+    services.not_ready_because = [this] { return not_ready_because; };
     if (!is_alone)
       services.feed_names = std::make_shared<FeedNames>(node.runtime(), [] { return 7U; });
     context = http::add_routes(router, node.market(), strict_options(), services);
@@ -355,6 +358,18 @@ TEST_CASE("a member may read a stream instead, and what it never got goes to oth
   const auto batch = shop.call("POST", path + "/next", {{"waitMs", 4'000}}, mailer).json();
   REQUIRE(batch.at("events").size() == 1);
   CHECK(batch.at("events")[0].at("delivery") == 1);
+}
+
+// It went on for as long as the node took to catch up, though its token was revoked meanwhile.
+TEST_CASE("a node that is not ready has no streams of members") {
+  Shop shop;
+  const auto mailer = shop.token({{"service", "mailer"}});
+  REQUIRE(shop.call("PUT", path, definition, mailer).status == 201);
+  const auto stream = shop.get(path + "/next", mailer).stream.value();
+  CHECK_FALSE(stream.has_ended());
+  shop.not_ready_because = "It is catching up";
+  CHECK(stream.has_ended());
+  CHECK(shop.get(path + "/next", mailer).status == 503);
 }
 
 // The connection took them all, and most leases ended before their reader had come to them.
