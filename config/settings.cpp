@@ -311,8 +311,8 @@ std::vector<Setting> all_settings() {
       count(SETTING(subscriptions, count_max), 0, 10'000,
             "Subscriptions of all services together."),
       count(SETTING(subscriptions, members_max), 1, 10'000,
-            "Members of one subscription that may wait for events at once. Past it, who has waited "
-            "for five seconds makes room, with no events; if nobody has: 503 with Retry-After."),
+            "Members of one subscription that may wait for events at once. Past it: 503 with "
+            "Retry-After: for one that has waited for five seconds, else for the new one."),
       count(SETTING(subscriptions, in_flight_max), 1, 10'000,
             "Events that the members of one subscription may work on at once; a "
             "subscription may ask for less."),

@@ -31,6 +31,18 @@ bool put_records(ShardNumber shard, const keys::ShardTail& from,
   return true;
 }
 
+tl::expected<bool, StorageError> has_records_ahead(const Store& store, ShardNumber shard,
+                                                   Offset end) {
+  const auto part = copied_part(store, shard);
+  const auto promise = store.get(Family::meta, keys::promise(shard));
+  if (!part || !promise) return tl::unexpected(part ? promise.error() : part.error());
+  if (part->next > end) return true;
+  if (!*promise) return false;  // it was always alone, and there nothing waits
+  return store.get(Family::journal, keys::journal(shard, end)).map([](const auto& record) {
+    return record.has_value();
+  });
+}
+
 }  // namespace
 
 keys::ShardTail end_of_part(const keys::ShardTail& from, std::span<const std::string> records) {
@@ -48,18 +60,6 @@ tl::expected<CopiedPart, StorageError> copied_part(const Store& store, ShardNumb
   const auto part = keys::read_copied_part(key, **stored);
   if (!part) return tl::unexpected(StorageError::corrupt);
   return *part;
-}
-
-tl::expected<bool, StorageError> has_records_ahead(const Store& store, ShardNumber shard,
-                                                   Offset end) {
-  const auto part = copied_part(store, shard);
-  const auto promise = store.get(Family::meta, keys::promise(shard));
-  if (!part || !promise) return tl::unexpected(part ? promise.error() : part.error());
-  if (part->next > end) return true;
-  if (!*promise) return false;  // it was always alone, and there nothing waits
-  return store.get(Family::journal, keys::journal(shard, end)).map([](const auto& record) {
-    return record.has_value();
-  });
 }
 
 tl::expected<std::vector<ShardNumber>, StorageError> half_copied(const Store& store) {

@@ -37,11 +37,8 @@ namespace usher {
                                                       std::span<const std::string> records,
                                                       const WriteBatch& derived);
 
-// Whether the shard, which ends there, has records of others behind that: parts of a copy, or of an
-// entry that waits again as a flush had cut it. A node that runs gets the rest.
-[[nodiscard]] tl::expected<bool, StorageError> has_records_ahead(const Store& store,
-                                                                 ShardNumber shard, Offset end);
-// The shards that have.
+// The shards that have records of others behind their end: parts of a copy, or of an entry that
+// waits again as a flush had cut it. A node that runs gets the rest.
 [[nodiscard]] tl::expected<std::vector<ShardNumber>, StorageError> half_copied(const Store& store);
 // Adds what takes away the records from `end` on, and the note of them; not what was derived.
 // False: they can't be read.

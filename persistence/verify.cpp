@@ -132,10 +132,10 @@ void Verification::read_tails() {
 
 // Then there is more than its end says, and nothing to compare that with.
 bool Verification::is_half_copied(ShardNumber shard) {
-  const auto is_ahead = has_records_ahead(store_, shard, tails_[shard].next);
-  if (!is_ahead) find(shard, {}, "what stands behind the end " + unreadable(is_ahead.error()));
-  if (!is_ahead.value_or(false)) return false;
-  find(shard, {}, "half of a copy or of an entry: the rest comes when this node is started");
+  const auto part = copied_part(store_, shard);
+  if (!part) find(shard, {}, "what came of a copy " + unreadable(part.error()));
+  if (!part || part->next <= tails_[shard].next) return false;
+  find(shard, {}, "half of a copy from another node: the rest comes when this node is started");
   return true;
 }
 
@@ -207,7 +207,9 @@ void Verification::check_tail(ShardNumber shard, Offset end) {
   if (tail.next > end)
     miss(shard, end, "the records end here, but the shard's end is " + std::to_string(tail.next));
   else if (tail.next != end)
-    find(shard, end, "the records end here, but the shard's end is " + std::to_string(tail.next));
+    find(shard, end,
+         "the records end here, but the shard's end is " + std::to_string(tail.next) +
+             (was_alone_ ? "" : "; if this node was killed and starts again, that is no damage"));
   else if (tail.last_hash != walk_.hash || tail.stamp != walk_.time)
     find(shard, end, "the shard's end doesn't carry the hash and time of the last record");
 }

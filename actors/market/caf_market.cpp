@@ -179,6 +179,8 @@ void CafMarket::count_and_reserve(TicketId id, Ticket::Reserve reservation, AskO
   const OrderId order = reservation.order;
   const Epoch epoch =
       runtime.forwarding ? runtime.epochs[runtime.shards.shard_of(slot_of_buyer(buyer))].load() : 0;
+  // Not led here yet, or no longer: what it knows of the buyer may be of any time.
+  if (runtime.forwarding && epoch == 0) return done(failed_with(Failure::unavailable));
   live_->claim(
       buyer, order,
       [this, id, reservation = std::move(reservation), options, done = std::move(done), is_sure,

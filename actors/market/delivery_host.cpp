@@ -510,7 +510,7 @@ class Host {
 
   bool dismiss_oldest() {
     if (members_.empty() || now() < members_.front().since + place_kept_ms) return false;
-    answer_with({}, members_.front().ask);
+    refuse(members_.front().ask, Failure::overloaded);  // else it would be back at once
     members_.pop_front();
     return true;
   }

@@ -22,6 +22,7 @@ namespace usher {
 struct SubscriptionRow {
   SubscriptionId id;
   Subscription::State state;
+  Version version = 0;
   TimeMs oldest_at = 0;         // when the oldest unsettled event happened; 0: there is none
   std::uint64_t unsettled = 0;  // events with members, or to be handed out, or behind one that is
   std::uint64_t behind = 0;     // records of the log that nobody has looked at yet, wanted or not

@@ -167,11 +167,11 @@ class AggregateHost {
   // one that is born elsewhere may have been shown by a node that has applied its birth sooner.
   template <class Request, class Then>
   void when_fresh(Request request, Then then) {
-    const auto held = reading_.emplace(reading_.end(), std::move(request));
+    const auto held = unheard_.emplace(unheard_.end(), std::move(request));
     ask_if_fresh([this, held, then](bool is_fresh) {
       if (left_) return;  // its successor has it
       Request fresh = std::get<Request>(std::move(*held));
-      reading_.erase(held);
+      unheard_.erase(held);
       if (!is_fresh) return turn_away(fresh.done, Failure::unavailable);
       when_recovered(std::move(fresh), [this, then](Request known) {
         then(std::move(known));
@@ -446,7 +446,7 @@ class AggregateHost {
 
   // Who waits for something that may take long, such as a payment, keeps nobody in memory.
   void leave_if_idle() {
-    if (leaving_ && !left_ && !batch_ && waiting_.empty() && reading_.empty()) leave();
+    if (leaving_ && !left_ && !batch_ && waiting_.empty() && unheard_.empty()) leave();
   }
 
   // Its next incarnation starts from the journal. What came for this one and was not looked at is
@@ -474,7 +474,6 @@ class AggregateHost {
     left_ = true;
     for (auto& ask : waiting_) refuse(ask.done, Failure::unavailable);
     waiting_.clear();
-    unheard_.splice(unheard_.end(), reading_);
     self_->send(place_->shard_actor, Leaving<A>{place_->key});
   }
 
@@ -485,9 +484,7 @@ class AggregateHost {
     self_->quit();
   }
 
-  static void refuse(const Callback<Seen<A>>& done, Failure failure) {
-    done(tl::unexpected(Refusal{failure, 0, {}}));
-  }
+  static void refuse(const Callback<Seen<A>>& done, Failure failure) { done(failed_with(failure)); }
 
   Self* self_ = nullptr;
   std::optional<Place> place_;
@@ -496,14 +493,14 @@ class AggregateHost {
   std::list<Ask<A>> waiting_;           // while it is empty a list holds no memory; a deque does
   std::unique_ptr<Batch> batch_;        // in flight
   std::vector<Watch<A>> watchers_;
-  std::size_t solo_ = 0;                             // so many commands are appended alone
-  std::list<std::variant<Ask<A>, Get<A>>> reading_;  // they wait to hear that all here is fresh
+  std::size_t solo_ = 0;  // so many commands are appended alone
   bool recovered_ = false;
   bool is_damaged_ = false;  // and that was said
   bool leaving_ = false;
   bool deposed_ = false;
   bool left_ = false;
-  std::list<std::variant<Ask<A>, Get<A>>> unheard_;  // that came after it had left
+  // For its successor, if it leaves: those that wait for a round, and what comes after it has left.
+  std::list<std::variant<Ask<A>, Get<A>>> unheard_;
 };
 
 }  // namespace usher

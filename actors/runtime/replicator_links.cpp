@@ -386,13 +386,15 @@ void Replicator::hand_over() {
 
 void Replicator::on(const consensus::Progress& progress) {
   consider_members(progress);
-  const auto self = std::ranges::find(progress.peers, own_, &consensus::Progress::Peer::replica);
+  using Peer = consensus::Progress::Peer;
+  const auto self = std::ranges::find(progress.peers, own_, &Peer::replica);
   // It has inherited its own removal. The core takes nothing from it, not even its return.
   const bool is_removed = self == progress.peers.end();
-  const consensus::Index own = is_removed ? 0 : self->match;
+  const consensus::Index own =
+      is_removed ? std::ranges::max(progress.peers, {}, &Peer::match).match : self->match;
   are_leads_due_ = are_leads_due_ || is_removed;
   const bool must_go = is_removed || must_lead_nothing();
-  const consensus::Progress::Peer* best = nullptr;
+  const Peer* best = nullptr;
   std::tuple<bool, bool, consensus::Index> best_rank;
   for (const auto& peer : progress.peers) {
     const NodeNumber node = node_of(peer.replica);

@@ -240,7 +240,8 @@ TEST_CASE("given a charge that waits, when another node leads, then it is left t
   SUBCASE("for good") {
     asked.epoch() = 0;
     asked.charge(2);  // it was on its way
-    REQUIRE(asked.is_asking(3));
+    REQUIRE(asked.was_asked(3));
+    CHECK(asked.is_asking(2));
   }
   SUBCASE("for a while") { asked.epoch() += 2; }
   asked.open();

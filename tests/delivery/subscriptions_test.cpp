@@ -313,8 +313,8 @@ TEST_CASE("a member that has waited for some seconds makes room for a new one") 
   CHECK(node.eventually([&] { return !is_heard(); }));
   CHECK(node.eventually(is_heard));
   const auto answer = waiting.get();
-  REQUIRE(answer);
-  CHECK(answer->state->leases.empty());
+  REQUIRE_FALSE(answer);
+  CHECK(std::get<Failure>(answer.error().why) == Failure::overloaded);
 }
 
 // What happened right behind the answer was judged by the former subjects, and passed over for

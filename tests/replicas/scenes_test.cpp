@@ -360,7 +360,6 @@ TEST_CASE("given a node that is told to leave before it has its votes, then it g
   }
 }
 
-// They would have handed them to each other for as long as the third one was away.
 // It led a shard of which it was no member, for ever, and nothing could be written there.
 TEST_CASE("given a node that inherits its own removal and is to stay, then it gets its vote back") {
   constexpr ShardNumber shard = 2;  // at home on node 3
@@ -394,6 +393,7 @@ TEST_CASE("given a node that inherits its own removal and is to stay, then it ge
   scene.write(shard, 1);
 }
 
+// They would have handed them to each other for as long as the third one was away.
 TEST_CASE("given nodes that are drained and nobody else is there, then each keeps what it leads") {
   Scene scene;
   scene.at(3).is_away = true;

@@ -708,19 +708,14 @@ class ClusterSimulation {
                                [this] { let_pass(500); });
     }
     if (plan_.seed % 4 == 0 && cluster_ == first_cluster) hand_over();
-    note_logs();
+    for (auto& member : members_) truth_.note_logs(*member);
     clients_.check_none_waits("in the end");
     // What was paid since a backup was made is in no order that it has.
     if (cluster_ == first_cluster) gateway_.check_books();
     for (auto& member : members_) {
       if (findings_.any()) return;
       if (!member->node) continue;
-      if (member->journal->feed_end() != truth_.size())
-        return findings_.report("P2", name_of(*member) + " has " +
-                                          std::to_string(member->journal->feed_end()) + " of " +
-                                          std::to_string(truth_.size()) + " records");
-      if (member->published != truth_.size())
-        return findings_.report("reads", name_of(*member) + " has not told the end of its feed");
+      truth_.check_has_all(*member);
       member->may_tear = false;  // only a start would make that whole again
       crash(*member, "the end");
       check_disk(member->disk, findings_);
@@ -742,14 +737,6 @@ class ClusterSimulation {
     for (int i = 0; i < 10 && clients_.waiting() > 0; ++i) let_pass(500);
     if (clients_.counts().turned_away != before)
       findings_.report("P8", "a reader was turned away while leads were handed over");
-  }
-
-  // For who reads a trace.
-  void note_logs() {
-    for (auto& member : members_)
-      for (ShardNumber shard = 0; shard < options_.shard_count && member->node; ++shard)
-        trace_.note("log", {member->journal->log_end(shard).index},
-                    [&] { return describe_log(*member, shard); });
   }
 
   Outcome outcome() {

@@ -53,6 +53,20 @@ void ClusterTruth::check_feed(Member& member, const std::vector<FeedRecord>& bat
   }
 }
 
+void ClusterTruth::check_has_all(const Member& member) const {
+  if (member.journal->feed_end() != size())
+    return report("P2", name_of(member) + " has " + std::to_string(member.journal->feed_end()) +
+                            " of " + std::to_string(size()) + " records");
+  if (member.published != size())
+    report("reads", name_of(member) + " has not told the end of its feed");
+}
+
+void ClusterTruth::note_logs(Member& member) {
+  for (ShardNumber shard = 0; member.node && shard < member.journal->shard_count(); ++shard)
+    trace_.note("log", {member.journal->log_end(shard).index},
+                [&] { return describe_log(member, shard); });
+}
+
 void ClusterTruth::check_has(const ClusterTruth& other, const std::vector<Offset>& ends) const {
   for (const auto& [place, text] : other.records_) {
     const auto& [shard, offset] = place;

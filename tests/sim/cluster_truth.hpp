@@ -24,6 +24,10 @@ class ClusterTruth {
   void check_feed(Member& member, const std::vector<FeedRecord>& batch);
   // Of each shard, all that the other one has before these ends.
   void check_has(const ClusterTruth& other, const std::vector<Offset>& ends) const;
+  // In the end: its journal has every record, and its feed has told them.
+  void check_has_all(const Member& member) const;
+  // For who reads a trace.
+  void note_logs(Member& member);
   [[nodiscard]] std::size_t size() const { return records_.size(); }
 
  private:

@@ -8,7 +8,6 @@
 #include "actors/market/projections/subscription_rows.hpp"
 #include "actors/market/ticket_shop.hpp"
 #include "actors/runtime/projections/offline.hpp"
-#include "actors/runtime/projections/stored_state.hpp"
 #include "actors/runtime/shard_map.hpp"
 #include "persistence/after_restore.hpp"
 
@@ -18,7 +17,7 @@ namespace {
 // Its dead letters whose events are lost are settled: others will stand in their places.
 std::optional<Append> settling_lost_letters(const Journal& journal, const SubscriptionRow& row) {
   Subscription::State state = row.state;
-  StreamAppend settled{stream_of(row.id), 0, {}};
+  StreamAppend settled{stream_of(row.id), row.version, {}};
   for (const auto& letter : row.state.letters) {
     if (letter.place < 2 * journal.shard_end(static_cast<ShardNumber>(letter.shard))) continue;
     const Subscription::Event event = Subscription::Settled{letter.shard, letter.place};
@@ -29,10 +28,6 @@ std::optional<Append> settling_lost_letters(const Journal& journal, const Subscr
   Append append;
   append.shard = ShardMap{journal.shard_count()}.shard_of(slot_of(row.id));
   append.epoch = journal.log_end(append.shard).term;
-  // If that can't be read, the append is refused.
-  settled.expected = stored_aggregate<Subscription>(journal, append.shard, row.id)
-                         .value_or(Seen<Subscription>{})
-                         .version;
   settled.state = encode_state(state);
   append.streams.push_back(std::move(settled));
   return append;

@@ -46,7 +46,7 @@ Answered<std::vector<SubscriptionRow>> list_subscriptions(
   const auto read = read_page_of<Subscription>(
       journal, query, [] { return false; },
       [&](const Row&, RowState<Subscription>&& found) {
-        rows.push_back({std::move(found.key), std::move(found.state)});
+        rows.push_back({std::move(found.key), std::move(found.state), found.version});
       });
   if (!read) return failed_with(Failure::unavailable);
   for (auto& row : rows) {

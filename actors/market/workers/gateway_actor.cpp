@@ -150,6 +150,7 @@ class Gateway {
   void take(const AskGateway& ask) {
     gauges_->gateway_asked.fetch_add(1, std::memory_order_relaxed);
     const Epoch epoch = lead_of(ask.order).epoch;
+    if (epoch == 0) return;  // it was on its way; who leads now is reminded of it
     const PaymentId& payment = ask.payment();
     if (std::holds_alternative<Order::LookUp>(ask.request)) open_since_.erase(payment);
     const bool is_known =
@@ -170,7 +171,7 @@ class Gateway {
     while (has_free_worker()) {
       const auto next = line_.next();
       if (!next) break;
-      if (next->epoch != 0 && next->epoch == lead_of(next->ask.order).epoch) serve(next->ask);
+      if (next->epoch == lead_of(next->ask.order).epoch) serve(next->ask);
     }
     show_figures();
   }

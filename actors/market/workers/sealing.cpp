@@ -20,36 +20,40 @@ struct FreeContext {
 using Context = std::unique_ptr<EVP_CIPHER_CTX, FreeContext>;
 using MacContext = std::unique_ptr<EVP_MAC_CTX, FreeContext>;
 
-// Null: there is none. Looking for the algorithms takes longer than a token's signature.
-EVP_MAC_CTX* hmac_of_thread() {
-  thread_local MacContext kept;
-  if (kept) return kept.get();
-  EVP_MAC* const hmac = EVP_MAC_fetch(nullptr, OSSL_MAC_NAME_HMAC, nullptr);
-  MacContext made{hmac ? EVP_MAC_CTX_new(hmac) : nullptr};
-  EVP_MAC_free(hmac);
-  std::string digest = OSSL_DIGEST_NAME_SHA2_256;
-  const std::array settings{
-      OSSL_PARAM_construct_utf8_string(OSSL_MAC_PARAM_DIGEST, digest.data(), 0),
-      OSSL_PARAM_construct_end()};
-  if (made && EVP_MAC_CTX_set_params(made.get(), settings.data()) == 1) kept = std::move(made);
-  return kept.get();
-}
-
 const unsigned char* bytes_of(std::string_view text) {
   return reinterpret_cast<const unsigned char*>(text.data());
 }
 unsigned char* bytes_of(std::string& text) { return reinterpret_cast<unsigned char*>(text.data()); }
+
+// Null: there is none. Looking for the algorithms takes longer than a token's signature, so that is
+// done once; and it is never freed, as workers may outlive main().
+MacContext new_hmac() {
+  static const EVP_MAC_CTX* const model = []() -> EVP_MAC_CTX* {
+    EVP_MAC* const hmac = EVP_MAC_fetch(nullptr, OSSL_MAC_NAME_HMAC, nullptr);
+    MacContext made{hmac ? EVP_MAC_CTX_new(hmac) : nullptr};
+    EVP_MAC_free(hmac);
+    std::string digest = OSSL_DIGEST_NAME_SHA2_256;
+    const std::array settings{
+        OSSL_PARAM_construct_utf8_string(OSSL_MAC_PARAM_DIGEST, digest.data(), 0),
+        OSSL_PARAM_construct_end()};
+    // With the empty key, which is also what a null pointer means from then on.
+    const bool is_made =
+        made && EVP_MAC_init(made.get(), bytes_of(std::string_view{""}), 0, settings.data()) == 1;
+    return is_made ? made.release() : nullptr;
+  }();
+  return MacContext{model ? EVP_MAC_CTX_dup(model) : nullptr};
+}
 
 }  // namespace
 
 std::string hmac_of(std::string_view key, std::string_view text) {
   std::array<unsigned char, EVP_MAX_MD_SIZE> mac{};
   std::size_t size = 0;
-  EVP_MAC_CTX* const context = hmac_of_thread();
-  if (key.empty()) key = "";  // a null pointer would mean the key of the call before
-  const bool is_done = context && EVP_MAC_init(context, bytes_of(key), key.size(), nullptr) == 1 &&
-                       EVP_MAC_update(context, bytes_of(text), text.size()) == 1 &&
-                       EVP_MAC_final(context, mac.data(), &size, mac.size()) == 1;
+  const MacContext context = new_hmac();
+  const bool is_done = context &&
+                       EVP_MAC_init(context.get(), bytes_of(key), key.size(), nullptr) == 1 &&
+                       EVP_MAC_update(context.get(), bytes_of(text), text.size()) == 1 &&
+                       EVP_MAC_final(context.get(), mac.data(), &size, mac.size()) == 1;
   if (!is_done) return {};
   return {reinterpret_cast<const char*>(mac.data()), size};
 }

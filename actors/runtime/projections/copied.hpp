@@ -72,8 +72,8 @@ struct CopyDerivation {
 }  // namespace detail
 
 // `records` as they are stored, without a gap, from the offset at which the shard ends here, or
-// where the parts of the copy do. Any thread. nullopt: one of them can't be read, or the journal
-// has moved on meanwhile.
+// where the parts of the copy do. Any thread. nullopt: one of them can't be read, or what
+// was before it.
 template <class App>
 std::optional<WriteBatch> derive_copied(const Journal& journal, ShardNumber shard, Offset first,
                                         const std::vector<std::string>& records) {

@@ -91,9 +91,11 @@ VerifyReport verify_all(
 // changed. Why the store must be left as it is; nullopt: it need not.
 inline std::optional<std::string> why_not_derivable(const Store& store) {
   const auto halves = half_copied(store);
-  if (!halves || halves->empty()) return std::nullopt;  // damage is for the caller to find
+  if (!halves) return "where the shards end can't be read: see `usher verify`";
+  if (halves->empty()) return std::nullopt;
   return "shard " + std::to_string(halves->front()) +
-         " has half of a copy or of an entry: start this node, and let it catch up first";
+         " has half of a copy or of an entry: start this node, and let it catch up first. If it "
+         "does not start, replace it";
 }
 
 // Gives the number of records. What kept a shard from being rebuilt is in replay.findings(): a
