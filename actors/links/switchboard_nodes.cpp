@@ -67,7 +67,9 @@ bool Switchboard::keep(const Standing& standing) {
 // was upgraded. Who is not there may come back as he was.
 std::optional<Standing> Switchboard::next_standing() const {
   if (auto next = founding_.next()) {
-    const bool founds = !founding_.is_founded() && next->stores.front() == next->store;
+    // Whoever holds an offer helps to found: each of them may be the one that is missed.
+    const bool founds = !founding_.is_founded() &&
+                        (next->phase == Phase::offered || next->stores.front() == next->store);
     return founds && now_ms() < founds_from_ms_ ? std::nullopt : next;
   }
   if (!founding_.is_founded()) return std::nullopt;
@@ -247,6 +249,7 @@ bool Switchboard::is_missed_by(const Greeting& theirs) {
   if (founding_.is_founded() || theirs.standing.phase != Phase::founded ||
       theirs.cluster != options_.cluster)
     return false;
+  state_->is_missed = would_found_from_nothing();
   founds_from_ms_ = would_found_from_nothing()
                         ? std::numeric_limits<std::int64_t>::max()
                         : now_ms() + options_.greeting_ms_max + options_.pause_ms_max;

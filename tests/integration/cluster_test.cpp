@@ -261,7 +261,10 @@ TEST_CASE("first nodes that have all lost their disks found no second shop besid
   for (const int node : {1, 2}) shop.start(node);
   REQUIRE(shop[1].logs("the store of node 1 is not the one that the cluster knows"));
   std::this_thread::sleep_for(std::chrono::seconds{3});  // they would have by now
-  for (const int node : {1, 2}) CHECK(shop.readiness(node).status == 503);
+  for (const int node : {1, 2})
+    CHECK(eventually([&] {
+      return shop.readiness(node).errors().at(0).find("founds none") != std::string::npos;
+    }));
 }
 
 TEST_CASE("a cluster gets other shards by one rebuild that is restored on every node") {
