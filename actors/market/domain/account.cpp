@@ -1,5 +1,7 @@
 #include "actors/market/domain/account.hpp"
 
+#include <algorithm>
+
 namespace usher {
 namespace {
 
@@ -10,14 +12,16 @@ Account::Decision handle(const Account::State* account, const Account::SignUp& s
       {Account::SignedUp{sign_up.user, sign_up.email, sign_up.password_hash, now}}, {}};
 }
 
-// A session may be ahead of its account, which has come back from a backup: it ends all the same.
+// Sessions may be ahead of their account, which has come back from a backup: the one that asks, and
+// others that nobody knows of. Versions follow the clock, so that these end all the same.
 Account::Decision handle(const Account::State* account, const Account::SignOut& sign_out,
                          TimeMs now) {
   if (!account || account->user != sign_out.user) return reject(Rejection::not_found);
   if (sign_out.session_version < account->session_version)
     return Accepted<Account::Event, Account::Effect>{};
+  const auto version = std::max(sign_out.session_version + 1, static_cast<std::uint64_t>(now));
   return Accepted<Account::Event, Account::Effect>{
-      {Account::SignedOut{account->user, sign_out.session_version + 1, now}}, {}};
+      {Account::SignedOut{account->user, version, now}}, {}};
 }
 
 void apply(Account::State& account, const Account::SignedUp& e) {
