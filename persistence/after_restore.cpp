@@ -1,5 +1,6 @@
 #include "persistence/after_restore.hpp"
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -10,7 +11,9 @@ tl::expected<void, StorageError> begin_after_restore(Journal& journal) {
   for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
     const LogPlace end = journal.log_end(shard);
     ends.push_back(end);
-    if (!is_after_restore(end.term)) begun.push_back({shard, end.index + 1, epochs_after_restore});
+    // That what waits counts is on the disk only with an entry behind it.
+    if (!is_after_restore(end.term) || end != journal.applied_end(shard))
+      begun.push_back({shard, end.index + 1, std::max(end.term + 1, epochs_after_restore)});
   }
   journal.apply(ends);
   Journal::Turn turn = journal.prepare_epochs(begun);

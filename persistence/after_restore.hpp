@@ -15,8 +15,8 @@ inline constexpr Epoch epochs_after_restore = Epoch{1} << 32;
 
 [[nodiscard]] constexpr bool is_after_restore(Epoch epoch) { return epoch >= epochs_after_restore; }
 
-// All shards go on in such epochs; those that do already are left alone. What waits for other nodes
-// to agree counts from now on, as for who is alone. Nobody else uses the journal.
+// All shards go on in such epochs. What waits for other nodes to agree counts from now on, as for
+// who is alone. A second call changes nothing. Nobody else uses the journal.
 [[nodiscard]] tl::expected<void, StorageError> begin_after_restore(Journal& journal);
 // The same of a store, whatever application's it is.
 [[nodiscard]] tl::expected<void, std::string> begin_after_restore(Store& store);

@@ -233,6 +233,10 @@ inline std::optional<LoggedPromise> read_promise_value(ShardNumber shard, std::s
   if (!reader.done() || crc != crc32c(value.substr(0, value.size() - 4))) return std::nullopt;
   return promise;
 }
+// meta: no_shard, "underived", shard -> nothing: what follows from its records is to be made anew
+inline std::string underived(ShardNumber shard) {
+  return ByteWriter{}.u16(no_shard).raw("underived").u16(shard).take();
+}
 // meta: no_shard, "copy", shard -> what has come of a copy
 inline std::string copied_part(ShardNumber shard) {
   return ByteWriter{}.u16(no_shard).raw("copy").u16(shard).take();

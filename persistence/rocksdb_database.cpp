@@ -195,6 +195,18 @@ rocksdb::ColumnFamilyOptions redo_options(const RocksdbOptions& options) {
   return column;
 }
 
+// RocksDB 7.8 begins a log with each start, and removes none before it flushes something (its pull
+// request 11409). A node that is refused, and started again each second, would fill its disk.
+bool has_many_logs(const std::filesystem::path& folder) {
+  constexpr int logs_max = 8;
+  int logs = 0;
+  std::error_code failed;
+  for (std::filesystem::directory_iterator file{folder, failed}, end; file != end;
+       file.increment(failed))
+    logs += file->path().extension() == ".log" ? 1 : 0;
+  return logs > logs_max;
+}
+
 }  // namespace
 
 void RocksdbDatabase::end_background_work() {
@@ -222,6 +234,7 @@ RocksdbDatabase::~RocksdbDatabase() {
   if (db) {
     // So that the next start has no log to replay, which it would do twice. Everything in the log
     // is synced already: should this fail, the next start is slower, and that is all.
+    if (first_failure && has_many_logs(db->GetName())) (void)db->Delete({}, "nothing");
     if (first_failure) (void)db->Flush({}, handles);
     end_background_work();
     for (auto* handle : handles) (void)db->DestroyColumnFamilyHandle(handle);

@@ -110,8 +110,13 @@ int forget_directory(const std::filesystem::path& data) {
     if (entry->error())
       return fail("a read failed: nothing was thrown away; `rebuild` makes it anew");
   }
+  const std::size_t entries = batch.puts.size();
+  const auto shards = Journal::stored_shard_count(*store);
+  if (!shards) return fail(shards.error());
+  for (ShardNumber shard = 0; shard < shards->value_or(0); ++shard)
+    batch.put(Family::meta, keys::underived(shard), "");
   if (!store->write(batch)) return fail("a write failed");
-  return print_only("threw away " + std::to_string(batch.puts.size()) + " entries\n");
+  return print_only("threw away " + std::to_string(entries) + " entries\n");
 }
 
 }  // namespace usher

@@ -42,12 +42,15 @@ tl::expected<OpenData, std::string> open_data(const std::filesystem::path& data,
                 "two aggregates have the same stream_kind; 'k' is the runtime's own");
   auto store = open_store_of<App>(data, {});
   if (!store) return tl::unexpected(std::move(store.error()));
-  const bool is_forgotten =
-      (*store)->scan(Family::journal, {})->valid() && !(*store)->scan(Family::views, {})->valid();
-  if (is_forgotten && !why_not_derivable(**store)) {
+  auto forgotten = underived_shards(**store);
+  if (!forgotten) return tl::unexpected(std::move(forgotten.error()));
+  if (!forgotten->empty()) {
     ReplayOf<App> replay;
     if (auto rebuilt = rebuild_all(**store, replay); !rebuilt)
       return tl::unexpected(std::move(rebuilt.error()));
+    if (!replay.findings().empty())
+      return tl::unexpected("what was thrown away can't be made again: " +
+                            text_of(replay.findings().front()));
   }
   JournalOptions options;
   options.shard_count = shard_count;
@@ -82,13 +85,19 @@ int wait_until_over(Signals& signals, const RocksdbStore& store, Node& node, con
   return wait_until_over(signals, store, node.gauges(), look, reload);
 }
 
+// Before its front starts: requests may have waited for it at the service manager's socket, and a
+// node that has not started refuses them. Only one whose cluster is not founded yet starts later.
+template <class Node>
+void start_if_it_can(const NodePlace& place, Node& node) {
+  place.cluster ? place.cluster->look_after(node) : node.start();
+}
+
 // Starts the node, then its front; serves; ends them in the other order, within the time that the
-// signals leave. A node of a cluster serves before it has started: until then it refuses. Gives the
-// program's exit status. `node`: as above, and stop(limit_ms).
+// signals leave. Gives the program's exit status. `node`: as above, and stop(limit_ms).
 template <class Node>
 int serve_to_the_end(Signals& signals, const OpenData& data, const NodePlace& place, Node& node,
                      http::Front& front) {
-  if (!place.cluster) node.start();
+  start_if_it_can(place, node);
   const auto started = front.start();
   int status = 1;
   if (started) {

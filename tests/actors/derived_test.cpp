@@ -115,6 +115,13 @@ keys::ShardTail bring_part(Journal& journal, ShardNumber shard, const keys::Shar
   return end_of_part(from, records);
 }
 
+// So many writes succeed, and the next one does not.
+void fail_behind(MemoryDisk& disk, int writes) {
+  disk.on_write([left = std::make_shared<int>(writes)](const WriteBatch&) {
+    return (*left)-- == 0 ? std::optional{MemoryDisk::Outcome::lost} : std::nullopt;
+  });
+}
+
 // All that the leader has more, by the copy's entry.
 void bring_copy(Journal& journal, const Journal& leader, ShardNumber shard) {
   const keys::ShardTail from = journal.applied_tail(shard), end = leader.applied_tail(shard);
@@ -259,6 +266,75 @@ TEST_CASE("given a node that has only the first parts of copies") {
     TestNode node{{}, in_shards(disk, TestNode{}.journal().shard_count())};
     CHECK(shown_by(node) == Shown{});
   }
+}
+
+// The second attempt saw no half of a copy any more, and left the rows of the other history.
+TEST_CASE(
+    "given own entries over parts of a copy, then a force that is cut short anywhere ends well") {
+  const auto leaders = std::make_shared<MemoryDisk>(), before = std::make_shared<MemoryDisk>();
+  const TicketId theirs = [&] {
+    TestNode node{{}, leaders};
+    return use(node).front();
+  }();
+  (void)TestNode{{}, before};
+  {
+    MemoryStore leaders_store{leaders}, store{before};
+    const auto leader = *open_journal_of<TicketShop>(leaders_store);
+    const auto journal = *open_journal_of<TicketShop>(store);
+    const ShardNumber shard = ShardMap{journal->shard_count()}.shard_of(theirs.slot());
+    const keys::ShardTail start = journal->applied_tail(shard);
+    const Record first = leader->read_shard(shard, 0, 1)->front();
+    const auto created = decode_event<Ticket>(first.type, first.schema, first.payload).value();
+    const auto id = TicketId::draw(1'700'000'000'000'000, theirs.slot(), 7);
+    const auto state = Ticket::evolve(nullptr, created);
+    Append own;
+    own.shard = shard;
+    own.epoch = start.epoch;
+    own.streams.push_back({stream_of(id), 0, {encode(created)}, encode_state(state)});
+    own.rows = derive<Ticket>(id, nullptr, 0, {&created, 1}, state).rows;
+    std::string record = encode_proposal({journal->encode(journal->prepare({&own, 1})).front()},
+                                         {{.shard = shard, .term = start.epoch, .vote = 1}});
+    const auto number = *journal->sync(record);
+    journal->keep(number, std::move(record));
+    bring_part(*journal, shard, start, *leader->read_bytes(shard, 0, 1, 1 << 20));
+  }
+  bool is_done = false;
+  for (int writes = 0; !is_done; ++writes) {
+    CAPTURE(writes);
+    const auto disk = before->copy();
+    fail_behind(*disk, writes);
+    {
+      MemoryStore store{disk};
+      is_done = begin_restored_shop(store).has_value();
+    }
+    disk->on_write({});
+    MemoryStore store{disk};
+    REQUIRE(begin_restored_shop(store).has_value());
+    TicketShop::Tally counts;
+    const auto findings = verified(store, counts);
+    CHECK_MESSAGE(findings.empty(), text_of(findings.front()));
+  }
+}
+
+// Its first rows made it look whole at the next start.
+TEST_CASE("given what was thrown away is made anew half, then the rest is known to be missing") {
+  const auto disk = std::make_shared<MemoryDisk>();
+  (void)TestNode{{}, disk};
+  {
+    MemoryStore store{disk};
+    WriteBatch notes;
+    for (const ShardNumber shard : {ShardNumber{0}, ShardNumber{1}})
+      notes.put(Family::meta, keys::underived(shard), "");
+    REQUIRE(store.write(notes).has_value());
+    fail_behind(*disk, 1);
+    Replay replay;
+    CHECK_FALSE(rebuild_all(store, replay).has_value());
+  }
+  MemoryStore store{disk};
+  CHECK(underived_shards(store) == std::vector<ShardNumber>{1});
+  Replay replay;
+  REQUIRE(rebuild_all(store, replay).has_value());
+  CHECK(underived_shards(store)->empty());
 }
 
 // Reminders were left that fired for ever; rows were wrong for good.

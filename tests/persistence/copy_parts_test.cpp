@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "persistence/after_restore.hpp"
 #include "persistence/copied_parts.hpp"
 #include "persistence/key_layout.hpp"
 #include "persistence/verify.hpp"
@@ -159,6 +160,23 @@ FOR_EVERY_STORE("given parts under records of another history, then nothing is l
   CHECK(journal->read_stream(shard, "a", 0, 10).value().empty());
   CHECK(journal->read_stream(shard, "own", 0, 10).value().size() == 1);
   CHECK(verify(journal.place.store()).is_clean());
+}
+
+// Only the flush at its end made them count. Without it they came again, on top of what was put
+// right.
+TEST_CASE(
+    "given a history that has begun anew before, then what waits counts for good all the same") {
+  JournalOn<MemoryPlace> journal;
+  REQUIRE(begin_after_restore(*journal).has_value());
+  Append own = to_stream(shard, "own", 0, records({"own"}));
+  own.epoch = epochs_after_restore;
+  keep(journal, {journal->encode(journal->prepare({&own, 1})).front()});
+  journal.place.disk->flush();
+  REQUIRE(begin_after_restore(*journal).has_value());
+  journal.place.disk->forget_unflushed();
+  journal.restart();
+  CHECK(journal->shard_end(shard) == 1);
+  CHECK_FALSE(journal->anything_waits());
 }
 
 // A start that knew of the second one alone would take what the first has left for damage.

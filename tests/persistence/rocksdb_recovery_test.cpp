@@ -461,4 +461,12 @@ TEST_CASE("a damaged or missing backup is not restored") {
 }
 
 }  // namespace
+// Each left a file. A service manager makes 86,400 such starts of a node that is refused in a day.
+TEST_CASE("starts that write nothing leave no more and more logs behind") {
+  JournalOn<DiskPlace> journal;
+  for (int start = 0; start < 20; ++start) journal.restart();
+  const auto is_log = [](const auto& file) { return file.first.ends_with(".log"); };
+  CHECK(std::ranges::count_if(files(journal.place.dir), is_log) <= 10);
+}
+
 }  // namespace usher::rocksdb_recovery_test

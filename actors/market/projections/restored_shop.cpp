@@ -48,12 +48,12 @@ Position within(Position position, const Journal& journal) {
 }
 
 tl::expected<void, std::string> begin_restored_shop(Store& store) {
+  const auto halves = note_half_copies(store);
+  if (!halves) return tl::unexpected(halves.error());
   const auto opened = open_journal_of<TicketShop>(store);
   if (!opened) return tl::unexpected(opened.error());
   if (!*opened) return {};  // nothing was ever written
   Journal& journal = **opened;
-  const auto halves = half_copied(store);
-  if (!halves) return tl::unexpected<std::string>("what came of copies can't be read");
   if (!begin_after_restore(journal)) return tl::unexpected<std::string>("a write failed");
   for (const ShardNumber shard : *halves)
     if (auto dropped = drop_half_copy<TicketShop>(store, journal, shard); !dropped) return dropped;

@@ -10,10 +10,12 @@
 #include <string>
 #include <tl/expected.hpp>
 #include <utility>
+#include <vector>
 
 #include "actors/runtime/projections/replay.hpp"
 #include "persistence/copied_parts.hpp"
 #include "persistence/journal.hpp"
+#include "persistence/key_layout.hpp"
 #include "persistence/rocksdb_store.hpp"
 #include "persistence/verify.hpp"
 
@@ -43,9 +45,33 @@ tl::expected<std::unique_ptr<Journal>, std::string> open_journal_of(Store& store
   return Journal::open(store, options);
 }
 
+// The shards with the note keys::underived: whoever has begun to derive them anew did not finish.
+inline tl::expected<std::vector<ShardNumber>, std::string> underived_shards(const Store& store) {
+  const auto count = Journal::stored_shard_count(store);
+  if (!count) return tl::unexpected(count.error());
+  std::vector<ShardNumber> shards;
+  for (ShardNumber shard = 0; shard < count->value_or(0); ++shard) {
+    const auto note = store.get(Family::meta, keys::underived(shard));
+    if (!note) return tl::unexpected<std::string>("what is to be rebuilt can't be read");
+    if (*note) shards.push_back(shard);
+  }
+  return shards;
+}
+
+// Notes those that have half of a copy, which does not show any more once a new history has begun.
+// Gives all that are underived. Before a journal is opened.
+inline tl::expected<std::vector<ShardNumber>, std::string> note_half_copies(Store& store) {
+  const auto halves = half_copied(store);
+  if (!halves) return tl::unexpected<std::string>("what came of copies can't be read");
+  WriteBatch notes;
+  for (const ShardNumber shard : *halves) notes.put(Family::meta, keys::underived(shard), "");
+  if (!halves->empty() && !store.write(notes)) return tl::unexpected<std::string>("a write failed");
+  return underived_shards(store);
+}
+
 // Of a node that begins a new history with what it has: what had come of a copy from another node
 // stands where other records will be. It goes, with all that was derived from it, in one write.
-// `shard`: one that was half_copied() before that history began.
+// `shard`: one of note_half_copies().
 template <class App>
 tl::expected<void, std::string> drop_half_copy(Store& store, const Journal& journal,
                                                ShardNumber shard) {

@@ -113,6 +113,7 @@ class ReplayOf {
       shard_.reset();
       return batch;
     }
+    batch.erase(Family::meta, keys::underived(number));
     if (!stored_rows_.are(replayed.rows, store, number)) {
       if (stored_rows_.had_any(number))  // it reads those of all shards
         StoredRows::for_each(number, store, [&](std::string_view key, std::string_view) {
