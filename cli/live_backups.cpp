@@ -11,7 +11,7 @@ namespace {
 
 constexpr int asked_max = 4;  // with the one that is being made
 
-void refuse(const Callback<std::string>& done, const std::string& why) {
+void refuse(const Callback<http::BackupTaken>& done, const std::string& why) {
   log::error("the backup failed", {{"why", why}});
   done(tl::unexpected(Refusal{Failure::unavailable, 0, why}));
 }
@@ -49,7 +49,7 @@ void LiveBackups::look_for_newest() {
   }
 }
 
-void LiveBackups::make(const Callback<std::string>& done) {
+void LiveBackups::make(const Callback<http::BackupTaken>& done) {
   const std::shared_ptr<void> turn{nullptr, [asked = asked_](void*) { --*asked; }};
   if (++*asked_ > asked_max) return done(failed_with(Failure::overloaded));
   const auto begin = [this, turn, done](bool has_all) {
@@ -61,7 +61,7 @@ void LiveBackups::make(const Callback<std::string>& done) {
   runtime_.fence ? runtime_.fence(begin) : begin(true);
 }
 
-void LiveBackups::back_up(const Callback<std::string>& done) {
+void LiveBackups::back_up(const Callback<http::BackupTaken>& done) {
   // It has waited behind another one: the node would end only when all are made.
   if (signals_.stop_requested()) return refuse(done, "the node stops");
   // An exception that leaves this thread would end the process.
@@ -70,7 +70,7 @@ void LiveBackups::back_up(const Callback<std::string>& done) {
     if (!made) return refuse(done, made.error());
     newest_s_ = made->backup.taken_s;
     log_made(*made, folder_);
-    done(folder_.string());
+    done(http::BackupTaken{folder_.string(), made->backup.number, made->backup.shard_ends});
   } catch (const std::exception& error) {
     refuse(done, error.what());
   }

@@ -10,6 +10,7 @@
 #include <string>
 
 #include "actors/market/market.hpp"
+#include "http/routes/routes.hpp"
 #include "persistence/rocksdb_store.hpp"
 #include "service/signals.hpp"
 
@@ -25,10 +26,10 @@ class LiveBackups {
   LiveBackups(RocksdbStore& store, const Runtime& runtime, const Signals& signals,
               std::filesystem::path folder, std::size_t kept_max);
 
-  // One at a time; a few wait. Gives the folder when the backup is there. It has everything that
+  // One at a time; a few wait. Answers when the backup is there. It has everything that
   // anybody was answered until now, on whatever node: refused where that can't be known. Any
   // thread.
-  void make(const Callback<std::string>& done);
+  void make(const Callback<http::BackupTaken>& done);
 
   // When the newest was taken, in seconds since 1970; 0: there is none. Any thread.
   [[nodiscard]] std::int64_t newest_s() const { return newest_s_.load(); }
@@ -38,7 +39,7 @@ class LiveBackups {
 
  private:
   void look_for_newest();
-  void back_up(const Callback<std::string>& done);
+  void back_up(const Callback<http::BackupTaken>& done);
 
   RocksdbStore& store_;
   const Runtime& runtime_;

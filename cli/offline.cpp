@@ -236,7 +236,8 @@ int list_backups(const std::filesystem::path& backups, bool json) {
                                          {"taken", utc(info.taken_s)},
                                          {"shop", shop_of(info)},
                                          {"bytes", info.bytes},
-                                         {"events", info.records}}
+                                         {"events", info.records},
+                                         {"shardEnds", info.shard_ends}}
                                   : Json{{"number", info.number}, {"isDamaged", true}});
     return print_only(all.dump(2) + "\n");
   }

@@ -112,7 +112,7 @@ http::RouteServices Shop::route_services() {
   http::RouteServices services;
   services.collect = [this] { return figures(); };
   services.not_ready_because = [this] { return not_ready_because(); };
-  services.backup = [this](const Callback<std::string>& done) { backups_.make(done); };
+  services.backup = [this](const Callback<http::BackupTaken>& done) { backups_.make(done); };
   services.feed_names = names_;
   services.history = [this, own = parts_.store.identity()] {
     if (!was_restored(node_.runtime())) return http::History{0};
@@ -155,7 +155,7 @@ http::FrontOptions Shop::front_settings() {
 }
 
 tl::expected<void, std::string> Shop::start() {
-  if (!cluster_) node_.start();  // everything that it may call is there
+  start_if_it_can(parts_.place, node_);  // everything that it may call is there
   return front_->start();
 }
 

@@ -1366,8 +1366,14 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [folder]
-                properties: {folder: {type: string, description: "On the node's disk."}}
+                required: [folder, number, shardEnds]
+                properties:
+                  folder: {type: string, description: "On the node's disk."}
+                  number: {type: integer, description: 'For `usher restore --backup`.'}
+                  shardEnds:
+                    type: array
+                    items: {type: integer}
+                    description: Its position. Of each shard it holds so many events at least, without a gap; they are the same on all nodes.
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}

@@ -110,10 +110,20 @@ std::uint32_t origin_of(const Store& store) {
   return first ? mark_of(*first) : 0;
 }
 
-// What is kept with a backup: the bound, how many records there are, and their origin. Of a node
-// among others the bound counts none that came since its start.
-std::string metadata_of(const AckedBound& bound, std::uint64_t records, std::uint32_t origin) {
-  return ByteWriter{encode_slot(1, bound)}.u64(records).u32(origin).take();
+// What is kept with a backup: the bound, how many records there are, their origin, and where each
+// shard ends. Of a node among others the bound counts none that came since its start.
+std::string metadata_of(const AckedBound& bound, const Store& store) {
+  const auto last = store.scan(Family::feed, {{}, {}, Direction::descending});
+  const auto records = last->valid() ? keys::read_feed_key(last->key()) : std::nullopt;
+  ByteWriter out{encode_slot(1, bound)};
+  out.u64(records.value_or(0)).u32(origin_of(store));
+  const auto shards = Journal::stored_shard_count(store);
+  for (ShardNumber shard = 0; shards && shard < shards->value_or(0); ++shard) {
+    const auto stored = store.get(Family::meta, keys::tail(shard));
+    const auto tail = stored && *stored ? keys::read_tail_value(**stored) : std::nullopt;
+    out.u64(tail ? tail->next : 0);
+  }
+  return out.take();
 }
 
 // Without a bound: records 0. restore() refuses such a one.
@@ -126,6 +136,7 @@ BackupInfo info_of(const rocksdb::BackupInfo& from) {
   ByteReader more{std::string_view{from.app_metadata}.substr(bytes_of_slot)};
   info.records = std::max(info.records, more.u64());
   if (!more.done()) info.origin = more.u32();
+  while (more.ok() && !more.done()) info.shard_ends.push_back(more.u64());
   return info;
 }
 
@@ -152,9 +163,10 @@ std::vector<BackupInfo> infos_of(const rocksdb::BackupEngineReadOnlyBase& backup
   return infos;
 }
 
-// Whether it can be restored, and is of that journal. Of an earlier version nobody knows.
+// Whether it can be restored, and is of that journal. Of an earlier version nobody knows;
+// one of an empty store must not take the place of any other's.
 bool is_of(const BackupInfo& backup, std::uint32_t origin) {
-  return backup.is_whole && (backup.origin == origin || backup.origin == 0);
+  return backup.is_whole && (backup.origin == origin || (backup.origin == 0 && backup.records > 0));
 }
 
 // Of `backups` (oldest first) those beyond `kept_max`, apart from whichever holds more than every
@@ -317,10 +329,11 @@ tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
     return tl::unexpected("the backup failed: " + fault);
   rocksdb::BackupEngine& engine = **backups;
   // Taken before the copy starts: the copy has at least this.
-  const AckedBound acked = acked_->bound();
-  const auto last = scan(Family::feed, {{}, {}, Direction::descending});
-  const auto records = last->valid() ? keys::read_feed_key(last->key()) : std::nullopt;
-  const std::string bound = metadata_of(acked, records.value_or(0), origin_of(*this));
+  const std::string bound = metadata_of(acked_->bound(), *this);
+  // Then all that is in tables, which are checked. Nobody reads the log of a store that runs.
+  if (!failure())
+    if (const auto flushed = database_->db->Flush({}, database_->handles); !flushed.ok())
+      return tl::unexpected("the backup failed: " + flushed.ToString());
   rocksdb::CreateBackupOptions options;
   rocksdb::BackupID number = 0;
   const auto copied =

@@ -81,6 +81,8 @@ struct BackupInfo {
   // False: a file of it is missing or cut short, as of a folder that was copied half. Nothing else
   // is known of it then.
   bool is_whole = true;
+  // By shard: how many records it holds at least. Empty: an earlier version has made it.
+  std::vector<std::uint64_t> shard_ends = {};
 };
 struct BackupMade {
   BackupInfo backup;

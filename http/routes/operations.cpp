@@ -4,16 +4,14 @@
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/auth.hpp"
-#include "http/requests/error_codes.hpp"
 #include "http/routes/context.hpp"
+#include "http/routes/sessions.hpp"
 #include "http/views/page_view.hpp"
 #include "service/ask.hpp"
 #include "service/refusals.hpp"
 
 namespace usher::http {
 namespace {
-
-constexpr const char* ready_retry_s = "5";
 
 std::vector<Figure> figures(const Context& context) {
   return context.services.collect ? context.services.collect() : std::vector<Figure>{};
@@ -29,9 +27,7 @@ asio::awaitable<Response> get_health(Context&, const Request&) {
 // GET /readyz  ->  200 | 503
 asio::awaitable<Response> get_readiness(Context& context, const Request&) {
   const auto reason = context.not_ready_because();
-  auto response = reason ? error_response(503, code::not_ready, *reason)
-                         : json_response(200, R"({"status":"ready"})");
-  if (reason) response.header("Retry-After", ready_retry_s);
+  auto response = reason ? not_ready(*reason) : json_response(200, R"({"status":"ready"})");
   response.header("Cache-Control", "no-store");
   co_return response;
 }
@@ -53,21 +49,28 @@ asio::awaitable<Response> get_stats(Context& context, const Request& request) {
   co_return private_json(200, context.metrics.as_json(figures(context), context.market.now()));
 }
 
-// POST /api/admin/backup  ->  201 {"folder"} | 401 | 404 | 503
+// POST /api/admin/backup  ->  201 {"folder", "number", "shardEnds"} | 401 | 404 | 503
 asio::awaitable<Response> post_backup(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   if (!context.services.backup) co_return not_found();
-  auto start = [&context](Callback<std::string> done) { context.services.backup(std::move(done)); };
-  auto making = answer_of<std::string>(std::move(start));
+  auto start = [&context](Callback<BackupTaken> done) { context.services.backup(std::move(done)); };
+  auto making = answer_of<BackupTaken>(std::move(start));
   const auto made = co_await std::move(making);
   if (!made) {
     ErrorAnswer why = answer_to(std::get<Failure>(made.error().why));
     if (!made.error().detail.empty()) why.message = made.error().detail;
     co_return response_of(why, made.error());
   }
-  co_return json_response(201, json_of([&](JsonWriter& json) {
-                            json.begin_object().field("folder", *made).end_object();
-                          }));
+  co_return json_response(
+      201, json_of([&](JsonWriter& json) {
+        json.begin_object()
+            .field("folder", made->folder)
+            .field("number", std::uint64_t{made->number});
+        json.key("shardEnds").array(made->shard_ends, [](JsonWriter& out, auto end) {
+          out.value(end);
+        });
+        json.end_object();
+      }));
 }
 
 // GET /api/config  ->  200

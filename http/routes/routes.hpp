@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "actors/market/market.hpp"
 #include "http/front/metrics.hpp"
@@ -21,14 +22,20 @@ class FeedNames;
 
 namespace usher::http {
 
+struct BackupTaken {
+  std::string folder;
+  std::uint32_t number = 0;
+  std::vector<std::uint64_t> shard_ends;  // how many events of each it holds at least
+};
+
 struct RouteServices {
   std::shared_ptr<prometheus::Registry> registry;  // null: one of its own
   CollectFigures collect;                          // null: none
   // nullopt when the node takes reads and writes, else why not. Null: always ready.
   std::function<std::optional<std::string>()> not_ready_because;
-  // Makes a backup of the running node and gives its folder; a refusal's detail says why there is
-  // none. Null: not on this node.
-  std::function<void(Callback<std::string> done)> backup;
+  // Makes a backup of the running node; a refusal's detail says why there is none. Null: not on
+  // this node.
+  std::function<void(Callback<BackupTaken> done)> backup;
   // Cursors of the feed that hold on every node of a cluster. Null: this node is alone.
   std::shared_ptr<FeedNames> feed_names;
   // Which past the versions of this shop belong to (http/views/conditional.hpp). Null: its only

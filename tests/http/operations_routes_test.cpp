@@ -137,14 +137,14 @@ TEST_CASE("without an operator token configured nobody is the operator") {
 }
 
 TEST_CASE("the operator makes a backup of the running node") {
-  Answered<std::string> made = "backups/7";
+  Answered<http::BackupTaken> made = http::BackupTaken{"backups", 7, {3, 0}};
   http::RouteServices services;
-  services.backup = [&](Callback<std::string> done) { done(made); };
+  services.backup = [&](Callback<http::BackupTaken> done) { done(made); };
   ApiClient api{course_options(), services};
   CHECK(api.call("POST", "/api/admin/backup").status == 401);
   const auto answer = api.call("POST", "/api/admin/backup", {api.as_operator()});
   CHECK(answer.status == 201);
-  CHECK(answer.json() == Json{{"folder", "backups/7"}});
+  CHECK(answer.json() == Json{{"folder", "backups"}, {"number", 7}, {"shardEnds", {3, 0}}});
   made = tl::unexpected{Refusal{Failure::unavailable, 0, "the disk is full"}};
   const auto failed = api.call("POST", "/api/admin/backup", {api.as_operator()});
   CHECK(failed.status == 503);

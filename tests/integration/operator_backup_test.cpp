@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <fstream>
 #include <iterator>
+#include <numeric>
 
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/server_process.hpp"
@@ -252,6 +253,8 @@ TEST_CASE("each listed backup can be restored") {
   for (std::size_t i = 0; i < 3; ++i) {
     CHECK(list[i].at("number") == i + 1);
     CHECK(list[i].at("events").get<int>() >= 3 * static_cast<int>(i + 1));
+    const std::vector<int> ends = list[i].at("shardEnds");
+    CHECK(list[i].at("events") == std::accumulate(ends.begin(), ends.end(), 0));
     const auto restored = folder / ("restored" + std::to_string(i + 1));
     const auto done = run_usher({"restore", backups, restored, "--backup", std::to_string(i + 1)});
     CHECK_MESSAGE(done.status == 0, done.err);
@@ -387,6 +390,32 @@ TEST_CASE("damaged data is not backed up, and pushes out no backup that is whole
   CHECK(listed(backups).size() == 1);
   CHECK(run_usher({"restore", backups, made}).status == 0);
   CHECK(run_usher({"verify", made}).status == 0);
+}
+
+// Night after night it said "backed up", and none of these could be restored.
+TEST_CASE("damage in the log of a node that runs is in no backup") {
+  const TempDir folder;
+  const auto data = folder / "data", made = folder / "made";
+  ServerProcess server{data};
+  for (int i = 0; i < 20; ++i) (void)Client{server.port(), "seller"}.offer();
+  for (const auto& file : fs::directory_iterator{data / "db"})
+    if (file.path().extension() == ".log" && file.file_size() > 0)
+      std::fstream{file.path(), std::ios::in | std::ios::out}.seekp(200) << "damage";
+  REQUIRE(run_usher({"backup", "--node", server.address()}).status == 0);
+  const auto restored = run_usher({"restore", folder / "data.backups", made});
+  REQUIRE_MESSAGE(restored.status == 0, restored.err);
+  CHECK(run_usher({"verify", made}).status == 0);
+}
+
+// The next backup of the shop counted them as its newest, and removed all of its earlier ones.
+TEST_CASE("backups of an empty shop take the place of no other's") {
+  const TempDir folder;
+  const auto data = folder / "data", empty = folder / "empty", backups = folder / "backups";
+  sell(data, 2);
+  sell(empty, 0);
+  for (const auto& each : {data, empty, empty, data})
+    REQUIRE(run_usher({"backup", each, "--to", backups, "--keep", "2"}).status == 0);
+  CHECK(numbers(backups) == std::vector<int>{1, 2, 3, 4});
 }
 
 // Every later backup shared it, said "backed up", and could not be restored.

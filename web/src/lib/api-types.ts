@@ -3708,6 +3708,10 @@ export interface operations {
                     "application/json": {
                         /** @description On the node's disk. */
                         folder: string;
+                        /** @description For `usher restore --backup`. */
+                        number: number;
+                        /** @description Its position. Of each shard it holds so many events at least, without a gap; they are the same on all nodes. */
+                        shardEnds: number[];
                     };
                 };
             };
