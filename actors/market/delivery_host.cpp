@@ -59,7 +59,7 @@ class Host {
         reads_(self, runtime(), place_.key, place_.shard) {}
 
   void on_ask(Ask<Delivery> ask) {
-    if (is_leaving_) return unheard_.emplace_back(std::move(ask)), void();
+    if (is_leaving_) return leave_unheard(std::move(ask));
     if (runtime().clock.now_ms() > ask.options.deadline) return refuse(ask, Failure::timed_out);
     if (std::holds_alternative<Delivery::Stay>(ask.command)) return answer_with({}, ask);
     if (std::holds_alternative<Delivery::Look>(ask.command)) {
@@ -242,7 +242,7 @@ class Host {
 
   void work() {
     if (has_left_) return;
-    if (!held_.empty()) tick_later();  // for as long as they may wait
+    if (!held_.empty() || !unheard_.empty()) tick_later();  // for as long as they may wait
     if (!dispatcher_) return begin();
     const TimeMs began = now();
     dispatcher_->pass_time(began);
@@ -294,8 +294,13 @@ class Host {
   void begin_to_leave() {
     is_leaving_ = true;
     for (auto& member : std::exchange(members_, {})) answer_with({}, member.ask);
-    for (auto& ask : std::exchange(held_, {})) unheard_.emplace_back(std::move(ask));
+    for (auto& ask : std::exchange(held_, {})) leave_unheard(std::move(ask));
     leave_if_idle();
+  }
+  // To its successor, who comes when the last row is durable.
+  void leave_unheard(Ask<Delivery> ask) {
+    unheard_.emplace_back(std::move(ask));
+    tick_later();
   }
 
   // Most of the nodes may be away, for however long, and no row becomes durable meanwhile: whoever
@@ -303,11 +308,14 @@ class Host {
   void refuse_overdue() {
     const TimeMs at = runtime().clock.now_ms();
     const auto is_overdue = [at](const Ask<Delivery>& ask) { return at > ask.options.deadline; };
-    std::erase_if(held_, [&](const Ask<Delivery>& ask) {
+    const auto times_out = [&](const Ask<Delivery>& ask) {
       if (!is_overdue(ask)) return false;
       refuse(ask, Failure::timed_out);
       return true;
-    });
+    };
+    std::erase_if(held_, times_out);
+    std::erase_if(unheard_,
+                  [&](const auto& one) { return times_out(std::get<Ask<Delivery>>(one)); });
     std::erase_if(tellings_, [&](const Telling& telling) {
       if (!is_overdue(telling.ask)) return false;
       for (const Lease& lease : telling.state.leases) dispatcher_->take_back(lease.id);

@@ -92,7 +92,12 @@ class Audit {
     reader_.remove();  // of an audit that was interrupted
     reader_.subscribe();
     const std::string began = reader_.look().at("createdAt");
-    for (int without_old = 0; without_old < answers_without_old;) {
+    // After a change of leaders the shop keeps back for a while what the former one had listed.
+    const auto keeps_old = [&] {
+      const Json oldest = reader_.look().value("oldestAt", Json{});
+      return oldest.is_string() && oldest.get<std::string>() < began;
+    };
+    for (int without_old = 0; without_old < answers_without_old || keeps_old();) {
       const Json events = reader_.next(batch, wait_ms);
       Json leases = Json::array();
       bool has_old = false;

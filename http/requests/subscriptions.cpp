@@ -197,7 +197,8 @@ Validated<Subscription::Definition> read_definition(const nlohmann::json& body,
 Validated<BeginAt> read_start(const nlohmann::json& body) {
   BeginAt begin;
   begin.from = text_of(body, "from").value_or("?");
-  if (begin.from.empty()) begin.from = "start";
+  // Not for an empty one: that is the variable of a script that has lost its place.
+  if (!body.contains("from") || body.at("from").is_null()) begin.from = "start";
   if (begin.from == "start") return begin;
   begin.is_end = begin.from == "now";
   if (begin.is_end) return begin;

@@ -152,6 +152,18 @@ TEST_CASE("given the others have fallen silent, then a member hears in time that
   CHECK(answer->front().error().why == decltype(Refusal::why){Failure::unknown});
 }
 
+TEST_CASE("given its last row waits for silent others, then who asks behind that is told in time") {
+  LeadingShop shop{/*passivate_idle_ms=*/3'000};
+  const LeaseId lease = shop.take_first();
+  shop.others_fall_silent();
+  (void)shop.ask(Delivery::Acknowledge{{lease}}, /*within_ms=*/3'000);
+  shop.pass(20'000);  // it is told to leave
+  const auto answer = shop.ask(Delivery::Acknowledge{{lease}}, /*within_ms=*/3'000);
+  shop.pass(3'000);
+  REQUIRE(answer->size() == 1);
+  CHECK(answer->front().error().why == decltype(Refusal::why){Failure::timed_out});
+}
+
 // It had stood still, and went on to send what the next leader had sent already.
 TEST_CASE("given the others have fallen silent, then a webhook is sent nothing") {
   LeadingShop shop;

@@ -476,6 +476,7 @@ TEST_CASE("what is asked of a subscription is checked, and every limit is one") 
   CHECK(post("replay", {{"from", "0"}}).status == 204);  // as a poll of an empty feed says
   // As {} it was a replay from the start.
   CHECK(post("replay", Json::array({"now"})).codes() == Errors{"malformed_json"});
+  CHECK(post("replay", {{"from", ""}}).status == 400);
   CHECK(post("replay", {{"form", "now"}}).codes() == Errors{"invalid_subscription"});
   CHECK(post("rotate", {{"overlap", 0}}).codes() == Errors{"invalid_subscription"});
   CHECK(post("next", {{"wait", 4}}).codes() == Errors{"invalid_subscription"});

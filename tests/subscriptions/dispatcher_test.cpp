@@ -464,6 +464,9 @@ TEST_CASE("a replay hands nothing out while members may have what was before") {
   CHECK(position.is_hushed);
   CHECK(position.unsettled.empty());
   CHECK_FALSE(position_of(subscription, beginning(), 1).is_hushed);  // nobody had anything
+  auto with_letter = beginning();
+  with_letter.resent = last.unsettled;
+  CHECK(position_of(subscription, with_letter, 1).is_hushed);
   Dispatcher after{definition(), position, {}, 0};
   CHECK(after.pass(event(0, "a")));
   CHECK(after.write(0));

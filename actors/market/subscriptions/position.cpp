@@ -81,7 +81,7 @@ Position position_of(const Subscription::State& subscription, const std::optiona
   position.longest_wait_ms = subscription.definition.ack_wait_ms;
   position.marks = subscription.start.places;
   position.marks.resize(shards, 0);
-  if (last && subscription.is_replay && (last->is_hushed || !last->unsettled.empty())) {
+  if (last && subscription.is_replay && last->may_be_with_members()) {
     position.is_hushed = true;
     position.longest_wait_ms = std::max(position.longest_wait_ms, last->longest_wait_ms);
   }

@@ -43,6 +43,10 @@ struct Position {
   TimeMs written_at = 0;               // by the shop's clock
   std::vector<Unsettled> resent = {};  // dead letters that are to be handed out again
   bool operator==(const Position&) const = default;
+
+  [[nodiscard]] bool may_be_with_members() const {
+    return is_hushed || !unsettled.empty() || !resent.empty();
+  }
 };
 
 [[nodiscard]] std::string encode(const Position& position);
