@@ -195,11 +195,18 @@ void LiveReservations::forget(Buyers::iterator buyer) {
   buyers_.erase(buyer);
 }
 
+bool LiveReservations::is_all_in_view(const Buyer& buyer) const {
+  auto open = buyer.open_claims;
+  for (const auto& [order, place] : buyer.live)
+    if (is_old_doubt(place)) open -= place.unknown;
+  return open == 0;
+}
+
 // Whoever is being read, or has a claim whose outcome is not in the view yet, stays.
 void LiveReservations::make_room() {
   for (auto last = buyers_.end(); buyers_.size() >= buyers_max_ && last != buyers_.begin();) {
     const auto candidate = std::prev(last);
-    if (candidate->is_known && candidate->open_claims == 0)
+    if (candidate->is_known && is_all_in_view(*candidate))
       forget(candidate);
     else
       last = candidate;

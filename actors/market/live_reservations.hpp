@@ -99,6 +99,7 @@ class LiveReservations {
   [[nodiscard]] bool is_to_be_read_again(const Buyer& buyer, const OrderId& order,
                                          std::uint64_t epoch) const;
   [[nodiscard]] bool is_old_doubt(const Place& place) const;
+  [[nodiscard]] bool is_all_in_view(const Buyer& buyer) const;
   void forget_what_is_read(Buyers::iterator buyer);
   Claim decide(Buyer& buyer, const OrderId& order);
   void on_loaded(const UserId& user, std::uint64_t epoch,

@@ -187,6 +187,25 @@ TEST_CASE("what has been unknown for longer than anybody asks is read again") {
   live.conclude(bob, order(2), Outcome::not_done);
 }
 
+// Each failure of a leader left some, and each new buyer was looked for a place behind all of them.
+TEST_CASE("whose reservation has been in doubt for long can be forgotten again") {
+  DurationMs now = 0;
+  Readings readings;
+  LiveReservations live{1, 1, readings.load(), [&] { return now; }};
+  const auto claim = [&](const std::string& who, std::uint64_t number) {
+    live.claim(UserId{who}, order(number), [](Claim) {});
+    readings.finish();
+  };
+  claim("bob", 1);
+  live.conclude(bob, order(1), Outcome::unknown);
+  claim("eve", 2);
+  CHECK(live.buyers() == 2);
+  live.conclude(UserId{"eve"}, order(2), Outcome::not_done);
+  now += LiveReservations::in_doubt_ms + 1;
+  claim("joe", 3);
+  CHECK(live.buyers() == 1);
+}
+
 // A retry of a purchase took a place that nothing ever gave back: ten of these, and the buyer could
 // buy no more.
 TEST_CASE("the repeat of a request whose order has ended takes no place") {
