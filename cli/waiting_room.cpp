@@ -27,7 +27,7 @@ asio::awaitable<http::Response> turn_away(const http::Request&) {
 
 std::unique_ptr<http::Front> open_waiting_room(const Config& config) {
   auto options = front_options(config);
-  if (options.inherit_sockets) return nullptr;  // they are for the node itself
+  options.leaves_sockets = true;
   http::Router router;
   router.on("GET", "/healthz", get_health).otherwise(turn_away);
   auto front = std::make_unique<http::Front>(std::move(options), std::move(router), nullptr);

@@ -84,7 +84,8 @@ tl::expected<void, std::string> Front::start() {
 }
 
 tl::expected<void, std::string> Front::open_listeners() {
-  const auto inherited = options_.inherit_sockets ? inherited_sockets() : std::vector<int>{};
+  const auto inherited =
+      options_.inherit_sockets ? inherited_sockets(options_.leaves_sockets) : std::vector<int>{};
   const std::size_t last = options_.listen.size() - 1;
   // All of them: who connects to one that nobody accepts from waits for ever.
   for (std::size_t i = 0; i <= last || i < inherited.size(); ++i) {

@@ -23,7 +23,8 @@ struct FrontOptions {
   // Listening sockets of the service manager replace those above, in their order; if there are more
   // of them, the others are served as the last of those above.
   bool inherit_sockets = false;
-  std::size_t io_threads = 0;  // 0: one per core
+  bool leaves_sockets = false;  // open, for the next front of this process
+  std::size_t io_threads = 0;   // 0: one per core
   FramingLimits framing;
   FrontLimits limits;
   std::vector<std::string> trusted_proxies;  // networks: "10.0.0.0/8"

@@ -160,7 +160,7 @@ void Listener::pause() {
   });
 }
 
-std::vector<int> inherited_sockets() {
+std::vector<int> inherited_sockets(bool as_copies) {
   constexpr int first_inherited = 3;
   std::vector<int> sockets;
   const auto pid = number_from_environment("LISTEN_PID");
@@ -169,9 +169,10 @@ std::vector<int> inherited_sockets() {
     for (std::size_t i = 0; i < count; ++i) {
       const int socket = first_inherited + static_cast<int>(i);
       fcntl(socket, F_SETFD, FD_CLOEXEC);
-      sockets.push_back(socket);
+      sockets.push_back(as_copies ? fcntl(socket, F_DUPFD_CLOEXEC, 0) : socket);
     }
   }
+  if (as_copies) return sockets;
   unsetenv("LISTEN_PID");
   unsetenv("LISTEN_FDS");
   unsetenv("LISTEN_FDNAMES");

@@ -52,7 +52,8 @@ class Listener {
 
 // The listening sockets that the service manager has opened for this process (LISTEN_PID,
 // LISTEN_FDS), in its order. The environment is cleared: child processes inherit none.
-[[nodiscard]] std::vector<int> inherited_sockets();
+// `as_copies`: they stay there for the next call.
+[[nodiscard]] std::vector<int> inherited_sockets(bool as_copies);
 
 // As many open files as the hard limit allows.
 void raise_file_limit();
