@@ -24,6 +24,15 @@ std::string left_to_balance(const ClusterSeen& seen) {
   return missing == 0 ? "" : some_of(missing, seen.shards) + " leads have to move yet";
 }
 
+std::string left_to_drain(const NodeSeen& node, const ClusterSeen& seen) {
+  if (node.leads == 0) return {};
+  const bool has_heir = std::ranges::any_of(seen.nodes, [&](const NodeSeen& other) {
+    return other.number != node.number && other.state == "member" && other.is_connected;
+  });
+  return name_of(node.number) + " leads " + some_of(node.leads, seen.shards) + " shards" +
+         (has_heir ? "" : ", and no member is connected that could lead instead");
+}
+
 }  // namespace
 
 std::string Goal::what_is_left(const ClusterSeen& seen) {
@@ -36,8 +45,7 @@ std::string Goal::what_is_left(const ClusterSeen& seen) {
     return node->votes_in > 0
                ? name + " votes in " + some_of(node->votes_in, seen.shards) + " shards"
                : "not all nodes have let " + name + " go yet";
-  if (kind_ == Kind::drained)
-    return node->leads == 0 ? "" : name + " leads " + some_of(node->leads, seen.shards) + " shards";
+  if (kind_ == Kind::drained) return left_to_drain(*node, seen);
   if (!node->is_connected) return name + " is not connected";
   if (kind_ == Kind::joined) return left_to_join(*node, seen);
   const bool leads = shard_ < seen.leaders.size() && seen.leaders[shard_] == node_;

@@ -199,6 +199,10 @@ void add_replicas(Figures& figures, const Runtime& runtime, const Gauges& g,
                                         [](const auto& leader) { return leader.load() == 0; });
   const auto ahead_us = WallClock{}.now_us() - runtime.clock.now_us();
   figures.gauge("usher_shards_led", "Shards that this node leads", g.shards_led.load())
+      .gauge("usher_shards_led_for_others", "Of those: shards that another node should lead",
+             g.shards_led_for_others.load())
+      .counter("usher_shard_elections_total", "Leads that this node has won, and was not handed",
+               g.elections.load())
       .gauge("usher_shards_without_leader", "As far as this node knows", leaderless)
       .gauge("usher_shards_without_own_vote", "Where this node is to vote, and does not yet",
              worries.votes_missing)

@@ -28,6 +28,7 @@ MarketOptions runtime_options(const Config& config) {
   options.asks_in_flight_max = config.actors.asks_in_flight_max;
   options.peer_asks_max = config.cluster.peer_asks_max;
   options.leader_wait_ms = config.cluster.leader_wait_ms;
+  options.cut_off_wait_ms = std::min(2 * config.cluster.election_ms, options.leader_wait_ms);
   options.replicated_log_bytes_max = config.cluster.log_bytes_max;
   options.spread_leads_at = static_cast<std::uint8_t>(config.cluster.spread_leads_at);
   options.group_commit_appends_max = config.journal.group_commit_appends_max;

@@ -11,7 +11,8 @@ endif()
 install(DIRECTORY DESTINATION ${CMAKE_INSTALL_DATADIR}/usher/web)  # where the service starts
 # Built by `npm run build` (./dev run): without it a node serves the API alone.
 install(DIRECTORY web/dist DESTINATION ${CMAKE_INSTALL_DATADIR}/usher/web OPTIONAL)
-install(FILES config/usher.toml config/course.toml docs/operations.md README.md LICENSE
+install(FILES config/usher.toml config/course.toml docs/operations.md docs/cluster.md
+              docs/events.md README.md LICENSE
         DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(FILES deploy/nginx.conf deploy/prometheus.yml deploy/alerts.yml deploy/grafana.json
         DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)

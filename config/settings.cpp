@@ -403,7 +403,8 @@ std::vector<Setting> all_settings() {
                "busy machine is taken for a dead one. A multiple of 50ms."),
       duration(SETTING(cluster, leader_wait_ms), 100, 5 * minute,
                "How long a request waits for a shard that elects a leader. Then: 503, and "
-               "nothing has happened. At least cluster.election."),
+               "nothing has happened. At least cluster.election. A node that has lost its majority "
+               "waits for two elections at most."),
       duration(SETTING(cluster, compare_every_ms), 0, day,
                "How often a node compares some of the records that it leads (256KiB) with "
                "those of the others, and the snapshots and rows of 64 records with these, round "

@@ -173,6 +173,19 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has lost {{ $value | humanize }} leads in 15 minutes"
           action: "Nobody restarts nodes? Then a disk or a processor stands still for longer than cluster.election."
+      - alert: UsherElections
+        expr: sum by (job) (increase(usher_shard_elections_total[1h])) > 3 * max by (job) (usher_shards)
+        labels: {severity: ticket}
+        annotations:
+          summary: "Shards have elected {{ $value | humanize }} leaders in an hour, and sold nothing meanwhile"
+          action: "Nodes crash, or lose each other: their logs say which."
+      - alert: UsherUnbalanced
+        expr: usher_shards_led_for_others > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} leads {{ $value }} shards that another node should"
+          action: "That one lags or does not take them: `usher cluster status`. If this one is drained, no member is there."
       - alert: UsherClockWrong
         expr: abs(usher_clock_ahead_seconds) > 5
         for: 10m

@@ -107,6 +107,19 @@ bool is_removed(const Membership& membership) {
 // Left by a node that has ended because a read failed.
 fs::path mark_of_damage(const fs::path& data) { return data / "damaged"; }
 
+// Left by one that has heard of more of its store than it has.
+fs::path mark_of_old_copy(const fs::path& data) { return data / "old-copy"; }
+
+tl::expected<void, std::string> check_is_no_old_copy(const fs::path& data) {
+  const fs::path mark = mark_of_old_copy(data);
+  if (std::error_code ignored; !fs::exists(mark, ignored)) return {};
+  return tl::unexpected(
+      "this data directory is an old copy, as an earlier start has heard: go on as for a lost "
+      "disk (docs/cluster.md). If the right one was put back over it, or this is the best that is "
+      "left of all nodes, remove " +
+      mark.string());
+}
+
 // Else it would lead again, fail again and end again, as often as it is started.
 tl::expected<void, std::string> check_is_mended(const fs::path& data, const Store& store) {
   const fs::path mark = mark_of_damage(data);
@@ -284,8 +297,9 @@ std::optional<std::string> why_not_alone(const fs::path& data) {
 tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
     caf::actor_system& system, const ClusterOptions& cluster, const fs::path& data,
     const Journal& journal, std::vector<Agreement> agreements) {
-  if (auto mended = check_is_mended(data, journal.store()); !mended)
-    return tl::unexpected(std::move(mended.error()));
+  auto usable =
+      check_is_no_old_copy(data).and_then([&] { return check_is_mended(data, journal.store()); });
+  if (!usable) return tl::unexpected(std::move(usable.error()));
   std::unique_ptr<ClusterPart> part{new ClusterPart};
   auto core = make_core(cluster);  // before an operator adds a node that can't take part
   if (!core) return tl::unexpected(core.error());
@@ -374,11 +388,19 @@ bool ClusterPart::has(const tl::expected<void, std::string>& kept) {
 
 void ClusterPart::keep_past() {
   std::optional<StorePast> newer;
+  std::string objection;
   {
     const std::lock_guard lock{mutex_};
     newer.swap(newer_past_);
+    objection.swap(objection_);
   }
   if (newer) (void)has(write_past(data_, *newer));
+  if (!objection.empty()) (void)has(replace_file(mark_of_old_copy(data_), objection + '\n'));
+}
+
+void ClusterPart::close() {
+  links_->close();
+  keep_past();
 }
 
 bool ClusterPart::begin_start(const Runtime& runtime) {
@@ -394,6 +416,10 @@ bool ClusterPart::begin_start(const Runtime& runtime) {
   stores.keep_past = [this](const StorePast& newer) {
     const std::lock_guard lock{mutex_};
     newer_past_ = newer;
+  };
+  stores.condemn = [this](const std::string& why) {
+    const std::lock_guard lock{mutex_};
+    objection_ = why;
   };
   stores.show = [this](const Witnesses& witnesses) {
     const std::lock_guard lock{mutex_};

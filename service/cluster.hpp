@@ -137,7 +137,7 @@ class ClusterPart {
   [[nodiscard]] tl::expected<std::string, std::string> force(const Runtime& runtime,
                                                              bool accepts_loss);
   // Behind the stop of the node: the others hear at once that it is gone.
-  void close() { links_->close(); }
+  void close();
 
  private:
   ClusterPart() = default;
@@ -173,6 +173,7 @@ class ClusterPart {
   std::vector<NodeFigures> shown_;       // by number - 1
   std::vector<std::uint32_t> starts_;    // likewise: how many each node's store has seen
   std::optional<StorePast> newer_past_;  // not on the disk yet
+  std::string objection_;                // likewise: why this store is an old copy
   ProcessorUse processor_use_{1};        // read by the replicator alone
   std::optional<Comparison> comparison_;
   std::atomic<std::uint32_t> history_{0};

@@ -109,8 +109,13 @@ tl::expected<std::string, std::string> ClusterPart::force(const Runtime& runtime
                           "the same tickets. If they are gone for good, accept the loss: "
                           "--accept-loss");
   const Membership alone{name_, self_, forced(links_->standing(), self_, new_store_id)};
-  if (auto kept = write_membership(data_, alone, Belonging::forced); !kept)
-    return tl::unexpected(std::move(kept.error()));
+  if (auto kept = write_membership(data_, alone, Belonging::forced); !kept) {
+    // It may be there all the same, and the next start would obey it, whenever that is.
+    const auto note = membership_file(data_, Belonging::forced);
+    (void)remove_file(note);
+    if (std::error_code unknown; !std::filesystem::exists(note, unknown) && !unknown)
+      return tl::unexpected(std::move(kept.error()));
+  }
   log::warn("an operator forces this node to go on without the others", {{"loss", loss}});
   is_forced_ = true;
   return loss;

@@ -54,8 +54,6 @@ std::optional<ShardPlaces> unpacked(std::string_view bytes) {
   return places;
 }
 
-tl::unexpected<Refusal> unreadable() { return failed_with(Failure::unavailable); }
-
 }  // namespace
 
 std::string name_of(std::uint32_t history, const ShardPlaces& places) {
@@ -100,7 +98,7 @@ void FeedNames::places_at(FeedSeq seq, std::string client,
             [this, seq]() -> Answered<std::optional<ShardPlaces>> {
               if (seq > door_.runtime().journal.feed_end()) return std::optional<ShardPlaces>{};
               auto places = places_.at({&seq, 1});
-              if (!places) return unreadable();
+              if (!places) return failed_with(Failure::unavailable);
               return std::optional<ShardPlaces>{std::move(places->front())};
             });
 }
@@ -111,7 +109,7 @@ void FeedNames::last_within(ShardPlaces seen, std::string client,
             [this, seen = std::move(seen)]() -> Answered<std::optional<FeedSeq>> {
               if (!places_.has(seen)) return std::optional<FeedSeq>{};
               const auto last = places_.last_within(seen);
-              if (!last) return unreadable();
+              if (!last) return failed_with(Failure::unavailable);
               return last;
             });
 }
@@ -122,7 +120,7 @@ void FeedNames::unread(ShardPlaces seen, std::size_t limit, std::string client,
             [this, seen = std::move(seen), limit]() -> Answered<std::optional<Unread>> {
               if (!places_.has(seen)) return std::optional<Unread>{};
               auto next = places_.unread(seen, limit);
-              if (!next) return unreadable();
+              if (!next) return failed_with(Failure::unavailable);
               return next;
             });
 }

@@ -4,6 +4,7 @@
 #include "actors/links/past_file.hpp"
 #include "actors/links/shard_members.hpp"
 #include "actors/links/small_file.hpp"
+#include "actors/runtime/codec/forms.hpp"
 #include "base/log/log.hpp"
 
 namespace usher {
@@ -32,6 +33,7 @@ tl::expected<void, std::string> finish_forcing(const std::filesystem::path& data
   if (!store) return tl::unexpected(store.error());
   log::warn("this node was forced: it begins a new cluster with what it has, and a new history",
             {{"node", (*forced)->node}});
+  cluster_version = (*forced)->standing.version;  // older programs may join it
   // The note goes last, and before anything is said in the new cluster: all else may be done twice.
   return begin(**store)
       .and_then([&] { return be_only_member(**store, **forced); })

@@ -70,6 +70,8 @@ struct Signals::State {
   bool reload = false;
   std::optional<Steady::time_point> stop_until;
   int status = 0;
+  std::function<bool()> is_over;
+  int status_if_over = 0;
 
   Milliseconds left() const {  // under the mutex
     if (!stop_until) return stop_time_max;
@@ -99,6 +101,9 @@ struct Signals::State {
       } else if (signal == SIGHUP) {
         reload = true;
         happened.notify_all();
+      } else if (!stop_until && is_over && is_over()) {
+        status = status_if_over;
+        begin_stop();
       }
       if (stop_until && left() == Milliseconds{0}) {
         const int end_with = status;
@@ -139,6 +144,12 @@ void Signals::begin_stop(int status) {
   const std::lock_guard lock{state_->mutex};
   state_->status = status;
   state_->begin_stop();
+}
+
+void Signals::stop_when(std::function<bool()> is_over, int status) {
+  const std::lock_guard lock{state_->mutex};
+  state_->is_over = std::move(is_over);
+  state_->status_if_over = status;
 }
 
 std::int64_t Signals::left_ms() const {

@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 
 namespace usher {
@@ -25,6 +26,9 @@ class Signals {
   // The node ends by itself, or because it was asked to: the time runs (if it does not yet), and
   // whoever is over it ends with this status.
   void begin_stop(int status);
+  // From now on `is_over` is asked ten times a second, by a thread that waits for no disk; true is
+  // as begin_stop(status). It must not block. Empty: nobody is, once this has returned.
+  void stop_when(std::function<bool()> is_over, int status);
   [[nodiscard]] std::int64_t left_ms() const;  // of the time; all of it before a stop
 
  private:

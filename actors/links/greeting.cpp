@@ -187,8 +187,10 @@ std::string encode(const Greeting& greeting) {
   out.u64(greeting.start).u64(greeting.session).boolean(greeting.is_knock);
   write(out, greeting.agreements);
   write(out, greeting.standing);
-  out.text(greeting.address);
-  write_places(out, greeting.standing);
+  if (greeting.version >= link_version_of_changes) {
+    out.text(greeting.address);
+    write_places(out, greeting.standing);
+  }
   if (greeting.version >= link_version_of_versions) out.u16(greeting.standing.version);
   if (greeting.version >= link_version_of_ballots) out.u32(greeting.standing.ballot);
   if (greeting.version >= link_version_of_settings) write(out, greeting.settings);

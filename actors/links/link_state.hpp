@@ -43,11 +43,13 @@ struct LinkState {
   std::atomic<bool> is_woken{false};         // the switchboard knows that something waits
   std::atomic<bool> is_founded{false};
   std::atomic<bool> has_failed{false};
+  std::atomic<bool> has_begun{false};  // the switchboard, and what stands here is what it knows
   std::atomic<bool> has_ended{false};  // the switchboard, in whatever way
   std::atomic<bool> is_removed{false};
   std::atomic<bool> is_missed{false};  // by a cluster that exists, so it helps to found none
   std::atomic<std::uint64_t> strangers{0};
-  std::atomic<std::uint64_t> cuts{0};  // sessions behind whose end no majority was left
+  std::atomic<std::uint64_t> cuts{0};   // sessions behind whose end no majority was left
+  std::atomic<bool> is_cut_off{false};  // since the last of them
   std::mutex mutex;
   Standing standing;  // of this node; this and the next guarded by `mutex`
   std::vector<std::string> addresses, newcomers;  // by number - 1; of who knocks and is no node yet

@@ -8,6 +8,7 @@
 #include <caf/send.hpp>
 #include <chrono>
 #include <future>
+#include <thread>
 #include <utility>
 
 #include "actors/links/addresses.hpp"
@@ -35,6 +36,8 @@ tl::expected<std::unique_ptr<Links>, std::string> Links::open(caf::actor_system&
   if (!socket) return tl::unexpected(socket.error());
   auto state = std::make_shared<LinkState>(options.self, options.send);
   auto switchboard = spawn_switchboard(system, state, std::move(options), *socket);
+  while (!state->has_begun && !state->has_ended)
+    std::this_thread::sleep_for(std::chrono::milliseconds{1});
   return std::unique_ptr<Links>{new Links(std::move(state), std::move(switchboard))};
 }
 
@@ -123,6 +126,8 @@ std::optional<std::string> Links::not_joined_because() const {
 std::vector<bool> Links::are_connected() const { return state_->are_connected(); }
 
 std::uint64_t Links::cuts() const { return state_->cuts.load(); }
+
+bool Links::is_cut_off() const { return state_->is_cut_off.load(); }
 
 LinkFigures Links::figures() const {
   constexpr double us_per_second = 1e6;

@@ -134,6 +134,7 @@ class Links final : public Peers {
   // Grows whenever this node loses its majority, for however short a time: it may have missed
   // something since it was another number.
   [[nodiscard]] std::uint64_t cuts() const;
+  [[nodiscard]] bool is_cut_off() const override;
   [[nodiscard]] LinkFigures figures() const;
 
   // Ends all sessions. Nobody may send any more when it is called, and nobody is called any more

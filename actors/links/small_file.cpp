@@ -67,9 +67,13 @@ tl::expected<std::optional<std::string>, std::string> read_small_file(const fs::
 tl::expected<void, std::string> replace_file(const fs::path& path, const std::string& bytes) {
   fs::path next = path;
   next += ".new";
-  if (!write_and_sync(next, bytes)) return failure(next);
-  if (::rename(next.c_str(), path.c_str()) != 0 || !sync_folder(path.parent_path()))
-    return failure(path);
+  const bool is_written = write_and_sync(next, bytes);
+  if (!is_written || ::rename(next.c_str(), path.c_str()) != 0) {
+    auto why = failure(is_written ? path : next);
+    ::unlink(next.c_str());  // a directory with nothing else in it would be taken for a stranger's
+    return why;
+  }
+  if (!sync_folder(path.parent_path())) return failure(path);
   return {};
 }
 

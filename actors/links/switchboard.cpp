@@ -53,6 +53,7 @@ void Switchboard::begin(int socket) {
   if (would_found_from_nothing())  // nodes that came later may be looking for this one
     founds_from_ms_ = now_ms() + options_.pause_ms_max + options_.dial_ms_max;
   advance();
+  state_->has_begun = true;
   beat_due_ms_ = now_ms();
   beat();
 }
@@ -170,7 +171,10 @@ void Switchboard::end(Connection& connection, const std::string& why, How how) {
   them.session = nullptr;
   them.is_listening = false;
   state_->of(node).has_session = false;
-  if (!is_majority(founding_.own(), state_->are_connected())) state_->cuts.fetch_add(1);
+  if (!is_majority(founding_.own(), state_->are_connected())) {
+    state_->cuts.fetch_add(1);
+    state_->is_cut_off = true;
+  }
   founding_.lose(node);
   if (options_.inform && !why.empty())
     options_.inform("session " + std::to_string(connection.number) + " with " + name_of(node) +

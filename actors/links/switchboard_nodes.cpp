@@ -73,8 +73,9 @@ std::optional<Standing> Switchboard::next_standing() const {
     return founds && now_ms() < founds_from_ms_ ? std::nullopt : next;
   }
   if (!founding_.is_founded()) return std::nullopt;
-  std::vector<std::uint16_t> spoken;
-  for (const Peer& them : peers_) spoken.push_back(them.session ? them.session->version : 0);
+  std::vector<std::uint16_t> spoken(nodes_max);
+  for (NodeNumber node = 1; node <= nodes_max; ++node)
+    if (is_heard(node)) spoken[node - 1u] = peers_[node - 1u].session->version;
   spoken[options_.self - 1u] = options_.version;
   const auto version = newly_spoken(founding_.own(), spoken);
   if (!version) return std::nullopt;
@@ -93,6 +94,7 @@ void Switchboard::advance() {
   if (options_.speak) options_.speak(founding_.own().version);
   look_at_nodes();
   state_->is_founded = founding_.is_founded();
+  if (is_majority(founding_.own(), state_->are_connected())) state_->is_cut_off = false;
   each_other([&](NodeNumber node, Peer& them) {
     if (!is_listening_ || !them.session || !them.is_listening || them.is_told ||
         !founding_.is_member(node))
@@ -183,9 +185,7 @@ NodesSeen Switchboard::nodes_seen() const {
   for (NodeNumber node = 1; node <= nodes_max; ++node) {
     const Peer& them = peers_[node - 1u];
     const bool knocks = now_ms() - them.newcomer_ms <= newcomer_ms_max;
-    // Who has not told in this session what it knows may know of a later word than this node.
-    const bool is_heard = them.session && founding_.is_member(node);
-    seen.are_connected.push_back(node == options_.self || is_heard);
+    seen.are_connected.push_back(node == options_.self || is_heard(node));
     seen.returning.push_back(knocks ? them.newcomer : 0);
   }
   for (const auto& [at, newcomer] : newcomers_) seen.newcomers[at] = newcomer.store;

@@ -115,6 +115,10 @@ class Switchboard {
   [[nodiscard]] std::optional<Standing> next_standing() const;
   [[nodiscard]] bool keep(const Standing& standing);
   void look_at_nodes();
+  // Who has not told in this session what it knows may know of a later word than this node.
+  [[nodiscard]] bool is_heard(NodeNumber node) const {
+    return peers_[node - 1u].session && founding_.is_member(node);
+  }
   [[nodiscard]] const std::string& address_of(NodeNumber node) const {
     return addresses_[node - 1u];
   }

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -75,6 +76,14 @@ struct Delivery {
     std::vector<std::size_t> refused;  // of the leases that were named: those that have ended
     std::vector<Attempt> attempts;     // the newest last
   };
+
+  // For an answer that its member never got; nullopt: it gave him nothing.
+  static std::optional<Command> taking_back(const State& answer) {
+    if (answer.leases.empty() || !answer.attempts.empty()) return std::nullopt;
+    TakeBack back;
+    for (const Lease& lease : answer.leases) back.leases.push_back(lease.id);
+    return back;
+  }
 };
 
 }  // namespace usher

@@ -21,7 +21,7 @@ void Hosted<Ticket>::derive_births(const TicketId& id, Version before, const Tic
                                    Derived& out) {
   const auto* reserved = std::get_if<Ticket::Reserved>(&event);
   if (!reserved) return;
-  const Order::Event placed = placed_by(id, *reserved, before);
+  const Order::Event placed = as_written<Order>(placed_by(id, *reserved, before));
   const Order::State order = Order::evolve(nullptr, placed);
   out.births.push_back({stream_of(reserved->order), 0, {encode(placed)}, encode_state(order)});
   derive_state<Order>(reserved->order, nullptr, order, out);

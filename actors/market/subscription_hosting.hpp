@@ -24,6 +24,7 @@ struct Hosted<Delivery> {
   using Wait = NothingMore;
   // Who asks twice has twice as many events, or hears that his lease has ended.
   static bool is_repeatable(const Delivery::Command&) { return false; }
+  static auto taking_back(const Delivery::State& answer) { return Delivery::taking_back(answer); }
 };
 
 template <>

@@ -153,15 +153,14 @@ class AggregateHost {
   void when_recovered(Request request, Then then) {
     if (!must_recover()) return then(std::move(request));
     const auto held = std::make_shared<Request>(std::move(request));
-    const AskOptions options = options_of(*held);
     recover(
-        options.is_duty ? runtime().duty : runtime().readers,
-        options.is_duty ? std::numeric_limits<TimeMs>::max() : options.deadline,
+        is_duty(*held) ? runtime().duty : runtime().readers,
+        is_duty(*held) ? std::numeric_limits<TimeMs>::max() : deadline_of(*held),
         [held, then] { then(std::move(*held)); },
         [this, held](Failure failure) { turn_away(held->done, failure); });
   }
-  static AskOptions options_of(const Ask<A>& ask) { return ask.options; }
-  static AskOptions options_of(const Get<A>& get) { return {get.deadline, {}}; }
+  static bool is_duty(const Ask<A>& ask) { return ask.options.is_duty; }
+  static bool is_duty(const Get<A>&) { return false; }
 
   // What is durable here may be old when another node leads the shard, and nobody here knows. And
   // one that is born elsewhere may have been shown by a node that has applied its birth sooner.
@@ -305,8 +304,9 @@ class AggregateHost {
     if (ask.options.if_version && *ask.options.if_version != version)
       return tl::unexpected(Refusal{rejections::stale_version, version, {}});
     for (auto& event : decided->events) {
-      batch.state = std::make_shared<const State>(A::evolve(batch.state.get(), event));
-      batch.events.push_back(std::move(event));
+      batch.events.push_back(as_written<A>(std::move(event)));
+      batch.state =
+          std::make_shared<const State>(A::evolve(batch.state.get(), batch.events.back()));
     }
     for (auto& effect : decided->effects) batch.effects.emplace_back(std::move(effect), ask.trace);
     INVARIANT(batch.state != nullptr);

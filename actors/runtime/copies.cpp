@@ -46,10 +46,19 @@ void Copies::hear(NodeNumber from, const CopyOffer& offer, const keys::ShardTail
   coming.leader = from;
   coming.message = offer.message;
   coming.end = offer.end;
-  coming.from = applied;
+  coming.from = begin_of(offer, applied);
   coming.heard = ticks_;
   coming_.insert_or_assign(offer.shard, std::move(coming));
   begin_queued();
+}
+
+// Parts are committed records, whoever has given them. Else a large shard would never come over a
+// link that fails now and then.
+keys::ShardTail Copies::begin_of(const CopyOffer& offer, const keys::ShardTail& applied) const {
+  const auto parts = parts_end_.find(offer.shard);
+  const bool are_of_use = parts != parts_end_.end() && parts->second.index == applied.index &&
+                          parts->second.next < offer.end.next;
+  return are_of_use ? parts->second : applied;
 }
 
 void Copies::begin_queued() {
@@ -130,7 +139,7 @@ void Copies::wrote_part(ShardNumber shard, std::uint64_t number, bool is_of_use)
   if (found == coming_.end() || found->second.number != number) return;
   if (!is_of_use) return give_up(found);
   Coming& coming = found->second;
-  coming.from = end_of_part(coming.from, *coming.records);
+  coming.from = parts_end_[shard] = end_of_part(coming.from, *coming.records);
   coming.records = std::make_shared<std::vector<std::string>>();
   coming.bytes = 0;
   coming.stage = Coming::Stage::asking;
@@ -140,6 +149,7 @@ void Copies::wrote_part(ShardNumber shard, std::uint64_t number, bool is_of_use)
 
 void Copies::give_up(std::map<ShardNumber, Coming>::iterator coming) {
   refuse(coming->second.leader, coming->first);
+  parts_end_.erase(coming->first);
   coming_.erase(coming);
   begin_queued();
 }
@@ -154,6 +164,7 @@ std::vector<ShardNumber> Copies::whole() const {
 Copies::Whole Copies::take(ShardNumber shard) {
   auto taken = coming_.extract(shard);
   Coming& coming = taken.mapped();
+  parts_end_.erase(shard);
   begin_queued();
   return {std::move(coming.message), coming.end, coming.from, std::move(coming.records),
           std::move(coming.derived)};

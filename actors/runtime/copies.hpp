@@ -131,6 +131,8 @@ class Copies {
     std::uint64_t heard = 0;  // tick
   };
 
+  [[nodiscard]] keys::ShardTail begin_of(const CopyOffer& offer,
+                                         const keys::ShardTail& applied) const;
   void ask(ShardNumber shard, Coming& coming);
   void go_on(ShardNumber shard, Coming& coming);
   void begin_queued();
@@ -138,6 +140,7 @@ class Copies {
 
   const CopyOptions options_;
   std::map<ShardNumber, Coming> coming_;
+  std::map<ShardNumber, keys::ShardTail> parts_end_;  // also of a copy whose leader fell silent
   std::map<std::pair<ShardNumber, NodeNumber>, Offered> offered_;
   std::vector<std::pair<ShardNumber, NodeNumber>> failed_;
   std::uint64_t numbers_ = 0;

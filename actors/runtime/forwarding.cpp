@@ -73,6 +73,7 @@ Forwarding::Forwarding(const Runtime& runtime, caf::actor_system& system, AskHer
       asked_by_(nodes_max + std::size_t{1}),
       waits_by_(nodes_max + std::size_t{1}),
       versions_(nodes_max + std::size_t{1}),
+      sessions_ended_(nodes_max + std::size_t{1}),
       next_number_(static_cast<std::uint64_t>(runtime.clock.now_us())),
       out_at_(nodes_max + std::size_t{1}),
       waits_at_(nodes_max + std::size_t{1}) {}
@@ -196,10 +197,13 @@ void Forwarding::send(ErrandPtr errand, NodeNumber to, DurationMs now) {
 
 void Forwarding::hold(ErrandPtr errand, DurationMs now) {
   Failure why = Failure::unavailable;
-  if (now - errand->since_ms_ < runtime_.options.leader_wait_ms) {
+  const RuntimeOptions& options = runtime_.options;
+  const DurationMs wait_ms =
+      runtime_.cluster.peers->is_cut_off() ? options.cut_off_wait_ms : options.leader_wait_ms;
+  if (now - errand->since_ms_ < wait_ms) {
     errand->pause_ms_ = std::clamp(2 * errand->pause_ms_, pause_ms_min, pause_ms_max);
     const std::lock_guard lock{mutex_};
-    if (held_.size() >= runtime_.options.asks_in_flight_max) {
+    if (held_.size() >= options.asks_in_flight_max) {
       why = Failure::overloaded;
     } else if (is_holding_) {
       const DurationMs until = now + errand->pause_ms_;
@@ -251,14 +255,17 @@ Forwarding::ErrandPtr Forwarding::take(std::uint64_t number, NodeNumber from) {
 // ---- of the links
 
 void Forwarding::on_ask(NodeNumber from, const std::string& bytes) {
-  if (is_closed_) return;
   const std::uint64_t number = number_of_ask(bytes);
   if (from >= asked_by_.size() || number == 0) return note("an ask that is none");
-  const auto answer = [this, from, number](Answered<Told> told) {
-    if (is_closed_.load(std::memory_order_acquire)) return;
-    // Whoever waits for one that no link takes asks again, or hears that nobody knows.
+  // Whoever waits for one that no link takes asks again, or hears that nobody knows.
+  const auto send_back = [this, from, number](Answered<Told> told) {
     static_cast<void>(runtime_.cluster.peers->send(from, FrameKind::answer,
                                                    encode(AnswerFrame{number, std::move(told)})));
+  };
+  if (is_closed_)
+    return send_back(refused(Failure::unavailable));  // the links are there: they call
+  const auto answer = [this, send_back](Answered<Told> told) {
+    if (!is_closed_.load(std::memory_order_acquire)) send_back(std::move(told));
   };
   const auto frame = parse_ask(bytes);
   if (!frame) {
@@ -273,13 +280,14 @@ void Forwarding::on_ask(NodeNumber from, const std::string& bytes) {
   runtime_.gauges.asks_of_peers.fetch_add(1, std::memory_order_relaxed);
   const Tracing tracing{frame->trace};
   const Callback<Told> then = [answer, &waiting](Answered<Told> told) {
-    waiting.fetch_sub(1, std::memory_order_relaxed);
     answer(std::move(told));
+    waiting.fetch_sub(1, std::memory_order_release);
   };
   // Where actors vanish, one may have decided it: another node would act upon "not done".
   auto done = exactly_once<Told>(runtime_, then, Failure::unknown);
   if (frame->what == AskFrame::What::ask || frame->what == AskFrame::What::get) {
-    if (ask_here_) return ask_here_(runtime_, *frame, std::move(done));
+    if (ask_here_)
+      return ask_here_(runtime_, *frame, Asker{sessions_ended_[from]}, std::move(done));
     return done(refused(Failure::unavailable));
   }
   if (frame->what == AskFrame::What::question) {
@@ -316,6 +324,7 @@ void Forwarding::on_answer(NodeNumber from, const std::string& bytes) {
 void Forwarding::on_session(NodeNumber node, std::uint16_t version) {
   versions_[node] = version;
   if (version != 0) return;
+  ++sessions_ended_[node];
   std::vector<ErrandPtr> lost;
   {
     const std::lock_guard lock{mutex_};
@@ -406,6 +415,9 @@ void Forwarding::retire() {
 }
 
 bool Forwarding::is_idle() const {
+  const auto is_none = [](const auto& asks) { return asks.load() == 0; };
+  if (!std::ranges::all_of(asked_by_, is_none) || !std::ranges::all_of(waits_by_, is_none))
+    return false;
   const std::lock_guard lock{mutex_};
   return out_.empty();
 }
@@ -449,7 +461,7 @@ caf::behavior forwarding_actor(caf::stateful_actor<Farewells>* self, const Runti
   };
   return {
       [=, &forwarding](Tick) {
-        const bool goes_on = forwarding.tick();
+        const bool goes_on = forwarding.tick() || self->state.stopped.pending();
         if (!end_if_done() && goes_on) self->delayed_send(self, forwarding_tick, Tick{});
       },
       [=, &forwarding](Stop) -> caf::result<Stopped> {
@@ -457,7 +469,7 @@ caf::behavior forwarding_actor(caf::stateful_actor<Farewells>* self, const Runti
         self->state.until_ms = steady_ms(*self) + farewell_ms;
         auto stopped = self->make_response_promise<Stopped>();
         self->state.stopped = stopped;
-        end_if_done();
+        if (!end_if_done()) self->send(self, Tick{});
         return stopped;
       },
   };

@@ -72,10 +72,22 @@ class Errand : public std::enable_shared_from_this<Errand> {
   bool may_be_done_ = false;  // by an earlier try
 };
 
+// The session in which another node has asked. It waits for no answer once that has ended.
+class Asker {
+ public:
+  explicit Asker(const std::atomic<std::uint64_t>& sessions)
+      : sessions_(&sessions), own_(sessions) {}
+  [[nodiscard]] bool is_gone() const { return *sessions_ != own_; }
+
+ private:
+  const std::atomic<std::uint64_t>* sessions_;  // how many with that node have ended
+  std::uint64_t own_;
+};
+
 class Forwarding {
  public:
   // Asks an aggregate that is led here for another node: ask_here<App>.
-  using AskHere = void (*)(const Runtime&, const AskFrame&, Callback<Told>);
+  using AskHere = void (*)(const Runtime&, const AskFrame&, Asker, Callback<Told>);
   // Answers a question of another node's door, or of its own.
   using OnQuestion = std::function<void(std::string question, TimeMs deadline, Callback<Told>)>;
   // Hears what another node's application has told all (tell_others). Must not block.
@@ -119,7 +131,7 @@ class Forwarding {
   void begin();  // before the node has started nothing is held, as nobody would look at it
   [[nodiscard]] bool tick();           // false: there is nothing to look after
   void retire();                       // from now on nothing is held
-  [[nodiscard]] bool is_idle() const;  // nothing is under way at other nodes
+  [[nodiscard]] bool is_idle() const;  // nothing is under way at other nodes, or for them
   void close();                        // everything is answered, and nothing leaves any more
   [[nodiscard]] DurationMs steady_ms() const;
 
@@ -157,6 +169,7 @@ class Forwarding {
   // By node: what it waits for here; and of that, what waits itself.
   std::vector<std::atomic<std::size_t>> asked_by_, waits_by_;
   std::vector<std::atomic<std::uint16_t>> versions_;  // by node: what it speaks; 0: it is not there
+  std::vector<std::atomic<std::uint64_t>> sessions_ended_;  // by node
   std::atomic<bool> is_closed_{false};
   caf::actor ticker_;
   std::atomic<bool> is_ticking_{false};
@@ -170,7 +183,7 @@ class Forwarding {
   std::vector<Held> held_;
 };
 
-// Ends with Stop when what is out has come back, or soon.
+// Ends with Stop when what is out has come back and others are answered, or soon.
 caf::actor spawn_forwarding_actor(caf::actor_system& system, const Runtime& runtime);
 
 // An ask of another node leaves a line in the log here, when it is answered. `what` has static
@@ -203,15 +216,6 @@ Answered<Seen<A>> seen_in(Answered<Told> told) {
 // ---- asks that travel
 
 namespace detail {
-
-template <class A>
-TimeMs deadline_of(const Ask<A>& ask) {
-  return ask.options.deadline;
-}
-template <class A>
-TimeMs deadline_of(const Get<A>& get) {
-  return get.deadline;
-}
 
 template <class A>
 Errand::Manner manner_of(const Ask<A>& ask) {
@@ -298,15 +302,29 @@ constexpr std::string_view name_of_type() {
   return name.substr(name.find_last_of(": ") + 1);
 }
 
+template <class A>
+void take_back(const Runtime& runtime, const typename A::Key& key,
+               const typename A::State& unheard) {
+  auto command = Hosted<A>::taking_back(unheard);
+  if (!command) return;
+  const TimeMs deadline = runtime.clock.now_ms() + runtime.options.stalled_append_ms;
+  caf::anon_send(
+      runtime.shard_actor(slot_of(key)),
+      Ask<A>{key, *std::move(command), {deadline, {}}, {}, [](const Answered<Seen<A>>&) {}});
+}
+
 // False: it is not led here, or not understood.
 template <class A>
-bool ask_aggregate(const Runtime& runtime, const AskFrame& frame, const Callback<Told>& done) {
+bool ask_aggregate(const Runtime& runtime, const AskFrame& frame, Asker asker,
+                   const Callback<Told>& done) {
   const auto key = key_of<A>(frame.to);
   if (!key) return false;
   const ShardNumber shard = runtime.shards.shard_of(slot_of(*key));
   if (runtime.leaders[shard].load(std::memory_order_acquire) != runtime.cluster.self) return false;
   const TimeMs deadline = runtime.clock.now_ms() + frame.left_ms;
-  auto answered = [done = noted(name_of_type<A>(), shard, done)](const Answered<Seen<A>>& answer) {
+  auto answered = [&runtime, key = *key, asker,
+                   done = noted(name_of_type<A>(), shard, done)](const Answered<Seen<A>>& answer) {
+    if (answer && asker.is_gone()) take_back<A>(runtime, key, *answer->state);
     done(told<A>(answer));
   };
   if (frame.what == AskFrame::What::get) {
@@ -331,11 +349,11 @@ bool ask_aggregate(const Runtime& runtime, const AskFrame& frame, const Callback
 // For RuntimeNode: what another node's door asks of an aggregate here. What is not led here, or not
 // understood, is certainly not done.
 template <class App>
-void ask_here(const Runtime& runtime, const AskFrame& frame, Callback<Told> done) {
+void ask_here(const Runtime& runtime, const AskFrame& frame, Asker asker, Callback<Told> done) {
   bool is_asked = false;
   with_aggregate_of(typename AllResidents<App>::List{}, frame.to,
                     [&]<class A>(std::type_identity<A>) {
-                      is_asked = detail::ask_aggregate<A>(runtime, frame, done);
+                      is_asked = detail::ask_aggregate<A>(runtime, frame, asker, done);
                     });
   if (!is_asked) done(failed_with(Failure::unavailable));
 }
@@ -347,7 +365,7 @@ void send_to_leader(const Runtime& runtime, Message<A> message) {
     const auto& shard = runtime.shard_actor(slot_of(message.key));
     return caf::anon_send(shard, std::move(message));
   }
-  const TimeMs deadline = detail::deadline_of(message);
+  const TimeMs deadline = deadline_of(message);
   runtime.forwarding->forward(
       std::make_shared<detail::ErrandOf<A, Message<A>>>(runtime, std::move(message)), deadline);
 }

@@ -92,7 +92,21 @@ NodeNumber Homes::of(ShardNumber shard) const {
     if (std::binary_search(nodes_.begin(), nodes_.end(), node) && can_lead(node)) return node;
   }
   if (!are_spread_ && !wanted_.are_spread) return first_;
-  return keeps_shares_ ? shares_[shard] : nodes_[shard % nodes_.size()];
+  if (!keeps_shares_) return nodes_[shard % nodes_.size()];
+  const NodeNumber owner = shares_[shard];
+  return can_lead(owner) ? owner : stand_in_for(owner, shard);
+}
+
+// The others share its shards. Each shard tries them in an order of its own, which does not depend
+// on who can lead: so nodes that see that differently pass a lead on, and never back.
+NodeNumber Homes::stand_in_for(NodeNumber owner, ShardNumber shard) const {
+  std::vector<NodeNumber> others = nodes_;
+  std::erase(others, owner);
+  const auto turn =
+      static_cast<std::size_t>(std::count(shares_.begin(), shares_.begin() + shard, owner));
+  for (std::size_t i = 0; i < others.size(); ++i)
+    if (const NodeNumber node = others[(turn + i) % others.size()]; can_lead(node)) return node;
+  return owner;
 }
 
 bool Homes::can_lead(NodeNumber node) const {

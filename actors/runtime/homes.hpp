@@ -4,7 +4,7 @@
 // less to go, and the logs of all shards travel and are synced together: three nodes need a quarter
 // less time for a reservation than where each leads its share (docs/decisions/0032). When that node
 // is busy, each leads its share. An operator may want that at all times, or a shard at a certain
-// node.
+// node. Who is away or unfit leads nothing, as long as another one can.
 //
 // The first node that is there and fit decides, and tells the others each second. If each decided
 // for itself, two of them could send a lead to and fro. Nothing that counts hangs on it: until all
@@ -73,6 +73,7 @@ class Homes {
   };
 
   [[nodiscard]] bool can_lead(NodeNumber node) const;
+  [[nodiscard]] NodeNumber stand_in_for(NodeNumber owner, ShardNumber shard) const;
   [[nodiscard]] unsigned busy_together() const;
   void choose_first();
   void decide();

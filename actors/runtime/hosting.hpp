@@ -90,6 +90,11 @@ struct HostedPlainly {
   // Whether a command may be given again, however late, when nobody knows what became of it: what
   // was done by it is not done twice, and the answer is as true as the first one was.
   static bool is_repeatable(const typename A::Command&) { return false; }
+
+  // What to do when the node that has asked is gone, and nobody will hear that answer.
+  static std::optional<typename A::Command> taking_back(const State& /*answer*/) {
+    return std::nullopt;
+  }
 };
 
 template <class A>

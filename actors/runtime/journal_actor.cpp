@@ -240,10 +240,12 @@ class JournalActor {
     if (!replicator().needs_ticks() || stopped_.pending()) return;
     if (has_failed()) return fail();  // whoever has noticed it
     self_->delayed_send(self_, core_tick, CoreTick{});
+    runtime_->gauges.core_ticks.fetch_add(1, std::memory_order_relaxed);
     News news;
     ask_replicator([&] {
-      const bool is_first = runtime_->cluster.peers && !std::exchange(is_open_, true);
-      news = is_first ? replicator().open() : replicator().tick();
+      const Peers* peers = runtime_->cluster.peers;
+      const bool is_first = peers && !std::exchange(is_open_, true);
+      news = is_first ? replicator().open() : replicator().tick(peers && peers->is_cut_off());
     });
     take(std::move(news), {});
     sync();
@@ -341,7 +343,7 @@ class JournalActor {
 
   // ---- what comes of them
 
-  // `committed` was so already. Since when the oldest proposal waits is the figure by which shards
+  // `committed` was so already. Since when the oldest append waits is the figure by which shards
   // know that the journal has stalled.
   void take(News news, std::vector<FeedRecord> committed) {
     for (auto& letter : news.letters)  // one that is lost is raft's business
@@ -368,13 +370,20 @@ class JournalActor {
     for (const auto& came : news.came) derive_copy(came);
 
     auto& gauges = runtime_->gauges;
-    gauges.commit_began_ms.store(
-        waiting_.empty() ? 0 : std::max<DurationMs>(waiting_.begin()->second.began_us / 1000, 1),
-        std::memory_order_relaxed);
+    gauges.commit_began_ms.store(waits_since_ms(), std::memory_order_relaxed);
     gauges.shards_led.store(static_cast<std::int64_t>(replicator().led()));
+    gauges.shards_led_for_others.store(replicator().led_for_others(), std::memory_order_relaxed);
+    gauges.elections.store(replicator().elections(), std::memory_order_relaxed);
     gauges.shards_deposed.fetch_add(news.deposed.size());
     gauges.replicated_log_bytes.store(static_cast<std::int64_t>(replicator().log_bytes()));
     publish(std::move(committed), std::move(news.feed));
+  }
+
+  // 0: nothing does. What is not proposed yet may wait for a sync of other leaders' entries.
+  [[nodiscard]] DurationMs waits_since_ms() const {
+    if (waiting_.empty() && appends_.empty()) return 0;
+    const auto since_us = waiting_.empty() ? appends_came_us_ : waiting_.begin()->second.began_us;
+    return std::max<DurationMs>(since_us / 1000, 1);
   }
 
   void resolve(const Replicator::Resolved& resolved) {
@@ -397,6 +406,7 @@ class JournalActor {
       for (auto& response : turn.responses)
         if (response.pending())
           answer(*runtime_, response, tl::unexpected(StorageError::unavailable));
+    if (!appends_.empty()) flush_soon();
     answer_if_handed_over();
   }
 
@@ -509,6 +519,7 @@ class JournalActor {
   caf::result<Stopped> stop() {
     stopped_ = self_->template make_response_promise<Stopped>();
     if (!appends_.empty() && !replicator().is_syncing()) commit();
+    if (!has_failed()) replicator().close();  // else its directory may be another one by now
     end(writer_, [this] {
       end(publisher_, [this] {
         stopped_.deliver(Stopped{});

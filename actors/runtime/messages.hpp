@@ -42,6 +42,15 @@ struct Get {
   Callback<Seen<A>> done;
 };
 
+template <class A>
+TimeMs deadline_of(const Ask<A>& ask) {
+  return ask.options.deadline;
+}
+template <class A>
+TimeMs deadline_of(const Get<A>& get) {
+  return get.deadline;
+}
+
 // A caller whose command was accepted and who waits for the state to become something. Host ->
 // shard, and to the host's successor, while the aggregate is not in memory.
 template <class A>

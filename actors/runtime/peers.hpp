@@ -36,6 +36,9 @@ class Peers {
   // there is no session or too much waits, and certainly never arrives. Any thread, also within a
   // call of the listener.
   [[nodiscard]] virtual bool send(NodeNumber to, FrameKind kind, std::string frame) = 0;
+  // This node has lost its sessions with most of the others, so nobody should wait long for them.
+  // Any thread.
+  [[nodiscard]] virtual bool is_cut_off() const { return false; }
 };
 
 // What links hand on; both are called by one thread at a time for each node, and must not block.

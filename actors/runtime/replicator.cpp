@@ -192,11 +192,11 @@ Replicator::Written Replicator::write(std::span<const Append> appends) {
   return {step.number, std::move(outcomes), std::move(step.news)};
 }
 
-Replicator::News Replicator::tick() {
+Replicator::News Replicator::tick(bool is_cut_off) {
   ++ticks_;
   untold_.clear();  // heartbeats follow
   operations_->tick_all();
-  rounds_.tick();
+  rounds_.tick(is_cut_off);
   copies_.tick();
   witnesses_.tick();
   const RedoNumber held_by = std::exchange(holding_up_, journal_.holding_up());
@@ -565,6 +565,7 @@ void Replicator::led_by(const LogPlace& entry, News& news) {
   if (!group.is_leader || group.leads || group.first != entry) return;
   group.leads = true;
   ++led_;
+  if (group.offered_in == 0 || entry.term != group.offered_in + 1) ++elections_;
   news.led.push_back(entry);
   rounds_.on_lead(entry.shard, entry.term);
   if (std::exchange(group.leader, options_.self) != options_.self)

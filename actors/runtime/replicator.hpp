@@ -91,6 +91,9 @@ struct NodeStores {
   std::function<std::uint8_t()> busy = {};
   std::function<WantedHomes()> homes = {};      // likewise. Empty: nobody wants anything
   std::function<std::uint16_t()> version = {};  // of the links, of all nodes. Empty: the newest
+  // Told why, when this store is found to be an old copy. It must not be started again: sooner or
+  // later nobody is there who knows, or its past has forgotten the start that they know of.
+  std::function<void(const std::string&)> condemn = {};
 };
 
 class Replicator {
@@ -156,7 +159,8 @@ class Replicator {
   // sync is under way.
   [[nodiscard]] Written write(std::span<const Append> appends);
   // Time passes, which all cores but that of a node alone must know of.
-  [[nodiscard]] News tick();
+  // `is_cut_off`: as Peers says.
+  [[nodiscard]] News tick(bool is_cut_off = false);
   [[nodiscard]] bool needs_ticks() const { return needs_ticks_; }
   [[nodiscard]] bool anything_waits() const { return waiting_ > 0 || led_ < open_; }
 
@@ -195,11 +199,17 @@ class Replicator {
   void copied(ShardNumber shard, std::uint64_t number, std::optional<Copies::Derived> derived);
   // From now on every lead is given to another node.
   void leave() { is_leaving_ = true; }
+  // The last call: what was seen of the others is to be kept as it is now.
+  void close();
   // Nobody else has a vote in its cluster, so its leads stay here.
   [[nodiscard]] bool is_last() const;
 
   [[nodiscard]] bool is_open() const { return open_ > 0; }
   [[nodiscard]] std::size_t led() const { return led_; }  // shards
+  // Of these: how many another node should lead, when that was looked at last.
+  [[nodiscard]] std::size_t led_for_others() const { return led_for_others_; }
+  // Leads that it has won, and that nobody had handed to it.
+  [[nodiscard]] std::uint64_t elections() const { return elections_; }
   // How far that node's store is known to be synced.
   [[nodiscard]] const StorePlace& seen(NodeNumber node) const {
     return witnesses_.seen(node).place;
@@ -269,6 +279,7 @@ class Replicator {
   void forget_held();
   void bring_in_copies();
   void look_after(News& news);
+  void keep_past();
   void tell_all(const ReplicaFrame& frame, News& news) const;
   void tell_applied(News& news);
   void trim_logs();
@@ -301,6 +312,8 @@ class Replicator {
   std::size_t waiting_ = 0;  // appends
   std::size_t open_ = 0;     // groups
   std::size_t led_ = 0;      // likewise
+  std::size_t led_for_others_ = 0;
+  std::uint64_t elections_ = 0;
   std::uint64_t ticks_ = 0;
 
   std::unique_ptr<Record> next_;       // to be made durable when no sync is under way

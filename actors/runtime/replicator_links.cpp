@@ -207,6 +207,7 @@ void Replicator::hear_messages(NodeNumber from, const CoreMessages& frame) {
     const auto entries = entries_of(one, message, stores_.cluster);
     if (!entries) continue;
     Group& group = groups_[one.shard];
+    if (message.type == consensus::MessageType::timeout_now) group.offered_in = message.term;
     if (!entries->empty()) holding_.push_back(one.shard);
     for (std::size_t i = 0; i < entries->size(); ++i)
       group.held[{(*entries)[i].index, (*entries)[i].term}] =
@@ -240,7 +241,7 @@ void Replicator::forget_held() {
 }
 
 void Replicator::lose(NodeNumber node) {
-  witnesses_.lose(node);
+  witnesses_.hurry();  // it may have ended, and be an old copy when this node has started anew
   are_open_[node] = false;
   homes_.lose(node);
   if (replica_at(node) == 0) return;
@@ -290,9 +291,9 @@ void Replicator::look_after(News& news) {
   for (const auto& [to, hello] : witnesses_.take_letters())
     news.letters.push_back({to, encode_frame(hello)});
   if (const auto word = std::exchange(word_, std::nullopt)) tell_all(*word, news);
-  if (const auto past = stores_.keep_past ? witnesses_.take_past() : std::nullopt)
-    stores_.keep_past(*past);
+  keep_past();
   news.objection = witnesses_.objection();
+  if (!news.objection.empty() && stores_.condemn) stores_.condemn(news.objection);
   if (news.objection.empty() && is_syncing() && ticks_ - sync_began_ > options_.sync_ticks_max)
     news.objection = "the disk hangs: a sync does not end, so this node takes no part any more";
   for (auto& letter : rounds_.take_letters())
@@ -304,6 +305,16 @@ void Replicator::look_after(News& news) {
   for (const auto& [shard, to] : copies_.take_failed())
     if (replica_at(to) != 0) operations_->snapshot_result(shard, replica_at(to), false);
   trim_logs();
+}
+
+void Replicator::close() {
+  witnesses_.hurry();
+  keep_past();
+}
+
+void Replicator::keep_past() {
+  if (const auto past = stores_.keep_past ? witnesses_.take_past() : std::nullopt)
+    stores_.keep_past(*past);
 }
 
 void Replicator::tell_all(const ReplicaFrame& frame, News& news) const {
@@ -358,9 +369,9 @@ void Replicator::give_leads_home() {
   std::vector<ShardNumber> led;
   for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
     if (groups_[shard].leads) led.push_back(shard);
-  are_leads_due_ = must_lead_nothing() || std::any_of(led.begin(), led.end(), [&](auto shard) {
-                     return homes_.of(shard) != options_.self;
-                   });
+  const auto is_of_another = [&](ShardNumber shard) { return homes_.of(shard) != options_.self; };
+  led_for_others_ = static_cast<std::size_t>(std::ranges::count_if(led, is_of_another));
+  are_leads_due_ = must_lead_nothing() || led_for_others_ > 0;
   if (!are_leads_due_) return;
   for (const ShardNumber shard : led) operations_->tell_progress(shard);
 }

@@ -34,6 +34,7 @@ struct Replicator::Group {
   LogPlace end;
   std::deque<Pending> pending;  // in order
   NodeNumber leader = 0;        // that was told
+  Epoch offered_in = 0;         // the last term whose leader has offered its lead to this replica
 
   // Of who leads here.
   bool has_right_members = false;

@@ -199,9 +199,6 @@ class Residents {
     home_->parent->send(resident.actor, std::move(get));
   }
 
-  static TimeMs deadline_of(const Ask<A>& ask) { return ask.options.deadline; }
-  static TimeMs deadline_of(const Get<A>& get) { return get.deadline; }
-
   // Those whose deadline is before `now`.
   static void refuse_held(Resident& resident, Failure failure, TimeMs now) {
     std::erase_if(resident.held, [&](Message& message) {

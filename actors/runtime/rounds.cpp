@@ -46,7 +46,7 @@ void Rounds::ask(consensus::Operations& operations) {
 void Rounds::on_index(ShardNumber number, std::uint64_t round, LogIndex index) {
   Shard& shard = shards_[number];
   if (shard.round != round) return;  // of a lead that was lost
-  shard.round = 0;
+  shard.round = shard.stuck_for = 0;
   for (const Reader& reader : std::exchange(shard.within, {})) tell(number, reader, index);
 }
 
@@ -74,10 +74,13 @@ void Rounds::tell(ShardNumber number, const Reader& reader, std::optional<LogInd
 }
 
 void Rounds::on_lead(ShardNumber number, Epoch epoch) {
+  shards_[number].epoch = epoch;
+  if (epoch == 0) give_up(number);
+}
+
+void Rounds::give_up(ShardNumber number) {
   Shard& shard = shards_[number];
-  shard.epoch = epoch;
-  if (epoch != 0) return;
-  shard.round = 0;
+  shard.round = shard.stuck_for = 0;
   for (const Reader& reader : std::exchange(shard.within, {})) tell(number, reader, std::nullopt);
   for (const Reader& reader : std::exchange(shard.behind, {})) tell(number, reader, std::nullopt);
   for (const auto& [index, ticket] : std::exchange(shard.unapplied, {}))
@@ -87,6 +90,7 @@ void Rounds::on_lead(ShardNumber number, Epoch epoch) {
 void Rounds::on_applied(ShardNumber number, LogIndex index) {
   Shard& shard = shards_[number];
   shard.applied = index;
+  shard.stuck_for = 0;
   while (!shard.unapplied.empty() && shard.unapplied.front().first <= index) {
     done_.push_back({shard.unapplied.front().second, true});
     shard.unapplied.pop_front();
@@ -139,11 +143,18 @@ void Rounds::look_at_all() {
   all_.reset();
 }
 
-void Rounds::tick() {
+void Rounds::tick(bool is_cut_off) {
   ++ticks_;
+  const std::uint64_t ticks_max = is_cut_off ? options_.ticks_cut_off : options_.ticks_max;
+  for (ShardNumber number = 0; number < count();
+       ++number) {  // a lead may outlast a disk that hangs
+    Shard& shard = shards_[number];
+    if ((shard.round != 0 || !shard.unapplied.empty()) && ++shard.stuck_for > ticks_max)
+      give_up(number);
+  }
   ask_again();
   if (!all_) return;
-  if (ticks_ - all_->began > options_.ticks_max) {
+  if (ticks_ - all_->began > ticks_max) {
     for (const Ticket ticket : all_->tickets) done_.push_back({ticket, false});
     all_.reset();
   } else if (all_->unknown > 0 && ticks_ - all_->asked > options_.patience) {

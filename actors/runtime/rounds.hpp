@@ -27,7 +27,8 @@ struct RoundOptions {
   NodeNumber nodes = 1;
   // In ticks of the replicator. Then who has not answered is asked again: he may have lost a lead.
   std::uint64_t patience = 6;
-  std::uint64_t ticks_max = 60;  // then who asked is told that nobody knows
+  std::uint64_t ticks_max = 60;      // then who asked is told that nobody knows
+  std::uint64_t ticks_cut_off = 12;  // likewise, where this node has lost its majority
 };
 
 class Rounds {
@@ -62,7 +63,7 @@ class Rounds {
 
   void on_lead(ShardNumber shard, Epoch epoch);  // 0: it is led here no longer
   void on_applied(ShardNumber shard, LogIndex index);
-  void tick();
+  void tick(bool is_cut_off = false);
 
   [[nodiscard]] std::vector<Done> take_done() { return std::exchange(done_, {}); }
   [[nodiscard]] std::vector<Letter> take_letters() { return std::exchange(letters_, {}); }
@@ -77,10 +78,11 @@ class Rounds {
   struct Shard {
     Epoch epoch = 0;  // under which it is led here; 0: it is not
     LogIndex applied = 0;
-    std::uint64_t round = 0;     // that the core is asked for; 0: none
-    std::uint64_t asked = 0;     // tick
-    std::vector<Reader> within;  // it
-    std::vector<Reader> behind;  // for the next
+    std::uint64_t round = 0;      // that the core is asked for; 0: none
+    std::uint64_t asked = 0;      // tick
+    std::uint64_t stuck_for = 0;  // ticks in which somebody has waited, and nothing has come
+    std::vector<Reader> within;   // it
+    std::vector<Reader> behind;   // for the next
     std::deque<std::pair<LogIndex, Ticket>> unapplied;
   };
   struct All {
@@ -99,6 +101,7 @@ class Rounds {
   [[nodiscard]] ShardNumber count() const { return static_cast<ShardNumber>(shards_.size()); }
   void want(ShardNumber shard, const Reader& reader);
   void tell(ShardNumber shard, const Reader& reader, std::optional<LogIndex> index);
+  void give_up(ShardNumber shard);
   void ask_again();
   void begin_all();
   void ask_all();

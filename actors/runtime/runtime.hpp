@@ -32,6 +32,7 @@ struct RuntimeOptions {
   std::size_t asks_in_flight_max = 16'384;      // per node: past it overloaded
   std::size_t peer_asks_max = 4'096;            // at each other node, and of each here: likewise
   DurationMs leader_wait_ms = 3'000;            // for a shard's leader: past it unavailable
+  DurationMs cut_off_wait_ms = 600;             // likewise, where this node has lost its majority
   DurationMs stalled_append_ms = 5'000;         // then what waits is answered: unknown
   DurationMs reminder_window_ms = 60'000;       // how far ahead reminders are held in memory
   std::size_t reminder_page = 512;              // reminders read at once
@@ -90,8 +91,10 @@ struct Gauges {
   std::atomic<std::uint64_t> appends_refused{0};  // wrong version or epoch
   // Among other nodes.
   std::atomic<std::int64_t> shards_led{0};
-  std::atomic<std::uint64_t> shards_deposed{0};  // leads that were lost, or given to others
-  std::atomic<std::uint64_t> copies_taken{0};    // of shards, from other nodes
+  std::atomic<std::uint64_t> shards_led_for_others{0};  // of those: at home on another node
+  std::atomic<std::uint64_t> elections{0};              // leads that were won, and not handed over
+  std::atomic<std::uint64_t> shards_deposed{0};         // leads that were lost, or given to others
+  std::atomic<std::uint64_t> copies_taken{0};           // of shards, from other nodes
   std::atomic<std::int64_t> replicated_log_bytes{0};
   std::atomic<std::uint64_t> reminders_fired{0};
   std::atomic<std::int64_t> reminders_near{0};     // held in memory
@@ -107,7 +110,8 @@ struct Gauges {
   std::atomic<bool> journal_failed{false};
   // An actor that the node can't do without has ended by an exception: likewise.
   std::atomic<bool> actor_failed{false};
-  // Steady time (steady_time.hpp) when the sync under way began; 0: none is.
+  std::atomic<std::uint64_t> core_ticks{0};  // of the journal's actor; a node alone has none
+  // Steady time (steady_time.hpp) since when the oldest append waits; 0: none does.
   std::atomic<std::int64_t> commit_began_ms{0};
 };
 

@@ -18,7 +18,6 @@ std::string text_of(const StorePlace& place) {
 
 void StorePast::begin(std::uint64_t id, RedoNumber last) {
   starts.push_back({starts.empty() ? 1 : starts.back().start + 1, id, last});
-  if (starts.size() > starts_max) starts.erase(starts.begin());
 }
 
 bool StorePast::has(const StorePlace& place, RedoNumber last) const {
@@ -93,9 +92,6 @@ void Witnesses::note(const Sighting& sighting) {
   known = place;
 }
 
-// It may have ended, and come back as an old copy when this node has started anew.
-void Witnesses::lose(NodeNumber) { is_urgent_ = is_new_; }
-
 void Witnesses::greet(NodeNumber node, std::uint64_t answers) {
   Hello hello{!knows(node), answers, seen_, figures_[options_.self - 1u]};
   // Others must not take an old copy for the newest because those who saw more have not answered
@@ -119,6 +115,10 @@ std::optional<StorePast> Witnesses::take_past() {
   if (!is_new_ || (!is_urgent_ && ticks_ - kept_ < options_.keep_interval)) return std::nullopt;
   is_new_ = is_urgent_ = false;
   kept_ = ticks_;
+  // Not by starts that hear nobody, of which there may be any number: they have proved nothing.
+  auto& starts = past_.starts;
+  if (starts.size() > StorePast::starts_max && are_heard() && objection_.empty())
+    starts.erase(starts.begin(), starts.end() - StorePast::starts_max);
   past_.seen.clear();
   for (const Sighting& sighting : seen_)
     if (sighting.node != options_.self && sighting.place.start != 0) past_.seen.push_back(sighting);

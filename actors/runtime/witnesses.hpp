@@ -99,7 +99,8 @@ class Witnesses {
   void hear(NodeNumber from, const Hello& hello);
   // In whatever else that node says.
   void note(NodeNumber from, const StorePlace& place);
-  void lose(NodeNumber node);
+  // What is new is to be kept at once.
+  void hurry() { is_urgent_ = is_new_; }
   void synced(RedoNumber record) { own().place.record = record; }
   void show(NodeFigures figures) { figures_[options_.self - 1u] = std::move(figures); }
   void tick();

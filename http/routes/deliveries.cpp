@@ -47,11 +47,10 @@ AskOptions options_for(const Context& context, DurationMs wait_ms) {
 // Its client never got them: they go to somebody else at once.
 std::function<void()> taking_back(SubscriptionDoor& door, const SubscriptionId& id,
                                   const Seen<Delivery>& batch, AskOptions options) {
-  if (batch.state->leases.empty()) return {};
-  Delivery::TakeBack back;
-  for (const auto& lease : batch.state->leases) back.leases.push_back(lease.id);
-  return [&door, id, back = std::move(back), options] {
-    door.ask(id, Delivery::Command{back}, options, [](const Answered<Seen<Delivery>>&) {});
+  auto back = Delivery::taking_back(*batch.state);
+  if (!back) return {};
+  return [&door, id, back = *std::move(back), options] {
+    door.ask(id, back, options, [](const Answered<Seen<Delivery>>&) {});
   };
 }
 

@@ -37,6 +37,14 @@ TEST_CASE("a node has joined when it has what there was at first, and its votes"
   CHECK(goal.what_is_left(seen) == "");
 }
 
+TEST_CASE("a drain that has nobody to give the leads to says so") {
+  auto seen = three();
+  seen.nodes[1].state = "drained";
+  seen.nodes[2].is_connected = false;
+  CHECK(Goal{Kind::drained, 1}.what_is_left(seen) ==
+        "node 1 leads 4 of 4 shards, and no member is connected that could lead instead");
+}
+
 TEST_CASE("leads are where they were to go when the status shows them there") {
   auto seen = three();
   CHECK(Goal{Kind::drained, 1}.what_is_left(seen) == "node 1 leads 4 of 4 shards");

@@ -196,6 +196,35 @@ tests:
               summary: "c is 60k entries of the log behind"
               action: "Its disk, its processors or the way to it are too slow. Its lists wait, and so would all writes if another node were lost."
 
+  # One node leads what another does not take; the other has handed over in the end.
+  - interval: 1m
+    input_series:
+      - {series: 'usher_shards_led_for_others{job="usher", instance="a"}', values: '21x30'}
+      - {series: 'usher_shards_led_for_others{job="usher", instance="b"}', values: '21x5 0x25'}
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: UsherUnbalanced
+        exp_alerts:
+          - exp_labels: {job: usher, instance: a, severity: ticket}
+            exp_annotations:
+              summary: "a leads 21 shards that another node should"
+              action: "That one lags or does not take them: `usher cluster status`. If this one is drained, no member is there."
+
+  # The leader is killed once, and later again and again.
+  - interval: 1m
+    input_series:
+      - {series: 'usher_shards{job="usher", instance="b"}', values: '64x180'}
+      - {series: 'usher_shard_elections_total{job="usher", instance="b"}', values: '0x9 64x109 64+10x60'}
+    alert_rule_test:
+      - {eval_time: 1h, alertname: UsherElections, exp_alerts: []}
+      - eval_time: 3h
+        alertname: UsherElections
+        exp_alerts:
+          - exp_labels: {job: usher, severity: ticket}
+            exp_annotations:
+              summary: "Shards have elected 600 leaders in an hour, and sold nothing meanwhile"
+              action: "Nodes crash, or lose each other: their logs say which."
+
   # In a small shop: one subscription is never looked at, the other now and then.
   - interval: 1m
     input_series:

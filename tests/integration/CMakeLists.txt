@@ -43,6 +43,10 @@ if(TARGET usher_raft)
               cluster_upgrade_test.cpp)
   integration(cluster_placement TIMEOUT 600 SOURCES cluster_placement_test.cpp)
   integration(cluster_damage TIMEOUT 300 SOURCES cluster_damage_test.cpp)
+  foreach(tests IN ITEMS integration_cluster_placement integration_cluster_damage)
+    target_compile_definitions(${tests} PRIVATE USHER_FAULTY_IO="$<TARGET_FILE:usher_faulty_io>")
+    add_dependencies(${tests} usher_faulty_io)
+  endforeach()
   # COST: ctest begins with the longest, so that none is left alone at the end.
   set_tests_properties(integration_cluster PROPERTIES LABELS integration_cluster COST 260)
   # The next release, for upgrades. Beside the core of consensus.

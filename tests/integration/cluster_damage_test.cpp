@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tests/integration/support/client.hpp"
+#include "tests/integration/support/faults.hpp"
 #include "tests/integration/support/shop.hpp"
 #include "tests/support/damaged_tables.hpp"
 
@@ -108,4 +109,17 @@ TEST_CASE("a node whose disk reads well again takes part again") {
   shop.start(damaged);
   CHECK(shop.becomes_ready());
   CHECK_FALSE(std::filesystem::exists(shop.data(damaged) / "damaged"));
+}
+
+// The thread that was to end it hung in the sync of a small file.
+TEST_CASE("a node whose whole disk hangs ends all the same") {
+  const TempDir folder;
+  const Faults faults{folder / "faults"};
+  Shop shop;
+  shop.start(1), shop.start(2);
+  shop.start(3, {"--set", "server.shutdown_time=1s"}, faults.environment());
+  REQUIRE(shop.becomes_ready());
+  faults.set({{"sync_hangs", "node-3/"}});
+  CHECK_FALSE(Client{shop.port(1), "seller"}.offer().empty());
+  CHECK(shop[3].wait() == 3);
 }

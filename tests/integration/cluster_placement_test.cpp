@@ -9,6 +9,7 @@
 
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/crowd.hpp"
+#include "tests/integration/support/faults.hpp"
 #include "tests/integration/support/shop.hpp"
 #include "tests/integration/support/taken_port.hpp"
 
@@ -155,6 +156,27 @@ TEST_CASE("a second disk is lost before the first new one has a vote: the last o
   shop.start(1);
   CHECK(
       eventually([&] { return Client{shop.port(1)}.get("/api/tickets/" + ticket).status == 200; }));
+}
+
+// Its note stayed, and a restart weeks later made a second shop of that node.
+TEST_CASE("a force that the disk does not take is not obeyed later") {
+  const TempDir folder;
+  const Faults faults{folder / "faults"};
+  Shop shop;
+  shop.start(1, {}, faults.environment());
+  shop.start(2), shop.start(3);
+  REQUIRE(shop.becomes_ready());
+  shop.kill(2), shop.kill(3);
+  REQUIRE(eventually([&] { return has(ask_cluster(shop[1], {"force"}).err, "--accept-loss"); }));
+  for (const FaultRule& fault : {FaultRule{"write_enospc", "cluster.forced.new", 0, 1},
+                                 FaultRule{"sync_eio", "node-1*node-1", 0, 1}}) {
+    CAPTURE(fault.kind);
+    faults.set({fault});
+    const auto refused = ask_cluster(shop[1], {"force", "--accept-loss"});
+    CHECK_MESSAGE(has(refused.err, "can't write"), refused.out, refused.err);
+    for (const char* left : {"cluster.forced", "cluster.forced.new"})
+      CHECK_FALSE(std::filesystem::exists(shop.data(1) / left));
+  }
 }
 
 TEST_CASE("two of three are lost for good: the last one is forced, and the cluster grows again") {

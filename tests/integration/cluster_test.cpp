@@ -4,7 +4,10 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
+#include <csignal>
 #include <cstdlib>
+#include <future>
 #include <map>
 #include <memory>
 #include <random>
@@ -321,6 +324,9 @@ TEST_CASE("an old copy of a data directory is refused, and the right one is take
   shop.start(3);
   CHECK(shop[3].wait() == 3);
   CHECK(shop[3].logs("this data directory is an old copy: node"));
+  // A service manager started it again and again, and some time it was believed.
+  const auto again = refused_start(shop.data(3), shop.part_of(3));
+  CHECK_MESSAGE(again.err.find("as an earlier start has heard") != std::string::npos, again.err);
   std::filesystem::remove_all(shop.data(3));
   std::filesystem::rename(folder / "right", shop.data(3));
   shop.start(3);
@@ -672,6 +678,30 @@ TEST_CASE("a new disk learns how far subscriptions got") {
   CHECK(eventually([&] { return behind(3) == 0; }));
 }
 
+// Each of its polls had the event for an ack's time: it was a dead letter that nobody had seen.
+TEST_CASE("what members waited for through a node that is killed goes to those who are there") {
+  Shop shop;
+  for (const int node : all_nodes) shop.start(node);
+  REQUIRE(shop.becomes_ready());
+  REQUIRE(eventually([&] { return shown(shop[1], 1).at("leads") == 64; }));
+  const HeaderList as_operator{{"Authorization", "Bearer " + operator_token}};
+  const auto next = [&](int node) {
+    return Client{shop.port(node)}.post("/api/subscriptions/all/next", {{"waitMs", 20'000}},
+                                        as_operator);
+  };
+  const Json definition{{"subjects", {"*"}}, {"deliveriesMax", 1}};
+  REQUIRE(Client{shop.port(1)}.put("/api/subscriptions/all", definition, as_operator).status ==
+          201);
+  auto in_vain = std::async(std::launch::async, next, 2);
+  REQUIRE(in_vain.wait_for(std::chrono::seconds{1}) == std::future_status::timeout);
+  shop.kill(2);
+  REQUIRE(shop[1].logs("with node 2 has ended"));
+  (void)Client{shop.port(1), "seller"}.offer();
+  const auto events = next(3).json().at("events");
+  REQUIRE(events.size() == 1);
+  CHECK(events[0].at("delivery") == 1);
+}
+
 TEST_CASE("any node of three keeps the contract of a node alone") {
   for (const int asked : all_nodes) {
     CAPTURE(asked);
@@ -704,10 +734,15 @@ TEST_CASE("behind a balancer the contract holds while one node after the other i
   for (int first = 1; first <= cases; first += at_once) {
     CAPTURE(first);
     const int victim = all_nodes[static_cast<std::size_t>(first / at_once) % all_nodes.size()];
-    shop.kill(victim);
     const std::string some =
         " --first=" + std::to_string(first) + " --last=" + std::to_string(first + at_once - 1);
-    CHECK(std::system((contract + some).c_str()) == 0);
+    // Whichever it is, requests wait for it when it dies: those that it was asked, or is to decide.
+    ::kill(shop[victim].pid(), SIGSTOP);
+    auto status =
+        std::async(std::launch::async, [&] { return std::system((contract + some).c_str()); });
+    (void)status.wait_for(std::chrono::milliseconds{200});
+    shop.kill(victim);
+    CHECK(status.get() == 0);
     shop.start(victim);
     REQUIRE(shop.becomes_ready());
   }

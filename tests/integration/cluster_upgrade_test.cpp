@@ -157,6 +157,28 @@ TEST_CASE("all nodes are restarted, one after the other, and no customer notices
                 stopped.err);
 }
 
+// A balancer sees nothing wrong with such a node. What had waited for a restart got 503, and who
+// asked one that was not added yet got no answer at all.
+TEST_CASE("given the sockets of a service manager, then what waits there is answered") {
+  Shop shop;
+  for (const int node : all_nodes) shop.start(node);
+  REQUIRE(shop.becomes_ready());
+  shop[2].terminate();
+  CHECK(shop[2].wait() == 0);
+  const Environment environment = shop.keep_socket(2);
+  auto offered = std::async(std::launch::async, [&] {
+    return Client{shop.port(2), "seller"}.post("/api/tickets", {{"title", "Opera"}, {"price", 20}});
+  });
+  auto listed =
+      std::async(std::launch::async, [&] { return Client{shop.port(2)}.get("/api/tickets"); });
+  shop.start(2, {}, environment);
+  CHECK(offered.get().status == 201);
+  CHECK(listed.get().status == 200);
+
+  REQUIRE(add_node(shop, further_node, {}, shop.keep_socket(further_node)));
+  CHECK(eventually([&] { return shop.readiness(further_node).status == 200; }));
+}
+
 // What only the next release reads is written when all nodes have it: before that they answered
 // 503 for tickets that were led by one who had it.
 TEST_CASE("nodes are upgraded to the next release and back, and no customer notices") {

@@ -193,6 +193,13 @@ TEST_CASE("a greeting is read back, and nothing else is taken for one") {
   CHECK_FALSE(decode_greeting(bytes + "x"));
 }
 
+// With cluster.version_max = 2 no session opened, and nobody said why.
+TEST_CASE("a greeting of each version that may be spoken is read back") {
+  Greeting greeting = greeting_of(2);
+  for (greeting.version = link_version_min; greeting.version <= link_version; ++greeting.version)
+    CHECK_MESSAGE(decode_greeting(encode(greeting)).has_value(), greeting.version);
+}
+
 TEST_CASE("zones, learners and who is to lead are told and kept") {
   Greeting greeting = greeting_of(2);
   Standing& standing = greeting.standing;

@@ -426,6 +426,18 @@ TEST_CASE(
   CHECK_FALSE(cluster[3].heard.is_connected_to(1));
 }
 
+TEST_CASE("a node is cut off from when it loses its majority until it has one again") {
+  LinkCluster cluster{3};
+  cluster.start(1);
+  CHECK_FALSE(cluster[1].links().is_cut_off());  // the others may be there in a moment
+  cluster.start(2), cluster.start(3);
+  REQUIRE(are_all_connected(cluster));
+  cluster.stop(2), cluster.stop(3);
+  CHECK(eventually([&] { return cluster[1].links().is_cut_off(); }));
+  cluster.start(3);
+  CHECK(eventually([&] { return !cluster[1].links().is_cut_off(); }));
+}
+
 TEST_CASE("a node that takes connections and says nothing delays no other") {
   LinkCluster cluster{3};
   const std::vector<StoreId> stores = {1, 2, 3};
@@ -522,6 +534,23 @@ TEST_CASE("a session ends when the other side falls silent") {
   REQUIRE(puppet.greet(scene.greeting));
   CHECK(eventually([&] { return node.heard.sessions_with(3) == std::vector<bool>{true, false}; }));
   CHECK(eventually([&] { return node.heard.logged("has ended: it was silent") == 1; }));
+}
+
+// It may know of a further node with the program before, for which there would be no way back.
+TEST_CASE("all speak a newer version only when each has told what it knows") {
+  TwoAndPuppet scene;
+  auto options = scene.cluster.options(1);
+  options.session_silence_ms = 600'000;
+  LinkNode& node = scene.cluster.start(1, options);
+  Puppet puppet{scene.cluster.ports[0].port(), options.secret};
+  REQUIRE(puppet.greet_and_tell_nothing(scene.greeting));
+  puppet.say(WireKind::clock, std::string(8, '\0'));  // any frame opens the session
+  REQUIRE(eventually([&] { return node.links().are_connected()[2]; }));
+  scene.cluster.start(2);
+  REQUIRE(are_connected(scene.cluster, 1, 2));
+  CHECK(node.links().standing().version < link_version);
+  puppet.say(WireKind::standing, encode(StandingTold{scene.greeting.standing, true}));
+  CHECK(eventually([&] { return node.links().standing().version == link_version; }));
 }
 
 TEST_CASE("a node that reads nothing costs no more than the limits, and loses what is too much") {

@@ -75,4 +75,40 @@ TEST_CASE("given readers who are busy, then a piece of a copy is given when they
   bench.turns.end_all();
 }
 
+// Its client waited for as long as the disk did, and got no answer when the node ended.
+TEST_CASE("given a sync without proposals hangs, then what waits behind it is late, and answered") {
+  struct Nobody final : Peers {
+    bool send(NodeNumber, FrameKind, std::string) override { return false; }
+  } nobody;
+  Bench bench;
+  std::shared_ptr core =
+      *consensus::make_core(consensus::CoreKind::cluster, {}, USHER_RAFT_LIBRARY);
+  Runtime runtime{bench.turns.clock(), bench.options,   *bench.journal,
+                  bench.gauges,        std::move(core), {.self = 1, .nodes = 1, .peers = &nobody}};
+  REQUIRE(runtime.replicator->begin_start({}, 1, {.cluster = 5}).has_value());
+  const auto actor = spawn_journal_actor(bench.turns.system(), runtime);
+  bench.turns.run();
+  bench.turns.hold_newest();  // who syncs
+  const auto pass = [&](std::uint64_t ticks) {
+    for (; ticks > 0; --ticks) bench.turns.pass(50);
+  };
+  caf::anon_send(actor, CoreTick{});
+  pass(20);
+  REQUIRE(runtime.replicator->is_syncing());
+  CHECK(bench.gauges.commit_began_ms == 0);
+
+  std::optional<AppendAnswer> answer;
+  bench.turns.system().spawn([&](caf::event_based_actor* self) {
+    self->request(actor, caf::infinite, AppendRequest{}).then([&](const AppendAnswer& heard) {
+      answer = heard;
+    });
+  });
+  pass(2);
+  CHECK(bench.gauges.commit_began_ms != 0);
+  pass(ReplicaOptions{}.sync_ticks_max);
+  REQUIRE(answer.has_value());
+  CHECK(answer->outcome.error() == StorageError::unavailable);
+  bench.turns.end_all();
+}
+
 }  // namespace journal_among_others_test

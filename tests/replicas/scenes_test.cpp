@@ -43,6 +43,8 @@ class Scene {
     std::size_t copies = 0;                     // that have come
     std::vector<std::string> parts;             // likewise: where each begins
 
+    StorePast past;  // that it has kept last
+
     bool is_away = false;
     bool has_hung_disk = false;
   };
@@ -145,7 +147,10 @@ class Scene {
     options.copies.held_bytes_max = log_bytes_max_;
     node.replicator =
         std::make_unique<Replicator>(*node.journal, std::shared_ptr{std::move(core)}, options);
-    NodeStores stores{cluster, [this] { return replicas_; }, {}, {}};
+    NodeStores stores{cluster,
+                      [this] { return replicas_; },
+                      [&node](const StorePast& past) { node.past = past; },
+                      {}};
     REQUIRE(node.replicator->begin_start({}, number, std::move(stores)).has_value());
   }
 
@@ -454,6 +459,8 @@ TEST_CASE("given a disk that hangs, then others lead all that its node has led")
     CAPTURE(shard);
     CHECK(node.journal->shard_end(shard) == scene.at(2).journal->shard_end(shard));
   }
+  CHECK(node.leads.empty());  // nobody knows yet that its disk is well
+  scene.pass(static_cast<int>(ReplicaOptions{}.fit_after));
   CHECK(node.leads.size() == 2);  // they are at home here
 }
 
@@ -473,6 +480,56 @@ TEST_CASE("given syncs of two seconds, then others lead, and of one and a half, 
   };
   CHECK(leads_after(ticks_per_second * 3 / 2) == 2);
   CHECK(leads_after(ticks_per_second * 2) == 0);
+}
+
+TEST_CASE("leads that are handed over are no elections, and those of a node that is lost are") {
+  Scene scene;
+  const auto elections = [&] {
+    return scene.at(2).replicator->elections() + scene.at(3).replicator->elections();
+  };
+  const std::uint64_t at_start = elections();
+  SUBCASE("handed over") {
+    scene.at(1).replicator->leave();
+    scene.pass(100);
+    CHECK(elections() == at_start);
+  }
+  SUBCASE("lost") {
+    scene.at(1).is_away = true;
+    scene.pass(100);
+    CHECK(elections() == at_start + 2);
+    // Nobody has told them that it is away.
+    CHECK(scene.at(2).replicator->led_for_others() + scene.at(3).replicator->led_for_others() == 2);
+  }
+  CHECK(scene.at(2).leads.size() + scene.at(3).leads.size() == shard_count);
+}
+
+TEST_CASE("given syncs of a half to one and a half seconds on all nodes, then no lead moves") {
+  Scene scene;
+  const auto leads = [&] {
+    return std::array{scene.at(1).leads, scene.at(2).leads, scene.at(3).leads};
+  };
+  const auto before = leads();
+  for (int ticks = 10; ticks <= 30; ++ticks) {
+    for (NodeNumber node = 1; node <= 3; ++node) scene.at(node).has_hung_disk = true;
+    scene.write(static_cast<ShardNumber>(ticks % 3), 1);
+    scene.pass(ticks);
+    for (NodeNumber node = 1; node <= 3; ++node) scene.repair_disk(scene.at(node));
+    scene.pass(1);
+  }
+  scene.pass(5);
+  CHECK(leads() == before);
+  CHECK(scene.at(3).journal->shard_end(0) == 7);
+}
+
+// A copy from the last ten seconds before all were stopped was believed.
+TEST_CASE("a node that stops keeps all that it has seen of the others") {
+  Scene scene;
+  scene.write(0, 3);
+  scene.pass(25);
+  Scene::Node& node = scene.at(1);
+  node.replicator->close();
+  REQUIRE(node.past.seen.size() == 2);
+  for (const Sighting& kept : node.past.seen) CHECK(kept.place == node.replicator->seen(kept.node));
 }
 
 }  // namespace scenes_test

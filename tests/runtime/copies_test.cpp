@@ -183,6 +183,32 @@ TEST_CASE("a part ends where an entry does, and the rest of that is asked for ag
   CHECK(asked(copies).at(0).from == 3);
 }
 
+// It began anew after two seconds of silence, so a shard that takes minutes might never have come.
+TEST_CASE(
+    "given parts of a copy whose leader fell silent, then the next offer goes on behind them") {
+  CopyOptions options;
+  options.held_bytes_max = 1;
+  Copies copies{options};
+  copies.hear(leader, {shard, end_at(9), "message"}, {});
+  copies.hear(leader, {shard, 0, {"first", "second"}});
+  const auto came = copies.take_came().at(0);
+  copies.derived(shard, came.number, "part");
+  copies.wrote_part(shard, copies.take_part(of_any_shard).value().number, true);
+  for (std::uint64_t ticks = 0; ticks <= options.patience; ++ticks) copies.tick();
+  (void)asked(copies);
+  const auto begins_at = [&](Offset offered_end, const keys::ShardTail& applied) {
+    copies.hear(leader, {shard, end_at(offered_end), "message"}, applied);
+    return asked(copies).at(0).from;
+  };
+  SUBCASE("nothing else has happened") { CHECK(begins_at(12, {}) == 2); }
+  SUBCASE("but not one that ends before") { CHECK(begins_at(1, {}) == 0); }
+  SUBCASE("nor when an entry was applied") {
+    keys::ShardTail applied = end_at(1);
+    applied.index = 1;
+    CHECK(begins_at(12, applied) == 1);
+  }
+}
+
 // A shard was in memory several times, however large it was.
 TEST_CASE("given a shard with many records, then they are written while others come") {
   CopyOptions options;

@@ -130,6 +130,24 @@ TEST_CASE("given the first node is away, unfit or may not lead, then the next on
   }
 }
 
+// It was offered them again and again, and each offer stops a shard's writes.
+TEST_CASE("given each leads its share, then the others share that of one who is away or unfit") {
+  Homes homes{{.self = 1, .founders = 3, .shard_count = 6, .spread_at = 0}};
+  homes.know({1, 2, 3});
+  const auto leaders = [&] {
+    std::vector<NodeNumber> all;
+    for (ShardNumber shard = 0; shard < 6; ++shard) all.push_back(homes.of(shard));
+    return all;
+  };
+  SUBCASE("away") { homes.lose(3); }
+  SUBCASE("unfit") { homes.hear(3, {.is_fit = false}); }
+  CHECK(leaders() == std::vector<NodeNumber>{1, 2, 1, 1, 2, 2});
+  homes.lose(2);
+  CHECK(leaders() == std::vector<NodeNumber>(6, 1));
+  for (const NodeNumber node : {NodeNumber{2}, NodeNumber{3}}) homes.hear(node, {});
+  CHECK(leaders() == std::vector<NodeNumber>{1, 2, 3, 1, 2, 3});
+}
+
 // Else each would send the other what it has just got.
 TEST_CASE("given a first node whose program knows no such word, then each leads its share") {
   Homes second = homes_at(2);

@@ -100,4 +100,30 @@ TEST_CASE("given a shard that nobody leads, then who reads them all is told in t
   CHECK_FALSE(done[0].is_fresh);
 }
 
+TEST_CASE("given a node that is cut off, then who reads all shards is told sooner") {
+  Spec spec;
+  spec.rounds.read_all(ticket);
+  (void)spec.ask();
+  spec.pass(static_cast<int>(RoundOptions{}.ticks_cut_off));
+  CHECK(spec.rounds.take_done().empty());
+  spec.rounds.tick(/*is_cut_off=*/true);
+  CHECK(spec.rounds.take_done().size() == 1);
+}
+
+// He waited for as long as the disk did, whatever his deadline was.
+TEST_CASE("given a lead in which nothing gets on, then its reader is told in time") {
+  Spec spec;
+  spec.rounds.on_lead(0, epoch);
+  spec.rounds.read(0, epoch, ticket);
+  (void)spec.ask();
+  SUBCASE("no majority answers") {}
+  SUBCASE("what was read is not applied") { spec.rounds.on_index(0, /*round=*/1, 5); }
+  spec.pass(static_cast<int>(RoundOptions{}.ticks_max));
+  CHECK(spec.rounds.take_done().empty());
+  spec.pass(1);
+  const auto done = spec.rounds.take_done();
+  REQUIRE(done.size() == 1);
+  CHECK_FALSE(done[0].is_fresh);
+}
+
 }  // namespace rounds_test

@@ -574,4 +574,17 @@ TEST_CASE("given a read in its round and an append that is refused, then the rea
   CHECK(spec.totals == Totals{5, 5});
 }
 
+// Its snapshot and its reminder had the alarm, and no replay had: nodes seemed to differ.
+TEST_CASE("given an event is written as older nodes know it, then what that lacks is in no state") {
+  ShardSpec spec;
+  spec.node.start();
+  cluster_version = Earlier<Counter::Added>::since - 1;
+  spec.add(1, {3, spec.now() + 60'000});
+  spec.turns.run();
+  cluster_version = version_of_one_alone;
+  REQUIRE(spec.totals == Totals{3});
+  const auto snapshot = spec.journal->read_snapshot(0, stream_of(ShardSpec::id(1)))->value();
+  CHECK(snapshot.state == encode_state(Counter::State{3, 0}));
+}
+
 }  // namespace shard_actor_test

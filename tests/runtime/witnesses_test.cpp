@@ -61,4 +61,29 @@ TEST_CASE("given an old copy that was refused, then the right directory is welco
   CHECK(greetings[copied].are_heard());
 }
 
+// It had forgotten the start that the witness knew of, and what is forgotten is believed.
+TEST_CASE("given an old copy that was started again and again in vain, then it is refused still") {
+  StorePast past;
+  for (std::uint64_t id = 100; id < 100 + 2 * StorePast::starts_max; ++id) past.begin(id, 6);
+  Greetings greetings;
+  greetings.start(witness, {}, 2, 0);
+  greetings[witness].note(copied, {1, 100, 10});
+  greetings.start(copied, past, 900, 6);
+  greetings.let_greet(copied, witness);
+  CHECK_FALSE(greetings[copied].objection().empty());
+}
+
+TEST_CASE("given that the others object to nothing, then the oldest starts are forgotten") {
+  StorePast past;
+  for (std::uint64_t id = 100; id < 100 + 2 * StorePast::starts_max; ++id) past.begin(id, 6);
+  Greetings greetings;
+  greetings.start(copied, past, 900, 6);
+  for (const NodeNumber other : {witness, forgetful}) {
+    greetings.start(other, {}, other, 0);
+    greetings.let_greet(copied, other);
+  }
+  greetings[copied].note(witness, {2, 7, 1});
+  CHECK(greetings[copied].take_past().value().starts.size() == StorePast::starts_max);
+}
+
 }  // namespace witnesses_test

@@ -38,6 +38,7 @@ class KeptPort {
 
   [[nodiscard]] std::uint16_t port() const { return port_; }
   [[nodiscard]] std::string address() const { return "127.0.0.1:" + std::to_string(port_); }
+  [[nodiscard]] int socket() const { return socket_; }
   // Connections are taken by the kernel, and nobody answers.
   void take_and_be_silent() const { REQUIRE(::listen(socket_, 8) == 0); }
 

@@ -3,6 +3,7 @@
 // when a session ends. Any thread.
 #pragma once
 
+#include <atomic>
 #include <caf/actor.hpp>
 #include <caf/actor_system.hpp>
 #include <caf/allowed_unsafe_message_type.hpp>
@@ -124,6 +125,8 @@ class MemoryLinks {
     for (auto& parcel : std::exchange(waiting_, {})) deliver(std::move(parcel));
   }
 
+  std::atomic<NodeNumber> cut_off = 0;  // who is told that it has no majority
+
  private:
   struct Ears {
     caf::actor actor;
@@ -136,6 +139,7 @@ class MemoryLinks {
     [[nodiscard]] bool send(NodeNumber to, FrameKind kind, std::string frame) override {
       return links.send({self, to, kind, std::move(frame)});
     }
+    [[nodiscard]] bool is_cut_off() const override { return self == links.cut_off; }
     MemoryLinks& links;
     const NodeNumber self;
   };

@@ -33,10 +33,13 @@ class TurnByTurn {
   void run() {
     while (!scheduler_.jobs.empty()) {
       know(scheduler_.jobs.front());
+      if (set_aside_if_held()) continue;
       longest_line_ = std::max(longest_line_, scheduler_.jobs.size());
       scheduler_.run_once();
     }
   }
+  // The actor that was spawned last gets no turn any more, as if its thread hung.
+  void hold_newest() { held_ = system_.latest_actor_id(); }
   // The most actors that have waited for their turns at one time, since the last call.
   [[nodiscard]] std::size_t take_longest_line() { return std::exchange(longest_line_, 0); }
   // Time passes, timers fire, and everybody has their turns.
@@ -51,6 +54,7 @@ class TurnByTurn {
   // Every actor is gone where it stands. Ending one may wake another: until there is none.
   void end_all() {
     scheduler_.clock().cancel_all();
+    if (aside_) scheduler_.jobs.push_back(std::exchange(aside_, nullptr));
     for (bool is_any_left = true; std::exchange(is_any_left, false);) {
       for (auto* job : scheduler_.jobs) know(job);
       const auto all = known_;
@@ -73,6 +77,14 @@ class TurnByTurn {
     if (auto* actor = dynamic_cast<caf::scheduled_actor*>(job)) known_.emplace(actor->ctrl());
   }
 
+  bool set_aside_if_held() {
+    const auto* actor = dynamic_cast<caf::scheduled_actor*>(scheduler_.jobs.front());
+    if (!actor || actor->id() != held_) return false;
+    aside_ = scheduler_.jobs.front();
+    scheduler_.jobs.pop_front();
+    return true;
+  }
+
   struct Config : caf::actor_system_config {
     Config() {
       set("scheduler.policy", caf::atom("testing"));
@@ -90,6 +102,8 @@ class TurnByTurn {
   caf::scheduler::test_coordinator& scheduler_;
   std::set<caf::strong_actor_ptr> known_;  // that have had a turn
   std::size_t longest_line_ = 0;
+  caf::actor_id held_ = 0;
+  caf::resumable* aside_ = nullptr;  // its turn
 };
 
 }  // namespace usher::testing

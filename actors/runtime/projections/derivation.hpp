@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "actors/runtime/codec/codec.hpp"
+#include "actors/runtime/codec/forms.hpp"
 #include "actors/runtime/hosting.hpp"
 #include "actors/runtime/model/reminder.hpp"
 
@@ -22,6 +23,15 @@ void change_reminders(const std::string& stream, std::span<const Reminder> befor
                       std::span<const Reminder> after, Derived& out);
 
 }  // namespace detail
+
+// What a replay will read of it. While a cluster is upgraded an event is written in an earlier
+// schema, which may lack something: then no state may have that.
+template <class A>
+typename A::Event as_written(typename A::Event event) {
+  if (cluster_version.load(std::memory_order_relaxed) == version_of_one_alone) return event;
+  const NewRecord record = encode(event);
+  return decode_event<A>(record.type, record.schema, record.payload).value_or(std::move(event));
+}
 
 // The difference that moving from `before` (null: not there yet) to `after` makes.
 template <class A>

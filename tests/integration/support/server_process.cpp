@@ -56,8 +56,11 @@ std::string value_in(const Environment& environment, const std::string& variable
 
 // Between fork and exec only what is safe beside other threads; the child dies with its parent.
 pid_t spawn(Arguments arguments, const Environment& environment, int out, int err) {
-  const std::string program = value_in(environment, program_variable, usher_program());
-  arguments.insert(arguments.begin(), program);
+  arguments.insert(arguments.begin(), value_in(environment, program_variable, usher_program()));
+  const int socket = std::stoi(value_in(environment, socket_variable, "-1"));
+  if (socket >= 0)
+    arguments.insert(arguments.begin(),
+                     {"/bin/sh", "-c", R"(LISTEN_PID=$$ LISTEN_FDS=1 exec "$0" "$@")"});
   auto variables = environment_with(environment);
   const auto argv = pointers(arguments);
   const auto envp = pointers(variables);
@@ -71,7 +74,11 @@ pid_t spawn(Arguments arguments, const Environment& environment, int out, int er
   if (getppid() != parent) _exit(126);
   dup2(out, STDOUT_FILENO);
   dup2(err, STDERR_FILENO);
-  execve(program.c_str(), argv.data(), envp.data());
+  if (constexpr int first_inherited = 3; socket >= 0) {
+    dup2(socket, first_inherited);
+    fcntl(first_inherited, F_SETFD, 0);
+  }
+  execve(argv.front(), argv.data(), envp.data());
   _exit(127);
 }
 

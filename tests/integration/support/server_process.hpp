@@ -38,6 +38,8 @@ using Environment = std::vector<std::pair<std::string, std::string>>;
 // In the environment of a child: its hard limit of open files; another program than this usher.
 inline const std::string open_files_variable = "USHER_TEST_OPEN_FILES";
 inline const std::string program_variable = "USHER_TEST_PROGRAM";
+// Likewise: the number of a listening socket, which it gets as from a service manager.
+inline const std::string socket_variable = "USHER_TEST_SOCKET";
 
 [[nodiscard]] std::string usher_program();  // that was built beside these tests
 

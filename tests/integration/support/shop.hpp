@@ -31,6 +31,13 @@ class Shop {
     processes_[index(node)] = std::make_unique<ServerProcess>(data(node), arguments, environment);
   }
   void kill(int node) { processes_[index(node)] = nullptr; }
+  // From now on its port is a service manager's: connections wait there. For start().
+  [[nodiscard]] Environment keep_socket(int node) const {
+    http_[index(node)].take_and_be_silent();
+    Environment environment = test_secrets();
+    environment.emplace_back(socket_variable, std::to_string(http_[index(node)].socket()));
+    return environment;
+  }
   // Its settings of the cluster.
   [[nodiscard]] Arguments part_of(int node) const {
     std::string first_nodes;
@@ -84,7 +91,8 @@ inline Json shown(const ServerProcess& asked, int node) {
 
 // Starts a node that is to join and has node 1 add it, which it waits for: alive, and not ready.
 // False: it was not added.
-inline bool add_node(Shop& shop, int node, const Arguments& more = {}) {
+inline bool add_node(Shop& shop, int node, const Arguments& more = {},
+                     const Environment& environment = test_secrets()) {
   // It says where it serves when it does, and that is when it was added.
   auto added = std::async(std::launch::async, [&shop, node] {
     return eventually([&] {
@@ -95,7 +103,7 @@ inline bool add_node(Shop& shop, int node, const Arguments& more = {}) {
              return ask_cluster(shop[1], {"add", shop.link_address(node)}).status == 0;
            });
   });
-  shop.start(node, more);
+  shop.start(node, more, environment);
   return added.get();
 }
 

@@ -85,13 +85,15 @@ class Puppet {
   [[nodiscard]] const std::string& refusal() const { return refusal_; }
   // Greets as this node would; true when it is taken for it.
   bool greet(const Greeting& greeting) {
+    if (!greet_and_tell_nothing(greeting)) return false;
+    say(WireKind::standing, encode(StandingTold{greeting.standing, true}));
+    return true;
+  }
+  bool greet_and_tell_nothing(const Greeting& greeting) {
     while (!channel_.is_open())
       if (!listen()) return false;
     say(WireKind::greeting, encode(greeting));
-    const auto theirs = decode_greeting(hear(WireKind::greeting));
-    if (!theirs) return false;
-    say(WireKind::standing, encode(StandingTold{greeting.standing, true}));
-    return true;
+    return decode_greeting(hear(WireKind::greeting)).has_value();
   }
 
  private:
