@@ -545,7 +545,7 @@ TEST_CASE("all speak a newer version only when each has told what it knows") {
   Puppet puppet{scene.cluster.ports[0].port(), options.secret};
   REQUIRE(puppet.greet_and_tell_nothing(scene.greeting));
   puppet.say(WireKind::clock, std::string(8, '\0'));  // any frame opens the session
-  REQUIRE(eventually([&] { return node.links().are_connected()[2]; }));
+  REQUIRE(eventually([&]() -> bool { return node.links().are_connected()[2]; }));
   scene.cluster.start(2);
   REQUIRE(are_connected(scene.cluster, 1, 2));
   CHECK(node.links().standing().version < link_version);

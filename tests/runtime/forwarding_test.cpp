@@ -561,11 +561,17 @@ TEST_CASE("a node that stops gives the others what it owes them first") {
   ForwardingSpec spec;
   const auto& heard = spec.ask(1, spec.add(1), patience_ms, Reached{3});
   const Runtime& runtime = spec.at(2).node->runtime();
-  caf::anon_send(spawn_forwarding_actor(spec.turns.system(), runtime), Stop{});
+  bool has_stopped = false;
+  spec.turns.system().spawn([&](caf::event_based_actor* self) {
+    self->request(spawn_forwarding_actor(self->system(), runtime), caf::infinite, Stop{})
+        .then([&](Stopped) { has_stopped = true; });
+  });
   spec.pass(40);
-  REQUIRE(heard.empty());
+  CHECK_FALSE(has_stopped);
   spec.ask(2, spec.add(2));
+  spec.pass(40);
   CHECK(is_total(heard, 3));
+  CHECK(has_stopped);
 }
 
 TEST_CASE("a node that goes has answered everybody, and says nothing more") {
