@@ -152,6 +152,15 @@ std::string in_words(const CLI::ParseError& error) {
   return text;
 }
 
+// CLI11 takes the next word for the value of `--data=`, also if that is --production.
+void spell_out_empty_values(std::vector<std::string>& words) {
+  for (auto word = words.begin(); word != words.end() && *word != "--"; ++word) {
+    if (!word->starts_with("--") || word->find('=') != word->size() - 1) continue;
+    word->pop_back();
+    word = words.emplace(word + 1);
+  }
+}
+
 }  // namespace
 
 int run(int argc, char** argv) {
@@ -166,6 +175,7 @@ int run(int argc, char** argv) {
     words.emplace_back("--help");
   }
   if (const auto wrong = wrong_command(app, words); !wrong.empty()) return wrong_usage(wrong);
+  spell_out_empty_values(words);
   if (words.size() > 2 && words[0] == "cluster" && words[1] == "roll")
     for (auto word = std::ranges::find(words, "--"); word != words.end() && ++word != words.end();)
       *word += verbatim_mark;

@@ -28,10 +28,12 @@ constexpr const char* version_text = "usher " USHER_VERSION;
 
 // ---- what several commands take
 
-// An empty name is a variable of a script that is not set, not a folder.
-const CLI::Validator is_named{[](const std::string& name) {
-                                return name.empty() ? std::string{"must not be empty"}
-                                                    : std::string{};
+// An empty name is a variable of a script that is not set, not a folder. Without quotes the next
+// option stands in its place.
+const CLI::Validator is_named{[](const std::string& name) -> std::string {
+                                if (name.starts_with("--"))
+                                  return "must not be empty, and " + name + " is an option";
+                                return name.empty() ? "must not be empty" : "";
                               },
                               ""};
 
@@ -95,6 +97,10 @@ constexpr Flag flags[] = {
     {"--web", "web.folder", "FOLDER", "Folder of the web page; empty: only the API"},
 };
 
+// Variables of a script that are not set: the node would serve without TLS, or a shop of its own.
+constexpr std::string_view slips[] = {
+    "tls.cert=", "tls.key=", "cluster.first_nodes=", "cluster.join="};
+
 struct ToldServe {
   std::string config_file, data = "data", backups;
   std::vector<Override> flags;
@@ -108,6 +114,8 @@ int run_serve(const ToldServe& told) noexcept {
   for (const auto& set : told.sets) {
     const auto equals = set.find('=');
     if (equals == std::string::npos) return wrong_usage("--set " + set + ": must be KEY=VALUE");
+    if (std::ranges::find(slips, set) != std::end(slips))
+      return wrong_usage("--set " + set + ": must not be empty");
     overrides.push_back({"--set", set.substr(0, equals), set.substr(equals + 1)});
   }
   const auto config = told.config_file.empty() ? parse_config("", "defaults", overrides)

@@ -354,6 +354,9 @@ tl::expected<Secrets, Errors> secrets_from(const std::function<const char*(const
     return value && value->empty() ? std::nullopt : value;
   };
   Secrets secrets{find("JWT_KEY"), find_word("STRIPE_KEY"), find_word("USHER_OPERATOR_TOKEN")};
+  if (secrets.jwt_key && trimmed(*secrets.jwt_key, blanks_and_line_ends).empty())
+    errors.push_back(
+        {"environment", "JWT_KEY", "", "must be more than blanks: anybody could sign"});
   if (!errors.empty()) return tl::unexpected(std::move(errors));
   return secrets;
 }

@@ -1,6 +1,7 @@
 #include <CLI/CLI.hpp>
 #include <cstdlib>
 
+#include "base/text.hpp"
 #include "service/cluster.hpp"
 
 namespace usher {
@@ -19,7 +20,8 @@ void add_cluster_options(CLI::App& command, ClusterOptions& options) {
   command.add_option("--advertise", options.advertise,
                      "HOST:PORT where the others find a node that joins");
   command.add_option("--zone", options.zone, "what this node may be lost with: a rack, a room");
-  if (const char* key = std::getenv("JWT_KEY")) options.key = key;
+  if (const char* key = std::getenv("JWT_KEY"); key && !trimmed(key, blanks_and_line_ends).empty())
+    options.key = key;
 }
 
 }  // namespace usher

@@ -45,11 +45,13 @@ T value_or_complaint(Validated<T> read, Complaints& complaints) {
   return {};
 }
 
-// Of a text field; empty when it is missing, nullopt when it is something else.
+// Of a text field; empty when it is missing, nullopt when it is anything but a text with something
+// in it: an empty one is the variable of a script that is not set, and no wish for the default.
 std::optional<std::string> text_of(const nlohmann::json& body, const char* name) {
   const auto found = body.find(name);
   if (found == body.end() || found->is_null()) return "";
-  return found->is_string() ? std::optional{found->get<std::string>()} : std::nullopt;
+  if (!found->is_string() || *found == "") return std::nullopt;
+  return found->get<std::string>();
 }
 // Of a field that is a list of texts.
 std::optional<std::vector<std::string>> texts_of(const nlohmann::json& body, const char* name) {
@@ -197,8 +199,7 @@ Validated<Subscription::Definition> read_definition(const nlohmann::json& body,
 Validated<BeginAt> read_start(const nlohmann::json& body) {
   BeginAt begin;
   begin.from = text_of(body, "from").value_or("?");
-  // Not for an empty one: that is the variable of a script that has lost its place.
-  if (!body.contains("from") || body.at("from").is_null()) begin.from = "start";
+  if (begin.from.empty()) begin.from = "start";
   if (begin.from == "start") return begin;
   begin.is_end = begin.from == "now";
   if (begin.is_end) return begin;

@@ -347,6 +347,13 @@ TEST_CASE("secrets come from the environment; an empty one is absent") {
   CHECK_FALSE(secrets.operator_token);
 }
 
+// What `echo $UNSET | base64` makes of it.
+TEST_CASE("the end of a line is no key") {
+  CHECK_FALSE(secrets_from([](const char* name) -> const char* {
+                return std::string_view{name} == "JWT_KEY" ? "\n" : nullptr;
+              }).has_value());
+}
+
 TEST_CASE("a secret may lie in a file that the environment names; the end of its line is no part") {
   for (const std::string end : {"", "\n", "\r\n"}) {
     const SecretFile file{"hush" + end};

@@ -478,6 +478,11 @@ TEST_CASE("an empty name is the slip of a script, not a folder") {
                                            // it served without TLS
                                            {"serve", "--tls-cert", ""},
                                            {"serve", "--tls-key", ""},
+                                           {"serve", "--set", "tls.cert=", "--set", "tls.key="},
+                                           {"serve", "--set", "cluster.first_nodes="},
+                                           // it took the guard for a folder
+                                           {"serve", "--backups=", "--production"},
+                                           {"serve", "--data", "--expect-data"},
                                            {"token", "revoke", "--node", "127.0.0.1:1", ""},
                                            {"cluster", "add", "--node", "127.0.0.1:1", ""}};
   for (const auto& command : commands) {
