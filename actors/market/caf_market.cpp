@@ -51,6 +51,27 @@ DurationMs counted_here_ms(const Runtime& runtime, const UserId& buyer) {
          2 * runtime.options.stalled_append_ms;
 }
 
+// For a later step of a request. A node's clock is set back by hours when it first hears the
+// others, if its own was so wrong: then it would wait so long for an answer that is lost.
+class KeptDeadline {
+ public:
+  KeptDeadline(const Runtime& runtime, TimeMs deadline)
+      : runtime_(runtime), deadline_(deadline), ahead_ms_(ahead_ms()) {}
+  [[nodiscard]] TimeMs by_the_clock() const {
+    return deadline_ - std::max<DurationMs>(ahead_ms_ - ahead_ms(), 0);
+  }
+
+ private:
+  // The clock, of steady time.
+  [[nodiscard]] DurationMs ahead_ms() const {
+    return runtime_.forwarding ? runtime_.clock.now_ms() - runtime_.forwarding->steady_ms() : 0;
+  }
+
+  const Runtime& runtime_;
+  const TimeMs deadline_;
+  const DurationMs ahead_ms_;
+};
+
 // What is certainly not executed takes no place, nor does the repeat of what was bought long ago.
 LiveReservations::Outcome outcome_of(const Answered<Seen<Ticket>>& answer) {
   if (answer)
@@ -115,7 +136,7 @@ PaymentId CafMarket::new_payment_id(Slot slot) { return door_.new_id<PaymentId>(
 // ticket, lists, histories or the feed, shows it (read your own writes).
 Callback<Seen<Order>> CafMarket::with_ticket(OrderId id, TimeMs deadline,
                                              Callback<Seen<Order>> done) const {
-  return [&runtime = door_.runtime(), id, deadline,
+  return [&runtime = door_.runtime(), id, deadline = KeptDeadline{door_.runtime(), deadline},
           done = std::move(done)](Answered<Seen<Order>> answer) mutable {
     const bool may_be_untold = answer && answer->state->has_ended() &&
                                runtime.clock.now_ms() - answer->state->ended_at < told_within_ms;
@@ -134,7 +155,7 @@ Callback<Seen<Order>> CafMarket::with_ticket(OrderId id, TimeMs deadline,
     };
     Ask<Ticket> ask{
         ticket, std::move(command), {}, {}, exactly_once<Seen<Ticket>>(runtime, std::move(told))};
-    ask.options.deadline = deadline;
+    ask.options.deadline = deadline.by_the_clock();
     send_to_leader(runtime, std::move(ask));
   };
 }

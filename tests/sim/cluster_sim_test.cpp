@@ -52,6 +52,13 @@ TEST_CASE("whatever operators begin in a cluster ends, and no promise is broken 
   }
 }
 
+// It waited for an answer that was lost, for as many hours as its clock had been set back.
+TEST_CASE("a clock that is set back between two steps of a request does not put off its deadline") {
+  const Campaign campaign{.plan = {.seed = 2'711'269, .nodes = 3, .minutes = 60}, .seeds = 1};
+  const auto report = run(campaign);
+  if (report.failure) FAIL(explain(campaign.plan, *report.failure));
+}
+
 TEST_CASE("a cluster that one node has founded grows, and keeps its promises meanwhile") {
   const Campaign campaign{
       .plan = {.seed = 1, .nodes = 1, .minutes = 60}, .seeds = days / 3, .processes = 2};
