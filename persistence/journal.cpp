@@ -220,7 +220,7 @@ Journal::Refusal Journal::check_streams(const Append& append) {
     auto raised = raised_.find(place);
     if (raised == raised_.end()) {
       const auto current = is_current(stream, place);
-      if (!current) return current.error();
+      if (!current) return StorageError::corrupt;  // whatever the read says: no write has failed
       if (!*current) return StorageError::wrong_version;
       raised = raised_.emplace(place, stream.expected).first;
     } else if (raised->second != stream.expected) {

@@ -37,6 +37,7 @@ class FeedPublisher {
   static constexpr std::size_t page = 1'000;
 
   void publish(std::vector<FeedRecord> records) {
+    if (has_given_up_) return;
     if (records.front().seq > told_ + 1) return read_before(std::move(records));
     const auto before_gap = std::ranges::adjacent_find(
         records, [](const FeedRecord& a, const FeedRecord& b) { return b.seq > a.seq + 1; });
@@ -67,16 +68,24 @@ class FeedPublisher {
     self_->request(runtime_->duty, caf::infinite, std::move(job))
         .await(
             [this, rest](FeedBatch& read) {
-              if (read.records.empty()) return hand_on(std::move(*rest));
+              if (read.records.empty()) return give_up();
               hand_on(std::move(read.records));
               publish(std::move(*rest));
             },
-            [this, rest](const caf::error&) { hand_on(std::move(*rest)); });
+            [this](const caf::error&) { give_up(); });
+  }
+
+  // Streams end with the node, and go on from where they are.
+  void give_up() {
+    has_given_up_ = true;
+    if (runtime_->log) runtime_->log("the feed can't be read: only a restart helps");
+    runtime_->gauges.actor_failed.store(true);
   }
 
   Self* self_ = nullptr;
   const Runtime* runtime_ = nullptr;
   FeedSeq told_ = 0;
+  bool has_given_up_ = false;
 };
 
 }  // namespace

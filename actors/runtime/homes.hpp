@@ -27,7 +27,7 @@ namespace usher {
 // What a node says of itself.
 struct HomeWord {
   std::uint8_t busy = 0;    // how much of its processors it uses, in percent
-  bool is_fit = true;       // to lead: its disk keeps up, and it does not end
+  bool is_fit = true;       // to lead: its disk keeps up and reads, and it does not end
   bool are_spread = false;  // if it is the one that decides
   bool operator==(const HomeWord&) const = default;
 };
@@ -65,6 +65,7 @@ class Homes {
   [[nodiscard]] HomeWord look(std::uint8_t busy, bool is_fit);
 
   [[nodiscard]] NodeNumber of(ShardNumber shard) const;
+  [[nodiscard]] bool can_lead(NodeNumber node) const;  // it is there, and fit
 
  private:
   struct Node {
@@ -72,7 +73,6 @@ class Homes {
     std::optional<HomeWord> word;
   };
 
-  [[nodiscard]] bool can_lead(NodeNumber node) const;
   [[nodiscard]] NodeNumber stand_in_for(NodeNumber owner, ShardNumber shard) const;
   [[nodiscard]] unsigned busy_together() const;
   void choose_first();

@@ -334,6 +334,7 @@ class Replicator {
   std::optional<HomeWord> word_;  // to be told
   std::uint64_t late_at_ = 0;     // the last tick in which a sync was late; 0: none was
   bool was_fit_ = true;           // at the last look at homes
+  bool is_damaged_ = false;       // likewise: a read of its store has failed
   ReplicaId own_ = 0;
   std::vector<ShardNumber> changes_asked_;  // in this turn
   // Since the last tick, and the last one in which leaders look whom their shards have.

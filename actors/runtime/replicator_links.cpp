@@ -356,7 +356,8 @@ void Replicator::ask_about_homes() {
 void Replicator::look_at_homes() {
   if (is_sync_late()) late_at_ = ticks_;
   const bool was_late = late_at_ != 0 && ticks_ - late_at_ < options_.fit_after;
-  const bool is_fit = !must_lead_nothing() && !was_late;
+  is_damaged_ = journal_.store().failed_reads().count > 0;
+  const bool is_fit = !must_lead_nothing() && !was_late && !is_damaged_;
   if (ticks_ % options_.home_interval != 0 && is_fit == was_fit_) return;
   was_fit_ = is_fit;
   if (ticks_ % options_.home_interval == 0)
@@ -415,7 +416,9 @@ void Replicator::on(const consensus::Progress& progress) {
     if (!has_all) lacking_.insert(peer.replica);
     const bool can_lead = peer.replica != own_ && peer.is_active && has_all;
     const bool is_home = node == homes_.of(progress.group);
-    if (!can_lead || !(must_go || is_home)) continue;
+    // Its home may be waiting for a copy of what can't be read here.
+    const bool is_sounder = is_damaged_ && homes_.can_lead(node);
+    if (!can_lead || !(must_go || is_home || is_sounder)) continue;
     const Replica& replica = replicas_[node - 1u];
     const std::tuple rank{is_home, replica.has_leads(), peer.match};
     // Who is drained takes it only from one that ends.

@@ -5,6 +5,7 @@
 #include "persistence/verify.hpp"
 #include "tests/persistence/faulty_file_system.hpp"
 #include "tests/persistence/stores.hpp"
+#include "tests/support/counting_store.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/remove_running.hpp"
 
@@ -60,6 +61,18 @@ struct FailingDisk {
   std::unique_ptr<RocksdbStore> store;
   std::unique_ptr<Journal> journal;
 };
+
+// It was taken for a write that had failed: its buyer heard that nobody knows, and the node ended.
+TEST_CASE("a read that fails before an append refuses that one, and no other") {
+  MemoryPlace place;
+  testing::CountingStore store{place.store()};
+  const auto journal = open_journal(store, test_options());
+  const Append append = to_stream(0, "a", 0, records({"x"}));
+  store.fails_to_get = true;
+  CHECK(journal->write({&append, 1}).front() == tl::unexpected(StorageError::corrupt));
+  store.fails_to_get = false;
+  CHECK(journal->write({&append, 1}).front().has_value());
+}
 
 TEST_CASE("a failed write ends writing; reads go on; the restart shows whether it is there") {
   for (const DiskFault fault : {DiskFault::sync_fails, DiskFault::append_fails,

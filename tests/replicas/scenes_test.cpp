@@ -19,6 +19,7 @@
 #include "persistence/copied_parts.hpp"
 #include "persistence/key_layout.hpp"
 #include "persistence/memory_store.hpp"
+#include "tests/support/counting_store.hpp"
 
 namespace scenes_test {
 
@@ -34,8 +35,8 @@ class Scene {
  public:
   struct Node {
     NodeNumber number = 0;
-    std::unique_ptr<MemoryStore> store =
-        std::make_unique<MemoryStore>(std::make_shared<MemoryDisk>());
+    MemoryStore disk{std::make_shared<MemoryDisk>()};
+    testing::CountingStore store{disk};
     std::unique_ptr<Journal> journal;
     std::unique_ptr<Replicator> replicator;
     std::map<ShardNumber, Epoch> leads;
@@ -74,7 +75,7 @@ class Scene {
 
   Node& at(NodeNumber number) { return nodes_[number - 1u]; }
   [[nodiscard]] std::size_t voters_of(ShardNumber shard) {
-    const auto members = read_members(*at(leader_of(shard)).store, shard, cluster).value();
+    const auto members = read_members(at(leader_of(shard)).store, shard, cluster).value();
     return members ? members->voters.size() : first_nodes;
   }
   // 0: nobody, as those see it who are there.
@@ -135,7 +136,7 @@ class Scene {
     JournalOptions journal_options;
     journal_options.shard_count = shards_;
     journal_options.clock_us = [this] { return 1'700'000'000'000'000 + ++now_us_; };
-    node.journal = *Journal::open(*node.store, journal_options);
+    node.journal = *Journal::open(node.store, journal_options);
     if (is_restored_ && number <= first_nodes) REQUIRE(begin_after_restore(*node.journal));
     consensus::CoreConfig config = config_;
     config.seed = number;
@@ -263,7 +264,7 @@ TEST_CASE("given a copy whose end waits for a sync, then no part of a second one
   scene.repair_disk(late);
   scene.pass(100);
   CHECK(late.journal->applied_end(0) == scene.at(1).journal->applied_end(0));
-  CHECK(*late.store->get(Family::views, row_of_parts) == of_first_copy.back());
+  CHECK(*late.store.get(Family::views, row_of_parts, Reach::disk) == of_first_copy.back());
 }
 
 // The store forgot nothing behind that entry, neither copies nor what came live, and a start read
@@ -466,6 +467,24 @@ TEST_CASE("given a disk that hangs, then others lead all that its node has led")
 
 // Two seconds were just not too long, so a node whose disk always took them kept its third of the
 // shop, where each write took four.
+// That one waited for its copy, and the leader for that one, to be spared.
+TEST_CASE(
+    "given a leader that can't read, and a stand-in that needs a copy, then the third leads") {
+  Scene scene{/*log_bytes_max=*/1'000};
+  scene.at(3).is_away = true;
+  scene.write(3, 300);
+  scene.at(3).is_away = false;
+  scene.hold_copies_of(3);
+  scene.pass(100);
+  REQUIRE(scene.leader_of(3) == 1);
+  auto& store = scene.at(1).store;
+  store.fails_to_get = true;
+  REQUIRE_FALSE(store.get(Family::journal, "any", Reach::disk).has_value());
+  store.fails_to_get = false;
+  scene.pass(100);
+  CHECK(scene.leader_of(3) == 2);
+}
+
 TEST_CASE("given syncs of two seconds, then others lead, and of one and a half, then they don't") {
   constexpr int ticks_per_second = 20;
   Scene scene;

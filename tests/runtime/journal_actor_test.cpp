@@ -268,6 +268,19 @@ TEST_CASE("given readers who are busy, then the feed has what came as a copy all
   CHECK(spec.feed == std::vector<FeedSeq>{1, 2, 3});
 }
 
+TEST_CASE("given what came as a copy can't be read, then the feed ends there, and the node") {
+  JournalSpec spec;
+  spec.runtime.duty =
+      spawn_worker_pool(spec.turns.system(),
+                        {.name = "duty", .workers = 1, .queue_max = 0, .simulated = true}, {}, {});
+  const std::vector<Append> elsewhere{spec.append("a", 0)};
+  (void)spec.runtime.replicator->write(elsewhere);
+  spec.send(spec.append("b", 0));
+  spec.turns.run();
+  CHECK(spec.feed.empty());
+  CHECK(spec.gauges.actor_failed);
+}
+
 // Entries of other shards were applied with the copy, and in front of it. Streams left its parts
 // out.
 TEST_CASE("given gaps within what is applied at once, then the feed has none") {

@@ -1,4 +1,5 @@
-// Counts the keys that are visited: each get, and each place where a cursor stands.
+// Counts the keys that are visited: each get, and each place where a cursor stands. And the gets
+// that it is told to fail.
 #pragma once
 
 #include <cstddef>
@@ -17,6 +18,7 @@ class CountingStore final : public Store {
  public:
   explicit CountingStore(Store& below) : below_(below) {}
   mutable std::size_t visits = 0;
+  bool fails_to_get = false;
 
   tl::expected<void, StorageError> write(const WriteBatch& batch) override {
     return below_.write(batch);
@@ -32,7 +34,9 @@ class CountingStore final : public Store {
   tl::expected<std::optional<std::string>, StorageError> get(Family family, std::string_view key,
                                                              Reach reach) const override {
     ++visits;
-    return below_.get(family, key, reach);
+    if (!fails_to_get) return below_.get(family, key, reach);
+    ++failed_.count;
+    return tl::unexpected(StorageError::unavailable);
   }
   std::unique_ptr<Cursor> scan(Family family, KeyRange range, Reach reach) const override {
     return std::make_unique<Counted>(visits, below_.scan(family, std::move(range), reach));
@@ -42,6 +46,7 @@ class CountingStore final : public Store {
   }
   std::optional<NewestRecord> acknowledged() const override { return below_.acknowledged(); }
   std::optional<std::string> failure() const override { return below_.failure(); }
+  FailedReads failed_reads() const override { return failed_; }
   std::uint64_t approximate_bytes() const override { return below_.approximate_bytes(); }
 
  private:
@@ -83,6 +88,7 @@ class CountingStore final : public Store {
   };
 
   Store& below_;
+  mutable FailedReads failed_;
 };
 
 }  // namespace usher::testing
