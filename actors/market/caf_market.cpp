@@ -8,6 +8,7 @@
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/codec/question_codec.hpp"
 #include "actors/market/hosting.hpp"
+#include "actors/market/kept_deadline.hpp"
 #include "actors/market/projections/listings.hpp"
 #include "actors/runtime/failures.hpp"
 
@@ -50,27 +51,6 @@ DurationMs counted_here_ms(const Runtime& runtime, const UserId& buyer) {
   return runtime.forwarding->steady_ms() - runtime.opened_ms -
          2 * runtime.options.stalled_append_ms;
 }
-
-// For a later step of a request. A node's clock is set back by hours when it first hears the
-// others, if its own was so wrong: then it would wait so long for an answer that is lost.
-class KeptDeadline {
- public:
-  KeptDeadline(const Runtime& runtime, TimeMs deadline)
-      : runtime_(runtime), deadline_(deadline), ahead_ms_(ahead_ms()) {}
-  [[nodiscard]] TimeMs by_the_clock() const {
-    return deadline_ - std::max<DurationMs>(ahead_ms_ - ahead_ms(), 0);
-  }
-
- private:
-  // The clock, of steady time.
-  [[nodiscard]] DurationMs ahead_ms() const {
-    return runtime_.forwarding ? runtime_.clock.now_ms() - runtime_.forwarding->steady_ms() : 0;
-  }
-
-  const Runtime& runtime_;
-  const TimeMs deadline_;
-  const DurationMs ahead_ms_;
-};
 
 // What is certainly not executed takes no place, nor does the repeat of what was bought long ago.
 LiveReservations::Outcome outcome_of(const Answered<Seen<Ticket>>& answer) {
@@ -136,7 +116,7 @@ PaymentId CafMarket::new_payment_id(Slot slot) { return door_.new_id<PaymentId>(
 // ticket, lists, histories or the feed, shows it (read your own writes).
 Callback<Seen<Order>> CafMarket::with_ticket(OrderId id, TimeMs deadline,
                                              Callback<Seen<Order>> done) const {
-  return [&runtime = door_.runtime(), id, deadline = KeptDeadline{door_.runtime(), deadline},
+  return [&runtime = door_.runtime(), id, deadline = KeptDeadline{deadline, now()},
           done = std::move(done)](Answered<Seen<Order>> answer) mutable {
     const bool may_be_untold = answer && answer->state->has_ended() &&
                                runtime.clock.now_ms() - answer->state->ended_at < told_within_ms;
@@ -155,7 +135,7 @@ Callback<Seen<Order>> CafMarket::with_ticket(OrderId id, TimeMs deadline,
     };
     Ask<Ticket> ask{
         ticket, std::move(command), {}, {}, exactly_once<Seen<Ticket>>(runtime, std::move(told))};
-    ask.options.deadline = deadline.by_the_clock();
+    ask.options.deadline = deadline.seen_at(runtime.clock.now_ms());
     send_to_leader(runtime, std::move(ask));
   };
 }
@@ -205,8 +185,10 @@ void CafMarket::count_and_reserve(TicketId id, Ticket::Reserve reservation, AskO
   live_->claim(
       buyer, order,
       [this, id, reservation = std::move(reservation), options, done = std::move(done), is_sure,
+       deadline = KeptDeadline{options.deadline, now()},
        trace = current_trace()](Claim claim) mutable {
         const Tracing tracing{trace};  // several may wait for what one of them has read
+        options.deadline = deadline.seen_at(now());
         switch (claim) {
           case Claim::too_many:
             if (!is_sure) return count_again(id, std::move(reservation), options, std::move(done));
@@ -240,12 +222,14 @@ void CafMarket::count_again(TicketId id, Ticket::Reserve reservation, AskOptions
     return *std::move(ended);
   };
   auto then = [this, id, reservation = std::move(reservation), options,
-               done = std::move(done)](const Answered<std::vector<OrderId>>& ended) {
+               deadline = KeptDeadline{options.deadline, now()},
+               done = std::move(done)](const Answered<std::vector<OrderId>>& ended) mutable {
     const bool is_known = ended.has_value();
     if (!is_known && ended.error().why != decltype(Refusal::why){Failure::overloaded})
       return done(tl::unexpected(ended.error()));
     if (is_known)
       for (const OrderId& order : *ended) live_->ended(order);
+    options.deadline = deadline.seen_at(now());
     count_and_reserve(id, reservation, options, done, /*is_sure=*/true);
   };
   door_.run(runtime.lists, "buyer " + buyer.text, Callback<std::vector<OrderId>>{std::move(then)},

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "actors/market/kept_deadline.hpp"
+
 namespace usher {
 namespace {
 
@@ -12,7 +14,9 @@ bool is(const Refusal& refusal, Rejection rejection) {
   return why && *why == rejection;
 }
 
-AskOptions before(TimeMs deadline) { return {.deadline = deadline, .if_version = std::nullopt}; }
+AskOptions before(const KeptDeadline& deadline, const Market& market) {
+  return {.deadline = deadline.seen_at(market.now()), .if_version = std::nullopt};
+}
 
 // One thing of kind A on its way; Made is what whoever asked gets. It keeps itself alive by the
 // callback that is out, and only one ever is.
@@ -22,7 +26,11 @@ class Making : public std::enable_shared_from_this<Making<A, Made>> {
   using Id = typename A::Key;
 
   Making(Market& market, UserId by, MadeOnce once, Callback<Made> done)
-      : market_(market), once_(std::move(once)), by_(std::move(by)), done_(std::move(done)) {}
+      : market_(market),
+        deadline_(once.deadline, market.now()),
+        once_(std::move(once)),
+        by_(std::move(by)),
+        done_(std::move(done)) {}
   virtual ~Making() = default;
   Making(const Making&) = delete;
   Making& operator=(const Making&) = delete;
@@ -47,7 +55,7 @@ class Making : public std::enable_shared_from_this<Making<A, Made>> {
                                                        const typename A::State& first) const = 0;
 
   Market& market_;
-  const MadeOnce once_;
+  const KeptDeadline deadline_;
 
  private:
   void attempt() {
@@ -84,6 +92,7 @@ class Making : public std::enable_shared_from_this<Making<A, Made>> {
     });
   }
 
+  const MadeOnce once_;
   const UserId by_;
   const Callback<Made> done_;
   Id id_;
@@ -106,7 +115,7 @@ class Offering final : public Making<Ticket, Offered> {
       if (ticket->version != 1) return done(std::optional<Offered>{});
       done(std::optional{Offered{id, *ticket->state}});
     };
-    market_.ask(id, Ticket::Create{listing_}, before(once_.deadline), std::move(on_answer));
+    market_.ask(id, Ticket::Create{listing_}, before(deadline_, market_), std::move(on_answer));
   }
   std::optional<Offered> recognised(const TicketId& id, const Ticket::State& first) const override {
     if (first.listing != listing_) return std::nullopt;
@@ -139,7 +148,7 @@ class Reserving final : public Making<Order, Reservation> {
       Order::Bought bought{ticket, listing.title, listing.price, seen->version - 1};
       done(std::optional{Reservation{id, std::move(bought), buyer, hold->deadline}});
     };
-    market_.ask(ticket_, Ticket::Reserve{id, buyer_, hold_ms_}, before(once_.deadline),
+    market_.ask(ticket_, Ticket::Reserve{id, buyer_, hold_ms_}, before(deadline_, market_),
                 std::move(on_answer));
   }
   std::optional<Reservation> recognised(const OrderId& id,
@@ -157,12 +166,12 @@ class Reserving final : public Making<Order, Reservation> {
 
 void claim(Market& market, const MadeOnce& once, RequestKey::AnyId proposed, Callback<Claim> done) {
   if (!once.key) return done(Claim{proposed, false, false});
-  const auto ask = [&market, id = once.key->id, deadline = once.deadline, proposed](
-                       const RequestKey::Fingerprint& fingerprint,
-                       Callback<Seen<RequestKey>> on_answer) {
-    market.ask(id, RequestKey::Claim{fingerprint, proposed}, before(deadline),
-               std::move(on_answer));
-  };
+  const auto ask =
+      [&market, id = once.key->id, deadline = KeptDeadline{once.deadline, market.now()}, proposed](
+          const RequestKey::Fingerprint& fingerprint, Callback<Seen<RequestKey>> on_answer) {
+        market.ask(id, RequestKey::Claim{fingerprint, proposed}, before(deadline, market),
+                   std::move(on_answer));
+      };
   auto finish = [proposed, done](Answered<Seen<RequestKey>> claimed) {
     if (!claimed) return done(tl::unexpected(std::move(claimed.error())));
     const auto& kept = claimed->state->id;
