@@ -78,6 +78,7 @@ class FeedPublisher {
   // Streams end with the node, and go on from where they are.
   void give_up() {
     has_given_up_ = true;
+    if (runtime_->gauges.is_stopping) return;  // the reader on duty has gone first
     if (runtime_->log) runtime_->log("the feed can't be read: only a restart helps");
     runtime_->gauges.actor_failed.store(true);
   }

@@ -406,6 +406,9 @@ void Replicator::on(const consensus::Progress& progress) {
       is_removed ? std::ranges::max(progress.peers, {}, &Peer::match).match : self->match;
   are_leads_due_ = are_leads_due_ || is_removed;
   const bool must_go = is_removed || must_lead_nothing();
+  const NodeNumber home = homes_.of(progress.group);
+  // Its home may be waiting for a copy of what can't be read here.
+  const bool may_be_any = is_damaged_ && home != options_.self;
   const Peer* best = nullptr;
   std::tuple<bool, bool, consensus::Index> best_rank;
   for (const auto& peer : progress.peers) {
@@ -415,9 +418,8 @@ void Replicator::on(const consensus::Progress& progress) {
     const bool has_all = !peer.is_learner && !is_behind;
     if (!has_all) lacking_.insert(peer.replica);
     const bool can_lead = peer.replica != own_ && peer.is_active && has_all;
-    const bool is_home = node == homes_.of(progress.group);
-    // Its home may be waiting for a copy of what can't be read here.
-    const bool is_sounder = is_damaged_ && homes_.can_lead(node);
+    const bool is_home = node == home;
+    const bool is_sounder = may_be_any && homes_.can_lead(node);
     if (!can_lead || !(must_go || is_home || is_sounder)) continue;
     const Replica& replica = replicas_[node - 1u];
     const std::tuple rank{is_home, replica.has_leads(), peer.match};

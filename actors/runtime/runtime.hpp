@@ -110,6 +110,7 @@ struct Gauges {
   std::atomic<bool> journal_failed{false};
   // An actor that the node can't do without has ended by an exception: likewise.
   std::atomic<bool> actor_failed{false};
+  std::atomic<bool> is_stopping{false};      // RuntimeNode::stop() has begun
   std::atomic<std::uint64_t> core_ticks{0};  // of the journal's actor; a node alone has none
   // Steady time (steady_time.hpp) since when the oldest append waits; 0: none does.
   std::atomic<std::int64_t> commit_began_ms{0};

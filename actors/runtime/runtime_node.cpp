@@ -114,6 +114,7 @@ PeerListener RuntimeNode::listener() {
 bool RuntimeNode::stop(DurationMs limit_ms, const std::vector<caf::actor>& others) {
   using Steady = std::chrono::steady_clock;
   const auto end = Steady::now() + std::chrono::milliseconds(limit_ms);
+  runtime_.gauges.is_stopping = true;
   caf::scoped_actor self{system_};
   bool finished = true;
   const auto wait_for = [&](const caf::actor& handle, auto word) {

@@ -275,10 +275,12 @@ TEST_CASE("given what came as a copy can't be read, then the feed ends there, an
                         {.name = "duty", .workers = 1, .queue_max = 0, .simulated = true}, {}, {});
   const std::vector<Append> elsewhere{spec.append("a", 0)};
   (void)spec.runtime.replicator->write(elsewhere);
+  SUBCASE("while it serves") {}
+  SUBCASE("while it stops, which is no failure") { spec.gauges.is_stopping = true; }
   spec.send(spec.append("b", 0));
   spec.turns.run();
   CHECK(spec.feed.empty());
-  CHECK(spec.gauges.actor_failed);
+  CHECK(spec.gauges.actor_failed.load() == !spec.gauges.is_stopping);
 }
 
 // Entries of other shards were applied with the copy, and in front of it. Streams left its parts
