@@ -60,9 +60,9 @@ asio::awaitable<tl::expected<Meant, Response>> meant_by(Context& context, const 
                                      : unknown_parameters(request, {parameter});
   if (!unknown.empty()) co_return tl::unexpected{problem(std::move(unknown))};
   Meant meant{{caller->grant.service, std::string{request.path_param("id")}}, *std::move(caller)};
-  const auto service = request.query_param("service");  // only the operator's
-  if (service) meant.id.service = *service;
-  const bool is_possible = is_name(meant.id.name) && (!service || is_name(meant.id.service));
+  if (meant.caller.is_operator) meant.id.service = request.query_param("service").value_or("");
+  const bool is_possible =
+      is_name(meant.id.name) && (meant.id.service.empty() || is_name(meant.id.service));
   if (!is_possible && request.method == "PUT")
     co_return tl::unexpected{problem(Complaints{
         {code::invalid_subscription,

@@ -454,7 +454,6 @@ TEST_CASE("what is asked of a subscription is checked, and every limit is one") 
   CHECK(put("a", {{"subjects", {"*"}}, {"url", hook}, {"ackWaitMs", "1s"}}).status == 400);
   for (const char* field : {"url", "behindLetters", "from"})  // each was taken for its default
     CHECK(put("a", {{"subjects", {"*"}}, {field, ""}}).status == 400);
-  CHECK(put("a?service=", {{"subjects", {"*"}}}).status == 400);
   CHECK(put("a", {{"subjects", {"*"}}, {"from", "yesterday"}}).status == 400);
   CHECK(put("a", {{"subjects", {"*"}}, {"from", "900"}}).status == 400);  // no whole id
   CHECK(put("a", {{"subjects", {"*"}}, {"from", "900-00000001"}}).status == 410);

@@ -19,7 +19,7 @@ export function DeadLetters({ token, service, name, count }: Props) {
   const [sent, setSent] = useState<ReadonlySet<string>>(new Set()); // it stays one until somebody has dealt with it
   const [error, setError] = useState<unknown>(null);
   const path = `/api/subscriptions/${name}/letters`;
-  const query = `?${new URLSearchParams({ service }).toString()}`;
+  const query = service && `?${new URLSearchParams({ service }).toString()}`;
 
   useEffect(() => {
     const stop = new AbortController();
