@@ -221,6 +221,8 @@ void add_replicas(Figures& figures, const Runtime& runtime, const Gauges& g,
           worries.records_unlike)
       .gauge("usher_vital_zones", "Zones without which the cluster would have no majority",
              worries.vital_zones)
+      .gauge("usher_vital_nodes", "Nodes without which it would have none, as things stand",
+             worries.vital_nodes)
       .gauge("usher_clock_ahead_seconds", "This machine's clock, before that of most nodes",
              static_cast<double>(ahead_us) / 1e6);
 }

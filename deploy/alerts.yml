@@ -129,10 +129,18 @@ groups:
       - alert: UsherLinkDown
         expr: usher_link_up == 0
         for: 2m
-        labels: {severity: page}
+        labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} has no session with node {{ $labels.node }}"
-          action: "Start that node, or look at the way to it: the log says why. Of three nodes no other may be missing now."
+          action: "Start that node, or look at the way to it: the log says why."
+      # One or two nodes never have one to spare.
+      - alert: UsherQuorumAtRisk
+        expr: usher_vital_nodes > 0 and on (job, instance) count by (job, instance) (usher_link_up) >= 2
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "One more node lost, and the cluster of {{ $labels.instance }} sells nothing"
+          action: "`usher cluster status` shows who is missing, or has no votes yet. Restart no other."
       - alert: UsherNodesDiffer
         expr: increase(usher_records_unlike_total[1d]) > 0
         labels: {severity: page}

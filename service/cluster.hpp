@@ -77,6 +77,7 @@ struct ClusterFault {
 struct ClusterWorries {
   std::uint64_t records_unlike = 0;  // Comparison, since the start
   std::size_t vital_zones = 0;       // zones.hpp
+  std::size_t vital_nodes = 0;       // likewise, of those that are there and have their votes
   std::size_t votes_missing = 0;     // shards in which this node is to vote, and does not yet
   std::uint64_t entries_behind = 0;  // that another node had applied a second ago, and this one not
 };

@@ -67,9 +67,14 @@ ClusterWorries ClusterPart::worries() const {
   ClusterWorries worries{comparison_->unlike(), vital_zones(standing).size()};
   // Beside the node that has most: a shard that has just changed its leader is counted for nobody.
   const auto votes = votes_in_all();
+  const auto votes_most = std::ranges::max(votes);
   const Role role = place_at(standing, self_).role;
   if (role == Role::member || role == Role::drained)
-    worries.votes_missing = *std::max_element(votes.begin(), votes.end()) - votes[self_ - 1u];
+    worries.votes_missing = votes_most - votes[self_ - 1u];
+  std::vector<bool> can_vote = links_->are_connected();
+  for (std::size_t i = 0; i < votes.size(); ++i)
+    can_vote[i] = can_vote[i] && votes[i] == votes_most;
+  worries.vital_nodes = vital_nodes(standing, std::move(can_vote));
   const std::lock_guard lock{mutex_};
   if (shown_.size() < self_) return worries;
   const auto most = std::ranges::max(shown_, {}, &NodeFigures::applied).applied;

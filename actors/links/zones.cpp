@@ -83,4 +83,15 @@ std::vector<std::string> vital_zones(const Standing& cluster) {
   return vital;
 }
 
+std::size_t vital_nodes(const Standing& cluster, std::vector<bool> are_there) {
+  std::size_t vital = 0;
+  for (std::size_t i = 0; i < are_there.size(); ++i) {
+    if (!are_there[i]) continue;
+    are_there[i] = false;
+    if (!is_majority(cluster, are_there)) ++vital;
+    are_there[i] = true;
+  }
+  return vital;
+}
+
 }  // namespace usher

@@ -23,4 +23,7 @@ namespace usher {
 // Those without which no majority would be left, by name; none unless has_zones().
 [[nodiscard]] std::vector<std::string> vital_zones(const Standing& cluster);
 
+// How many of these nodes, by number - 1, must not be lost: the others are no majority.
+[[nodiscard]] std::size_t vital_nodes(const Standing& cluster, std::vector<bool> are_there);
+
 }  // namespace usher

@@ -98,10 +98,10 @@ tests:
       - eval_time: 20m
         alertname: UsherLinkDown
         exp_alerts:
-          - exp_labels: {instance: a, node: "2", severity: page}
+          - exp_labels: {instance: a, node: "2", severity: ticket}
             exp_annotations:
               summary: "a has no session with node 2"
-              action: "Start that node, or look at the way to it: the log says why. Of three nodes no other may be missing now."
+              action: "Start that node, or look at the way to it: the log says why."
       - eval_time: 20m
         alertname: UsherDown
         exp_alerts:
@@ -171,6 +171,26 @@ tests:
             exp_annotations:
               summary: "The cluster of a would have no majority without one of its zones"
               action: "`usher cluster status` names it. It takes nodes in three zones: cluster.md, Zones."
+
+  # One of three is away, one of five, and none of two.
+  - interval: 1m
+    input_series:
+      - {series: 'usher_vital_nodes{job="usher", instance="a"}', values: '2x10'}
+      - {series: 'usher_link_up{job="usher", instance="a", node="2"}', values: '1x10'}
+      - {series: 'usher_link_up{job="usher", instance="a", node="3"}', values: '0x10'}
+      - {series: 'usher_vital_nodes{job="usher", instance="b"}', values: '0x10'}
+      - {series: 'usher_link_up{job="usher", instance="b", node="2"}', values: '1x10'}
+      - {series: 'usher_link_up{job="usher", instance="b", node="5"}', values: '0x10'}
+      - {series: 'usher_vital_nodes{job="usher", instance="c"}', values: '2x10'}
+      - {series: 'usher_link_up{job="usher", instance="c", node="2"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: UsherQuorumAtRisk
+        exp_alerts:
+          - exp_labels: {job: usher, instance: a, severity: page}
+            exp_annotations:
+              summary: "One more node lost, and the cluster of a sells nothing"
+              action: "`usher cluster status` shows who is missing, or has no votes yet. Restart no other."
 
   # A node that joins lags, and then votes; one is stuck; one has its votes, and falls behind.
   - interval: 1m

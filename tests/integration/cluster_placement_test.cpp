@@ -101,6 +101,23 @@ TEST_CASE("a service token for the cluster changes it, and is good for nothing e
   CHECK(client.get("/api/admin/payments/unsettled", right).status == 401);
 }
 
+TEST_CASE("the figures say when no node can be spared") {
+  Shop shop;
+  for (const int node : all_nodes) shop.start(node);
+  const auto shows = [&](const std::string& count) {
+    return eventually([&] {
+      const auto figures = Client{shop.port(1)}.get("/metrics").text;
+      return figures.find("\nusher_vital_nodes " + count + "\n") != std::string::npos;
+    });
+  };
+  REQUIRE(shop.becomes_ready());
+  CHECK(shows("0"));
+  shop.kill(2);
+  CHECK(shows("2"));
+  shop.start(2);
+  CHECK(shows("0"));
+}
+
 TEST_CASE("a zone is lost with half of the nodes, and the shop goes on") {
   Shop shop;
   shop.start(1, in_zone("a")), shop.start(2, in_zone("b")), shop.start(3, in_zone("c"));

@@ -118,6 +118,19 @@ TEST_CASE("given two zones, then all vote, and it is said which zone can't be lo
   CHECK(vital_zones(Cluster{"aabb"}.own) == Zones{"a", "b"});
 }
 
+TEST_CASE("it is said how many nodes can't be spared") {
+  const auto vital_without = [](const std::string& letters, const Nodes& away) {
+    Cluster cluster{letters};
+    for (const NodeNumber node : away) cluster.seen.are_connected[node - 1u] = false;
+    return vital_nodes(cluster.own, cluster.seen.are_connected);
+  };
+  CHECK(vital_without("   ", {}) == 0);
+  CHECK(vital_without("   ", {2}) == 2);
+  CHECK(vital_without("     ", {2}) == 0);
+  CHECK(vital_without("     ", {2, 5}) == 3);
+  CHECK(vital_without("aaabc", {5}) == 2);  // two of the first zone have no vote
+}
+
 TEST_CASE("given a node that has not said where it is, then zones count for nothing") {
   const Cluster cluster{"aaabc "};
   CHECK(cluster.voters().size() == 6);

@@ -43,6 +43,13 @@ export const operatorTexts = {
     inZone: (address: string, zone: string) => `${address} in ${zone}`,
     vital: (zone: string) => `Without zone ${zone} there would be no majority.`,
   },
+  worries: {
+    vital: 'No node can be spared: if another is lost, nothing is sold.',
+    unlike: 'This node has found records that differ, or can’t be read. Its log names them.',
+    unbalanced: (shards: number) => `Shards that this node leads in the place of another: ${shards}`,
+    clock: (ahead_s: number) => `The clock of this node is ${Math.abs(ahead_s)} s ${ahead_s > 0 ? 'ahead of' : 'behind'} the others.`,
+    certificate: (days_left: number) => (days_left < 0 ? 'The certificate has ended.' : `The certificate ends within ${Math.ceil(24 * days_left)} h.`),
+  },
   subscription: {
     title: 'Subscriptions',
     name: 'Service / name',

@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react';
+import { screen, waitFor, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import type { Stats } from '@/lib/schema';
 import { config, FakeServer } from '@/testing/fakeServer';
@@ -7,7 +7,9 @@ import { openPage } from '@/testing/openPage';
 const token = 'open sesame';
 const letter = { id: '7-12', subject: 'ticket:created', data: { title: 'Opera' }, deliveries: 10, at: '2026-01-01T00:00:00.000Z' };
 
-function controlRoom(told: string[] = [], cluster?: object) {
+type Gauges = Record<string, number>;
+
+function controlRoom(told: string[] = [], cluster?: object, gauges: Gauges = {}) {
   const server = new FakeServer();
   let second = 0;
   const answer = (input: string, init?: RequestInit) => {
@@ -34,6 +36,7 @@ function controlRoom(told: string[] = [], cluster?: object) {
       figures: [
         { name: 'usher_active_aggregates', help: 'Active', kind: 'gauge', labels: {}, value: 12 + second },
         { name: 'usher_subscription_letters', help: 'Its dead letters', kind: 'gauge', labels, value: 1 },
+        ...Object.entries(gauges).map(([name, value]) => ({ name, help: '', kind: 'gauge' as const, labels: { subscription: 'own' }, value })),
       ],
       routes: [
         { method: 'GET', route: '/api/tickets', requests: second * 50, clientErrors: 0, serverErrors: 0, meanMs: 2, p50Ms: 1, p99Ms: 5 },
@@ -46,8 +49,8 @@ function controlRoom(told: string[] = [], cluster?: object) {
   return page;
 }
 
-async function enter(text: string, told?: string[], cluster?: object) {
-  const page = controlRoom(told, cluster);
+async function enter(text: string, told?: string[], cluster?: object, gauges?: Gauges) {
+  const page = controlRoom(told, cluster, gauges);
   await page.user.type(await screen.findByLabelText('Operator token'), text);
   await page.user.click(screen.getByRole('button', { name: 'Open' }));
   return page;
@@ -114,6 +117,28 @@ test('a dead letter is sent again, and dismissed', async () => {
     `${path}/resend?service=orders {"event":"7-12"}`,
     `${path}/settle?service=orders {"event":"7-12"}`,
   ]);
+});
+
+test("a dead letter of the operator's own subscription is of no service", async () => {
+  const told: string[] = [];
+  const { user } = await enter(token, told, undefined, { usher_subscription_letters: 1 });
+  const letters = within(await screen.findByRole('region', { name: 'Dead letters of own' }));
+  await user.click(await letters.findByRole('button', { name: 'Dismiss' }));
+  expect(told).toEqual(['/api/subscriptions/own/letters/settle {"event":"7-12"}']);
+});
+
+test.each([
+  ['usher_vital_nodes', 2, 0, /^No node can be spared/],
+  ['usher_records_unlike_total', 1, 0, /records that differ/],
+  ['usher_shards_led_for_others', 21, 0, /in the place of another: 21$/],
+  ['usher_clock_ahead_seconds', -90, 4, /is 90 s behind the others/],
+  ['usher_certificate_ends_seconds', 7200, 8 * 86_400, /certificate ends within 2 h/],
+])('%s of %d is said in words, and not of %d', async (name, worrying, fine, words) => {
+  const gauges = { [name]: worrying };
+  await enter(token, [], undefined, gauges);
+  expect(await screen.findByText(words)).toBeInTheDocument();
+  gauges[name] = fine;
+  await waitFor(() => expect(screen.queryByText(words)).not.toBeInTheDocument(), { timeout: 5_000 });
 });
 
 test('a token that no header can hold is a wrong one', async () => {

@@ -16,6 +16,7 @@ import { Nodes } from './Nodes';
 import { type Chart, chartsOf, type Sample } from './samples';
 import { Sparkline } from './Sparkline';
 import { Table } from './Table';
+import { Worries } from './Worries';
 import css from './operator.module.css';
 import { useStats } from './useStats';
 
@@ -71,6 +72,7 @@ function Board({ token, onLeave }: { token: string; onLeave: () => void }) {
   return (
     <div className={css.board}>
       {state === 'away' && <Notice tone="wait">{operatorTexts.away}</Notice>}
+      {latest && <Worries stats={latest.stats} now_ms={latest.at_ms} />}
       <ul className={css.charts}>
         {chartsOf(samples).map((chart) => (
           <ChartCard key={chart.name} chart={chart} />
