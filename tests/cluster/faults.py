@@ -87,6 +87,26 @@ def restarted(cluster, dice):
 
 
 @contextmanager
+def upgraded(cluster, dice):
+    """One node gets the next release, or this one again. The last node stays as it is, and so keeps
+    the way back open, until one time all are upgraded in turn."""
+    hosts = list(cluster.hosts.values())
+    if cluster.is_upgraded or dice.random() < 0.05:
+        cluster.is_upgraded = True
+        yield "all"
+    else:
+        hosts = [dice.choice(hosts[:-1])]
+        yield f"{hosts[0].number} {'back' if hosts[0].program == cluster.next_program else 'ahead'}"
+    for host in hosts:
+        goes_back = host.program == cluster.next_program and not cluster.is_upgraded
+        host.signal(signal.SIGCONT)
+        host.end()
+        host.program = cluster.program if goes_back else cluster.next_program
+        host.start()
+        time.sleep(dice.uniform(0.2, 2))  # somebody impatient
+
+
+@contextmanager
 def paused(cluster, dice):
     host = any_host(cluster, dice)
     host.signal(signal.SIGSTOP)
@@ -153,4 +173,4 @@ def slow_syncs(cluster, dice):
 
 
 KINDS = [killed, killed, killed_while_it_starts, all_killed, power_cut, restarted, paused, paused,
-         partition, partition, one_way, one_way, bridge, full_disk, slow_syncs, blackout]
+         partition, partition, one_way, one_way, bridge, full_disk, slow_syncs, blackout, upgraded]

@@ -57,8 +57,10 @@ def enter_own_world() -> None:
 class Host:
     """One machine with one node, which may be killed and started again."""
 
-    def __init__(self, number: int, command: list[str], env: dict[str, str], log: Path):
-        self.number, self.command, self.env, self.log = number, command, env, log
+    def __init__(self, number: int, program: Path, arguments: list[str], env: dict[str, str],
+                 log: Path):
+        self.number, self.env, self.log = number, env, log
+        self.program, self.arguments = program, arguments  # of its next start
         self.name, self.address = f"node-{number}", f"{NETWORK}.{number}"
         self.disk = ROOM / self.name
         self.data = self.disk / "data"
@@ -106,7 +108,7 @@ class Host:
             log.flush()
             self.log_began = log.tell()
             self.child = subprocess.Popen(
-                ["nsenter", f"--net=/run/netns/{self.name}", *self.command],
+                ["nsenter", f"--net=/run/netns/{self.name}", self.program, *self.arguments],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=self.env)
 
     def kill(self) -> None:
@@ -168,14 +170,16 @@ class Host:
 
 
 class Cluster:
-    def __init__(self, count: int, program: Path, arguments: list[str], env: dict[str, str],
-                 out: Path):
+    def __init__(self, count: int, program: Path, next_program: Path, arguments: list[str],
+                 env: dict[str, str], out: Path):
+        self.program, self.next_program = program, next_program
+        self.is_upgraded = False  # there is no way back from the next release
         first_nodes = ",".join(f"{NETWORK}.{n}:{LINK_PORT}" for n in range(1, count + 1))
         self.hosts: dict[int, Host] = {}
         for number in range(1, count + 1):
             host_env = {**env, "USHER_TEST_FAULTS": str(ROOM / f"node-{number}.faults")}
-            self.hosts[number] = Host(number, [
-                str(program), "serve", *arguments, "--data", str(ROOM / f"node-{number}" / "data"),
+            self.hosts[number] = Host(number, program, [
+                "serve", *arguments, "--data", str(ROOM / f"node-{number}" / "data"),
                 "--listen", f"{NETWORK}.{number}:{HTTP_PORT}",
                 "--set", f"cluster.first_nodes={first_nodes}"], host_env, out / f"node-{number}.log")
         self.cuts: list[set[tuple[int, int]]] = []
