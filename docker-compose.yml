@@ -36,8 +36,6 @@ services:
     build:
       context: .
       dockerfile: deploy/Dockerfile
-      args:
-        PACKAGE: ${USHER_PACKAGE:-build}
     user: root
     network_mode: none
     entrypoint: [/bin/sh, -c]

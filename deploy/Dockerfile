@@ -6,9 +6,7 @@
 # --env-file, and add `serve --config ... --production` (docs/operations.md).
 #
 # The image installs the Debian package, whose dependencies are read from the program itself: no
-# list of libraries here can be out of date. PACKAGE=made takes one that lies in build/package
-# already (tests/deploy does so).
-ARG PACKAGE=build
+# list of libraries here can be out of date.
 
 # By Debian's npm, which fetches a Node that is new enough.
 FROM debian:12 AS page
@@ -35,13 +33,8 @@ RUN cmake --preset release -DUSHER_TESTS=OFF -DUSHER_BENCH=OFF \
  && cmake --build --preset release --target usher \
  && cpack --config build/release/CPackConfig.cmake -B build/package
 
-FROM scratch AS made
-COPY build/package/*.deb /usher/build/package/
-
-FROM ${PACKAGE} AS package
-
 FROM debian:12-slim
-COPY --from=package /usher/build/package/*.deb /tmp/
+COPY --from=build /usher/build/package/*.deb /tmp/
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends /tmp/*.deb \
  && rm -rf /var/lib/apt/lists/* /tmp/*.deb \

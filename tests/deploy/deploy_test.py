@@ -519,12 +519,14 @@ def test_image_source(_, folder, __):
 
 
 def make_context(build, folder):
-    """What an image is built from, with the package that is made of this build."""
+    """What an image is built from, but for its ten minutes of compiling: this build's package."""
     context = folder / "context"
     shutil.copytree(DEPLOY, context / "deploy")
     shutil.copytree(SOURCE / "config", context / "config")
-    (context / "build/package").mkdir(parents=True)
-    shutil.copy(make_package(build, folder), context / "build/package")
+    shutil.copy(make_package(build, folder), context)
+    last_stage = (DEPLOY / "Dockerfile").read_text().rpartition("\nFROM ")[2]
+    (context / "deploy/Dockerfile").write_text(
+        f"FROM scratch AS build\nCOPY *.deb /usher/build/package/\nFROM {last_stage}")
     for name in [".dockerignore", "docker-compose.yml"]:
         shutil.copy(SOURCE / name, context)
     return context
@@ -607,8 +609,7 @@ class Buyer:
 def run_cluster(podman, context):
     port, socket_file, project = free_port(), podman.folder / "podman.sock", f"usher-{os.getpid()}"
     environment = {**podman.environment, "DOCKER_HOST": f"unix://{socket_file}",
-                   "COMPOSE_PROJECT_NAME": project, "USHER_PACKAGE": "made",
-                   "USHER_PORT": str(port)}
+                   "COMPOSE_PROJECT_NAME": project, "USHER_PORT": str(port)}
     nodes = ["node-1", "node-2", "node-3"]
 
     def compose(*arguments):
@@ -758,6 +759,7 @@ def test_kubernetes(binary, folder, build):
                  "POD_NAME": "usher-1", "PATH": f"{binary.parent}:{os.environ['PATH']}"}
     for overlay in ["kind", "production"]:
         text = run("kubectl", "kustomize", DEPLOY / "kubernetes" / overlay)
+        text += "---\n" + (DEPLOY / "kubernetes/repair.yaml").read_text()
         manifests = json.loads(run("node", "-e", TO_JSON, input=text, cwd=modules))
         check_types(manifests, modules, folder)
         container = check_names(manifests)

@@ -9,7 +9,8 @@ spec:
   serviceName: usher-nodes
   # The first start needs all nodes at once, and each later one a majority: none waits for another.
   podManagementPolicy: Parallel
-  # Updates go one by one all the same. A node that is back first catches up.
+  # Updates go one by one all the same, and a node that is back first catches up. But they don't
+  # wait for a pod that was away before they began: docs/cluster.md.
   minReadySeconds: 10
   # A disk that is lost is a node that can't come back (docs/cluster.md): nothing here removes one.
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}

@@ -1,7 +1,9 @@
 # For strangers. Before the first `kubectl apply -k deploy/kubernetes/production`:
 # 1. Put the image where your machines find it, and its name below.
-# 2. Put your host name into ingress.yaml, and its certificate into the secret that it names.
-# 3. Fill in a copy of deploy/environment, and make a secret of it:
+# 2. Put your host name into ingress.yaml, and its certificate into the secret that it names; and an
+#    ingressClassName, unless your cluster has a default one.
+# 3. Put the network of your pods below, and Stripe's publishable key.
+# 4. Fill in a copy of deploy/environment, and make a secret of it:
 #      kubectl create namespace usher
 #      kubectl -n usher create secret generic usher --from-env-file=environment
 apiVersion: kustomize.config.k8s.io/v1beta1
@@ -25,7 +27,10 @@ patches:
         value:
           - --config=/etc/usher/production.toml
           - --production
-          # The network of your pods, where the ingress controller is.
+          # Without it the page has no form for cards.
+          - --set=payments.stripe_publishable_key=pk_live_yours
+          # Where the ingress controller is. Any pod in there may claim any client's address: if
+          # some are strangers', admit only the controller and Prometheus in ../base/network.yaml.
           - --set=server.trusted_proxies=10.0.0.0/8
           # The ingress lets everything through.
           - --set=api.metrics_public=false
