@@ -12,6 +12,8 @@ set(THREADS_PREFER_PTHREAD_FLAG ON)
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release)
 endif()
+# As fast as CMake's -O3, and compiled in four fifths of the time (docs/decisions/0041).
+string(REPLACE -O3 -O2 CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 
 option(USHER_ASAN "address and undefined-behaviour sanitizers" OFF)
 option(USHER_TSAN "thread sanitizer, for what knows no CAF: the lab (bench/lab)" OFF)
@@ -34,8 +36,9 @@ target_include_directories(usher_flags INTERFACE ${CMAKE_SOURCE_DIR})
 target_compile_options(usher_flags INTERFACE -Wall -Wextra -Wshadow -Wconversion)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # GCC 12 reports maybe-uninitialized inside std::variant, std::optional and coroutine frames.
-  # At -O3 it reports -Wrestrict inside std::string's operator+ (GCC bug 105651).
-  target_compile_options(usher_flags INTERFACE -Wno-maybe-uninitialized
+  # Optimised, it reports -Wrestrict inside std::string's operator+ (GCC bug 105651).
+  # Nor does it see that a coroutine frame's operator new and delete are a pair.
+  target_compile_options(usher_flags INTERFACE -Wno-maybe-uninitialized -Wno-mismatched-new-delete
                          $<$<CONFIG:Release>:-Wno-restrict>)
 endif()
 if(USHER_ASAN)
@@ -90,7 +93,7 @@ usher_layer(usher_service FOLDERS service LINK usher_runtime usher_links usher_f
 usher_layer(usher_http FOLDERS http/requests http/views http/routes
             LINK usher_service usher_actors dep_asio dep_crypto dep_json dep_ssl dep_prometheus
                  dep_yaml)
-foreach(layer IN ITEMS persistence runtime actors front service http)
+foreach(layer IN ITEMS base consensus persistence runtime actors front service http)
   usher_unity(usher_${layer})
 endforeach()
 usher_unity(usher_links APART actors/links/link_version.cpp)  # tests link another in its place
@@ -99,12 +102,6 @@ file(READ ${CMAKE_SOURCE_DIR}/docs/openapi.yaml OPENAPI_YAML)
 configure_file(cmake/openapi_yaml.cpp.in ${CMAKE_BINARY_DIR}/openapi_yaml.cpp @ONLY)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS docs/openapi.yaml)
 target_sources(usher_http PRIVATE ${CMAKE_BINARY_DIR}/openapi_yaml.cpp)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # GCC 12 does not see that a coroutine frame's operator new and delete are a pair.
-  target_compile_options(usher_front PRIVATE -Wno-mismatched-new-delete)
-  target_compile_options(usher_service PRIVATE -Wno-mismatched-new-delete)
-  target_compile_options(usher_http PRIVATE -Wno-mismatched-new-delete)
-endif()
 
 file(GLOB cli_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/cli/*.cpp)
 if(EXISTS ${CMAKE_SOURCE_DIR}/main.cpp)

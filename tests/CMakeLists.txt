@@ -12,7 +12,8 @@ set_source_files_properties(support/source_folder.cpp PROPERTIES COMPILE_DEFINIT
                             USHER_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 
 # What is tested is compiled as it is delivered. Its tests run once for each time that they are
-# compiled: that takes half the time so.
+# compiled: that takes two thirds of the time so, and half for those that don't compute.
+add_compile_options($<$<CONFIG:Release>:-O1>)
 set(compiled_quickly $<$<CONFIG:Release>:-O0>)
 
 # usher_tests(FOLDER [COMPUTES] TIMEOUT seconds LINK libs... [APART files...])
@@ -25,11 +26,10 @@ function(usher_tests folder)
   endif()
   add_executable(${folder}_tests ${sources} $<TARGET_OBJECTS:usher_test_main>)
   target_link_libraries(${folder}_tests PRIVATE dep_doctest ${arg_LINK})
-  if(arg_COMPUTES)
-    set(compiled_quickly $<$<CONFIG:Release>:-O1>)
+  if(NOT arg_COMPUTES)
+    target_compile_options(${folder}_tests PRIVATE ${compiled_quickly})
   endif()
-  target_compile_options(${folder}_tests PRIVATE ${compiled_quickly})
-  usher_unity(${folder}_tests APART ${arg_APART})
+  usher_unity(${folder}_tests AT_A_TIME 20 APART ${arg_APART})
   add_test(NAME ${folder} COMMAND ${folder}_tests)
   set_tests_properties(${folder} PROPERTIES TIMEOUT ${arg_TIMEOUT})
 endfunction()
@@ -48,11 +48,6 @@ usher_tests(actors TIMEOUT 300 LINK usher_actors dep_httplib APART actors/start_
 # libjwt and cpp-httplib: second opinions.
 usher_tests(http TIMEOUT 300 LINK usher_http dep_jwt dep_httplib APART http/constant_time_test.cpp)
 target_sources(http_tests PRIVATE support/api_client.cpp)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")  # as in the top folder: GCC 12 does not see the pair
-  target_compile_options(http_tests PRIVATE -Wno-mismatched-new-delete)
-  set_source_files_properties(actors/start_test.cpp PROPERTIES COMPILE_OPTIONS
-                              -Wno-mismatched-new-delete)
-endif()
 usher_tests(subscriptions COMPUTES TIMEOUT 120 LINK usher_subscriptions)
 target_sources(subscriptions_tests PRIVATE subscriptions/simulation.cpp)
 # Subscriptions over a whole node.

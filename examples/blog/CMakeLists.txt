@@ -2,10 +2,6 @@
 add_library(usher_blog STATIC blog.cpp moderator.cpp node.cpp queries.cpp routes.cpp model/blog.cpp)
 target_link_libraries(usher_blog PUBLIC usher_service dep_json dep_crypto)
 usher_unity(usher_blog)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # GCC 12 does not see that a coroutine frame's operator new and delete are a pair.
-  target_compile_options(usher_blog PRIVATE -Wno-mismatched-new-delete)
-endif()
 
 add_executable(usher-blog main.cpp)
 target_link_libraries(usher-blog PRIVATE usher_blog dep_cli)

@@ -8,6 +8,7 @@ target_link_libraries(usher_consensus_simulation PUBLIC usher_consensus)
 add_executable(consensus_tests bytes_test.cpp factory_test.cpp message_test.cpp solo_test.cpp
                types_test.cpp $<TARGET_OBJECTS:usher_test_main>)
 target_link_libraries(consensus_tests PRIVATE usher_consensus_simulation dep_doctest)
+target_compile_options(consensus_tests PRIVATE ${compiled_quickly})
 add_test(NAME consensus COMMAND consensus_tests)
 set_tests_properties(consensus PROPERTIES TIMEOUT 120)
 

@@ -1,6 +1,7 @@
 # Schedules of the simulated node, and of races (docs/explore.md, docs/workbook.md).
 add_library(usher_explore STATIC diagram.cpp schedule.cpp script_file.cpp shrink.cpp subject.cpp)
 target_link_libraries(usher_explore PUBLIC usher_flags dep_expected)
+usher_unity(usher_explore)
 
 # Each in races/, and without its defect in races/right/. They register themselves.
 set(races)

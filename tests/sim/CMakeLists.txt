@@ -6,7 +6,7 @@ add_library(usher_simulation STATIC campaign.cpp clients.cpp cluster_mutations.c
             disk_checks.cpp ending.cpp gateway.cpp leftovers.cpp mutations.cpp operators.cpp
             oracle.cpp simulation.cpp standings.cpp taps.cpp weather.cpp ${CMAKE_SOURCE_DIR}/cli/wholeness.cpp)
 target_link_libraries(usher_simulation PUBLIC usher_sim_world usher_actors usher_links)
-usher_unity(usher_simulation)
+usher_unity(usher_simulation AT_A_TIME 20)
 # A cluster can only be simulated where its core can be built.
 set(raft_library "")
 if(TARGET usher_raft)
@@ -24,16 +24,20 @@ endif()
 add_executable(usher-sim main.cpp)
 target_link_libraries(usher-sim PRIVATE usher_simulation dep_cli)
 
+# Simulations go by no real clock. So one at a time runs from the start, on what the others leave idle.
+function(in_the_background name)
+  add_test(NAME ${name} COMMAND nice -n 19 $<TARGET_FILE:${name}_tests>)
+  set_tests_properties(${name} PROPERTIES TIMEOUT 1800 COST 1000 RESOURCE_LOCK background)
+endfunction()
+
 add_executable(sim_tests sim_test.cpp $<TARGET_OBJECTS:usher_test_main>)
 target_link_libraries(sim_tests PRIVATE usher_simulation dep_doctest)
-add_test(NAME sim COMMAND sim_tests)
-set_tests_properties(sim PROPERTIES TIMEOUT 1200 PROCESSORS 4)
+in_the_background(sim)
 
 if(TARGET usher_raft)
   add_executable(cluster_sim_tests cluster_sim_test.cpp $<TARGET_OBJECTS:usher_test_main>)
   target_link_libraries(cluster_sim_tests PRIVATE usher_simulation dep_doctest)
-  add_test(NAME cluster_sim COMMAND cluster_sim_tests)
-  set_tests_properties(cluster_sim PROPERTIES TIMEOUT 900 PROCESSORS 4)
+  in_the_background(cluster_sim)
 endif()
 
 # The same world with the front's routes over memory connections.
