@@ -84,6 +84,7 @@ std::vector<std::string> vital_zones(const Standing& cluster) {
 }
 
 std::size_t vital_nodes(const Standing& cluster, std::vector<bool> are_there) {
+  if (!is_majority(cluster, are_there)) return 0;
   std::size_t vital = 0;
   for (std::size_t i = 0; i < are_there.size(); ++i) {
     if (!are_there[i]) continue;

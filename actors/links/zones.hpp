@@ -23,7 +23,8 @@ namespace usher {
 // Those without which no majority would be left, by name; none unless has_zones().
 [[nodiscard]] std::vector<std::string> vital_zones(const Standing& cluster);
 
-// How many of these nodes, by number - 1, must not be lost: the others are no majority.
+// How many of these nodes, by number - 1, must not be lost: the others are no majority. None, if
+// all of them are none.
 [[nodiscard]] std::size_t vital_nodes(const Standing& cluster, std::vector<bool> are_there);
 
 }  // namespace usher

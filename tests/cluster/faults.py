@@ -90,18 +90,19 @@ def restarted(cluster, dice):
 def upgraded(cluster, dice):
     """One node gets the next release, or this one again. The last node stays as it is, and so keeps
     the way back open, until one time all are upgraded in turn."""
-    hosts = list(cluster.hosts.values())
+    hosts, goes_back = list(cluster.hosts.values()), False
     if cluster.is_upgraded or dice.random() < 0.05:
         cluster.is_upgraded = True
         yield "all"
     else:
         hosts = [dice.choice(hosts[:-1])]
-        yield f"{hosts[0].number} {'back' if hosts[0].program == cluster.next_program else 'ahead'}"
+        goes_back = hosts[0].program == cluster.next_program
+        yield f"{hosts[0].number} {'back' if goes_back else 'ahead'}"
     for host in hosts:
-        goes_back = host.program == cluster.next_program and not cluster.is_upgraded
         host.signal(signal.SIGCONT)
         host.end()
-        host.program = cluster.program if goes_back else cluster.next_program
+        is_former = goes_back and not cluster.is_upgraded
+        host.program = cluster.program if is_former else cluster.next_program
         host.start()
         time.sleep(dice.uniform(0.2, 2))  # somebody impatient
 

@@ -717,6 +717,7 @@ def pod_command(container, number, folder, links):
     own, command = links[number], container["command"] + container.get("args", [])
     here = {"/var/lib/usher": folder / f"usher-{number}", "/etc/usher": SOURCE / "config",
             "0.0.0.0:3000": "127.0.0.1:0", "0.0.0.0:4100": own, "$POD_NAME.usher-nodes:4100": own,
+            "PUT-YOURS-HERE": "pk_live_of0the0tests",
             **{f"usher-{other}.usher-nodes:4100": link for other, link in enumerate(links)}}
     for there, address in here.items():
         command = [word.replace(there, str(address)) for word in command]

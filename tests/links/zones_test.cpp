@@ -126,6 +126,7 @@ TEST_CASE("it is said how many nodes can't be spared") {
   };
   CHECK(vital_without("   ", {}) == 0);
   CHECK(vital_without("   ", {2}) == 2);
+  CHECK(vital_without("   ", {2, 3}) == 0);  // it may only be cut off from a whole shop
   CHECK(vital_without("     ", {2}) == 0);
   CHECK(vital_without("     ", {2, 5}) == 3);
   CHECK(vital_without("aaabc", {5}) == 2);  // two of the first zone have no vote

@@ -28,7 +28,7 @@ patches:
           - --config=/etc/usher/production.toml
           - --production
           # Without it the page has no form for cards.
-          - --set=payments.stripe_publishable_key=pk_live_yours
+          - --set=payments.stripe_publishable_key=PUT-YOURS-HERE
           # Where the ingress controller is. Any pod in there may claim any client's address: if
           # some are strangers', admit only the controller and Prometheus in ../base/network.yaml.
           - --set=server.trusted_proxies=10.0.0.0/8

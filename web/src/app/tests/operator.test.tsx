@@ -36,6 +36,7 @@ function controlRoom(told: string[] = [], cluster?: object, gauges: Gauges = {})
       figures: [
         { name: 'usher_active_aggregates', help: 'Active', kind: 'gauge', labels: {}, value: 12 + second },
         { name: 'usher_subscription_letters', help: 'Its dead letters', kind: 'gauge', labels, value: 1 },
+        ...['2', '3'].map((node) => ({ name: 'usher_link_up', help: '', kind: 'gauge' as const, labels: { node }, value: 1 })),
         ...Object.entries(gauges).map(([name, value]) => ({ name, help: '', kind: 'gauge' as const, labels: { subscription: 'own' }, value })),
       ],
       routes: [

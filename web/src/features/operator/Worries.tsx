@@ -14,11 +14,12 @@ export function Worries({ stats, now_ms }: { stats: Stats; now_ms: number }) {
   const ends_ms = 1000 * figure('usher_certificate_ends_seconds');
   const days_left = (ends_ms - now_ms) / day_ms;
   const for_others = figure('usher_shards_led_for_others');
+  const has_three = stats.figures.filter(({ name }) => name === 'usher_link_up').length >= 2; // fewer never have one to spare
   return (
     <>
       {figure('usher_records_unlike_total') > 0 && <Notice tone="bad">{unlike}</Notice>}
       {ends_ms > 0 && days_left < certificate_days_min && <Notice tone="bad">{certificate(days_left)}</Notice>}
-      {figure('usher_vital_nodes') > 0 && <Notice>{vital}</Notice>}
+      {has_three && figure('usher_vital_nodes') > 0 && <Notice>{vital}</Notice>}
       {for_others > 0 && <Notice>{unbalanced(for_others)}</Notice>}
       {Math.abs(ahead_s) > clock_off_s_max && <Notice>{clock(Math.round(ahead_s))}</Notice>}
     </>
