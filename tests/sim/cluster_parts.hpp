@@ -114,10 +114,20 @@ struct Member {
     ballot.reset();
     // Without the dice, so that the seeds which have found something stay what they were.
     const std::uint64_t batches = disk->batches_written();
-    if (has_lazy_disk) disk->forget_unflushed(may_tear && batches % 2 == 1 ? batches % 101 : 0);
+    const std::size_t caught = may_tear && batches % 2 == 1 ? batches % 101 : 0;
+    if (!has_lazy_disk) return;
+    disk->forget_unflushed(caught);
+    is_torn = is_torn || caught > 0;
   }
   void flush_now_and_then() {
-    if (has_lazy_disk && disk->batches_written() % 50 == 0) disk->flush();
+    if (!has_lazy_disk || disk->batches_written() % 50 != 0) return;
+    disk->flush();
+    is_torn = false;
+  }
+  // For its last end: only a start makes a torn flush whole, and no further one follows.
+  void leave_no_tear() {
+    may_tear = false;
+    if (has_lazy_disk && is_torn) disk->flush();
   }
 
   // The next write fails, if that is wanted.
@@ -145,6 +155,7 @@ struct Member {
   std::unique_ptr<CommonClock> clock;
   bool has_lazy_disk = false;
   bool may_tear = true;  // a flush, as it is killed
+  bool is_torn = false;  // its last flush was
   std::unique_ptr<MemoryStore> store;
   std::unique_ptr<Journal> journal;
   std::unique_ptr<Node> node;  // null: it is down

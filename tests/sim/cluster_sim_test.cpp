@@ -52,11 +52,13 @@ TEST_CASE("whatever operators begin in a cluster ends, and no promise is broken 
   }
 }
 
-// It waited for an answer that was lost, for as many hours as its clock had been set back.
-TEST_CASE("a clock that is set back between two steps of a request does not put off its deadline") {
-  const Campaign campaign{.plan = {.seed = 2'711'269, .nodes = 3, .minutes = 60}, .seeds = 1};
+TEST_CASE("seeds that have found something in an hour find nothing") {
+  usher::test::Seed seed = 0;
+  SUBCASE("a clock is set back by hours between two steps of a request") { seed = 2'711'269; }
+  SUBCASE("the simulation itself: a flush is torn, and no other follows") { seed = 2'711'360; }
+  const Campaign campaign{.plan = {.seed = seed, .nodes = 3, .minutes = 60}, .seeds = 1};
   const auto report = run(campaign);
-  if (report.failure) FAIL(explain(campaign.plan, *report.failure));
+  CHECK_MESSAGE(!report.failure, (report.failure ? explain(campaign.plan, *report.failure) : ""));
 }
 
 TEST_CASE("a cluster that one node has founded grows, and keeps its promises meanwhile") {

@@ -716,7 +716,7 @@ class ClusterSimulation {
       if (findings_.any()) return;
       if (!member->node) continue;
       truth_.check_has_all(*member);
-      member->may_tear = false;  // only a start would make that whole again
+      member->leave_no_tear();
       crash(*member, "the end");
       check_disk(member->disk, findings_);
     }
