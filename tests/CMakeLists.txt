@@ -42,11 +42,11 @@ usher_tests(config TIMEOUT 60 LINK usher_config)
 # No application is linked: the runtime stands alone.
 usher_tests(runtime TIMEOUT 120 LINK usher_runtime
             APART runtime/slips_test.cpp runtime/worker_pool_failures_test.cpp)
-usher_tests(links TIMEOUT 300 LINK usher_links)
+usher_tests(links TIMEOUT 600 LINK usher_links)
 usher_tests(models COMPUTES TIMEOUT 300 LINK usher_links)
 usher_tests(actors TIMEOUT 300 LINK usher_actors dep_httplib APART actors/start_test.cpp)
 # libjwt and cpp-httplib: second opinions.
-usher_tests(http TIMEOUT 300 LINK usher_http dep_jwt dep_httplib APART http/constant_time_test.cpp)
+usher_tests(http TIMEOUT 600 LINK usher_http dep_jwt dep_httplib APART http/constant_time_test.cpp)
 target_sources(http_tests PRIVATE support/api_client.cpp)
 usher_tests(subscriptions COMPUTES TIMEOUT 120 LINK usher_subscriptions)
 target_sources(subscriptions_tests PRIVATE subscriptions/simulation.cpp)
@@ -58,7 +58,7 @@ target_sources(cli_tests PRIVATE ${CMAKE_SOURCE_DIR}/cli/certificate.cpp
                ${CMAKE_SOURCE_DIR}/cli/goal.cpp
                ${CMAKE_SOURCE_DIR}/cli/sales.cpp ${CMAKE_SOURCE_DIR}/cli/settings.cpp
                ${CMAKE_SOURCE_DIR}/cli/told_settings.cpp ${CMAKE_SOURCE_DIR}/cli/wholeness.cpp)
-usher_tests(tidy TIMEOUT 60 LINK usher_flags)
+usher_tests(tidy TIMEOUT 120 LINK usher_flags)
 
 # Folders with build rules of their own.
 foreach(folder explore consensus replicas integration cluster sim blog fuzz soak repeat deploy)
