@@ -155,7 +155,7 @@ struct Member {
   std::unique_ptr<CommonClock> clock;
   bool has_lazy_disk = false;
   bool may_tear = true;  // a flush, as it is killed
-  bool is_torn = false;  // its last flush was
+  bool is_torn = false;  // its last flush may have been
   std::unique_ptr<MemoryStore> store;
   std::unique_ptr<Journal> journal;
   std::unique_ptr<Node> node;  // null: it is down
