@@ -65,9 +65,6 @@ TEST_CASE("a payment whose outcome is unknown is asked again after its pause, no
   }));
 }
 
-// A restart reads what is near by the clock: what was stamped an hour ahead of it was not, so
-// nobody asked about a payment until it was that time of day again. Deadlines are times of day, and
-// stay.
 TEST_CASE("what is made under a key has no more time for its second step than for its first") {
   test::FakeMarket market;
   const TimeMs began = market.clock;
@@ -76,6 +73,9 @@ TEST_CASE("what is made under a key has no more time for its second step than fo
   CHECK(market.deadlines == std::vector{began + 5'000, began - hour_ms + 5'000});
 }
 
+// A restart reads what is near by the clock: what was stamped an hour ahead of it was not, so
+// nobody asked about a payment until it was that time of day again. Deadlines are times of day, and
+// stay.
 TEST_CASE("a clock that was set back before a start keeps nobody waiting for its old time") {
   for (const auto& shift :
        {std::pair{DurationMs{0}, hour_ms}, std::pair{24 * hour_ms, 24 * hour_ms}}) {

@@ -74,16 +74,20 @@ def blackout(cluster, dice):
         host.start()
 
 
+def restart(host: Host, dice: random.Random) -> None:
+    host.signal(signal.SIGCONT)
+    host.end()
+    host.start()
+    time.sleep(dice.uniform(0.2, 2))  # somebody impatient
+
+
 @contextmanager
 def restarted(cluster, dice):
     """All of them, one after the other, as for an upgrade by somebody impatient."""
     hosts = dice.sample(list(cluster.hosts.values()), len(cluster.hosts))
     yield "each in turn"
     for host in hosts:
-        host.signal(signal.SIGCONT)
-        host.end()
-        host.start()
-        time.sleep(dice.uniform(0.2, 2))  # somebody impatient
+        restart(host, dice)
 
 
 @contextmanager
@@ -98,13 +102,10 @@ def upgraded(cluster, dice):
         hosts = [dice.choice(hosts[:-1])]
         goes_back = hosts[0].program == cluster.next_program
         yield f"{hosts[0].number} {'back' if goes_back else 'ahead'}"
+    is_former = goes_back and not cluster.is_upgraded
     for host in hosts:
-        host.signal(signal.SIGCONT)
-        host.end()
-        is_former = goes_back and not cluster.is_upgraded
         host.program = cluster.program if is_former else cluster.next_program
-        host.start()
-        time.sleep(dice.uniform(0.2, 2))  # somebody impatient
+        restart(host, dice)
 
 
 @contextmanager

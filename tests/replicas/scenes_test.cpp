@@ -465,8 +465,6 @@ TEST_CASE("given a disk that hangs, then others lead all that its node has led")
   CHECK(node.leads.size() == 2);  // they are at home here
 }
 
-// Two seconds were just not too long, so a node whose disk always took them kept its third of the
-// shop, where each write took four.
 // That one waited for its copy, and the leader for that one, to be spared.
 TEST_CASE(
     "given a leader that can't read, and a stand-in that needs a copy, then the third leads") {
@@ -485,6 +483,8 @@ TEST_CASE(
   CHECK(scene.leader_of(3) == 2);
 }
 
+// Two seconds were just not too long, so a node whose disk always took them kept its third of the
+// shop, where each write took four.
 TEST_CASE("given syncs of two seconds, then others lead, and of one and a half, then they don't") {
   constexpr int ticks_per_second = 20;
   Scene scene;

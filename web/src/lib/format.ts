@@ -40,7 +40,7 @@ const count = new Intl.NumberFormat(language);
 export const formatDateTime = (at: Date) => dateTime.format(at);
 export const formatCount = (n: number) => count.format(n);
 
-const day_ms = 86_400_000;
+export const day_ms = 86_400_000;
 
 /** When something happens: the time, and the day unless it is within some hours. */
 export const formatSoon = (at: Date) => (at.getTime() - Date.now() > day_ms / 2 ? dateTime : timeOnly).format(at);

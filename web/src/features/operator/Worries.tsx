@@ -1,25 +1,26 @@
 // What an operator should hear of, among the figures of the node that is asked (deploy/alerts.yml has the same).
 import { Notice } from '@/components/Notice';
+import { day_ms } from '@/lib/format';
 import { operatorTexts } from '@/lib/operatorTexts';
 import type { Stats } from '@/lib/schema';
+import { figure } from './samples';
 
 const clock_off_s_max = 5;
 const certificate_days_min = 7;
-const day_ms = 86_400_000;
 
 export function Worries({ stats, now_ms }: { stats: Stats; now_ms: number }) {
-  const figure = (name: string) => stats.figures.find((each) => each.name === name)?.value ?? 0;
+  const valueOf = (name: string) => figure(stats, name) ?? 0;
   const { vital, unlike, unbalanced, clock, certificate } = operatorTexts.worries;
-  const ahead_s = figure('usher_clock_ahead_seconds');
-  const ends_ms = 1000 * figure('usher_certificate_ends_seconds');
+  const ahead_s = valueOf('usher_clock_ahead_seconds');
+  const ends_ms = 1000 * valueOf('usher_certificate_ends_seconds');
   const days_left = (ends_ms - now_ms) / day_ms;
-  const for_others = figure('usher_shards_led_for_others');
+  const for_others = valueOf('usher_shards_led_for_others');
   const has_three = stats.figures.filter(({ name }) => name === 'usher_link_up').length >= 2; // fewer never have one to spare
   return (
     <>
-      {figure('usher_records_unlike_total') > 0 && <Notice tone="bad">{unlike}</Notice>}
+      {valueOf('usher_records_unlike_total') > 0 && <Notice tone="bad">{unlike}</Notice>}
       {ends_ms > 0 && days_left < certificate_days_min && <Notice tone="bad">{certificate(days_left)}</Notice>}
-      {has_three && figure('usher_vital_nodes') > 0 && <Notice>{vital}</Notice>}
+      {has_three && valueOf('usher_vital_nodes') > 0 && <Notice>{vital}</Notice>}
       {for_others > 0 && <Notice>{unbalanced(for_others)}</Notice>}
       {Math.abs(ahead_s) > clock_off_s_max && <Notice>{clock(Math.round(ahead_s))}</Notice>}
     </>
