@@ -542,15 +542,17 @@ void add_roll(CommandSet& all, CLI::App* cluster) {
       ->option_text("NUMBER [1]");
   take_wait(roll, told.wait_ms_max, "How long each may take until it is back and has all data")
       ->option_text("DURATION [10m]");
+  roll->add_flag("--json", told.json, "Report as JSON; all else goes to standard error");
 }
 
 void add_verify_nodes(CommandSet& all, CLI::App* cluster) {
   struct Told {
     std::vector<std::string> nodes;
+    bool json = false;
   };
   auto [verify, told] = all.add<Told>(
       cluster, "verify", "Compare the records that its nodes hold, while they run and take more",
-      [](const Told& it) { return verify_nodes(it.nodes); });
+      [](const Told& it) { return verify_nodes(it.nodes, it.json); });
   verify
       ->add_option("--node", told.nodes,
                    "One, if each has a machine of its own and the same port; else all of them")
@@ -559,6 +561,7 @@ void add_verify_nodes(CommandSet& all, CLI::App* cluster) {
       ->delimiter(',')
       ->take_all()
       ->check(is_node);
+  verify->add_flag("--json", told.json, "Report as JSON");
 }
 
 void add_cluster(CommandSet& all) {

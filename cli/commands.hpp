@@ -85,10 +85,11 @@ struct Rolling {
   std::vector<std::string> command;    // restarts one: {node} is its number, {host} its machine
   std::uint16_t from = 1;              // the first
   std::int64_t wait_ms_max = 600'000;  // for each
+  bool json = false;                   // a report at its end; all else goes to standard error then
 };
 int roll(const Rolling& rolling);
 // Whether they hold the same records. Of one: all that are beside it.
-int verify_nodes(const std::vector<std::string>& nodes);
+int verify_nodes(const std::vector<std::string>& nodes, bool json);
 
 // Drops and rebuilds what is derived: rows, reminders, snapshots.
 int rebuild(const std::filesystem::path& data);

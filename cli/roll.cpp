@@ -6,7 +6,9 @@
 
 #include <chrono>
 #include <csignal>
+#include <cstdio>
 #include <cstring>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <thread>
 #include <utility>
@@ -20,6 +22,7 @@
 namespace usher::cli {
 namespace {
 
+using Json = nlohmann::json;
 using Steady = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
@@ -34,17 +37,19 @@ std::string with(std::string text, const std::string& name, const std::string& v
   return text;
 }
 
-// Empty: it has ended with 0 before that time. Else why not, in words.
-std::string run_program(std::vector<std::string> words, Steady::time_point deadline) {
+// Empty: it has ended with 0 before that time. Else why not, in words. `output`: its standard one.
+std::string run_program(std::vector<std::string> words, int output, Steady::time_point deadline) {
   std::vector<char*> arguments;
   arguments.reserve(words.size() + 1);
   for (auto& word : words) arguments.push_back(word.data());
   arguments.push_back(nullptr);
   pid_t pid = -1;
-  if (const int error =
-          ::posix_spawnp(&pid, arguments[0], nullptr, nullptr, arguments.data(), environ);
-      error != 0)
-    return "can't run " + words[0] + ": " + std::strerror(error);
+  posix_spawn_file_actions_t files;
+  ::posix_spawn_file_actions_init(&files);
+  ::posix_spawn_file_actions_adddup2(&files, output, STDOUT_FILENO);
+  const int error = ::posix_spawnp(&pid, arguments[0], &files, nullptr, arguments.data(), environ);
+  ::posix_spawn_file_actions_destroy(&files);
+  if (error != 0) return "can't run " + words[0] + ": " + std::strerror(error);
   int status = 0;
   while (::waitpid(pid, &status, WNOHANG) != pid) {
     if (Steady::now() > deadline) {
@@ -74,6 +79,7 @@ class Roll {
     whole_ = seen_;
     for (auto node = next_from(rolling_.from); node; node = next_from(node->number + 1))
       if (!restart(*node)) return give_up(node->number, complaint_);
+    report({{"done", true}});
     return out_.finish(0);
   }
 
@@ -128,7 +134,8 @@ class Roll {
       line += " " + words.back();
     }
     say(name + ":" + line + "\n");
-    complaint_ = run_program(std::move(words), deadline);
+    complaint_ =
+        run_program(std::move(words), rolling_.json ? STDERR_FILENO : STDOUT_FILENO, deadline);
     wholeness_ = {};
     if (!complaint_.empty() || !wait_until_whole(deadline, &node)) return false;
     if (const auto other = started_again(whole_, seen_, node.number); other != 0) {
@@ -139,16 +146,24 @@ class Roll {
     }
     whole_ = seen_;
     const auto took = std::chrono::duration_cast<std::chrono::seconds>(Steady::now() - begun);
+    restarted_.push_back({{"node", node.number}, {"seconds", took.count()}});
     say("  it is back, and has all data, after " + std::to_string(took.count()) + " s\n");
     return true;
   }
 
   int give_up(std::uint64_t node, const std::string& why) {
+    report({{"done", false}, {"error", why}, {"from", node}});
     return out_.finish(
         fail(why + ". When that is mended, go on with: --from " + std::to_string(node)));
   }
 
+  void report(Json end) {
+    end["restarted"] = restarted_;
+    if (rolling_.json) out_.print(end.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n");
+  }
+
   void say(const std::string& text) {
+    if (rolling_.json) return void(std::fputs(text.c_str(), stderr));
     out_.print(text);
     (void)out_.flush();  // the command may write there, too
   }
@@ -159,6 +174,7 @@ class Roll {
   ClusterSeen seen_;
   ClusterSeen whole_;  // as it was when it could do without a node last
   std::string complaint_;
+  Json restarted_ = Json::array();
 };
 
 }  // namespace

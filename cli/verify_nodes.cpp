@@ -20,7 +20,7 @@ using Nodes = std::vector<std::string>;  // their addresses
 
 struct Holder {
   std::string address;
-  std::string name;                    // node 2
+  std::uint64_t node = 0;
   std::vector<std::uint64_t> records;  // how many it has, by shard
 };
 
@@ -30,6 +30,20 @@ struct Piece {
   std::string hash;
   bool operator==(const Piece&) const = default;
 };
+
+struct Difference {
+  std::size_t shard = 0;
+  std::uint64_t one = 0, other = 0;  // nodes
+  std::uint64_t offset = 0;          // of the first record that they hold differently
+};
+
+struct Comparison {
+  std::size_t nodes = 0;
+  std::uint64_t compared = 0, not_on_all = 0;  // records
+  std::vector<Difference> differences;
+};
+
+std::string name_of(std::uint64_t node) { return "node " + std::to_string(node); }
 
 // What `read` makes of the answer; nullopt after saying why there is none.
 template <class Read>
@@ -49,7 +63,7 @@ auto read_records(const std::string& node, const std::string& path, Read read) {
 
 std::optional<Holder> holder_at(const std::string& node) {
   return read_records(node, "", [&](const Json& answer) {
-    return Holder{node, "node " + answer.at("node").dump(), answer.at("records")};
+    return Holder{node, answer.at("node"), answer.at("records")};
   });
 }
 
@@ -93,15 +107,15 @@ Nodes all_beside(const std::string& node) {
   return fail("several nodes are on one machine: name all, --node URL,URL,..."), Nodes{};
 }
 
-// Whether all hold the same records of a shard, of the first `count`; says where not. nullopt: one
+// Where the others differ from the first, within the first `count` records of a shard. nullopt: one
 // of them does not say.
-std::optional<bool> are_alike(const std::vector<Holder>& holders, std::size_t shard,
-                              std::uint64_t count, Output& out) {
+std::optional<std::vector<Difference>> differences_in(const std::vector<Holder>& holders,
+                                                      std::size_t shard, std::uint64_t count) {
   const Holder& first = holders.front();
-  for (std::uint64_t from = 0; from < count;) {
+  std::vector<Difference> found;
+  for (std::uint64_t from = 0; from < count && found.empty();) {
     const auto piece = piece_of(first, shard, from, count);
     if (!piece) return std::nullopt;
-    bool is_alike = true;
     for (const Holder& other : holders) {
       if (&other == &first) continue;
       const auto theirs = piece_of(other, shard, from, count);
@@ -110,33 +124,16 @@ std::optional<bool> are_alike(const std::vector<Holder>& holders, std::size_t sh
       const auto at =
           first_unlike(first, other, shard, from, std::max(piece->until, theirs->until));
       if (!at) return std::nullopt;
-      out.print("shard " + std::to_string(shard) + ": " + first.name + " and " + other.name +
-                " hold different records from offset " + std::to_string(*at) + " on\n");
-      is_alike = false;
+      found.push_back({shard, first.node, other.node, *at});
     }
-    if (!is_alike) return false;
     from = std::max(piece->until, from + 1);
   }
-  return true;
+  return found;
 }
 
-}  // namespace
-
-int verify_nodes(const std::vector<std::string>& nodes) {
-  std::vector<Holder> holders;
-  std::set<std::string> names;
-  for (const auto& node : nodes.size() == 1 ? all_beside(nodes.front()) : nodes) {
-    auto holder = holder_at(node);
-    if (!holder) return 1;
-    if (!names.insert(holder->name).second)
-      return fail(node + " is " + holder->name + ", which was named before");
-    holders.push_back(*std::move(holder));
-  }
-  if (holders.empty()) return 1;
-  Output out;
+// False after saying why it has not come to the end; what was found until then is in `comparison`.
+bool compare(const std::vector<Holder>& holders, Comparison& comparison) {
   Progress progress{"verify"};
-  std::uint64_t compared = 0, not_on_all = 0;
-  int status = 0;
   const std::size_t shards = holders.front().records.size();
   for (std::size_t shard = 0; shard < shards; ++shard) {
     std::uint64_t count = holders.front().records[shard], most = count;
@@ -145,19 +142,58 @@ int verify_nodes(const std::vector<std::string>& nodes) {
       count = std::min(count, theirs);
       most = std::max(most, theirs);
     }
-    const auto found = are_alike(holders, shard, count, out);
-    if (!found) return out.finish(1);
-    if (!*found) status = 1;
-    compared += count;
-    not_on_all += most - count;
+    const auto found = differences_in(holders, shard, count);
+    if (!found) return false;
+    comparison.differences.insert(comparison.differences.end(), found->begin(), found->end());
+    comparison.compared += count;
+    comparison.not_on_all += most - count;
     progress.at(shard + 1, shards);
   }
-  if (status == 0)
-    out.print(std::to_string(holders.size()) + " nodes hold the same " + std::to_string(compared) +
-              " records" +
-              (not_on_all == 0 ? "" : "; " + std::to_string(not_on_all) + " were not on all yet") +
-              "\n");
-  return out.finish(status);
+  return true;
+}
+
+std::string text_of(const Comparison& comparison, bool is_clean) {
+  const auto& [nodes, compared, not_on_all, differences] = comparison;
+  if (is_clean)
+    return std::to_string(nodes) + " nodes hold the same " + std::to_string(compared) + " records" +
+           (not_on_all == 0 ? "" : "; " + std::to_string(not_on_all) + " were not on all yet") +
+           "\n";
+  std::string text;
+  for (const auto& [shard, one, other, offset] : differences)
+    text += "shard " + std::to_string(shard) + ": " + name_of(one) + " and " + name_of(other) +
+            " hold different records from offset " + std::to_string(offset) + " on\n";
+  return text;
+}
+
+std::string json_of(const Comparison& comparison, bool is_clean) {
+  Json differences = Json::array();
+  for (const auto& [shard, one, other, offset] : comparison.differences)
+    differences.push_back({{"shard", shard}, {"nodes", {one, other}}, {"offset", offset}});
+  const Json report{{"clean", is_clean},
+                    {"nodes", comparison.nodes},
+                    {"records", comparison.compared},
+                    {"notOnAllYet", comparison.not_on_all},
+                    {"differences", differences}};
+  return report.dump() + "\n";
+}
+
+}  // namespace
+
+int verify_nodes(const std::vector<std::string>& nodes, bool json) {
+  std::vector<Holder> holders;
+  std::set<std::uint64_t> named;
+  for (const auto& node : nodes.size() == 1 ? all_beside(nodes.front()) : nodes) {
+    auto holder = holder_at(node);
+    if (!holder) return 1;
+    if (!named.insert(holder->node).second)
+      return fail(node + " is " + name_of(holder->node) + ", which was named before");
+    holders.push_back(*std::move(holder));
+  }
+  if (holders.empty()) return 1;
+  Comparison comparison;
+  comparison.nodes = holders.size();
+  const bool is_clean = compare(holders, comparison) && comparison.differences.empty();
+  return print_only((json ? json_of : text_of)(comparison, is_clean), is_clean ? 0 : 1);
 }
 
 }  // namespace usher::cli

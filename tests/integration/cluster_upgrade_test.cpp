@@ -86,7 +86,8 @@ int roll_under_load(Shop& shop, const std::function<void(int node)>& start) {
     }));
   const TempDir folder;
   auto rolling = std::async(std::launch::async, [&] {
-    return roll(shop, {"--wait", "2m", "--", "touch", folder / "restart-{node}-at-{host}"});
+    return roll(shop,
+                {"--json", "--wait", "2m", "--", "touch", folder / "restart-{node}-at-{host}"});
   });
   // As a service manager would, when the command asks for it. By this thread, whose children they
   // stay.
@@ -103,6 +104,7 @@ int roll_under_load(Shop& shop, const std::function<void(int node)>& start) {
   const auto rolled = rolling.get();
   CHECK_MESSAGE(rolled.status == 0, rolled.out, rolled.err);
   is_over = true;
+  CHECK(Json::parse(rolled.out).at("restarted").size() == all_nodes.size());
   int requests = 0;
   for (auto& each : customers) {
     const Customer customer = each.get();
@@ -126,6 +128,12 @@ TEST_CASE("all nodes are restarted, one after the other, and no customer notices
   CHECK_MESSAGE(
       failed.err.find("status 7. When that is mended, go on with: --from 2") != std::string::npos,
       failed.err);
+  const auto for_program =
+      roll(shop, {"--json", "--", "sh", "-c", "echo no JSON; false", "{node}"});
+  CHECK(Json::parse(for_program.out) == Json{{"done", false},
+                                             {"error", "the command has ended with status 1"},
+                                             {"from", 1},
+                                             {"restarted", Json::array()}});
   const auto as_typed = roll(shop, {"--", "false", "[ -f a,b ]", "[{host}]", "[]"});
   CHECK_MESSAGE(as_typed.out.find("false [ -f a,b ] [127.0.0.1] []\n") != std::string::npos,
                 as_typed.out);
