@@ -76,7 +76,12 @@ void ConnectionBase::check(std::int64_t now_ms) {
 void ConnectionBase::finish() {
   if (phase_ == Phase::streaming) return finish_stream();
   // Bytes that have arrived already are still answered; the coroutine looks once more.
-  if (phase_ == Phase::idle) interrupt();
+  if (waits_for_no_request()) interrupt();
+}
+
+bool ConnectionBase::waits_for_no_request() const {
+  const FrontState& state = thread_.state();
+  return phase_ == Phase::idle && state.stopping && !(peer_is_trusted_ && state.spares_proxies);
 }
 
 namespace {

@@ -52,6 +52,7 @@ class ConnectionBase {
   virtual void check_stream(std::int64_t now_ms) = 0;
   virtual void finish_stream() = 0;
 
+  [[nodiscard]] bool waits_for_no_request() const;
   void enter(Phase phase);
   void progressed() { phase_since_ms_ = thread_.running_ms(); }
   [[nodiscard]] std::int64_t phase_ms_max() const;  // 0: no limit

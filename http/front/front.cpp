@@ -15,6 +15,7 @@ namespace {
 
 // Of the time to stop, for the last words to those who still wait: this part, and at most so much.
 constexpr std::int64_t last_words_part = 4, last_words_ms_max = 1'000;
+constexpr std::int64_t grace_part = 4;  // of the time to stop: FrontLimits::proxy_grace_ms at most
 constexpr std::int64_t drop_time_ms_max = 1'000;  // for connections to notice that they were cut
 
 std::size_t threads_wanted(std::size_t configured) {
@@ -135,10 +136,15 @@ void Front::stop() {
   if (!std::exchange(running_, false)) return;
   state_->stopping = true;
   close_listeners();
+  const auto grace_ms =
+      std::min(options_.stop_time_ms_max / grace_part, options_.limits.proxy_grace_ms);
+  for (const auto& thread : threads_) thread->finish_connections();
+  (void)wait_for_connections(grace_ms);
+  state_->spares_proxies = false;
   for (const auto& thread : threads_) thread->finish_connections();
   const auto last_words_ms =
       std::min(options_.stop_time_ms_max / last_words_part, last_words_ms_max);
-  if (!wait_for_connections(options_.stop_time_ms_max - last_words_ms) &&
+  if (!wait_for_connections(options_.stop_time_ms_max - grace_ms - last_words_ms) &&
       !give_up_answers(last_words_ms)) {
     for (const auto& thread : threads_) thread->drop_connections();
     // What still awaits an answer of the market goes with its context.

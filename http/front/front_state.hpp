@@ -106,6 +106,7 @@ struct FrontState {
   std::size_t handshakes_of_thread_max = 1;
 
   std::atomic<bool> stopping{false};
+  std::atomic<bool> spares_proxies{true};  // until FrontLimits::proxy_grace_ms are over
   Gauge connections;
   Gauge requests_in_flight;
   Gauge streams;

@@ -34,6 +34,10 @@ struct FrontLimits {
   // long, because closing at once would make its kernel throw the answer away.
   std::int64_t linger_ms_max = 2'000;
   std::size_t linger_bytes_max = 1 << 20;
+  // At a stop the idle connections of trusted proxies stay for so long, a quarter of the stop's
+  // time at most. A request that is on its way when one is closed gets no answer, and a proxy can't
+  // know that it was not done. So it is answered, and that answer says that it is the last.
+  std::int64_t proxy_grace_ms = 250;
   // Of the kernel, for each event stream: a slow reader's backlog is ours to bound.
   int stream_socket_buffer_bytes = 64 * 1024;
   std::int64_t accept_pause_ms = 100;  // when there is no file descriptor or memory left

@@ -169,7 +169,7 @@ asio::awaitable<std::size_t> Connection<Socket>::read_some() {
   std::size_t bytes = 0;
   const char* from = nullptr;
   asio::error_code error;
-  const bool last_look = phase_ == Phase::idle && thread_.state().stopping;
+  const bool last_look = waits_for_no_request();
   if constexpr (is_tls) {
     // Who has just shaken hands is about to ask, and would not try again.
     if (last_look && served_one_) co_return 0;

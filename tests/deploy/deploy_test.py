@@ -382,6 +382,8 @@ def test_nginx(binary, folder, _):
                          "/API/Admin/stats", "/api/admin/", "/metrics?x=1"]:
                 check(get(path)[0] == 403, f"{path} is guarded, not {get(path)[0]}")
             check(get("/metricsx")[0] in (200, 404), "what only begins alike is not")
+            status, text = fetch(front, "/api/tickets", body="x" * 300_000, context=trusting)
+            check(status == 413 and json.loads(text)["errors"], f"too large: {status} {text}")
             status = subprocess.run(
                 ["curl", "-s", "-o", "/dev/null", "-w", "%{http_code}",
                  f"http://127.0.0.1:{plain}/"], capture_output=True, text=True, check=True).stdout
@@ -588,7 +590,7 @@ class Buyer:
 
         def attempt():
             status, text = fetch(self.address, path, headers=headers, body=body)
-            check(status in (None, 201, 502, 503, 504), f"{path}: {status} {text}")
+            check(status in (None, 201, 503), f"{path}: {status} {text}")
             return json.loads(text)["id"] if status == 201 else None
         return wait_for(f"POST {path} is done", attempt)
 

@@ -44,6 +44,36 @@ TEST_CASE("stop answers what is in flight, closes what is idle, and returns when
   CHECK(server.front->stats().connections == 0);
 }
 
+TEST_CASE("what a proxy sends while the front stops is answered, as the last on its connection") {
+  FrontOptions options = with_limits({.proxy_grace_ms = 60'000});
+  options.trusted_proxies = {"127.0.0.1"};
+  options.stop_time_ms_max = 240'000;
+  TestFront server(options);
+  auto kept = server.connect();
+  CHECK(kept.get("/hello").status == 200);
+  auto stranger = server.connect("127.0.0.2");
+  CHECK(stranger.get("/hello").status == 200);
+  std::thread stopping([&] { server.front->stop(); });
+  CHECK(stranger.is_closed());
+  const auto last = kept.get("/hello");
+  CHECK(last.status == 200);
+  CHECK(last.header("connection") == "close");
+  kept.close();
+  stopping.join();
+}
+
+TEST_CASE("proxy_grace_ms: a proxy that sends nothing more is not waited for") {
+  FrontOptions options;
+  options.trusted_proxies = {"127.0.0.1"};
+  options.stop_time_ms_max = 3'600'000;
+  TestFront server(options);
+  auto kept = server.connect();
+  CHECK(kept.get("/hello").status == 200);
+  const std::jthread stopping([&] { server.front->stop(); });
+  CHECK(kept.is_closed());
+  kept.close();
+}
+
 TEST_CASE("a stopped front listens no more, and can be stopped again") {
   TestFront server;
   server.front->stop();

@@ -13,15 +13,15 @@ foreach(library IN ITEMS usher_faulty_io usher_other_clock)
   target_compile_options(${library} PRIVATE -Wall -Wextra -Wshadow -Wconversion)
 endforeach()
 
-# integration(NAME TIMEOUT seconds SOURCES files...)
+# integration(NAME TIMEOUT seconds SOURCES files... [ARGS for doctest...])
 function(integration name)
-  cmake_parse_arguments(arg "" "TIMEOUT" "SOURCES" ${ARGN})
+  cmake_parse_arguments(arg "" "TIMEOUT" "SOURCES;ARGS" ${ARGN})
   add_executable(integration_${name} ${arg_SOURCES} $<TARGET_OBJECTS:usher_test_main>)
   target_link_libraries(integration_${name} PRIVATE usher_integration_support dep_doctest)
   target_compile_options(integration_${name} PRIVATE ${compiled_quickly})
   usher_unity(integration_${name})
   add_dependencies(integration_${name} usher)
-  add_test(NAME integration_${name} COMMAND integration_${name})
+  add_test(NAME integration_${name} COMMAND integration_${name} ${arg_ARGS})
   set_tests_properties(integration_${name} PROPERTIES TIMEOUT ${arg_TIMEOUT})
 endfunction()
 
@@ -40,7 +40,12 @@ add_dependencies(integration_scarce usher_faulty_io)
 integration(disk_full TIMEOUT 180 SOURCES disk_full_test.cpp)
 if(TARGET usher_raft)
   integration(cluster TIMEOUT 900 SOURCES cluster_test.cpp cluster_away_test.cpp
-              cluster_upgrade_test.cpp)
+              cluster_upgrade_test.cpp ARGS "--test-case-exclude=behind a balancer*")
+  add_test(NAME integration_cluster_balancer
+           COMMAND integration_cluster "--test-case=behind a balancer*")
+  set_tests_properties(integration_cluster_balancer PROPERTIES TIMEOUT 300
+                       SKIP_REGULAR_EXPRESSION "no nginx here"
+                       FAIL_REGULAR_EXPRESSION "nginx can.t serve")
   integration(cluster_placement TIMEOUT 600 SOURCES cluster_placement_test.cpp)
   integration(cluster_damage TIMEOUT 300 SOURCES cluster_damage_test.cpp)
   foreach(tests IN ITEMS integration_cluster_placement integration_cluster_damage)

@@ -7,7 +7,9 @@
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
+#include <fstream>
 #include <future>
+#include <limits>
 #include <map>
 #include <memory>
 #include <random>
@@ -83,6 +85,24 @@ class Balancer {
   const KeptPort port_;
   bool is_there_ = false;
 };
+
+// All of the contract, but for what is about a directory of its own.
+const std::string contract_tests =
+    USHER_CONTRACT_TESTS " --test-case-exclude='*another directory*'";
+
+std::string contract_at(int port) {
+  return std::string{contract_port_variable} + "=" + std::to_string(port) + " " + contract_tests;
+}
+
+int contract_cases() {
+  const TempDir folder;
+  REQUIRE(std::system((contract_tests + " --count --out=" + (folder / "count").string()).c_str()) ==
+          0);
+  std::ifstream said{folder / "count"};  // "... passing the current filters: 40"
+  int count = 0;
+  said.ignore(std::numeric_limits<std::streamsize>::max(), ':') >> count;
+  return count;
+}
 
 }  // namespace
 
@@ -508,6 +528,9 @@ TEST_CASE("nodes that run are compared, and where they hold something else is sa
   CHECK_MESSAGE(std::regex_search(unlike.out, std::regex{"shard [0-9]+: node 1 and node 2 hold "
                                                          "different records from offset [1-9]"}),
                 unlike.out, unlike.err);
+  const auto report = Json::parse(run_usher({"cluster", "verify", "--json", "--node", two}).out);
+  CHECK(report.at("clean") == false);
+  CHECK(report.at("differences").at(0).at("nodes") == Json{1, 2});
   const auto one = compare(shop[1].address());
   CHECK(one.status == 1);
   CHECK_MESSAGE(one.err.find("several nodes are on one machine") != std::string::npos, one.err);
@@ -708,11 +731,7 @@ TEST_CASE("any node of three keeps the contract of a node alone") {
     Shop shop;  // the contract's users sign up once
     for (const int node : all_nodes) shop.start(node);
     REQUIRE(shop.becomes_ready());
-    // But for what is about a directory of its own.
-    const std::string command =
-        std::string{contract_port_variable} + "=" + std::to_string(shop.port(asked)) +
-        " " USHER_CONTRACT_TESTS " --test-case-exclude='*another directory*'";
-    CHECK(std::system(command.c_str()) == 0);
+    CHECK(std::system(contract_at(shop.port(asked)).c_str()) == 0);
   }
 }
 
@@ -721,16 +740,11 @@ TEST_CASE("behind a balancer the contract holds while one node after the other i
   for (const int node : all_nodes) shop.start(node);
   REQUIRE(shop.becomes_ready());
   const Balancer balancer{shop};
-  if (!balancer.is_there()) {
-    MESSAGE("there is no nginx here");
-    return;
-  }
-  // Where nobody's numbers of the feed are meant, nor what a proxy says itself.
-  const std::string contract = "USHER_CONTRACT_PATIENCE=1 " + std::string{contract_port_variable} +
-                               "=" + std::to_string(balancer.port()) +
-                               " " USHER_CONTRACT_TESTS
-                               " --source-file='*contract_orders*,*contract_tickets*'";
-  constexpr int cases = 21, at_once = 3;
+  if (!balancer.is_there()) return;
+  const std::string contract = "USHER_CONTRACT_BALANCER=1 " + contract_at(balancer.port());
+  const int cases = contract_cases();
+  REQUIRE(cases >= 40);
+  constexpr int at_once = 5;
   for (int first = 1; first <= cases; first += at_once) {
     CAPTURE(first);
     const int victim = all_nodes[static_cast<std::size_t>(first / at_once) % all_nodes.size()];
@@ -745,6 +759,29 @@ TEST_CASE("behind a balancer the contract holds while one node after the other i
     CHECK(status.get() == 0);
     shop.start(victim);
     REQUIRE(shop.becomes_ready());
+  }
+}
+
+TEST_CASE("behind a balancer nobody notices a node that is gone, and all that are gone are a 503") {
+  Shop shop;
+  for (const int node : all_nodes) shop.start(node);
+  REQUIRE(shop.becomes_ready());
+  const Balancer balancer{shop};
+  if (!balancer.is_there()) return;
+  Client seller{balancer.port(), "seller"};
+  const auto ticket = "/api/tickets/" + seller.offer();
+  const Json edit{{"title", "Opera"}, {"price", 2}};
+  shop[3].terminate();
+  REQUIRE(shop[3].wait() == 0);
+  for (int version = 1; version <= 6; ++version)  // it is its turn twice
+    CHECK(seller.put(ticket, edit).header("etag") == '"' + std::to_string(version) + '"');
+
+  shop.kill(1), shop.kill(2);
+  for (const Answer& answer :
+       {seller.get(ticket), seller.put(ticket, edit), seller.post("/api/tickets", edit)}) {
+    CHECK(answer.status == 503);
+    CHECK(answer.header("retry-after") == "2");
+    CHECK(answer.errors() == Errors{"The outcome is not known yet, look again"});
   }
 }
 

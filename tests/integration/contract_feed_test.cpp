@@ -2,7 +2,8 @@
 // with replay.
 #include <doctest/doctest.h>
 
-#include <thread>
+#include <cstring>
+#include <string>
 
 #include "tests/integration/support/contract_server.hpp"
 
@@ -14,21 +15,29 @@ namespace {
 
 const std::pair<std::string, std::string> as_json{"Accept", "application/json"};
 
-// Everything after a cursor that the client may see, page by page.
-std::vector<Json> poll(Client& client, std::uint64_t after) {
+// Everything after a cursor that the client may see, page by page; the cursor moves behind it. A
+// number holds at one node alone, what a Link header says at all.
+std::vector<Json> read_on(Client& client, std::string& after) {
   std::vector<Json> all;
   for (;;) {
-    const auto page =
-        client.get("/api/events?limit=100&after=" + std::to_string(after), {as_json}).json();
-    if (!page.is_array() || page.empty()) return all;
+    const auto answer = client.get("/api/events?limit=100&after=" + after, {as_json});
+    const auto page = answer.json();
+    REQUIRE_MESSAGE(page.is_array(), answer.text);
+    if (page.empty()) return all;
     for (const auto& event : page) all.push_back(event);
-    after = page.back().at("seq");
+    const auto link = answer.header("link");
+    const auto from = link.find("after=") + std::strlen("after=");
+    after = is_behind_balancer() ? link.substr(from, link.find_first_of("&>", from) - from)
+                                 : page.back().at("seq").dump();
   }
 }
 
-std::uint64_t newest(Client& client) {
-  const auto all = poll(client, 0);
-  return all.empty() ? 0 : all.back().at("seq").get<std::uint64_t>();
+std::vector<Json> poll(Client& client, std::string after) { return read_on(client, after); }
+
+std::string newest(Client& client) {
+  std::string after = "0";
+  (void)read_on(client, after);
+  return after;
 }
 
 std::vector<std::string> subjects(const std::vector<Json>& events) {
@@ -105,7 +114,7 @@ TEST_CASE("orders and payments are shown to their owner and the operator, ticket
         std::vector<std::string>{"ticket:created", "ticket:updated", "order:created"});
   CHECK(subjects(poll(stranger, before)) ==
         std::vector<std::string>{"ticket:created", "ticket:updated"});
-  const auto all = contract_client().get("/api/events?limit=100&after=" + std::to_string(before),
+  const auto all = contract_client().get("/api/events?limit=100&after=" + before,
                                          {as_json, {"Authorization", "Bearer " + operator_token}});
   CHECK(count(all.text, "order:created") == 1);
 }
@@ -118,7 +127,7 @@ TEST_CASE("a stream replays what came behind Last-Event-ID and goes on live") {
   std::string live;
   auto viewer = contract_client();
   const auto text = viewer.stream(
-      "/api/events", {{"Last-Event-ID", std::to_string(before)}, {"Accept", "text/event-stream"}},
+      "/api/events", {{"Last-Event-ID", before}, {"Accept", "text/event-stream"}},
       std::chrono::seconds(30), [&](const std::string& so_far) {
         if (!live_sent && so_far.find(missed) != std::string::npos) {
           live_sent = true;
@@ -136,7 +145,7 @@ TEST_CASE("a stream replays what came behind Last-Event-ID and goes on live") {
   // ?after= does the same, for clients that can't set headers.
   auto second = contract_client();
   const auto again = second.stream(
-      "/api/events?after=" + std::to_string(before), {}, std::chrono::seconds(30),
+      "/api/events?after=" + before, {}, std::chrono::seconds(30),
       [&](const std::string& so_far) { return so_far.find(live) == std::string::npos; });
   CHECK(count(again, missed) == 1);
 }

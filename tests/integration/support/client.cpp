@@ -29,20 +29,13 @@ std::string lower(std::string text) {
   return text;
 }
 
-// Behind a balancer while nodes die (cluster_test.cpp): what got no answer of a node is sent again.
-// What makes something has a key, so that it is done once.
-bool is_patient() {
-  static const bool patient = std::getenv("USHER_CONTRACT_PATIENCE") != nullptr;
-  return patient;
-}
-
 bool has_key(const std::string& method, const std::string& target) {
   return method == "POST" &&
          (target == "/api/tickets" || target == "/api/orders" || target == "/api/payments");
 }
 
 bool is_lost(const httplib::Result& result) {
-  return !result || (result->status >= 502 && result->status <= 504);
+  return result && result->status == 503 && result->has_header("Retry-After");
 }
 
 std::string id_in(const Answer& answer) {
@@ -50,6 +43,11 @@ std::string id_in(const Answer& answer) {
 }
 
 }  // namespace
+
+bool is_behind_balancer() {
+  static const bool is_behind = std::getenv("USHER_CONTRACT_BALANCER") != nullptr;
+  return is_behind;
+}
 
 std::string base64(const std::string& bytes) {
   std::string text(4 * ((bytes.size() + 2) / 3) + 1, '\0');
@@ -136,13 +134,14 @@ Answer Client::call(const std::string& method, const std::string& target, Header
   if (!cookie.empty() && request.headers.count("Cookie") == 0)
     request.headers.emplace("Cookie", cookie);
 
-  if (is_patient() && has_key(method, target) && request.headers.count("Idempotency-Key") == 0) {
+  if (is_behind_balancer() && has_key(method, target) &&
+      request.headers.count("Idempotency-Key") == 0) {
     static int keys = 0;
     request.headers.emplace("Idempotency-Key",
                             std::to_string(getpid()) + "-" + std::to_string(++keys));
   }
   auto result = connection_->http.send(request);
-  if (is_patient() && is_lost(result))
+  if (is_behind_balancer() && is_lost(result))
     eventually([&] { return !is_lost(result = connection_->http.send(request)); });
   if (!result) return {};
   Answer answer{result->status, {}, result->body};

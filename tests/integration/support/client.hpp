@@ -31,6 +31,10 @@ struct Answer {
 
 using testing::eventually;
 
+// While nodes die there (cluster_test.cpp). Then a client repeats what was answered with 503, and
+// what makes something has a key, so that it is done once.
+[[nodiscard]] bool is_behind_balancer();
+
 class Client {
  public:
   // `user`: a session forged for that id, as existing suites do; empty: signed out.
