@@ -3,9 +3,10 @@ add_library(usher_sim_world STATIC names.cpp world.cpp)
 target_link_libraries(usher_sim_world PUBLIC usher_runtime usher_explore)
 add_library(usher_simulation STATIC campaign.cpp clients.cpp cluster_mutations.cpp
             cluster_simulation.cpp cluster_truth.cpp describe.cpp
-            disk_checks.cpp ending.cpp gateway.cpp leftovers.cpp mutations.cpp operators.cpp
-            oracle.cpp simulation.cpp standings.cpp taps.cpp weather.cpp ${CMAKE_SOURCE_DIR}/cli/wholeness.cpp)
-target_link_libraries(usher_simulation PUBLIC usher_sim_world usher_actors usher_links)
+            disk_checks.cpp ending.cpp feed_readers.cpp gateway.cpp leftovers.cpp mutations.cpp
+            operators.cpp oracle.cpp simulation.cpp standings.cpp taps.cpp weather.cpp
+            ${CMAKE_SOURCE_DIR}/cli/wholeness.cpp)
+target_link_libraries(usher_simulation PUBLIC usher_sim_world usher_actors usher_service)
 usher_unity(usher_simulation AT_A_TIME 20)
 # A cluster can only be simulated where its core can be built.
 set(raft_library "")

@@ -33,6 +33,7 @@ TEST_CASE("no seed finds anything in three nodes, and every kind of fault has ha
         counts.cuts, counts.copies, counts.forwarded, counts.frames_lost, counts.old_disks,
         counts.lost_disks, counts.jumps, counts.come, counts.left})
     CHECK(happened > seeds / 30);
+  CHECK(counts.followed > counts.records / 4);
   MESSAGE(report.seeds << " seeds, " << counts.steps << " steps, " << counts.crashes << " crashes, "
                        << counts.falls << " depositions, " << counts.copies << " copies, "
                        << counts.forwarded << " asks that travelled");
@@ -71,8 +72,8 @@ TEST_CASE("a cluster that one node has founded grows, and keeps its promises mea
 }
 
 TEST_CASE("a defect of nodes among others is noticed") {
-  for (const auto mutation :
-       {Mutation::reject_without_round, Mutation::drop_held_ask, Mutation::retry_lost_ask}) {
+  for (const auto mutation : {Mutation::reject_without_round, Mutation::drop_held_ask,
+                              Mutation::retry_lost_ask, Mutation::cursor_without_shards}) {
     CAPTURE(name_of(mutation));
     const auto report = run({.plan = {.seed = 1,
                                       .steps = cluster_steps,

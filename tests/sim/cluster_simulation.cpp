@@ -16,6 +16,7 @@
 #include "tests/sim/cluster_truth.hpp"
 #include "tests/sim/disk_checks.hpp"
 #include "tests/sim/ending.hpp"
+#include "tests/sim/feed_readers.hpp"
 #include "tests/sim/gateway.hpp"
 #include "tests/sim/operators.hpp"
 #include "tests/sim/oracle.hpp"
@@ -60,7 +61,8 @@ class ClusterSimulation {
         live_per_buyer_max_(plan.seed % 3 == 0 ? 2 : 0),
         network_(dice_),
         standings_(network_, plan.nodes),
-        mutant_(plan.mutation) {
+        mutant_(plan.mutation),
+        readers_(findings_, plan.seed, options_.shard_count, static_cast<Mutation>(plan.mutation)) {
     gateway_.forget_after(options_.gateway_key_life_ms + 1);
     gateway_.know_after(options_.look_up_lag_ms / 2);
     oracle_.has_others();
@@ -122,6 +124,7 @@ class ClusterSimulation {
                   .on_committed =
                       [this, &member](auto fed) {
                         truth_.check_feed(member, fed);
+                        readers_.see(member, fed);
                         for (const auto& each : fed)
                           clients_.was_shown(each.record.stream, each.record.version);
                       },
@@ -129,6 +132,7 @@ class ClusterSimulation {
                   .core = std::shared_ptr{*std::move(core)},
                   .cluster = {member.number, plan_.nodes, &member.peers}});
     member.listener = member.node->listener();
+    readers_.begin(member);
     NodeStores stores{
         cluster_, [this, &member] { return operators_ ? operators_->replicas(member) : replicas_; },
         [&member](const StorePast& newer) { member.past = newer; },
@@ -394,19 +398,10 @@ class ClusterSimulation {
     return members_[(plan_.seed + 1) % plan_.nodes]->world.clock();
   }
 
-  // Deadlines are of no use to anybody if they come early.
-  void check_clocks() {
-    for (const auto& member : members_) {
-      if (!member->node || network_.sessions.empty()) continue;
-      const DurationMs ahead = member->clock->now_ms() - right_clock().now_ms();
-      if (network_.has_session(member->number) && ahead > core_tick_ms)
-        findings_.report("P4", name_of(*member) + " ends holds early: its time is ahead by " +
-                                   std::to_string(ahead) + " ms");
-    }
-  }
-
   void go_on(Member& member) {
     if (dice_.one_in(weather_.acts * 4)) return act(*member.node);
+    // In a part of the seeds, so that those which have found something stay what they were.
+    if (plan_.seed % 5 / 2 == 1 && dice_.one_in(10)) readers_.ask(member);
     if (dice_.one_in(25)) return pass(core_tick_ms);
     run_one(member) || deliver();
     if (dice_.one_in(3)) deliver();
@@ -478,7 +473,9 @@ class ClusterSimulation {
         if (from->node && to->node && !network_.cuts.contains({from->number, to->number}) &&
             network_.sessions.contains(Network::ordered({from->number, to->number})))
           tell_time(*from, *to);
-    check_clocks();
+    for (const auto& member : members_)
+      if (member->node && network_.has_session(member->number))
+        truth_.check_clock(*member, right_clock(), core_tick_ms);
     // A journal's actor that stands still is more than a slow disk: a sync has a thread of its own.
     if (std::none_of(members_.begin(), members_.end(),
                      [](const auto& member) { return member->paused_to != 0; }))
@@ -752,6 +749,7 @@ class ClusterSimulation {
     counts_.orders = oracle_.all<Order>().size();
     counts_.charges = gateway_.ledger().size();
     counts_.frames_lost = network_.lost;
+    counts_.followed = readers_.followed();
     if (operators_) {
       counts_.minutes = static_cast<std::uint64_t>(now_ms_ / 60'000);
       counts_.done = operators_->done();
@@ -778,6 +776,7 @@ class ClusterSimulation {
   ClusterId cluster_ = first_cluster;
   Standings standings_;
   ClusterMutant mutant_;
+  FeedReaders readers_;
   Members members_;
   Replicas replicas_;                     // without operators
   std::unique_ptr<Operators> operators_;  // null: nobody is at work

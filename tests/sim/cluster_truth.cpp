@@ -61,6 +61,13 @@ void ClusterTruth::check_has_all(const Member& member) const {
     report("reads", name_of(member) + " has not told the end of its feed");
 }
 
+void ClusterTruth::check_clock(const Member& member, const Clock& right,
+                               DurationMs ahead_ms_max) const {
+  if (const DurationMs ahead = member.clock->now_ms() - right.now_ms(); ahead > ahead_ms_max)
+    report("P4", name_of(member) + " ends holds early: its time is ahead by " +
+                     std::to_string(ahead) + " ms");
+}
+
 void ClusterTruth::note_logs(Member& member) {
   for (ShardNumber shard = 0; member.node && shard < member.journal->shard_count(); ++shard)
     trace_.note("log", {member.journal->log_end(shard).index},

@@ -26,6 +26,8 @@ class ClusterTruth {
   void check_has(const ClusterTruth& other, const std::vector<Offset>& ends) const;
   // In the end: its journal has every record, and its feed has told them.
   void check_has_all(const Member& member) const;
+  // Deadlines are of no use to anybody if they come early.
+  void check_clock(const Member& member, const Clock& right, DurationMs ahead_ms_max) const;
   // For who reads a trace.
   void note_logs(Member& member);
   [[nodiscard]] std::size_t size() const { return records_.size(); }

@@ -33,7 +33,8 @@ void print(const Counts& counts) {
     std::cout << "asks that travelled " << counts.forwarded << ", frames lost "
               << counts.frames_lost << ", copies " << counts.copies << "\nold copies of disks "
               << counts.old_disks << ", lost disks " << counts.lost_disks << ", nodes that came "
-              << counts.come << " and left " << counts.left << '\n';
+              << counts.come << " and left " << counts.left << "\nrecords read behind cursors "
+              << counts.followed << '\n';
   if (counts.minutes == 0) return;
   std::cout << "operators, in " << counts.minutes / 60 << " simulated hours, done (and refused):";
   for (std::size_t i = 0; i < operation_kinds; ++i)

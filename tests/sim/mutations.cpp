@@ -67,6 +67,7 @@ std::string_view name_of(Mutation mutation) {
       "retry_lost_ask",
       "overdue_by_syncs",
       "forget_move",
+      "cursor_without_shards",
   };
   return names.at(static_cast<std::size_t>(mutation));
 }

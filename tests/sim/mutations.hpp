@@ -65,8 +65,10 @@ enum class Mutation : int {
   overdue_by_syncs = 37,      // while no sync runs, nobody hears that his time is over
   // Of operators again.
   forget_move = 38,  // a shard that was moved is led where it was
+  // Of who follows the feed from node to node (feed_readers.hpp).
+  cursor_without_shards = 39,  // it says how many records were seen, and not of which shards
 };
-inline constexpr int mutation_count = 38;
+inline constexpr int mutation_count = 39;
 inline constexpr int node_mutation_count = 30;  // the first ones: of a node
 [[nodiscard]] std::string_view name_of(Mutation mutation);
 

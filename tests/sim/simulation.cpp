@@ -542,6 +542,7 @@ Counts& Counts::operator+=(const Counts& other) {
   cuts += other.cuts;
   copies += other.copies;
   forwarded += other.forwarded;
+  followed += other.followed;
   old_disks += other.old_disks;
   lost_disks += other.lost_disks;
   come += other.come;

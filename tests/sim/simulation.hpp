@@ -65,7 +65,7 @@ struct Counts {
                 deposed = 0, records = 0, asks = 0, accepted = 0, rejected = 0, failed = 0,
                 cut_off = 0, orders = 0, sales = 0, refunds = 0, charges = 0, commits_later = 0,
                 falls = 0, cuts = 0, copies = 0, forwarded = 0, frames_lost = 0, old_disks = 0,
-                lost_disks = 0, come = 0, left = 0, minutes = 0;
+                lost_disks = 0, come = 0, left = 0, followed = 0, minutes = 0;
   OperationCounts done{}, refused{};  // by operators
   Counts& operator+=(const Counts& other);
 };

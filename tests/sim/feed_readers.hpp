@@ -1,0 +1,62 @@
+// Clients who follow the feed of a simulated cluster, and ask another node each time. All that they
+// take along is a cursor (service/feed_names.hpp). Who polls gets every record once, who goes on
+// with a stream at least once; both in the order of its shard.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "service/feed_names.hpp"
+#include "tests/sim/cluster_parts.hpp"
+#include "tests/sim/findings.hpp"
+#include "tests/sim/mutations.hpp"
+
+namespace usher::sim {
+
+class FeedReaders {
+ public:
+  FeedReaders(Findings& findings, Seed seed, ShardNumber shard_count, Mutation mutation);
+
+  // Its node is made, and has not started.
+  void begin(const Member& member);
+  // What its feed is told.
+  void see(const Member& member, const std::vector<FeedRecord>& records);
+  // One who waits for no answer asks there; the node runs.
+  void ask(const Member& member);
+  // Records that they have got.
+  [[nodiscard]] std::uint64_t followed() const { return followed_; }
+
+ private:
+  struct Reader {
+    std::string cursor;
+    ShardPlaces got;  // which no node is told
+    bool waits = false;
+  };
+
+  [[nodiscard]] Reader newcomer() const;
+  [[nodiscard]] FeedNames& names_at(const Member& member) { return *names_.at(member.number); }
+  [[nodiscard]] ShardPlaces understood(const Member& member, const Reader& reader);
+  void poll(const Member& member, Reader& reader);
+  void stream(const Member& member, Reader& reader);
+  // Whether there is something to read; else he asks again some time.
+  template <class T>
+  [[nodiscard]] bool is_answer(const Member& member, Reader& reader,
+                               const Answered<std::optional<T>>& answer);
+  void take(const Member& member, Reader& reader, const FeedRecord& fed, bool may_repeat);
+  // There was no more for him; another one may take his place. `told`: by any node, before he
+  // asked.
+  void come_to_end(const Member& member, Reader& reader, const ShardPlaces& told);
+
+  Findings& findings_;
+  Dice dice_;
+  const Mutation mutation_;
+  std::map<NodeNumber, std::unique_ptr<FeedNames>> names_;
+  Reader poller_, streamer_;
+  ShardPlaces told_;
+  std::uint64_t followed_ = 0;
+};
+
+}  // namespace usher::sim
