@@ -69,10 +69,10 @@ class Roll {
   explicit Roll(const Rolling& rolling) : rolling_(rolling) {}
 
   int run() {
-    if (!look()) return fail(complaint_);
+    if (!look()) return refuse(complaint_);
     if (!next_from(rolling_.from))
-      return fail("--from " + std::to_string(rolling_.from) +
-                  ": no node has that number, or a later one");
+      return refuse("--from " + std::to_string(rolling_.from) +
+                    ": no node has that number, or a later one");
     say("looking whether the cluster can do without a node\n");
     if (!wait_until_whole(Steady::now() + milliseconds{rolling_.wait_ms_max}, nullptr))
       return give_up(rolling_.from, complaint_);
@@ -149,6 +149,11 @@ class Roll {
     restarted_.push_back({{"node", node.number}, {"seconds", took.count()}});
     say("  it is back, and has all data, after " + std::to_string(took.count()) + " s\n");
     return true;
+  }
+
+  int refuse(const std::string& why) {
+    report({{"done", false}, {"error", why}});
+    return out_.finish(fail(why));
   }
 
   int give_up(std::uint64_t node, const std::string& why) {

@@ -40,12 +40,13 @@ add_dependencies(integration_scarce usher_faulty_io)
 integration(disk_full TIMEOUT 180 SOURCES disk_full_test.cpp)
 if(TARGET usher_raft)
   integration(cluster TIMEOUT 900 SOURCES cluster_test.cpp cluster_away_test.cpp
-              cluster_upgrade_test.cpp ARGS "--test-case-exclude=behind a balancer*")
+              cluster_balancer_test.cpp cluster_upgrade_test.cpp
+              ARGS "--source-file-exclude=*cluster_balancer*")
   add_test(NAME integration_cluster_balancer
-           COMMAND integration_cluster "--test-case=behind a balancer*")
+           COMMAND integration_cluster "--source-file=*cluster_balancer*")
   set_tests_properties(integration_cluster_balancer PROPERTIES TIMEOUT 300
                        SKIP_REGULAR_EXPRESSION "no nginx here"
-                       FAIL_REGULAR_EXPRESSION "nginx can.t serve")
+                       FAIL_REGULAR_EXPRESSION "nginx can.t serve;test cases: +0 ")
   integration(cluster_placement TIMEOUT 600 SOURCES cluster_placement_test.cpp)
   integration(cluster_damage TIMEOUT 300 SOURCES cluster_damage_test.cpp)
   foreach(tests IN ITEMS integration_cluster_placement integration_cluster_damage)

@@ -7,9 +7,7 @@
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
-#include <fstream>
 #include <future>
-#include <limits>
 #include <map>
 #include <memory>
 #include <random>
@@ -20,11 +18,10 @@
 #include <vector>
 
 #include "tests/integration/support/client.hpp"
-#include "tests/integration/support/contract_server.hpp"
+#include "tests/integration/support/contract_suite.hpp"
 #include "tests/integration/support/crowd.hpp"
 #include "tests/integration/support/server_process.hpp"
 #include "tests/integration/support/shop.hpp"
-#include "tests/support/source_folder.hpp"
 
 namespace cluster_test {
 
@@ -59,49 +56,6 @@ std::vector<std::pair<std::string, Json>> events_in(const std::string& stream) {
       events.emplace_back(field("id"), Json::parse(data));
   }
   return events;
-}
-
-// nginx in front of the nodes, by the rules of deploy/compose.
-class Balancer {
- public:
-  explicit Balancer(const Shop& shop) {
-    std::string command = (usher::testing::source_folder() / "dev").string() + " balance " +
-                          folder_.path().string() + " " + std::to_string(port_.port());
-    for (const int node : all_nodes) command += " 127.0.0.1:" + std::to_string(shop.port(node));
-    is_there_ = std::system((command + " >&2").c_str()) == 0;
-  }
-  ~Balancer() {
-    if (is_there_) (void)std::system(("kill $(cat " + pid_file() + ")").c_str());
-  }
-  Balancer(const Balancer&) = delete;
-  Balancer& operator=(const Balancer&) = delete;
-  [[nodiscard]] bool is_there() const { return is_there_; }
-  [[nodiscard]] int port() const { return port_.port(); }
-
- private:
-  [[nodiscard]] std::string pid_file() const { return folder_ / "balancer/pid"; }
-
-  const TempDir folder_;
-  const KeptPort port_;
-  bool is_there_ = false;
-};
-
-// All of the contract, but for what is about a directory of its own.
-const std::string contract_tests =
-    USHER_CONTRACT_TESTS " --test-case-exclude='*another directory*'";
-
-std::string contract_at(int port) {
-  return std::string{contract_port_variable} + "=" + std::to_string(port) + " " + contract_tests;
-}
-
-int contract_cases() {
-  const TempDir folder;
-  REQUIRE(std::system((contract_tests + " --count --out=" + (folder / "count").string()).c_str()) ==
-          0);
-  std::ifstream said{folder / "count"};  // "... passing the current filters: 40"
-  int count = 0;
-  said.ignore(std::numeric_limits<std::streamsize>::max(), ':') >> count;
-  return count;
 }
 
 }  // namespace
@@ -732,56 +686,6 @@ TEST_CASE("any node of three keeps the contract of a node alone") {
     for (const int node : all_nodes) shop.start(node);
     REQUIRE(shop.becomes_ready());
     CHECK(std::system(contract_at(shop.port(asked)).c_str()) == 0);
-  }
-}
-
-TEST_CASE("behind a balancer the contract holds while one node after the other is killed") {
-  Shop shop;
-  for (const int node : all_nodes) shop.start(node);
-  REQUIRE(shop.becomes_ready());
-  const Balancer balancer{shop};
-  if (!balancer.is_there()) return;
-  const std::string contract = "USHER_CONTRACT_BALANCER=1 " + contract_at(balancer.port());
-  const int cases = contract_cases();
-  REQUIRE(cases >= 40);
-  constexpr int at_once = 5;
-  for (int first = 1; first <= cases; first += at_once) {
-    CAPTURE(first);
-    const int victim = all_nodes[static_cast<std::size_t>(first / at_once) % all_nodes.size()];
-    const std::string some =
-        " --first=" + std::to_string(first) + " --last=" + std::to_string(first + at_once - 1);
-    // Whichever it is, requests wait for it when it dies: those that it was asked, or is to decide.
-    ::kill(shop[victim].pid(), SIGSTOP);
-    auto status =
-        std::async(std::launch::async, [&] { return std::system((contract + some).c_str()); });
-    (void)status.wait_for(std::chrono::milliseconds{200});
-    shop.kill(victim);
-    CHECK(status.get() == 0);
-    shop.start(victim);
-    REQUIRE(shop.becomes_ready());
-  }
-}
-
-TEST_CASE("behind a balancer nobody notices a node that is gone, and all that are gone are a 503") {
-  Shop shop;
-  for (const int node : all_nodes) shop.start(node);
-  REQUIRE(shop.becomes_ready());
-  const Balancer balancer{shop};
-  if (!balancer.is_there()) return;
-  Client seller{balancer.port(), "seller"};
-  const auto ticket = "/api/tickets/" + seller.offer();
-  const Json edit{{"title", "Opera"}, {"price", 2}};
-  shop[3].terminate();
-  REQUIRE(shop[3].wait() == 0);
-  for (int version = 1; version <= 6; ++version)  // it is its turn twice
-    CHECK(seller.put(ticket, edit).header("etag") == '"' + std::to_string(version) + '"');
-
-  shop.kill(1), shop.kill(2);
-  for (const Answer& answer :
-       {seller.get(ticket), seller.put(ticket, edit), seller.post("/api/tickets", edit)}) {
-    CHECK(answer.status == 503);
-    CHECK(answer.header("retry-after") == "2");
-    CHECK(answer.errors() == Errors{"The outcome is not known yet, look again"});
   }
 }
 

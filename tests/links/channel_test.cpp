@@ -180,6 +180,18 @@ TEST_CASE("each kind has a limit of its own, but one frame always has room") {
   CHECK(bytes.size() == frame_head_bytes + 1);  // nothing is left of the session before
 }
 
+TEST_CASE("no frame is dropped for what waits of the other kinds") {
+  const std::vector kinds{FrameKind::raft, FrameKind::answer, FrameKind::ask};
+  for (const FrameKind last : kinds) {
+    SendQueue queue{{.raft_bytes_max = 1'000, .answer_bytes_max = 1'000, .ask_bytes_max = 1'000}};
+    queue.open();
+    for (const FrameKind other : kinds)
+      if (other != last) REQUIRE(queue.put(other, std::string(5'000, 'x')));
+    CHECK(queue.put(last, std::string(400, 'x')));
+    CHECK(queue.put(last, std::string(400, 'x')));
+  }
+}
+
 TEST_CASE("a greeting is read back, and nothing else is taken for one") {
   const Greeting greeting = greeting_of(2);
   const std::string bytes = encode(greeting);

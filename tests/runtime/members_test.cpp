@@ -69,6 +69,16 @@ TEST_CASE("given a further node, then it gets the log, and a vote when it has ca
   CHECK(shard.go_on() == "done");
 }
 
+TEST_CASE("given a further node that had caught up and is dead, then it gets no vote") {
+  Shard shard;
+  shard.wanted[3] = {fourth};
+  CHECK(shard.go_on() == "add 4");
+  shard.peer(fourth).is_active = false;
+  CHECK(shard.go_on() == "waits");
+  shard.peer(fourth).is_active = true;
+  CHECK(shard.go_on() == "promote 4");
+}
+
 // In a shard in which nothing was written it stayed without a vote. (Seed 14 of the operators.)
 TEST_CASE(
     "given a further node that has everything, then it gets its vote, though raft doubts it") {

@@ -61,6 +61,21 @@ TEST_CASE("given an old copy that was refused, then the right directory is welco
   CHECK(greetings[copied].are_heard());
 }
 
+TEST_CASE("given an old copy that has written more than anybody saw, then it is refused still") {
+  StorePlace seen;
+  SUBCASE("of the start that was copied") { seen = {1, 100, 10}; }
+  SUBCASE("of a start that came behind the copy") { seen = {2, 150, 10}; }
+  StorePast past;
+  past.begin(100, 0);
+  Greetings greetings;
+  greetings.start(witness, {}, 2, 0);
+  greetings[witness].note(copied, seen);
+  greetings.start(copied, past, 200, 6);
+  greetings[copied].synced(50);
+  greetings.let_greet(copied, witness);
+  CHECK_FALSE(greetings[copied].objection().empty());
+}
+
 // It had forgotten the start that the witness knew of, and what is forgotten is believed.
 TEST_CASE("given an old copy that was started again and again in vain, then it is refused still") {
   StorePast past;

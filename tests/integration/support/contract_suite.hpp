@@ -1,0 +1,16 @@
+// The tests of the contract as a command, for a shop that somebody else has started.
+#pragma once
+
+#include <string>
+
+#include "tests/integration/support/contract_server.hpp"
+
+namespace usher::integration {
+
+// All of them, but for what is about a directory of its own.
+inline std::string contract_at(int port) {
+  return std::string{contract_port_variable} + "=" + std::to_string(port) +
+         " " USHER_CONTRACT_TESTS " --test-case-exclude='*another directory*'";
+}
+
+}  // namespace usher::integration
