@@ -54,7 +54,8 @@ std::string text_of_cluster(const Json& status) {
   for (const auto& zone : status.value("vitalZones", Json::array()))
     text += "without zone " + zone.get<std::string>() + " there would be no majority\n";
   if (const auto missing = status.at("shardsWithoutLeader").dump(); missing != "0")
-    text += missing + " shards have no leader\n";
+    text +=
+        missing + " shards have no leader; only a leader tells votes, so theirs are not counted\n";
   if (!status.value("hasMajority", true))
     text +=
         "NO MAJORITY: nothing is sold until more nodes are back. If they are lost for good: "

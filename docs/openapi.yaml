@@ -49,7 +49,8 @@ info:
 
     **Paging**: lists are arrays; when there may be more, `Link: <url>; rel="next"` leads on. Cursors
     are opaque, and valid only for the same list, order and search; any other is 400. So is an unknown
-    or repeated parameter; names that begin with `_` are ignored.
+    or repeated parameter; names that begin with `_` are ignored. A cursor from before a backup was
+    restored is 410.
 
     **Following a request**: each answer has an `X-Request-Id`, which is also in the node's log. You
     may send your own (up to 64 letters, digits, `.`, `_`, `-`), and a W3C `traceparent`; a malformed
@@ -189,11 +190,13 @@ paths:
         - name: sort
           in: query
           schema: {type: string, enum: [created, -created, price, -price], default: created}
+        - {$ref: '#/components/parameters/Consistency'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
       responses:
         '200': {$ref: '#/components/responses/TicketList'}
         '304': {$ref: '#/components/responses/NotModified'}
         '400': {$ref: '#/components/responses/BadRequest'}
+        '410': {$ref: '#/components/responses/Gone'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
     post:
@@ -235,6 +238,7 @@ paths:
         '304': {$ref: '#/components/responses/NotModified'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '410': {$ref: '#/components/responses/Gone'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/tickets/{id}:
@@ -245,15 +249,17 @@ paths:
       operationId: getTicket
       summary: One ticket, reserved or not.
       parameters:
+        - {$ref: '#/components/parameters/Consistency'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
       responses:
         '200':
           description: The ticket.
-          headers: {ETag: {$ref: '#/components/headers/ETag'}}
+          headers: {ETag: {$ref: '#/components/headers/ETag'}, Age: {$ref: '#/components/headers/Age'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Ticket'}
         '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '404': {$ref: '#/components/responses/NotFound'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -335,6 +341,7 @@ paths:
         '304': {$ref: '#/components/responses/NotModified'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '410': {$ref: '#/components/responses/Gone'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
     post:
@@ -1494,6 +1501,13 @@ components:
       in: query
       description: "For the operator: whose subscription is meant. Without it, the operator's own."
       schema: {$ref: '#/components/schemas/Name'}
+    Consistency:
+      name: consistency
+      in: query
+      description: >-
+        `stale`: what the node has that is asked, at once, and also while it can't reach the others.
+        `Age` says how old that may be.
+      schema: {type: string, enum: [linearizable, stale], default: linearizable}
     Limit:
       name: limit
       in: query
@@ -1535,6 +1549,9 @@ components:
         Set: `express:sess=<base64>; path=/; httponly`, and what the settings add to it, by default
         `; samesite=lax`; cleared: empty, expired in 1970.
       schema: {type: string}
+    Age:
+      description: With `consistency=stale`. Nothing is missing that was answered so many seconds ago.
+      schema: {type: integer, minimum: 0}
     ETag:
       schema: {type: string}
     Link:
@@ -1564,6 +1581,7 @@ components:
     TicketList:
       description: Tickets.
       headers:
+        Age: {$ref: '#/components/headers/Age'}
         ETag: {$ref: '#/components/headers/ETag'}
         Link: {$ref: '#/components/headers/Link'}
       content:

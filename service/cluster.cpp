@@ -13,6 +13,7 @@
 #include "actors/links/shard_members.hpp"
 #include "actors/links/small_file.hpp"
 #include "actors/runtime/codec/forms.hpp"
+#include "actors/runtime/forwarding.hpp"
 #include "actors/runtime/replicator.hpp"
 #include "base/bytes.hpp"
 #include "base/hex.hpp"
@@ -441,6 +442,12 @@ void ClusterPart::tell_when_joined(const Runtime& runtime) {
   log::info("this node takes part in its cluster", {{"node", self_}});
 }
 
+// Also while nobody asks: once it is cut off it can't find out how old its stale reads are.
+void ClusterPart::know_lag(const Runtime& runtime) {
+  constexpr DurationMs lag_ms_wanted = 4'000;  // a round every two seconds
+  (void)runtime.freshness.is_within(lag_ms_wanted, runtime.forwarding->steady_ms(), runtime.fence);
+}
+
 void ClusterPart::speak_for_itself(const Runtime& runtime) {
   if (is_speaking_) return;
   const bool has_all_votes = votes_in_all()[self_ - 1u] >= runtime.journal.shard_count();
@@ -498,16 +505,20 @@ std::vector<std::size_t> ClusterPart::votes_in_all() const {
 std::optional<std::string> ClusterPart::not_ready_because(const Runtime& runtime) const {
   const std::uint64_t now = links_->cuts() + 1;
   if (auto why = links_->not_joined_because()) return why;
-  if (joined_->whole.load() == now) return std::nullopt;
-  // From then on a shard without a leader is without one for all nodes: to take this one from a
-  // balancer would help nobody.
   const auto missing = shards_without_leader(runtime);
+  if (const NodeNumber missed = runtime.gauges.missed_node; missed != 0 && missing > 0)
+    return "This node can't reach " + name_of(missed) + ", as others can, and has no leader for " +
+           std::to_string(missing) + " shards";
+  // Else, from then on, a shard without a leader is without one for all nodes: to take this one
+  // from a balancer would help nobody.
+  if (joined_->whole.load() == now) return std::nullopt;
   if (missing > 0) return std::to_string(missing) + " shards have no leader yet";
   if (!joined_->is_asked.exchange(true))
-    runtime.fence([joined = joined_, now](bool has_all) {
-      if (has_all) joined->whole.store(now);
-      joined->is_asked.store(false);
-    });
+    runtime.freshness.make_round(runtime.forwarding->steady_ms(), runtime.fence,
+                                 [joined = joined_, now](bool has_all) {
+                                   if (has_all) joined->whole.store(now);
+                                   joined->is_asked.store(false);
+                                 });
   return "This node does not have yet all that the others have";
 }
 

@@ -110,6 +110,7 @@ class ClusterPart {
       links_->listen(node.listener());
     }
     if (has_started_ && told_ != links_->cuts() + 1) tell_when_joined(node.runtime());
+    if (has_started_) know_lag(node.runtime());
     if (has_started_) speak_for_itself(node.runtime());
     if (has_started_) comparison_->look(node.runtime());
     stand_aside_if_damaged(node.runtime().journal);
@@ -143,6 +144,7 @@ class ClusterPart {
  private:
   ClusterPart() = default;
   void tell_when_joined(const Runtime& runtime);
+  static void know_lag(const Runtime& runtime);
   void speak_for_itself(const Runtime& runtime);
   void note_majority(const Runtime& runtime);
   [[nodiscard]] static std::ptrdiff_t shards_without_leader(const Runtime& runtime);

@@ -327,14 +327,20 @@ void CafMarket::get_recent(Email id, DurationMs lag_ms_max, TimeMs deadline,
                            Callback<Seen<Account>> done) {
   door_.get_recent<Account>(std::move(id), lag_ms_max, deadline, std::move(done));
 }
+void CafMarket::get_stale(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) {
+  door_.get_stale<Ticket>(id, deadline, std::move(done));
+}
 
 void CafMarket::tickets_for_sale(TicketSearch search, Callback<Page<TicketRow>> done) {
   const std::string client = search.page.client;
-  door_.run(door_.runtime().lists, client, std::move(done),
-            [&journal = door_.runtime().journal, search = std::move(search),
-             rows_max = options_.search_rows_max] {
-              return list_tickets_for_sale(journal, search, rows_max);
-            });
+  const bool may_be_stale = search.may_be_stale;
+  auto list = [&journal = door_.runtime().journal, search = std::move(search),
+               rows_max = options_.search_rows_max] {
+    return list_tickets_for_sale(journal, search, rows_max);
+  };
+  if (may_be_stale)
+    return door_.run_stale(door_.runtime().lists, client, std::move(done), std::move(list));
+  door_.run(door_.runtime().lists, client, std::move(done), std::move(list));
 }
 void CafMarket::tickets_of(UserId owner, PageRequest page, Callback<Page<TicketRow>> done) {
   const std::string client = page.client;

@@ -41,6 +41,8 @@ class CafMarket : public Market {
   void get(Email id, TimeMs deadline, Callback<Seen<Account>> done) override;
   void get_recent(Email id, DurationMs lag_ms_max, TimeMs deadline,
                   Callback<Seen<Account>> done) override;
+  void get_stale(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) override;
+  [[nodiscard]] std::optional<DurationMs> lag_ms() const override { return door_.lag_ms(); }
 
   void tickets_for_sale(TicketSearch search, Callback<Page<TicketRow>> done) override;
   void tickets_of(UserId owner, PageRequest page, Callback<Page<TicketRow>> done) override;

@@ -52,6 +52,7 @@ struct TicketSearch {
   TicketSort sort = TicketSort::oldest;
   std::string text;  // only titles that contain it, without case; empty: all
   PageRequest page;
+  bool may_be_stale = false;  // Market::lag_ms
 };
 
 // A client's name for a request that it may repeat.
@@ -121,6 +122,13 @@ class Market {
                           Callback<Seen<Account>> done) {
     get(std::move(id), deadline, std::move(done));
   }
+
+  // What this node has, also while it can't reach the others. It lacks nothing that was answered
+  // lag_ms() before it began; nullopt: no bound is known.
+  virtual void get_stale(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) {
+    get(id, deadline, std::move(done));
+  }
+  [[nodiscard]] virtual std::optional<DurationMs> lag_ms() const { return 0; }
 
   // Lists and histories, read from the journal's views by the readers.
   virtual void tickets_for_sale(TicketSearch search, Callback<Page<TicketRow>> done) = 0;

@@ -70,22 +70,26 @@ class Door {
   void get_recent(typename A::Key key, DurationMs lag_ms_max, TimeMs deadline,
                   Callback<Seen<A>> done) {
     if (!may_peek(lag_ms_max)) return get<A>(std::move(key), deadline, std::move(done));
-    const auto look = [&runtime = runtime_, key](Reach reach) -> Answered<Seen<A>> {
-      auto stored =
-          stored_aggregate<A>(runtime.journal, runtime.shards.shard_of(slot_of(key)), key, reach);
-      if (!stored) return failed_with(Failure::unavailable);
-      if (stored->version == 0) return tl::unexpected(Refusal{rejections::not_found, 0, {}});
-      return *std::move(stored);
-    };
-    auto found = look(Reach::memory);
+    auto found = stored_here<A>(runtime_, key, Reach::memory);
     if (found || std::holds_alternative<Rejection>(found.error().why))
       return done(std::move(found));
     if (!runtime_.fence) return get<A>(std::move(key), deadline, std::move(done));
     // From this disk, not the leader's: or it would never come into this memory.
-    if (auto admitted = admit(std::move(done)))
-      caf::anon_send(
-          runtime_.readers,
-          job_of(std::move(admitted), not_behind(deadline, [look] { return look(Reach::disk); })));
+    get_stale<A>(std::move(key), deadline, std::move(done));
+  }
+  // What this node's journal has, whatever the others have by now (lag_ms).
+  template <class A>
+  void get_stale(typename A::Key key, TimeMs deadline, Callback<Seen<A>> done) {
+    run_stale(runtime_.readers, {}, std::move(done),
+              not_behind(deadline, [&runtime = runtime_, key = std::move(key)] {
+                return stored_here<A>(runtime, key, Reach::disk);
+              }));
+  }
+  // A stale read that begins now lacks nothing that was answered so long ago. nullopt: nobody
+  // knows, as this node has not heard most others since its start.
+  [[nodiscard]] std::optional<DurationMs> lag_ms() const {
+    if (!runtime_.forwarding) return 0;
+    return runtime_.freshness.lag_ms(runtime_.forwarding->steady_ms());
   }
   // To this application's door on the node that leads the slot: for what is kept there and is no
   // aggregate's. Only where there are other nodes.
@@ -99,15 +103,20 @@ class Door {
   // and hands its value on.
   template <class T, class Work>
   void run(const caf::actor& pool, const std::string& client, Callback<T> done, Work work) {
+    if (!runtime_.fence || !(pool == runtime_.lists || pool == runtime_.readers))
+      return run_stale(pool, client, std::move(done), std::move(work));
     auto admitted = admit(std::move(done));
     if (!admitted) return;
-    Job job = job_of(std::move(admitted), std::move(work));
-    job.client = client;
-    if (!runtime_.fence || !(pool == runtime_.lists || pool == runtime_.readers))
-      return caf::anon_send(pool, std::move(job));
-    runtime_.fence([pool, waiting = std::make_shared<Job>(std::move(job))](bool is_fresh) {
-      is_fresh ? caf::anon_send(pool, std::move(*waiting)) : waiting->abandoned();
+    auto job = std::make_shared<Job>(job_of(client, std::move(admitted), std::move(work)));
+    runtime_.fence([pool, job = std::move(job)](bool is_fresh) {
+      is_fresh ? caf::anon_send(pool, std::move(*job)) : job->abandoned();
     });
+  }
+  // Likewise, without waiting until this node has what others were told.
+  template <class T, class Work>
+  void run_stale(const caf::actor& pool, const std::string& client, Callback<T> done, Work work) {
+    if (auto admitted = admit(std::move(done)))
+      caf::anon_send(pool, job_of(client, std::move(admitted), std::move(work)));
   }
   // A short read that stands in line with recoveries, and like them is not begun behind `deadline`.
   template <class T, class Work>
@@ -149,6 +158,16 @@ class Door {
   void close() { closed_.store(true); }
 
  private:
+  template <class A>
+  static Answered<Seen<A>> stored_here(const Runtime& runtime, const typename A::Key& key,
+                                       Reach reach) {
+    auto stored =
+        stored_aggregate<A>(runtime.journal, runtime.shards.shard_of(slot_of(key)), key, reach);
+    if (!stored) return failed_with(Failure::unavailable);
+    if (stored->version == 0) return tl::unexpected(Refusal{rejections::not_found, 0, {}});
+    return *std::move(stored);
+  }
+
   template <class Work>
   [[nodiscard]] auto not_behind(TimeMs deadline, Work work) const {
     return [&clock = runtime_.clock, deadline, work = std::move(work)]() -> decltype(work()) {
@@ -158,8 +177,9 @@ class Door {
   }
 
   template <class T, class Work>
-  static Job job_of(Callback<T> admitted, Work work) {
+  static Job job_of(const std::string& client, Callback<T> admitted, Work work) {
     Job job;
+    job.client = client;
     job.refused = [admitted](DurationMs wait_ms) {
       Refusal refusal{Failure::overloaded, 0, {}};
       refusal.retry_after_ms = wait_ms;

@@ -1,12 +1,13 @@
 // How far this node's journal may be behind what anybody was answered, for reads that can do with a
 // bound on that (bounded staleness; Terry, Replicated data consistency explained through baseball,
 // 2013). A read that must not be behind at all costs a round with the other nodes. Here one round
-// serves all who come within a moment behind its beginning; and none is made while nobody asks.
+// serves all who come within a moment behind its beginning.
 #pragma once
 
 #include <atomic>
 #include <functional>
 #include <limits>
+#include <optional>
 
 #include "base/clock.hpp"
 
@@ -28,10 +29,19 @@ class Freshness {
     const bool is_due =
         now_ms - as_of_ms_.load() >= lag_ms_max / 2 && now_ms - asked >= between_rounds_ms_min;
     if (is_due && asked_ms_.compare_exchange_strong(asked, now_ms))
-      fence([this, now_ms](bool is_fresh) {
-        if (is_fresh) as_of_ms_ = now_ms;  // should an older one come later, it says less
-      });
+      make_round(now_ms, fence, [](bool) {});
     return now_ms - as_of_ms_.load() < lag_ms_max;
+  }
+  void make_round(DurationMs now_ms, const Fence& fence, std::function<void(bool is_fresh)> then) {
+    fence([this, now_ms, then = std::move(then)](bool is_fresh) {
+      if (is_fresh) as_of_ms_ = now_ms;  // should an older one come later, it says less
+      then(is_fresh);
+    });
+  }
+  // It lacks nothing that was answered so long ago; nullopt: no round has ended well yet.
+  [[nodiscard]] std::optional<DurationMs> lag_ms(DurationMs now_ms) const {
+    const DurationMs as_of = as_of_ms_.load();
+    return as_of == never ? std::nullopt : std::optional{now_ms - as_of};
   }
 
  private:

@@ -13,6 +13,11 @@ namespace {
 constexpr unsigned silence_max = 5;
 // For so long one node could do it all before it does: each change moves most leads.
 constexpr unsigned calm_min = 60;
+// A node that starts or ends is heard by one a moment before another, and that is told a second
+// later.
+constexpr unsigned missed_min = 4;
+
+std::uint16_t bit_of(NodeNumber node) { return static_cast<std::uint16_t>(1u << (node - 1u)); }
 
 using Hands = std::map<NodeNumber, std::vector<ShardNumber>>;
 
@@ -68,7 +73,7 @@ void Homes::know(std::vector<NodeNumber> nodes) {
 }
 
 void Homes::hear(NodeNumber node, const HomeWord& word) {
-  known_[node] = {false, word};
+  known_[node] = {false, word, known_[node].hears};
   choose_first();
   if (node == first_) decide();
 }
@@ -79,11 +84,34 @@ void Homes::lose(NodeNumber node) {
 }
 
 HomeWord Homes::look(std::uint8_t busy, bool is_fit) {
+  count_missed();
+  is_fit = is_fit && missed() == 0;
   known_[options_.self] = {false, HomeWord{busy, is_fit, are_spread_}};
   choose_first();
   ++looks_;
   decide();
   return {busy, is_fit, are_spread_};
+}
+
+HeardWord Homes::heard() const {
+  HeardWord word;
+  for (NodeNumber node = 1; node <= nodes_max; ++node)
+    if (known_[node].word) word.nodes |= bit_of(node);
+  return word;
+}
+
+void Homes::count_missed() {
+  std::uint16_t of_others = 0;
+  for (const Node& known : known_) of_others |= known.hears.nodes;
+  const int missing = of_others & ~heard().nodes & ~bit_of(options_.self);
+  for (NodeNumber node = 1; node <= nodes_max; ++node)
+    known_[node].missed_for = (missing & bit_of(node)) != 0 ? known_[node].missed_for + 1 : 0;
+}
+
+NodeNumber Homes::missed() const {
+  for (NodeNumber node = 1; node <= nodes_max; ++node)
+    if (known_[node].missed_for >= missed_min) return node;
+  return 0;
 }
 
 NodeNumber Homes::of(ShardNumber shard) const {

@@ -4,7 +4,8 @@
 // less to go, and the logs of all shards travel and are synced together: three nodes need a quarter
 // less time for a reservation than where each leads its share (docs/decisions/0032). When that node
 // is busy, each leads its share. An operator may want that at all times, or a shard at a certain
-// node. Who is away or unfit leads nothing, as long as another one can.
+// node. Who is away or unfit leads nothing, as long as another one can. Nor does a node that can't
+// reach one that others hear: whoever asks there would get nothing of its shards.
 //
 // The first node that is there and fit decides, and tells the others each second. If each decided
 // for itself, two of them could send a lead to and fro. Nothing that counts hangs on it: until all
@@ -30,6 +31,12 @@ struct HomeWord {
   bool is_fit = true;       // to lead: its disk keeps up and reads, and it does not end
   bool are_spread = false;  // if it is the one that decides
   bool operator==(const HomeWord&) const = default;
+};
+
+// Whom a node hears. Nodes of former releases pass over it, and say none.
+struct HeardWord {
+  std::uint16_t nodes = 0;  // a bit for each, the lowest for node 1
+  bool operator==(const HeardWord&) const = default;
 };
 
 // Who speaks less (actors/links/greeting.hpp) deals all shards anew whenever the nodes are others.
@@ -60,9 +67,13 @@ class Homes {
   void speak(std::uint16_t version) { keeps_shares_ = version >= link_version_of_shares; }
   void want(WantedHomes wanted) { wanted_ = std::move(wanted); }
   void hear(NodeNumber node, const HomeWord& word);
+  void hear(NodeNumber node, const HeardWord& word) { known_[node].hears = word; }
   void lose(NodeNumber node);
   // To be called each second; gives what the others are to hear.
   [[nodiscard]] HomeWord look(std::uint8_t busy, bool is_fit);
+  [[nodiscard]] HeardWord heard() const;  // likewise
+  // A node that others have heard for some seconds, and this one has not; 0: there is none.
+  [[nodiscard]] NodeNumber missed() const;
 
   [[nodiscard]] NodeNumber of(ShardNumber shard) const;
   [[nodiscard]] bool can_lead(NodeNumber node) const;  // it is there, and fit
@@ -71,10 +82,13 @@ class Homes {
   struct Node {
     bool is_away = false;
     std::optional<HomeWord> word;
+    HeardWord hears = {};
+    unsigned missed_for = 0;  // looks
   };
 
   [[nodiscard]] NodeNumber stand_in_for(NodeNumber owner, ShardNumber shard) const;
   [[nodiscard]] unsigned busy_together() const;
+  void count_missed();
   void choose_first();
   void decide();
 

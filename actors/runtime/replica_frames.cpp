@@ -116,6 +116,9 @@ void read(ByteReader& in, AppliedWord& frame) {
   while (in.ok() && !in.rest().empty()) frame.ends.push_back(in.varint());
 }
 
+void write(ByteWriter& out, const HeardWord& frame) { out.u16(frame.nodes); }
+void read(ByteReader& in, HeardWord& frame) { frame.nodes = in.u16(); }
+
 template <std::size_t What = 0>
 std::optional<ReplicaFrame> read_as(std::size_t what, ByteReader& in) {
   if constexpr (What < std::variant_size_v<ReplicaFrame>) {

@@ -70,7 +70,7 @@ struct AppliedWord {
   std::vector<LogIndex> ends;  // by shard
 };
 using ReplicaFrame = std::variant<CoreMessages, CopyOffer, CopyAsk, CopyPiece, CopyFailed, RoundAsk,
-                                  RoundAnswer, Hello, HomeWord, AppliedWord>;
+                                  RoundAnswer, Hello, HomeWord, AppliedWord, HeardWord>;
 
 [[nodiscard]] std::string encode_frame(const ReplicaFrame& frame);
 [[nodiscard]] std::optional<ReplicaFrame> parse_frame(std::string_view bytes);

@@ -208,6 +208,7 @@ class Replicator {
   [[nodiscard]] std::size_t led() const { return led_; }  // shards
   // Of these: how many another node should lead, when that was looked at last.
   [[nodiscard]] std::size_t led_for_others() const { return led_for_others_; }
+  [[nodiscard]] NodeNumber missed() const { return homes_.missed(); }
   // Leads that it has won, and that nobody had handed to it.
   [[nodiscard]] std::uint64_t elections() const { return elections_; }
   // How far that node's store is known to be synced.

@@ -167,7 +167,7 @@ void Replicator::hear(NodeNumber from, std::string_view bytes) {
           return;
         } else if constexpr (std::is_same_v<What, CoreMessages>) {
           hear_messages(from, what);
-        } else if constexpr (std::is_same_v<What, HomeWord>) {
+        } else if constexpr (std::is_same_v<What, HomeWord> || std::is_same_v<What, HeardWord>) {
           homes_.hear(from, what);
         } else if constexpr (std::is_same_v<What, AppliedWord>) {
           if (what.ends.size() == groups_.size()) applied_at_[from] = what;
@@ -290,7 +290,10 @@ void Replicator::look_after(News& news) {
   tell_readers(news);
   for (const auto& [to, hello] : witnesses_.take_letters())
     news.letters.push_back({to, encode_frame(hello)});
-  if (const auto word = std::exchange(word_, std::nullopt)) tell_all(*word, news);
+  if (const auto word = std::exchange(word_, std::nullopt)) {
+    tell_all(*word, news);
+    tell_all(homes_.heard(), news);
+  }
   keep_past();
   news.objection = witnesses_.objection();
   if (!news.objection.empty() && stores_.condemn) stores_.condemn(news.objection);
@@ -384,7 +387,9 @@ void Replicator::hand_over() {
   const auto leads = std::exchange(leads_to_go_, {});
   if (!std::exchange(are_leads_due_, false)) return;
   const bool can_wait = !must_lead_nothing();
-  const std::size_t moves_at_once = std::max(moves_min, groups_.size() / looks_for_all);
+  // The clients of a node that is missed wait for all of them.
+  const std::size_t moves_at_once =
+      missed() != 0 ? groups_.size() : std::max(moves_min, groups_.size() / looks_for_all);
   std::size_t moved = 0;
   for (const auto& [shard, replica] : leads) {
     const NodeNumber node = node_of(replica);

@@ -111,15 +111,14 @@ void Rounds::ask_again() {
 
 // ---- of all
 
-void Rounds::read_all(Ticket ticket) { next_all_.push_back(ticket); }
+void Rounds::read_all(Ticket ticket) { next_all_.push_back({ticket, ticks_}); }
 
 void Rounds::begin_all() {
   All all;
   all.number = ++numbers_;
-  all.tickets = std::exchange(next_all_, {});
+  all.readers = std::exchange(next_all_, {});
   all.indexes.resize(shards_.size());
   all.unknown = shards_.size();
-  all.began = ticks_;
   all_ = std::move(all);
   ask_all();
 }
@@ -139,8 +138,17 @@ void Rounds::look_at_all() {
   if (all_->unknown > 0) return;
   for (std::size_t shard = 0; shard < shards_.size(); ++shard)
     if (*all_->indexes[shard] > shards_[shard].applied) return;
-  for (const Ticket ticket : all_->tickets) done_.push_back({ticket, true});
+  for (const ReaderOfAll& reader : all_->readers) done_.push_back({reader.ticket, true});
   all_.reset();
+}
+
+// By when they came: the round before theirs may have been in vain, too.
+void Rounds::give_up_late(std::vector<ReaderOfAll>& readers, std::uint64_t ticks_max) {
+  std::erase_if(readers, [&](const ReaderOfAll& reader) {
+    const bool is_late = ticks_ - reader.came > ticks_max;
+    if (is_late) done_.push_back({reader.ticket, false});
+    return is_late;
+  });
 }
 
 void Rounds::tick(bool is_cut_off) {
@@ -153,9 +161,10 @@ void Rounds::tick(bool is_cut_off) {
       give_up(number);
   }
   ask_again();
+  give_up_late(next_all_, ticks_max);
   if (!all_) return;
-  if (ticks_ - all_->began > ticks_max) {
-    for (const Ticket ticket : all_->tickets) done_.push_back({ticket, false});
+  give_up_late(all_->readers, ticks_max);
+  if (all_->readers.empty()) {
     all_.reset();
   } else if (all_->unknown > 0 && ticks_ - all_->asked > options_.patience) {
     ask_all();

@@ -85,12 +85,16 @@ class Rounds {
     std::vector<Reader> behind;   // for the next
     std::deque<std::pair<LogIndex, Ticket>> unapplied;
   };
+  struct ReaderOfAll {
+    Ticket ticket = 0;
+    std::uint64_t came = 0;  // tick
+  };
   struct All {
     std::uint64_t number = 0;
-    std::vector<Ticket> tickets;
+    std::vector<ReaderOfAll> readers;
     std::vector<std::optional<LogIndex>> indexes;  // by shard
     std::size_t unknown = 0;                       // of these
-    std::uint64_t began = 0, asked = 0;            // ticks
+    std::uint64_t asked = 0;                       // tick
   };
   struct Other {
     NodeNumber node = 0;
@@ -103,6 +107,7 @@ class Rounds {
   void tell(ShardNumber shard, const Reader& reader, std::optional<LogIndex> index);
   void give_up(ShardNumber shard);
   void ask_again();
+  void give_up_late(std::vector<ReaderOfAll>& readers, std::uint64_t ticks_max);
   void begin_all();
   void ask_all();
   void look_at_all();
@@ -111,7 +116,7 @@ class Rounds {
   std::vector<Shard> shards_;
   std::vector<ShardNumber> wanted_;      // shards with readers for their next round
   std::vector<ShardNumber> unanswered_;  // whose rounds are asked for again
-  std::vector<Ticket> next_all_;         // for the next round of all shards
+  std::vector<ReaderOfAll> next_all_;    // for the next round of all shards
   std::optional<All> all_;               // under way
   std::map<std::uint64_t, Other> others_;
   std::uint64_t numbers_ = 0;

@@ -250,11 +250,6 @@ std::optional<std::string> name_in(const Request& request, bool is_polled) {
   return text.find('.') == std::string::npos ? std::nullopt : std::optional{std::move(text)};
 }
 
-Response history_gone() {
-  return error_response(410, code::history_gone,
-                        "The cursor is of another history: start over without it");
-}
-
 asio::awaitable<Response> answer_poll(Context& context, const Request& request, Start start) {
   const auto& limits = context.options.feed;
   const auto limit = read_number(request, "limit", 1, limits.events_max, limits.events_default);

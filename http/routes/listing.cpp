@@ -19,6 +19,7 @@ namespace {
 
 constexpr const char* bad_cursor =
     "After must be a cursor from a Link header of this very list, in this order";
+constexpr const char* gone_cursor = "The cursor is of another history: start over without it";
 
 tl::unexpected<Complaints> refuse(std::string message, std::string field,
                                   ErrorCode code = code::invalid_parameter) {
@@ -51,27 +52,29 @@ Validated<std::uint64_t> read_number(const Request& request, std::string_view na
   return tl::unexpected{Complaints{must_be_between(code::invalid_parameter, name, min, max, {})}};
 }
 
-std::string scope_of(const Request& request, std::string_view path, std::string_view user) {
+ListScope scope_of(History history, const Request& request, std::string_view path,
+                   std::string_view user) {
   std::string scope{path};
   for (const auto part : {user, request.query_param("sort").value_or("created"),
                           request.query_param("q").value_or("")}) {
     scope += '\0';
     scope += part;
   }
-  return scope;
+  return {std::move(scope), history};
 }
 
-std::string cursor_in(std::string_view scope, std::string_view place) {
+std::string cursor_in(const ListScope& scope, std::string_view place) {
   // FNV-1a. It tells lists apart, and a cursor that was cut or mistyped from a whole one; it does
   // not defend: the place behind it is judged by itself.
   std::uint32_t hash = 2'166'136'261;
   const auto mix = [&hash](std::string_view text) {
     for (const char c : text) hash = (hash ^ static_cast<unsigned char>(c)) * 16'777'619;
   };
-  mix(scope);
+  mix(scope.list);
   mix({"\0", 1});
   mix(place);
   std::string cursor = to_hex(hash);
+  if (scope.history != 0) cursor += '-' + to_hex(scope.history);
   cursor += '.';
   cursor += place;
   return cursor;
@@ -98,7 +101,7 @@ Complaints unknown_parameters(const Request& request,
 namespace {
 
 Validated<PageRequest> page_in(const Request& request, const PageLimits& limits,
-                               std::string_view scope) {
+                               const ListScope& scope) {
   PageRequest page;
   page.client = client_key(request.client);
   const auto after = request.query_param("after");
@@ -112,8 +115,10 @@ Validated<PageRequest> page_in(const Request& request, const PageLimits& limits,
                     std::all_of(after->begin(), after->end(), is_visible);
   const auto dot = after->find('.');
   const auto place = dot == std::string::npos ? std::string_view{} : after->substr(dot + 1);
-  if (!fits || cursor_in(scope, place) != *after)
+  const std::string cursor = cursor_in(scope, place);
+  if (!fits || !after->starts_with(cursor.substr(0, cursor.find_first_of("-."))))
     return refuse(bad_cursor, "after", code::invalid_cursor);
+  if (cursor != *after) return refuse(gone_cursor, "after", code::history_gone);
   page.after = std::string{place};
   return page;
 }
@@ -127,15 +132,16 @@ Complaints wrong_parameters(const Request& request, const PageLimits& limits,
 }  // namespace
 
 Validated<PageRequest> read_page(const Request& request, const PageLimits& limits,
-                                 std::string_view scope) {
+                                 const ListScope& scope) {
   if (auto wrong = wrong_parameters(request, limits, {"limit", "after"}); !wrong.empty())
     return tl::unexpected{std::move(wrong)};
   return page_in(request, limits, scope);
 }
 
 Validated<TicketSearch> read_search(const Request& request, const PageLimits& limits,
-                                    std::string_view scope) {
-  if (auto wrong = wrong_parameters(request, limits, {"limit", "after", "q", "sort"});
+                                    const ListScope& scope) {
+  if (auto wrong =
+          wrong_parameters(request, limits, {"limit", "after", "q", "sort", "consistency"});
       !wrong.empty())
     return tl::unexpected{std::move(wrong)};
   TicketSearch search;
@@ -167,7 +173,7 @@ Validated<HistoryPage> read_history_page(const Request& request, const PageLimit
 }
 
 void add_next_link(Response& response, const Request& request, std::string_view path,
-                   std::string_view scope, const std::optional<std::string>& next,
+                   const ListScope& scope, const std::optional<std::string>& next,
                    const PageLimits& limits) {
   if (!next) return;
   const bool is_paged = request.query_param("after") || request.query_param("limit");
@@ -175,8 +181,16 @@ void add_next_link(Response& response, const Request& request, std::string_view 
   const Query query{{"limit", std::to_string(rows)},
                     {"after", cursor_in(scope, *next)},
                     {"sort", std::string{request.query_param("sort").value_or("")}},
-                    {"q", std::string{request.query_param("q").value_or("")}}};
+                    {"q", std::string{request.query_param("q").value_or("")}},
+                    {"consistency", std::string{request.query_param("consistency").value_or("")}}};
   response.header("Link", next_link(path, query));
+}
+
+Response history_gone() { return error_response(410, code::history_gone, gone_cursor); }
+
+Response list_problem(Complaints complaints) {
+  if (complaints.front().code.text == code::history_gone.text) return history_gone();
+  return problem(std::move(complaints));
 }
 
 Response list_problem(const Refusal& refusal) {

@@ -10,6 +10,7 @@
 #include "http/front/next_link.hpp"
 #include "http/requests/options.hpp"
 #include "http/requests/validation.hpp"
+#include "http/views/conditional.hpp"
 
 namespace usher::http {
 
@@ -17,17 +18,21 @@ inline constexpr std::uint64_t json_integer_max = std::uint64_t{1} << 53;  // ex
 
 // Which list it is, in which order, of whom, and what it is searched for: a cursor holds in its own
 // scope only.
-[[nodiscard]] std::string scope_of(const Request& request, std::string_view path,
-                                   std::string_view user = {});
+struct ListScope {
+  std::string list;
+  History history = 0;
+};
+[[nodiscard]] ListScope scope_of(History history, const Request& request, std::string_view path,
+                                 std::string_view user = {});
 // `place`: Page::next.
-[[nodiscard]] std::string cursor_in(std::string_view scope, std::string_view place);
+[[nodiscard]] std::string cursor_in(const ListScope& scope, std::string_view place);
 
 // ?limit= and ?after=. With neither of them: as many rows as an unpaged list may have.
 [[nodiscard]] Validated<PageRequest> read_page(const Request& request, const PageLimits& limits,
-                                               std::string_view scope);
+                                               const ListScope& scope);
 // The same with ?q= and ?sort=.
 [[nodiscard]] Validated<TicketSearch> read_search(const Request& request, const PageLimits& limits,
-                                                  std::string_view scope);
+                                                  const ListScope& scope);
 
 // One complaint for each parameter of the query that is not among these, or stands there again:
 // what a client has asked for is never ignored. Names that begin with "_" are for caches on the
@@ -50,9 +55,12 @@ struct HistoryPage {
 
 // For `page.next`, with the request's own ?q= and ?sort=.
 void add_next_link(Response& response, const Request& request, std::string_view path,
-                   std::string_view scope, const std::optional<std::string>& next,
+                   const ListScope& scope, const std::optional<std::string>& next,
                    const PageLimits& limits);
 
+// A cursor of another history: 410. Anything else that is wrong: 400.
+[[nodiscard]] Response list_problem(Complaints complaints);
+[[nodiscard]] Response history_gone();
 // The market does not know the cursor: 400. Any other refusal is its own answer.
 [[nodiscard]] Response list_problem(const Refusal& refusal);
 

@@ -48,9 +48,9 @@ asio::awaitable<Response> list_orders(Context& context, const Request& request) 
   const auto session = co_await std::move(asking_who);
   if (!session) co_return session.error();
   const auto& limits = context.options.pages;
-  const auto scope = scope_of(request, "/api/orders", session->user.text);
+  const auto scope = scope_of(context.history(), request, "/api/orders", session->user.text);
   auto page_request = read_page(request, limits, scope);
-  if (!page_request) co_return problem(page_request.error());
+  if (!page_request) co_return list_problem(page_request.error());
   auto reading = orders_of(context.market, session->user, std::move(*page_request));
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());

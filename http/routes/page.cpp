@@ -79,7 +79,7 @@ asio::awaitable<std::string> page_state(Context& context, const Request& request
   auto asking_who = current_session(context, request);
   const auto session = co_await std::move(asking_who);
 
-  const auto scope = scope_of(asked, "/api/tickets");
+  const auto scope = scope_of(context.history(), asked, "/api/tickets");
   const auto state = json_of([&](JsonWriter& json) {
     json.begin_object();
     if (session) json.key("currentUser").raw(current_user_json(*session));

@@ -21,6 +21,14 @@ inline asio::awaitable<Answered<Page<TicketRow>>> tickets_for_sale(Market& marke
   return answer_of<Page<TicketRow>>(std::move(start));
 }
 
+inline asio::awaitable<Answered<Seen<Ticket>>> get_stale(Market& market, TicketId id,
+                                                         TimeMs deadline) {
+  auto start = [&market, id, deadline](Callback<Seen<Ticket>> done) {
+    market.get_stale(id, deadline, std::move(done));
+  };
+  return answer_of<Seen<Ticket>>(std::move(start));
+}
+
 inline asio::awaitable<Answered<Page<TicketRow>>> tickets_of(Market& market, UserId owner,
                                                              PageRequest page) {
   auto start = [&market, owner = std::move(owner),

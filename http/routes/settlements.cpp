@@ -76,8 +76,9 @@ asio::awaitable<Answered<Page<UnsettledRow>>> unsettled(Market& market, PageRequ
 // The oldest first. A row of the page may show no payment (settled meanwhile) or several.
 asio::awaitable<Response> list_unsettled(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  auto page_request = read_page(request, context.options.pages, unsettled_scope);
-  if (!page_request) co_return problem(page_request.error());
+  const ListScope scope{std::string{unsettled_scope}, context.history()};
+  auto page_request = read_page(request, context.options.pages, scope);
+  if (!page_request) co_return list_problem(page_request.error());
   auto reading = unsettled(context.market, std::move(*page_request));
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
@@ -91,8 +92,7 @@ asio::awaitable<Response> list_unsettled(Context& context, const Request& reques
                                                  *each.second);
                                  });
                                }));
-  add_next_link(response, request, unsettled_path, unsettled_scope, page->next,
-                context.options.pages);
+  add_next_link(response, request, unsettled_path, scope, page->next, context.options.pages);
   co_return response;
 }
 

@@ -8,6 +8,7 @@
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/front/json_body.hpp"
+#include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/validation.hpp"
 #include "http/routes/context.hpp"
@@ -47,29 +48,52 @@ Response ticket_list(const Context& context, const Page<TicketRow>& page) {
   return response;
 }
 
-// GET /api/tickets?limit&after&q&sort  ->  200 | 400 | 503
+// Of an answer to ?consistency=stale, in whole seconds: nullopt where that was not asked for.
+using Age = std::optional<std::int64_t>;
+
+tl::expected<Age, Response> age_for(const Context& context, const Request& request) {
+  constexpr DurationMs second = 1'000;
+  const auto wanted = request.query_param("consistency").value_or("linearizable");
+  if (wanted == "linearizable") return Age{};
+  if (wanted != "stale")
+    return tl::unexpected{problem(Complaints{
+        {code::invalid_parameter, "Consistency must be linearizable or stale", "consistency"}})};
+  const auto lag_ms = context.market.lag_ms();
+  if (!lag_ms) return tl::unexpected{problem(Refusal{Failure::unavailable, 0, {}})};
+  return (*lag_ms + second - 1) / second;
+}
+
+Response of_age(Age age, Response response) {
+  if (age) response.header("Age", std::to_string(*age));
+  return response;
+}
+
+// GET /api/tickets?limit&after&q&sort&consistency  ->  200 | 400 | 410 | 503
 asio::awaitable<Response> list_tickets(Context& context, const Request& request) {
   const auto& limits = context.options.pages;
-  const auto scope = scope_of(request, "/api/tickets");
+  const auto scope = scope_of(context.history(), request, "/api/tickets");
   auto search = read_search(request, limits, scope);
-  if (!search) co_return problem(search.error());
+  if (!search) co_return list_problem(search.error());
+  const auto age = age_for(context, request);
+  if (!age) co_return age.error();
+  search->may_be_stale = age->has_value();
   auto reading = tickets_for_sale(context.market, std::move(*search));
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
   auto response = ticket_list(context, *page);
   add_next_link(response, request, "/api/tickets", scope, page->next, limits);
-  co_return response;
+  co_return of_age(*age, std::move(response));
 }
 
-// GET /api/tickets/mine?limit&after  ->  200 | 400 | 401 | 503
+// GET /api/tickets/mine?limit&after  ->  200 | 400 | 401 | 410 | 503
 asio::awaitable<Response> list_my_tickets(Context& context, const Request& request) {
   auto asking_who = signed_in(context, request);
   const auto session = co_await std::move(asking_who);
   if (!session) co_return session.error();
   const auto& limits = context.options.pages;
-  const auto scope = scope_of(request, "/api/tickets/mine", session->user.text);
+  const auto scope = scope_of(context.history(), request, "/api/tickets/mine", session->user.text);
   auto page_request = read_page(request, limits, scope);
-  if (!page_request) co_return problem(page_request.error());
+  if (!page_request) co_return list_problem(page_request.error());
   auto reading = tickets_of(context.market, session->user, std::move(*page_request));
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
@@ -79,14 +103,17 @@ asio::awaitable<Response> list_my_tickets(Context& context, const Request& reque
   co_return response;
 }
 
-// GET /api/tickets/:id  ->  200 | 404 | 503
+// GET /api/tickets/:id?consistency  ->  200 | 400 | 404 | 503
 asio::awaitable<Response> get_ticket(Context& context, const Request& request) {
   const auto id = TicketId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto asking = get<Ticket>(context.market, *id, context.deadline());
+  const auto age = age_for(context, request);
+  if (!age) co_return age.error();
+  auto asking = *age ? get_stale(context.market, *id, context.deadline())
+                     : get<Ticket>(context.market, *id, context.deadline());
   const auto ticket = co_await std::move(asking);
-  if (!ticket) co_return problem(ticket.error());
-  co_return ticket_response(context, 200, *id, ticket->version, *ticket->state);
+  if (!ticket) co_return of_age(*age, problem(ticket.error()));
+  co_return of_age(*age, ticket_response(context, 200, *id, ticket->version, *ticket->state));
 }
 
 // GET /api/tickets/:id/history?limit&after  ->  200 | 400 | 404 | 503

@@ -36,8 +36,9 @@ void write_token(JsonWriter& json, const TokenId& id, const ServiceToken::State&
 asio::awaitable<Response> list_tokens(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   if (!door_of(context)) co_return not_found();
-  auto page_request = read_page(request, context.options.pages, tokens_path);
-  if (!page_request) co_return problem(page_request.error());
+  const ListScope scope{std::string{tokens_path}, context.history()};
+  auto page_request = read_page(request, context.options.pages, scope);
+  if (!page_request) co_return list_problem(page_request.error());
   auto start = [&context, page = *page_request](Callback<Page<TokenRow>> done) {
     door_of(context)->tokens(page, std::move(done));
   };
@@ -49,7 +50,7 @@ asio::awaitable<Response> list_tokens(Context& context, const Request& request) 
                                    write_token(each, row.id, row.state);
                                  });
                                }));
-  add_next_link(response, request, tokens_path, tokens_path, page->next, context.options.pages);
+  add_next_link(response, request, tokens_path, scope, page->next, context.options.pages);
   co_return response;
 }
 

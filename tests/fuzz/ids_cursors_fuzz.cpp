@@ -30,7 +30,7 @@ void check_paging(const std::string& text) {
   Request request;
   for (const char* name : {"limit", "after", "q", "sort"}) {
     request.query = {{name, text}};
-    const auto search = read_search(request, limits, scope_of(request, "/p"));
+    const auto search = read_search(request, limits, scope_of(0, request, "/p"));
     if (search) {
       demand(search->page.limit >= 1 && search->page.limit <= limits.unpaged_rows_max);
       demand(count_code_points(search->text) <= limits.search_length_max);

@@ -577,6 +577,41 @@ TEST_CASE("pages lead on by Link until the end") {
   CHECK(page.header("Link").empty());
 }
 
+TEST_CASE("a link from before a backup was restored is gone, and those of now lead on") {
+  http::History history = 0;
+  http::RouteServices services;
+  services.history = [&history] { return history; };
+  ApiClient api{course_options(), services};
+  for (const char* title : {"A", "B"}) api.offer("ada", title);
+  for (const std::string list : {"/api/tickets?limit=1", "/api/tickets/mine?limit=1"})
+    for (const http::History before : {0U, 7U}) {
+      history = before;
+      const auto link = api.get(list, {api.as("ada")}).header("Link");
+      const auto next = link.substr(1, link.find('>') - 1);
+      CHECK(titles(api.get(next, {api.as("ada")})) == Titles{"B"});
+      history = 8;
+      CHECK(api.get(next, {api.as("ada")}).status == 410);
+    }
+}
+
+TEST_CASE("a stale read says its age, which is none on a node that is alone") {
+  ApiClient api;
+  const auto ticket = "/api/tickets/" + api.offer("ada");
+  for (const std::string& target : {ticket, std::string{"/api/tickets"}}) {
+    CAPTURE(target);
+    const auto stale = api.get(target + "?consistency=stale");
+    CHECK(stale.text == api.get(target).text);
+    CHECK(stale.header("Age") == "0");
+    CHECK(api.get(target + "?consistency=linearizable").header("Age") == "");
+    CHECK(api.get(target + "?consistency=eventual").errors() ==
+          Errors{"Consistency must be linearizable or stale (consistency)"});
+  }
+  api.offer("ada");
+  CHECK(
+      api.get("/api/tickets?limit=1&consistency=stale").header("Link").find("consistency=stale") !=
+      std::string::npos);
+}
+
 TEST_CASE("an unpaged list has a limit, behind which Link leads on") {
   auto options = course_options();
   options.pages.unpaged_rows_max = 3;

@@ -47,6 +47,28 @@ std::string hour_of_new_hold(int port) {
 
 }  // namespace
 
+TEST_CASE("a node without a majority answers stale reads, and says how old they may be") {
+  Shop shop;
+  for (const int node : all_nodes) shop.start(node);
+  REQUIRE(shop.becomes_ready());
+  Client client{shop.port(3), "seller"};
+  const auto ticket = "/api/tickets/" + client.offer();
+  REQUIRE(client.get("/api/tickets").json().size() == 1);  // so it is on this node's disk
+  shop.kill(1), shop.kill(2);
+  CHECK(client.get(ticket).status == 503);
+  CHECK(client.get("/api/tickets").status == 503);
+  CHECK(client.get("/api/tickets?consistency=stale").json().size() == 1);
+  const auto stale = client.get(ticket + "?consistency=stale");
+  REQUIRE(stale.json().at("title") == "Concert");
+  const int age = std::stoi(stale.header("age"));
+  CHECK(eventually(
+      [&] { return std::stoi(client.get(ticket + "?consistency=stale").header("age")) > age; }));
+
+  shop.kill(3);
+  shop.start(3);  // it may be an old copy, for all that it knows
+  CHECK(Client{shop.port(3)}.get(ticket + "?consistency=stale").status == 503);
+}
+
 TEST_CASE("a node that was away while its cluster changed has everything when it is ready") {
   constexpr int away = 3, leaver = 2;
   const Arguments short_holds{"--set", "orders.lifetime=3s", "--set", "cluster.spread_leads_at=0"};

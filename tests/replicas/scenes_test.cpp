@@ -465,6 +465,28 @@ TEST_CASE("given a disk that hangs, then others lead all that its node has led")
   CHECK(node.leads.size() == 2);  // they are at home here
 }
 
+TEST_CASE("given a link that is down, then the node between leads all, and the others have all") {
+  constexpr ShardNumber shards = 48;
+  Scene scene{1 << 20, false, shards};
+  scene.loses = [](NodeNumber from, NodeNumber to, std::string_view) { return from + to == 4; };
+  scene.at(1).replicator->lose(3);
+  scene.at(3).replicator->lose(1);
+  scene.pass(7 * static_cast<int>(ReplicaOptions{}.home_interval));
+  for (ShardNumber shard = 0; shard < shards; ++shard) {
+    CAPTURE(shard);
+    REQUIRE(scene.leader_of(shard) == 2);
+    scene.write(shard, 1);
+  }
+  scene.pass(5);
+  for (ShardNumber shard = 0; shard < shards; ++shard)
+    for (const Scene::Node* node : {&scene.at(1), &scene.at(3)})
+      CHECK(node->journal->shard_end(shard) == 1);
+
+  scene.loses = nullptr;
+  scene.pass(20 * static_cast<int>(ReplicaOptions{}.home_interval));
+  CHECK(scene.at(3).leads.size() == shards / 3);
+}
+
 // That one waited for its copy, and the leader for that one, to be spared.
 TEST_CASE(
     "given a leader that can't read, and a stand-in that needs a copy, then the third leads") {

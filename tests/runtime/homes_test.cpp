@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
+#include <utility>
 #include <vector>
 
 #include "actors/runtime/lead_offers.hpp"
@@ -42,11 +44,19 @@ struct Nodes {
     for (; seconds > 0; --seconds) {
       std::array<HomeWord, 3> words;
       for (std::size_t i = 0; i < all.size(); ++i) words[i] = all[i].look(busy[i], are_fit[i]);
-      for (std::size_t from = 0; from < all.size(); ++from)
-        for (std::size_t to = 0; to < all.size(); ++to)
-          if (to != from && !are_away[from] && !are_away[to])
-            all[to].hear(static_cast<NodeNumber>(from + 1), words[from]);
+      for (NodeNumber from = 1; from <= all.size(); ++from)
+        for (NodeNumber to = 1; to <= all.size(); ++to) {
+          if (to == from || are_away[from - 1u] || are_away[to - 1u]) continue;
+          if (apart.contains(std::minmax(from, to))) continue;
+          all[to - 1u].hear(from, words[from - 1u]);
+          all[to - 1u].hear(from, all[from - 1u].heard());
+        }
     }
+  }
+  void cut(NodeNumber one, NodeNumber other) {
+    apart.insert(std::minmax(one, other));
+    all[one - 1u].lose(other);
+    all[other - 1u].lose(one);
   }
   void lose(NodeNumber node) {
     are_away[node - 1u] = true;
@@ -66,6 +76,7 @@ struct Nodes {
   std::array<std::uint8_t, 3> busy{10, 10, 10};
   std::array<bool, 3> are_fit{true, true, true};
   std::array<bool, 3> are_away{};
+  std::set<std::pair<NodeNumber, NodeNumber>> apart;
 };
 
 }  // namespace
@@ -140,11 +151,11 @@ TEST_CASE("given each leads its share, then the others share that of one who is 
     return all;
   };
   SUBCASE("away") { homes.lose(3); }
-  SUBCASE("unfit") { homes.hear(3, {.is_fit = false}); }
+  SUBCASE("unfit") { homes.hear(3, HomeWord{.is_fit = false}); }
   CHECK(leaders() == std::vector<NodeNumber>{1, 2, 1, 1, 2, 2});
   homes.lose(2);
   CHECK(leaders() == std::vector<NodeNumber>(6, 1));
-  for (const NodeNumber node : {NodeNumber{2}, NodeNumber{3}}) homes.hear(node, {});
+  for (const NodeNumber node : {NodeNumber{2}, NodeNumber{3}}) homes.hear(node, HomeWord{});
   CHECK(leaders() == std::vector<NodeNumber>{1, 2, 3, 1, 2, 3});
 }
 
@@ -227,6 +238,35 @@ TEST_CASE("until all nodes are upgraded, shards are dealt by turns") {
   CHECK(Leaders{node.of(0), node.of(1), node.of(2)} == Leaders{2, 3, 2});
   node.speak(link_version_of_shares);
   CHECK(Leaders{node.of(0), node.of(1), node.of(2)} == Leaders{2, 2, 3});
+}
+
+// That one was ready, and answered every request with 503 for as long as the link was down.
+TEST_CASE("given two nodes that can't reach each other, then the one leads that reaches both") {
+  Nodes nodes;
+  SUBCASE("one has led all") {}
+  SUBCASE("each has led its share") { nodes.busy[0] = spread_at; }
+  nodes.pass(3);
+  nodes.cut(1, 3);
+  nodes.pass(2);
+  CHECK(nodes.all[0].missed() == 0);  // as when a node has just ended
+  nodes.pass(3);
+  CHECK(nodes.all_see(by(2)));
+  CHECK(Leaders{nodes.all[0].missed(), nodes.all[1].missed(), nodes.all[2].missed()} ==
+        Leaders{3, 0, 1});
+  nodes.apart.clear();
+  nodes.pass(3);
+  CHECK(nodes.all[0].missed() == 0);
+  CHECK(nodes.seen_by(3)[0] == 1);
+}
+
+TEST_CASE("given a node that nobody reaches, then nobody misses it") {
+  Nodes nodes;
+  nodes.pass(3);
+  nodes.lose(3);
+  for (int second = 0; second < 10; ++second) {
+    nodes.pass(1);
+    CHECK(nodes.seen_by(2) == by(1));
+  }
 }
 
 // Its shards stood still for a third of each second, though two healthy nodes were there.

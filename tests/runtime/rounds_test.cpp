@@ -100,6 +100,20 @@ TEST_CASE("given a shard that nobody leads, then who reads them all is told in t
   CHECK_FALSE(done[0].is_fresh);
 }
 
+TEST_CASE("given a round of all shards that is in vain, then who comes behind waits no longer") {
+  Spec spec;
+  const auto patience = static_cast<int>(RoundOptions{}.ticks_max);
+  spec.rounds.read_all(ticket);
+  (void)spec.ask();
+  spec.pass(1);
+  spec.rounds.read_all(ticket + 1);
+  spec.pass(patience);
+  REQUIRE(spec.rounds.take_done().size() == 1);
+  (void)spec.ask();
+  spec.pass(1);
+  CHECK(spec.rounds.take_done().size() == 1);
+}
+
 TEST_CASE("given a node that is cut off, then who reads all shards is told sooner") {
   Spec spec;
   spec.rounds.read_all(ticket);

@@ -400,8 +400,7 @@ class ClusterSimulation {
 
   void go_on(Member& member) {
     if (dice_.one_in(weather_.acts * 4)) return act(*member.node);
-    // In a part of the seeds, so that those which have found something stay what they were.
-    if (plan_.seed % 5 / 2 == 1 && dice_.one_in(10)) readers_.ask(member);
+    if (dice_.one_in(20)) readers_.ask(member);
     if (dice_.one_in(25)) return pass(core_tick_ms);
     run_one(member) || deliver();
     if (dice_.one_in(3)) deliver();

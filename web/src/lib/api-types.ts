@@ -1655,6 +1655,7 @@ export interface components {
         /** @description Tickets. */
         TicketList: {
             headers: {
+                Age: components["headers"]["Age"];
                 ETag: components["headers"]["ETag"];
                 Link: components["headers"]["Link"];
                 [name: string]: unknown;
@@ -1984,6 +1985,8 @@ export interface components {
         SubscriptionName: components["schemas"]["Name"];
         /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
         Service: components["schemas"]["Name"];
+        /** @description `stale`: what the node has that is asked, at once, and also while it can't reach the others. `Age` says how old that may be. */
+        Consistency: "linearizable" | "stale";
         /** @description Rows in a page. Without it a list is told whole, up to a configured number; behind a cursor, and of a history, 20 rows. */
         Limit: number;
         /** @description Cursor from a `Link` header. */
@@ -2026,6 +2029,8 @@ export interface components {
     headers: {
         /** @description Set: `express:sess=<base64>; path=/; httponly`, and what the settings add to it, by default `; samesite=lax`; cleared: empty, expired in 1970. */
         SetCookie: string;
+        /** @description With `consistency=stale`. Nothing is missing that was answered so many seconds ago. */
+        Age: number;
         ETag: string;
         /** @description `<url>; rel="next"` when there may be more. */
         Link: string;
@@ -2162,6 +2167,8 @@ export interface operations {
                 /** @description Only titles that contain this text, without regard to case and accents. */
                 q?: string;
                 sort?: "created" | "-created" | "price" | "-price";
+                /** @description `stale`: what the node has that is asked, at once, and also while it can't reach the others. `Age` says how old that may be. */
+                consistency?: components["parameters"]["Consistency"];
             };
             header?: {
                 "If-None-Match"?: components["parameters"]["IfNoneMatch"];
@@ -2174,6 +2181,7 @@ export interface operations {
             200: components["responses"]["TicketList"];
             304: components["responses"]["NotModified"];
             400: components["responses"]["BadRequest"];
+            410: components["responses"]["Gone"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -2230,13 +2238,17 @@ export interface operations {
             304: components["responses"]["NotModified"];
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
+            410: components["responses"]["Gone"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
     };
     getTicket: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description `stale`: what the node has that is asked, at once, and also while it can't reach the others. `Age` says how old that may be. */
+                consistency?: components["parameters"]["Consistency"];
+            };
             header?: {
                 "If-None-Match"?: components["parameters"]["IfNoneMatch"];
             };
@@ -2252,6 +2264,7 @@ export interface operations {
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
+                    Age: components["headers"]["Age"];
                     [name: string]: unknown;
                 };
                 content: {
@@ -2259,6 +2272,7 @@ export interface operations {
                 };
             };
             304: components["responses"]["NotModified"];
+            400: components["responses"]["BadRequest"];
             404: components["responses"]["NotFound"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -2372,6 +2386,7 @@ export interface operations {
             304: components["responses"]["NotModified"];
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
+            410: components["responses"]["Gone"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
