@@ -86,7 +86,7 @@ class Door {
               }));
   }
   // A stale read that begins now lacks nothing that was answered so long ago. nullopt: nobody
-  // knows, as this node has not heard most others since its start.
+  // knows, as this node has not had all since its start, or since a copy began.
   [[nodiscard]] std::optional<DurationMs> lag_ms() const {
     if (!runtime_.forwarding) return 0;
     return runtime_.freshness.lag_ms(runtime_.forwarding->steady_ms());

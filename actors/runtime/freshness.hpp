@@ -34,10 +34,14 @@ class Freshness {
   }
   void make_round(DurationMs now_ms, const Fence& fence, std::function<void(bool is_fresh)> then) {
     fence([this, now_ms, then = std::move(then)](bool is_fresh) {
-      if (is_fresh) as_of_ms_ = now_ms;  // should an older one come later, it says less
+      // Should an older one come later, it says less.
+      if (is_fresh && now_ms > doubted_ms_) as_of_ms_ = now_ms;
       then(is_fresh);
     });
   }
+  // The journal has parts of a copy, which nobody may read (persistence/copied_parts.hpp). A round
+  // that begins from now on ends behind them. By the thread that answers the fence.
+  void doubt(DurationMs now_ms) { doubted_ms_ = now_ms, as_of_ms_ = never; }
   // It lacks nothing that was answered so long ago; nullopt: no round has ended well yet.
   [[nodiscard]] std::optional<DurationMs> lag_ms(DurationMs now_ms) const {
     const DurationMs as_of = as_of_ms_.load();
@@ -49,6 +53,7 @@ class Freshness {
 
   std::atomic<DurationMs> asked_ms_ = never;
   std::atomic<DurationMs> as_of_ms_ = never;
+  DurationMs doubted_ms_ = never;
 };
 
 }  // namespace usher

@@ -16,6 +16,8 @@ constexpr unsigned calm_min = 60;
 // A node that starts or ends is heard by one a moment before another, and that is told a second
 // later.
 constexpr unsigned missed_min = 4;
+// So long it is unfit behind that: a link that comes and goes must not take the leads along.
+constexpr unsigned doubt_min = 60;
 
 std::uint16_t bit_of(NodeNumber node) { return static_cast<std::uint16_t>(1u << (node - 1u)); }
 
@@ -63,6 +65,7 @@ Homes::Homes(const HomeOptions& options)
       nodes_{options.self},
       shares_(options.shard_count, options.self),
       known_(nodes_max + std::size_t{1}),
+      missed_for_(known_.size()),
       first_(options.self),
       are_spread_(options.spread_at == 0) {}
 
@@ -85,7 +88,9 @@ void Homes::lose(NodeNumber node) {
 
 HomeWord Homes::look(std::uint8_t busy, bool is_fit) {
   count_missed();
-  is_fit = is_fit && missed() == 0;
+  if (unfit_for_ > 0) --unfit_for_;
+  if (missed() != 0) unfit_for_ = doubt_min;
+  is_fit = is_fit && unfit_for_ == 0;
   known_[options_.self] = {false, HomeWord{busy, is_fit, are_spread_}};
   choose_first();
   ++looks_;
@@ -104,13 +109,18 @@ void Homes::count_missed() {
   std::uint16_t of_others = 0;
   for (const Node& known : known_) of_others |= known.hears.nodes;
   const int missing = of_others & ~heard().nodes & ~bit_of(options_.self);
-  for (NodeNumber node = 1; node <= nodes_max; ++node)
-    known_[node].missed_for = (missing & bit_of(node)) != 0 ? known_[node].missed_for + 1 : 0;
+  for (NodeNumber node = 1; node <= nodes_max; ++node) {
+    unsigned& looks = missed_for_[node];
+    if ((missing & bit_of(node)) != 0)
+      looks = std::min(looks + 1, missed_min);
+    else if (looks > 0)
+      --looks;
+  }
 }
 
 NodeNumber Homes::missed() const {
   for (NodeNumber node = 1; node <= nodes_max; ++node)
-    if (known_[node].missed_for >= missed_min) return node;
+    if (missed_for_[node] == missed_min) return node;
   return 0;
 }
 

@@ -83,7 +83,6 @@ class Homes {
     bool is_away = false;
     std::optional<HomeWord> word;
     HeardWord hears = {};
-    unsigned missed_for = 0;  // looks
   };
 
   [[nodiscard]] NodeNumber stand_in_for(NodeNumber owner, ShardNumber shard) const;
@@ -97,8 +96,10 @@ class Homes {
   std::vector<NodeNumber> shares_;  // by shard
   bool keeps_shares_ = true;
   WantedHomes wanted_;
-  std::vector<Node> known_;  // by number, this node among them
-  NodeNumber first_;         // that can lead
+  std::vector<Node> known_;           // by number, this node among them
+  std::vector<unsigned> missed_for_;  // likewise: looks in which it was, less those in which not
+  unsigned unfit_for_ = 0;            // further looks, as one was missed
+  NodeNumber first_;                  // that can lead
   bool are_spread_;
   unsigned looks_ = 0;  // since the first one is another, or more than one could do it all
 };

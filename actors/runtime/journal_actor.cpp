@@ -480,6 +480,7 @@ class JournalActor {
 
   void derive_copy(const Copies::Came& came) {
     if (came.kept) runtime_->gauges.copies_taken.fetch_add(1, std::memory_order_relaxed);
+    if (!came.kept) runtime_->freshness.doubt(steady_ms(*self_));
     Job job;
     job.run = [runtime = runtime_, came] {
       const Journal& journal = runtime->journal;

@@ -423,7 +423,7 @@ void Replicator::on(const consensus::Progress& progress) {
     const bool has_all = !peer.is_learner && !is_behind;
     if (!has_all) lacking_.insert(peer.replica);
     const bool can_lead = peer.replica != own_ && peer.is_active && has_all;
-    const bool is_home = node == home;
+    const bool is_home = node == home && homes_.can_lead(node);  // else no node is fit
     const bool is_sounder = may_be_any && homes_.can_lead(node);
     if (!can_lead || !(must_go || is_home || is_sounder)) continue;
     const Replica& replica = replicas_[node - 1u];

@@ -119,6 +119,9 @@ asio::awaitable<Response> served(Context& context, RouteMetrics& metrics, const 
       response = internal_error();
     }
   }
+  // A node that has not got its data yet does not know of which history it is.
+  if (const auto why = response.status == 410 ? context.not_ready_because() : std::nullopt)
+    response = not_ready(*why);
   finish(request, context.history(), response);
   name_origin(context.options.origins, request, response);
   render_errors(response, context.options.error_codes);

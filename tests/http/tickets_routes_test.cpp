@@ -581,6 +581,8 @@ TEST_CASE("a link from before a backup was restored is gone, and those of now le
   http::History history = 0;
   http::RouteServices services;
   services.history = [&history] { return history; };
+  std::optional<std::string> not_ready;
+  services.not_ready_because = [&not_ready] { return not_ready; };
   ApiClient api{course_options(), services};
   for (const char* title : {"A", "B"}) api.offer("ada", title);
   for (const std::string list : {"/api/tickets?limit=1", "/api/tickets/mine?limit=1"})
@@ -591,6 +593,9 @@ TEST_CASE("a link from before a backup was restored is gone, and those of now le
       CHECK(titles(api.get(next, {api.as("ada")})) == Titles{"B"});
       history = 8;
       CHECK(api.get(next, {api.as("ada")}).status == 410);
+      not_ready = "It has no data yet";
+      CHECK(api.get(next, {api.as("ada")}).status == 503);
+      not_ready.reset();
     }
 }
 

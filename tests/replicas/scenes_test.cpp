@@ -483,8 +483,21 @@ TEST_CASE("given a link that is down, then the node between leads all, and the o
       CHECK(node->journal->shard_end(shard) == 1);
 
   scene.loses = nullptr;
-  scene.pass(20 * static_cast<int>(ReplicaOptions{}.home_interval));
+  scene.pass(80 * static_cast<int>(ReplicaOptions{}.home_interval));
   CHECK(scene.at(3).leads.size() == shards / 3);
+}
+
+TEST_CASE("given that no node is fit, then leads stay where they are") {
+  Scene scene;
+  scene.at(1).has_hung_disk = true;
+  scene.write(0, 1);
+  scene.pass(static_cast<int>(ReplicaOptions{}.sync_patience) + 40);
+  scene.repair_disk(scene.at(1));
+  scene.loses = [](NodeNumber from, NodeNumber to, std::string_view) { return from + to == 5; };
+  scene.at(2).replicator->lose(3);
+  scene.at(3).replicator->lose(2);
+  scene.pass(10 * static_cast<int>(ReplicaOptions{}.home_interval));
+  CHECK(scene.at(1).leads.empty());
 }
 
 // That one waited for its copy, and the leader for that one, to be spared.

@@ -41,6 +41,20 @@ TEST_CASE("a round counts from its beginning, and only when it has ended well") 
   }
 }
 
+TEST_CASE("behind a part of a copy no lag is known, until a round has ended that began since") {
+  FreshnessSpec spec;
+  (void)spec.is_within(100, 0);
+  spec.rounds[0](true);
+  CHECK(spec.freshness.lag_ms(70) == 70);
+  (void)spec.is_within(100, 70);
+  spec.freshness.doubt(80);
+  spec.rounds[1](true);
+  CHECK_FALSE(spec.freshness.lag_ms(90));
+  (void)spec.is_within(100, 200);
+  spec.rounds[2](true);
+  CHECK(spec.freshness.lag_ms(210) == 10);
+}
+
 TEST_CASE("however many ask, there are few rounds, and those who keep asking are never refused") {
   FreshnessSpec spec;
   constexpr DurationMs second = 1'000;

@@ -256,7 +256,21 @@ TEST_CASE("given two nodes that can't reach each other, then the one leads that 
   nodes.apart.clear();
   nodes.pass(3);
   CHECK(nodes.all[0].missed() == 0);
+  CHECK(nodes.all_see(by(2)));  // it may be down again in a moment
+  nodes.pass(60);
   CHECK(nodes.seen_by(3)[0] == 1);
+}
+
+TEST_CASE("given a link that is mostly down, but never for long, then leads go all the same") {
+  Nodes nodes;
+  nodes.pass(3);
+  for (int times = 0; times < 4; ++times) {
+    nodes.cut(1, 3);
+    nodes.pass(2);
+    nodes.apart.clear();
+    nodes.pass(2);
+  }
+  CHECK(nodes.all_see(by(2)));
 }
 
 TEST_CASE("given a node that nobody reaches, then nobody misses it") {
