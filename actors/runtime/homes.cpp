@@ -16,8 +16,9 @@ constexpr unsigned calm_min = 60;
 // A node that starts or ends is heard by one a moment before another, and that is told a second
 // later.
 constexpr unsigned missed_min = 4;
-// So long it is unfit behind that: a link that comes and goes must not take the leads along.
-constexpr unsigned doubt_min = 60;
+// So long it is unfit behind that: a link that comes and goes must not take the leads along. But an
+// operator who moves a lead to it waits for that, too.
+constexpr unsigned doubt_min = 20;
 
 std::uint16_t bit_of(NodeNumber node) { return static_cast<std::uint16_t>(1u << (node - 1u)); }
 

@@ -483,7 +483,7 @@ TEST_CASE("given a link that is down, then the node between leads all, and the o
       CHECK(node->journal->shard_end(shard) == 1);
 
   scene.loses = nullptr;
-  scene.pass(80 * static_cast<int>(ReplicaOptions{}.home_interval));
+  scene.pass(40 * static_cast<int>(ReplicaOptions{}.home_interval));
   CHECK(scene.at(3).leads.size() == shards / 3);
 }
 

@@ -257,7 +257,7 @@ TEST_CASE("given two nodes that can't reach each other, then the one leads that 
   nodes.pass(3);
   CHECK(nodes.all[0].missed() == 0);
   CHECK(nodes.all_see(by(2)));  // it may be down again in a moment
-  nodes.pass(60);
+  nodes.pass(20);
   CHECK(nodes.seen_by(3)[0] == 1);
 }
 
