@@ -74,7 +74,7 @@ std::string cursor_in(const ListScope& scope, std::string_view place) {
   mix({"\0", 1});
   mix(place);
   std::string cursor = to_hex(hash);
-  if (scope.history != 0) cursor += '-' + to_hex(scope.history);
+  cursor += history_mark(scope.history);
   cursor += '.';
   cursor += place;
   return cursor;

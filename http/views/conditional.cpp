@@ -11,8 +11,6 @@
 namespace usher::http {
 namespace {
 
-std::string mark_of(History history) { return history == 0 ? "" : '-' + to_hex(history); }
-
 // With the mark of its history or, as people and scripts write it, without one.
 std::optional<std::uint64_t> quoted_number(std::string_view tag, std::string_view mark) {
   if (tag.size() < 3 || tag.front() != '"' || tag.back() != '"') return std::nullopt;
@@ -26,7 +24,7 @@ std::optional<std::uint64_t> quoted_number(std::string_view tag, std::string_vie
 }
 
 std::vector<Version> versions_in(std::string_view list, History history) {
-  const std::string mark = mark_of(history);
+  const std::string mark = history_mark(history);
   std::vector<Version> versions;
   while (!trimmed(list).empty()) {
     const auto tag = take_tag(list);
@@ -58,8 +56,10 @@ std::string order_etag(Version version, const Order::State& order) {
   return (order.has_ended() ? "" : "W/") + version_etag(version);
 }
 
+std::string history_mark(History history) { return history == 0 ? "" : '-' + to_hex(history); }
+
 std::string etag_in(History history, std::string_view etag) {
-  return std::string{etag.substr(0, etag.size() - 1)} + mark_of(history) + '"';
+  return std::string{etag.substr(0, etag.size() - 1)} + history_mark(history) + '"';
 }
 
 std::string list_etag(const Page<TicketRow>& page) { return rows_hash(page); }

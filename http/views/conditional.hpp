@@ -18,6 +18,8 @@ namespace usher::http {
 // Tells the past of a shop from another one that it had before a backup was restored: versions and
 // ids of that one are given again. 0: no backup ever was.
 using History = std::uint32_t;
+// As tags and the cursors of lists carry it: "-5f2c81aa"; nothing for 0.
+[[nodiscard]] std::string history_mark(History history);
 
 inline constexpr Version never = 0;  // no aggregate that exists has this version
 

@@ -22,10 +22,13 @@ namespace {
 
 const Json edit{{"title", "Opera"}, {"price", 2}};
 
-// Where it is not there, ctest says that these tests were skipped.
+// Starts the shop's nodes, and nginx in front of them when they are ready. Where that is not there,
+// ctest says that these tests were skipped.
 class Balancer {
  public:
-  explicit Balancer(const Shop& shop) {
+  explicit Balancer(Shop& shop, const Arguments& of_nodes = {}) {
+    for (const int node : all_nodes) shop.start(node, of_nodes);
+    REQUIRE(shop.becomes_ready());
     std::string command = (usher::testing::source_folder() / "dev").string() + " balance " +
                           folder_.path().string() + " " + std::to_string(port_.port());
     for (const int node : all_nodes) command += " 127.0.0.1:" + std::to_string(shop.port(node));
@@ -61,8 +64,6 @@ int contract_cases() {
 
 TEST_CASE("the contract holds while one node after the other is killed") {
   Shop shop;
-  for (const int node : all_nodes) shop.start(node);
-  REQUIRE(shop.becomes_ready());
   const Balancer balancer{shop};
   if (!balancer.is_there()) return;
   const std::string contract = "USHER_CONTRACT_BALANCER=1 " + contract_at(balancer.port());
@@ -88,8 +89,6 @@ TEST_CASE("the contract holds while one node after the other is killed") {
 
 TEST_CASE("nobody notices a node that is gone, and all that are gone are a 503") {
   Shop shop;
-  for (const int node : all_nodes) shop.start(node);
-  REQUIRE(shop.becomes_ready());
   const Balancer balancer{shop};
   if (!balancer.is_there()) return;
   Client seller{balancer.port(), "seller"};
@@ -112,8 +111,6 @@ TEST_CASE("nobody notices a node that is gone, and all that are gone are a 503")
 
 TEST_CASE("who reads at a node that hangs is answered by another one") {
   Shop shop;
-  for (const int node : all_nodes) shop.start(node);
-  REQUIRE(shop.becomes_ready());
   const Balancer balancer{shop};
   if (!balancer.is_there()) return;
   Client seller{balancer.port(), "seller"};
@@ -125,9 +122,7 @@ TEST_CASE("who reads at a node that hangs is answered by another one") {
 
 TEST_CASE("a request that every node answers with 503 closes the shop for nobody") {
   Shop shop;
-  for (const int node : all_nodes) shop.start(node, {"--set", "payments.wait=100ms"});
-  REQUIRE(shop.becomes_ready());
-  const Balancer balancer{shop};
+  const Balancer balancer{shop, {"--set", "payments.wait=100ms"}};
   if (!balancer.is_there()) return;
   Client buyer{balancer.port(), "buyer"};
   const Json payment{{"orderId", buyer.reserve(buyer.offer())}, {"token", "tok_hang"}};
@@ -139,8 +134,6 @@ TEST_CASE("a request that every node answers with 503 closes the shop for nobody
 
 TEST_CASE("what nginx refuses itself is refused as by a node, and no sooner") {
   Shop shop;
-  for (const int node : all_nodes) shop.start(node);
-  REQUIRE(shop.becomes_ready());
   const Balancer balancer{shop};
   if (!balancer.is_there()) return;
   const auto answers_at = [](int port) {

@@ -31,8 +31,8 @@ struct Answer {
 
 using testing::eventually;
 
-// While nodes die there (cluster_test.cpp). Then a client repeats what was answered with 503, and
-// what makes something has a key, so that it is done once.
+// While nodes die there (cluster_balancer_test.cpp). Then a client repeats what was answered with
+// 503, and what makes something has a key, so that it is done once.
 [[nodiscard]] bool is_behind_balancer();
 
 class Client {
