@@ -100,6 +100,16 @@ test('the list goes on where the cursor leads', async () => {
   expect(screen.getByText('That is all there is.')).toBeInTheDocument();
 });
 
+test('a cursor from before a restore is not tried again: the list begins anew', async () => {
+  const lost = server.addTicket({ title: 'Lost' });
+  const { user } = openPage('/', server, { tickets: { rows: [lost], next: 'gone' } });
+  server.tickets = [];
+  server.addTicket({ title: 'Restored' });
+  server.failNext('GET /api/tickets', { status: 410, body: { errors: [{ message: 'gone' }] } });
+  await user.click(screen.getByRole('button', { name: 'Show more' }));
+  await waitFor(() => expect(titles()).toEqual(['Restored']));
+});
+
 test('a search that has looked at many tickets and found none yet goes on, and claims nothing', async () => {
   server.addTicket({ title: 'Needle' });
   const next = { Link: '</api/tickets?limit=24&after=0>; rel="next"' };

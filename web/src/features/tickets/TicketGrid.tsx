@@ -7,7 +7,7 @@ import { Empty, LoadFailure, TicketSkeletons } from '@/components/Page';
 import { outcomeProps } from '@/components/Notice';
 import { TicketPaper } from '@/components/TicketPaper';
 import { announce } from '@/lib/announce';
-import { isTransient } from '@/lib/api';
+import { hasStatus, isTransient } from '@/lib/api';
 import { formatCount } from '@/lib/format';
 import type { TicketSearch } from '@/lib/keys';
 import { useCurrentUser } from '@/lib/session';
@@ -21,7 +21,7 @@ export function TicketGrid({ search, onClear }: { search: TicketSearch; onClear:
   const list = useInfiniteQuery(ticketListQuery(wanted));
   const rows = useMemo(() => withoutRepeats(list.data?.pages.flatMap((page) => page.rows) ?? []), [list.data]);
   const [end, isNear] = useNear();
-  const { hasNextPage, isFetching, isFetchNextPageError, fetchNextPage } = list;
+  const { hasNextPage, isFetching, isFetchNextPageError, fetchNextPage, refetch } = list;
   const [first] = useState(search); // what is there from the beginning is read with the page
   const isFound = list.data !== undefined;
   useEffect(() => {
@@ -32,6 +32,11 @@ export function TicketGrid({ search, onClear }: { search: TicketSearch; onClear:
   useEffect(() => {
     if (isNear && hasNextPage && !isFetching && !isFetchNextPageError) void fetchNextPage();
   }, [isNear, hasNextPage, isFetching, isFetchNextPageError, fetchNextPage]);
+  // A backup was restored: the cursor leads nowhere, however often it is tried.
+  const isCursorGone = isFetchNextPageError && hasStatus(list.error, 410);
+  useEffect(() => {
+    if (isCursorGone) void refetch();
+  }, [isCursorGone, refetch]);
 
   if (!list.data) {
     const failure = list.failureReason;
