@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <caf/event_based_actor.hpp>
+#include <caf/send.hpp>
 #include <caf/stateful_actor.hpp>
 #include <exception>
 #include <limits>
@@ -142,9 +143,33 @@ class AggregateHost {
   void on_get(Get<A> get) {
     if (left_) return unheard_.emplace_back(std::move(get)), void();
     when_recovered(std::move(get), [this](Get<A> heard) {
-      if (!runtime().has_rounds) return answer(heard);
-      when_fresh(std::move(heard), [this](const Get<A>& fresh) { answer(fresh); });
+      if (runtime().has_rounds)  // a round ends behind the word of all that was shown before it
+        return when_fresh(std::move(heard),
+                          [this](const Get<A>& fresh) { answer(runtime(), fresh, seen()); });
+      batch_ ? answer_from_journal(std::move(heard)) : answer(runtime(), heard, seen());
     });
+  }
+
+  // Lists, histories and the feed show an append a moment before this actor hears that it is done,
+  // and who has read it there must not miss it here. Nor does he wait for it: the disk may hang.
+  void answer_from_journal(Get<A> get) const {
+    const auto stored = [&runtime = runtime(), shard = place_->shard,
+                         key = place_->key](Reach reach) {
+      return stored_aggregate<A>(runtime.journal, shard, key, reach);
+    };
+    if (runtime().options.recover_from_memory)
+      if (const auto known = stored(Reach::memory)) return answer(runtime(), get, *known);
+    Job job;  // if it is dropped, `done` says so by itself
+    job.run = [&runtime = runtime(), stored, get = std::move(get)] {
+      if (runtime.clock.now_ms() > get.deadline)
+        refuse(get.done, Failure::timed_out);
+      else if (const auto known = stored(Reach::disk))
+        answer(runtime, get, *known);
+      else
+        refuse(get.done, Failure::unavailable);
+      return caf::message{};
+    };
+    caf::anon_send(runtime().readers, std::move(job));
   }
 
   // A duty is repeated until it is done. Were it not read when it is late, its repeat would go to
@@ -191,10 +216,10 @@ class AggregateHost {
               [then](const caf::error&) mutable { then(false); });
   }
 
-  void answer(const Get<A>& get) const {
-    if (now() > get.deadline) return refuse(get.done, Failure::timed_out);
-    if (version_ == 0) return get.done(tl::unexpected(Refusal{rejections::not_found, 0, {}}));
-    get.done(seen());
+  static void answer(const Runtime& runtime, const Get<A>& get, const Seen<A>& seen) {
+    if (runtime.clock.now_ms() > get.deadline) return refuse(get.done, Failure::timed_out);
+    if (seen.version == 0) return get.done(tl::unexpected(Refusal{rejections::not_found, 0, {}}));
+    get.done(seen);
   }
 
   void enqueue(Ask<A> ask) {

@@ -93,13 +93,26 @@ struct ShardSpec : Bench {
 
 using Totals = std::vector<std::int64_t>;
 
-// In the place of the journal's actor: it takes what is appended, and says nothing until it hears
-// that another node leads. Rounds end with a Tick.
-struct HungJournal {
-  explicit HungJournal(ShardSpec& spec)
+// Puts another actor in the place of the journal's, for as long as it lives.
+struct StandIn {
+  explicit StandIn(ShardSpec& spec)
       : turns(spec.turns),
         place(const_cast<Runtime&>(spec.node.runtime()).journal_actor),
-        true_one(place) {
+        true_one(place) {}
+  ~StandIn() {
+    turns.end_all();
+    place = true_one;
+  }
+  testing::TurnByTurn& turns;
+  caf::actor& place;
+  const caf::actor true_one;
+  std::vector<caf::response_promise> kept, rounds;
+};
+
+// It takes what is appended, and says nothing until it hears that another node leads. Rounds end
+// with a Tick.
+struct HungJournal : StandIn {
+  explicit HungJournal(ShardSpec& spec) : StandIn(spec) {
     place = turns.system().spawn([this](caf::event_based_actor* self) -> caf::behavior {
       return {[this, self](AppendRequest&) { kept.push_back(self->make_response_promise()); },
               [this, self](ReadRequest) { rounds.push_back(self->make_response_promise()); },
@@ -112,17 +125,22 @@ struct HungJournal {
               }};
     });
   }
-  ~HungJournal() {
-    turns.end_all();
-    place = true_one;
-  }
   void end_rounds() {
     for (turns.run(); !rounds.empty(); turns.run()) caf::anon_send(place, Tick{});
   }
-  testing::TurnByTurn& turns;
-  caf::actor& place;
-  const caf::actor true_one;
-  std::vector<caf::response_promise> kept, rounds;
+};
+
+// Appends are done, and nobody hears of it: the moment between a write and its answer, which lasts
+// for as long as the journal's thread gets no processor.
+struct SilentJournal : StandIn {
+  explicit SilentJournal(ShardSpec& spec) : StandIn(spec) {
+    place = turns.system().spawn([this](caf::event_based_actor* self) -> caf::behavior {
+      return {[this, self](AppendRequest& request) {
+        kept.push_back(self->make_response_promise());
+        caf::anon_send(true_one, std::move(request));
+      }};
+    });
+  }
 };
 
 // Of a node that has to ask others before it answers by what it has.
@@ -155,6 +173,40 @@ TEST_CASE("given commands for one aggregate, then they are decided in their orde
   spec.get(8);
   spec.turns.run();
   CHECK(spec.totals == Totals{1, 3, 6, 6});
+  CHECK(spec.rejected == 1);
+}
+
+// Who had read in a list that an order had run out, and that its ticket had heard, found it locked.
+TEST_CASE("given an append that lists show already, then its aggregate is not read without it") {
+  for (const bool from_memory : {true, false}) {
+    CAPTURE(from_memory);
+    RuntimeOptions options;
+    options.recover_from_memory = from_memory;
+    ShardSpec spec{options};
+    spec.node.start();
+    spec.add(1, {5});
+    spec.turns.run();
+    const SilentJournal journal{spec};
+    spec.add(1, {2});
+    spec.add(2, {3});  // its first
+    spec.turns.run();
+    REQUIRE(stored_aggregate<Counter>(*spec.journal, 0, ShardSpec::id(1))->state->total == 7);
+    for (const std::uint64_t number : {1u, 2u}) spec.get(number), spec.turns.run();
+    CHECK(spec.totals == Totals{5, 7, 3});
+  }
+}
+
+TEST_CASE("given an append that hangs, then its aggregate is read as it was before") {
+  ShardSpec spec;
+  spec.node.start();
+  spec.add(1, {5});
+  spec.turns.run();
+  const HungJournal journal{spec};
+  spec.add(1, {2});
+  spec.add(2, {3});
+  spec.turns.run();
+  for (const std::uint64_t number : {1u, 2u}) spec.get(number), spec.turns.run();
+  CHECK(spec.totals == Totals{5, 5});
   CHECK(spec.rejected == 1);
 }
 
