@@ -49,6 +49,8 @@ type group struct {
 	conf     pb.ConfState
 	applied  uint64 // conf is of the log up to here
 	ticks    uint64
+	asks     []pb.Message      // for votes, and not answered
+	refused  uint64            // the last term in which somebody has refused it a vote
 	answers  map[uint64]uint64 // by replica: the tick of its last one, since this replica leads
 }
 type core struct {
@@ -159,16 +161,19 @@ func core_turn(handle C.int64_t, p unsafe.Pointer, n C.size_t, out unsafe.Pointe
 		case op == 1 && nr == everyGroup:
 			for _, g := range c.groups {
 				if g != nil {
-					g.tick()
+					g.tick(c.config.HeartbeatTick)
 					c.touch(g)
 				}
 			}
 		case op == 2: // who sends, and to whom, is not the caller's to know: late ones are no mistake
 			m := in.message()
-			if g := c.group(nr); g != nil && g.id == m.To {
+			if g := c.group(nr); g != nil && g.id == m.To && (m.Type != pb.MsgTimeoutNow || g.mayTakeOver()) {
 				_ = g.rn.Step(m) // unknown senders and stale messages are no errors of ours
 				if g.leads && m.Term == g.term && (m.Type == pb.MsgAppResp || m.Type == pb.MsgHeartbeatResp) {
 					g.answers[m.From] = g.ticks
+				}
+				if m.Type == pb.MsgVoteResp {
+					g.noteAnswer(&m)
 				}
 				if at := m.Snapshot.Metadata.Index; at > 0 && g.rn.BasicStatus().Commit == at {
 					g.installs = at // not if raft has ignored it
@@ -240,7 +245,7 @@ func (c *core) open(nr uint16, in *reader) {
 func (c *core) do(op byte, g *group, in *reader) {
 	switch op {
 	case 1:
-		g.tick()
+		g.tick(c.config.HeartbeatTick)
 	case 3:
 		es := make([]pb.Entry, in.u32())
 		for i := range es {
@@ -303,15 +308,71 @@ func (c *core) do(op byte, g *group, in *reader) {
 func (g *group) mayCampaign() bool {
 	return mutated(candidateWithoutSnapshot) || g.installs == 0 || g.rn.BasicStatus().Applied >= g.installs
 }
-func (g *group) tick() {
+
+// Raft campaigns for a lead that it is handed whatever it has not applied yet. If that is its own removal, it panics when it has
+// won. (Later versions do not do it.)
+func (g *group) mayTakeOver() bool {
+	commit := g.rn.BasicStatus().Commit
+	for k := len(g.log.changes) - 1; k >= 0 && g.log.changes[k].Index > g.applied; k-- {
+		if g.log.changes[k].Index <= commit {
+			return mutated(heirWithoutMembers)
+		}
+	}
+	return g.mayCampaign() && commit <= g.log.last
+}
+
+func (g *group) tick(heartbeat int) {
 	if g.ticks++; !g.leads && len(g.answers) > 0 {
 		g.answers = map[uint64]uint64{}
+	}
+	if g.lead == 0 && g.waitsForVotes() {
+		if g.synced && g.ticks%uint64(heartbeat) == 0 {
+			g.kept = append(g.kept, g.asks...) // or it was lost
+		}
+		return
 	}
 	if g.mayCampaign() {
 		g.rn.Tick()
 	} else {
 		g.rn.TickQuiesced() // or it would refuse its vote because of a leader that is gone
 	}
+}
+
+// An election takes a sync of its candidate, and then one of a voter. Where these last longer than raft waits, each is overtaken by
+// the next, for ever. So a replica's own sync does not count. And a candidate takes silence for a sync: its time passes slowly,
+// and it asks again, until somebody says no.
+func (g *group) waitsForVotes() bool {
+	const patience = 8 // time-outs
+	s := g.rn.BasicStatus()
+	return s.Lead == 0 && s.Term != g.term || s.RaftState == raft.StateCandidate && g.refused != s.Term && g.ticks%patience != 0
+}
+
+func (g *group) noteAsk(m *pb.Message) {
+	if m.Type == pb.MsgVote {
+		g.forgetAsks(m.To, m.Term)
+		g.asks = append(g.asks, *m)
+	}
+}
+
+func (g *group) noteAnswer(m *pb.Message) {
+	if m.Term < g.term {
+		return
+	}
+	g.forgetAsks(m.From, m.Term)
+	if m.Reject {
+		g.refused = m.Term
+	}
+}
+
+// Those to that replica, and all of earlier terms.
+func (g *group) forgetAsks(to, term uint64) {
+	asks := g.asks[:0]
+	for _, ask := range g.asks {
+		if ask.To != to && ask.Term >= term {
+			asks = append(asks, ask)
+		}
+	}
+	g.asks = asks
 }
 
 // Raft itself, not the last ready. A follower would pass both on to the leader: a read without its
@@ -384,6 +445,7 @@ func (c *core) ready(g *group) {
 	for i := range rd.Messages {
 		m := &rd.Messages[i]
 		g.cut(m)
+		g.noteAsk(m)
 		o.flag(sync && !g.early(m, news)).mail(m)
 	}
 	committed := uint64(0)

@@ -16,4 +16,5 @@ const (
 	earlyOldCommit                             // a heartbeat tells as committed what a first entry commits that is not synced
 	earlyFirstEntry                            // who is being removed gets the first entry of a lead before its leader has it
 	readRemoved                                // a leader reads although it has applied its own removal
+	heirWithoutMembers                         // a lead is taken over before a committed change of the members is applied
 )

@@ -53,6 +53,7 @@ struct Replica {  // that a node's core has open
   Index applied = 0;
   u64 state = state_of_nothing;
   Members members, members_before;  // at `applied`, and before the last change
+  Index change_at = 0;              // the last change that its core has taken
   bool leads = false;
   bool waits = false;                            // for a sync
   u64 waited = 0;                                // ticks

@@ -58,6 +58,7 @@ enum class CoreMutant : std::int32_t {
   early_old_commit,
   early_first_entry,
   read_removed,
+  heir_without_members,
 };
 inline constexpr std::array core_mutant_names = {
     std::pair{CoreMutant::early_term, std::string_view{"early_term"}},
@@ -72,6 +73,7 @@ inline constexpr std::array core_mutant_names = {
     std::pair{CoreMutant::early_old_commit, std::string_view{"early_old_commit"}},
     std::pair{CoreMutant::early_first_entry, std::string_view{"early_first_entry"}},
     std::pair{CoreMutant::read_removed, std::string_view{"read_removed"}},
+    std::pair{CoreMutant::heir_without_members, std::string_view{"heir_without_members"}},
 };
 
 }  // namespace usher::consensus::sim

@@ -299,6 +299,7 @@ void Node::take(const Answer& answer) {
   me.proposals.pop_front();
   if (payloads.empty()) cluster_.count_one(answer.taken ? "changes proposed" : "changes refused");
   if (!answer.taken) return;
+  if (payloads.empty()) me.change_at = answer.first;
   holding_.push_back(answer.group);
   for (std::size_t i = 0; i < payloads.size(); ++i) {
     const std::pair at{answer.first + i, answer.term};

@@ -666,6 +666,28 @@ void who_has_removed_itself_does_not_read(Stage& s) {
   s.expect(!s.at(2).replica[0]->reads.empty(), "read by who has no vote");
 }
 
+// 2 is handed the lead, and hears of that only when it knows that it is removed, and its disk does
+// not yet. (Seed 1216.)
+void who_is_being_removed_takes_no_lead(Stage& s) {
+  const std::set<int> all{1, 2, 3};
+  s.found(0, 3);
+  for (const int nr : all) s.at(nr).start();
+  s.elect(1, all);
+  s.at(1).in.hand_over(0, s.replica_on(2));
+  s.at(1).turn();
+  const Packet late = s.take(MessageType::timeout_now, 1, 2);
+  s.pass(2 * s.plan.election_ticks, all, {});  // it is given up
+  s.change(1, EntryKind::remove_member, s.replica_on(2));
+  s.sync(1);
+  s.deliver(MessageType::append, 1, 2);
+  s.sync(2);
+  s.quiesce(all, {2});
+  s.expect(s.at(2).replica[0]->waits, "its removal waits for no sync");
+  s.at(2).arrive(late);
+  s.sync(2);
+  s.expect(!s.is_under_way(MessageType::vote, 2, 3), "who is no member asks for votes");
+}
+
 constexpr std::array all_scenes = {
     Scene{"vote outlives a restart", vote_outlives_a_restart},
     Scene{"acknowledgement waits for its term", acknowledgement_waits_for_its_term},
@@ -692,6 +714,7 @@ constexpr std::array all_scenes = {
     Scene{"who is removed gets nothing that may be lost",
           who_is_removed_gets_nothing_that_may_be_lost},
     Scene{"who has removed itself does not read", who_has_removed_itself_does_not_read},
+    Scene{"who is being removed takes no lead", who_is_being_removed_takes_no_lead},
 };
 
 }  // namespace

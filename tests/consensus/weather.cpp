@@ -373,6 +373,11 @@ bool Weather::may_lose_disk(int nr) {
           static_cast<std::size_t>(std::count_if(known.begin(), known.end(), is_left));
       if (!is_left(id) || left < known.size() / 2 + 1) return false;
     }
+    // What is proposed while a sync runs is in no log before that has ended.
+    for (const auto& one : nodes)
+      if (const auto& there = one->replica[group];
+          there && there->waits && there->change_at > one->memory[group].last())
+        return false;
     for (const auto& one : nodes)
       for (const Stored* stored : {&one->disk[group], &one->memory[group]})
         for (Index i = std::max<Index>(stored->base.base.index, t.applied.size()) + 1;
