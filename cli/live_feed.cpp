@@ -29,7 +29,7 @@ http::FeedCursor end_of_feed(const Journal& journal) {
   const FeedSeq end = journal.feed_end();
   if (end == 0) return {};
   const auto last = journal.read_feed(end - 1, 1);
-  if (!last || last->empty()) return {2 * end + 1, std::nullopt};
+  if (!last || last->empty()) return http::behind(end);
   return http::behind(feed_entry(last->front()));
 }
 

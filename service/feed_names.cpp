@@ -125,4 +125,44 @@ void FeedNames::unread(ShardPlaces seen, std::size_t limit, std::string client,
             });
 }
 
+void FeedNames::gaps_in(ShardPlaces seen, std::string client, Callback<std::optional<Gaps>> done) {
+  door_.run(door_.runtime().lists, client, std::move(done),
+            [this, seen = std::move(seen)]() -> Answered<std::optional<Gaps>> {
+              if (!places_.has(seen)) return std::optional<Gaps>{};
+              const auto from = places_.last_within(seen);
+              const auto until = from ? places_.first_behind(seen, *from) : std::nullopt;
+              if (!until) return failed_with(Failure::unavailable);
+              return std::optional{Gaps{*from, *until}};
+            });
+}
+
+void FeedNames::missed(ShardPlaces seen, Gaps gaps, std::size_t limit, std::string client,
+                       Callback<Missed> done) {
+  door_.run(door_.runtime().lists, client, std::move(done),
+            [this, seen = std::move(seen), gaps, limit]() -> Answered<Missed> {
+              auto found = read_missed(seen, gaps, limit);
+              if (!found) return failed_with(Failure::unavailable);
+              return *std::move(found);
+            });
+}
+
+std::optional<FeedNames::Missed> FeedNames::read_missed(ShardPlaces seen, Gaps gaps,
+                                                        std::size_t limit) {
+  const auto before = places_.at({&gaps.from, 1});
+  if (!before) return std::nullopt;
+  std::ranges::transform(seen, before->front(), seen.begin(), std::ranges::max);
+  const auto next = places_.unread(seen, limit);
+  if (!next) return std::nullopt;
+  Missed missed{{}, {name_of(seen)}, gaps.until};
+  for (const auto& [seq, shard] : *next) {
+    if (seq > gaps.until) return missed;
+    auto record = door_.runtime().journal.read_shard(shard, seen[shard]++, 1);
+    if (!record || record->empty()) return std::nullopt;
+    missed.records.push_back({seq, std::move(record->front())});
+    missed.names.push_back(name_of(seen));
+  }
+  if (next->size() == limit) missed.through = next->back().seq;
+  return missed;
+}
+
 }  // namespace usher

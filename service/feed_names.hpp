@@ -55,7 +55,24 @@ class FeedNames {
   void unread(ShardPlaces seen, std::size_t limit, std::string client,
               Callback<std::optional<Unread>> done);
 
+  // Likewise: the stretch of this node's feed of which somebody has seen some, and lacks the rest.
+  // He has all up to `from`, and nothing behind `until`.
+  struct Gaps {
+    FeedSeq from = 0, until = 0;
+  };
+  void gaps_in(ShardPlaces seen, std::string client, Callback<std::optional<Gaps>> done);
+  // What he lacks there, or the first `limit` of it.
+  struct Missed {
+    std::vector<FeedRecord> records;
+    std::vector<std::string> names;  // of his place before the first, and behind each
+    FeedSeq through = 0;             // then he has all up to here
+  };
+  void missed(ShardPlaces seen, Gaps gaps, std::size_t limit, std::string client,
+              Callback<Missed> done);
+
  private:
+  [[nodiscard]] std::optional<Missed> read_missed(ShardPlaces seen, Gaps gaps, std::size_t limit);
+
   Door door_;
   FeedPlaces places_;
   const std::function<std::uint32_t()> history_;

@@ -29,6 +29,7 @@ EventStream::EventStream(const EventStreamOptions& options, OpenStream opened)
     : options_(&options),
       filter_(std::move(opened.filter)),
       client_(std::move(opened.client)),
+      own_past_(std::move(opened.own_past)),
       is_lost_(opened.is_lost),
       is_new_(!opened.after && !opened.is_lost) {
   if (!opened.after) return;
@@ -166,6 +167,9 @@ void StreamLane::advance(const std::shared_ptr<EventStream>& stream) {
       begin_anew(stream);
       continue;
     }
+    if (stream->own_past_ && *stream->cursor_ < stream->own_past_->until)
+      return replay_from_journal(stream);
+    stream->own_past_ = nullptr;
     if (stream->place() == ring_.through()) stream->is_unproved_ = false;
     if (!stream->is_unproved_ && *stream->cursor_ >= ring_.through().seq) {
       // From here on rounds give it what comes.
@@ -219,7 +223,8 @@ void StreamLane::replay_from_journal(const std::shared_ptr<EventStream>& stream)
     });
   };
   const FeedCursor after{*stream->cursor_, stream->is_unproved_ ? stream->mark_ : std::nullopt};
-  read_after_(after, options_.replay_page_events, reader_for(*stream), std::move(on_read));
+  const ReadAfter& read = stream->own_past_ ? stream->own_past_->read_after : read_after_;
+  read(after, options_.replay_page_events, reader_for(*stream), std::move(on_read));
 }
 
 // Clients take turns at the readers, so thousands that are behind would leave a list one turn in

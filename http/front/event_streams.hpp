@@ -39,6 +39,13 @@ struct ReplayPage {
 using ReadAfter = std::function<void(FeedCursor after, std::size_t limit, const std::string& client,
                                      std::function<void(std::optional<ReplayPage>)> done)>;
 
+// Of a client that has seen some of what is behind its cursor, at another node: up to that event it
+// is brought up by a reader of its own, which leaves these out.
+struct OwnPast {
+  PublicSeq until = 0;
+  ReadAfter read_after;
+};
+
 struct EventStreamOptions {
   std::size_t ring_events = 16'384;  // recent events kept in memory
   // Of one stream that reads slower than events come; past it the stream is closed, and its client
@@ -108,11 +115,12 @@ class EventStream {
   const EventStreamOptions* options_;
   const StreamFilter filter_;
   const std::string client_;
-  std::optional<PublicSeq> cursor_;    // seen through; nullopt: live only
-  std::optional<std::uint32_t> mark_;  // of the cursor that its client came with
-  bool is_unproved_ = false;           // that cursor may be of another history
-  bool is_lost_ = false;               // and this one is
-  const bool is_new_;                  // its client came without any
+  std::shared_ptr<const OwnPast> own_past_;  // until it is behind that
+  std::optional<PublicSeq> cursor_;          // seen through; nullopt: live only
+  std::optional<std::uint32_t> mark_;        // of the cursor that its client came with
+  bool is_unproved_ = false;                 // that cursor may be of another history
+  bool is_lost_ = false;                     // and this one is
+  const bool is_new_;                        // its client came without any
   State state_ = State::replaying;
   Awaits awaits_ = Awaits::nothing;
   bool has_waited_for_ring_ = false;  // it does so once

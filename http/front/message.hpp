@@ -61,6 +61,8 @@ struct StreamPiece {
 // Calls back once, on any thread; nullopt: the stream ends.
 using NextPiece = std::function<void(std::function<void(std::optional<StreamPiece>)> done)>;
 
+struct OwnPast;  // event_streams.hpp
+
 struct OpenStream {
   StreamFilter filter;
   // Replay from behind it; nullopt: live only. Of another history: `event: reset`, then live.
@@ -74,6 +76,7 @@ struct OpenStream {
   std::function<void(int status)> answered = {};
   // Set: instead of the feed. It is asked again when the last piece was written.
   NextPiece next = {};
+  std::shared_ptr<const OwnPast> own_past = {};  // null: all behind `after` is new to its client
 };
 
 // What went wrong, for programs: it stays when the message's wording changes.

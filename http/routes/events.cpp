@@ -221,20 +221,46 @@ asio::awaitable<Answered<Poll>> poll_by_places(Context& context, Wanted wanted, 
   co_return poll;
 }
 
-// A stream goes on in the order of this node's feed, so it may get again what it has seen
-// elsewhere.
-asio::awaitable<Answered<std::optional<FeedCursor>>> find_start(FeedNames& names, std::string name,
-                                                                std::string client) {
-  auto seen = names.places_in(name);
-  if (!seen) co_return std::nullopt;
-  auto asking = answer_of<std::optional<FeedSeq>>(
-      [&names, seen = *std::move(seen), client = std::move(client)](auto done) mutable {
-        names.last_within(std::move(seen), std::move(client), std::move(done));
+asio::awaitable<Answered<std::optional<FeedNames::Gaps>>> gaps_in(FeedNames& names,
+                                                                  ShardPlaces seen,
+                                                                  std::string client) {
+  return answer_of<std::optional<FeedNames::Gaps>>(
+      [&names, seen = std::move(seen), client = std::move(client)](auto done) mutable {
+        names.gaps_in(std::move(seen), std::move(client), std::move(done));
       });
-  const auto last = co_await std::move(asking);
-  if (!last) co_return tl::unexpected{last.error()};
-  if (!*last) co_return std::nullopt;
-  co_return FeedCursor{**last == 0 ? 0 : 2 * **last + 1, std::nullopt};
+}
+
+ReplayPage page_of(const FeedNames::Missed& missed, const Currency& currency) {
+  ReplayPage page{{}, behind(missed.through)};
+  for (const FeedRecord& record : missed.records)
+    std::ranges::move(public_events(feed_entry(record), currency), std::back_inserter(page.events));
+  name_events(page.events, [&](std::span<const FeedSeq> seqs) {
+    std::vector<std::string> names;
+    for (const FeedSeq seq : seqs) {
+      const auto next = std::ranges::upper_bound(missed.records, seq, {}, &FeedRecord::seq);
+      names.push_back(missed.names[static_cast<std::size_t>(next - missed.records.begin())]);
+    }
+    return names;
+  });
+  return page;
+}
+
+// A stream goes on in the order of this node's feed. Where that has come as a copy, shard by shard,
+// nearly all of it lies behind the first event that the client lacks.
+void go_on_behind(OpenStream& stream, Context& context, ShardPlaces seen, FeedNames::Gaps gaps) {
+  stream.after = behind(gaps.from);
+  if (gaps.until == gaps.from) return;
+  auto read = [&context, seen = std::move(seen), until = gaps.until](
+                  FeedCursor after, std::size_t limit, const std::string& client, auto done) {
+    // One more: the entry at the cursor may come again.
+    context.services.feed_names->missed(
+        seen, {feed_after(after), until}, limit + 1, client,
+        [currency = context.options.currency(), done](const Answered<FeedNames::Missed>& missed) {
+          done(missed ? std::optional{page_of(*missed, currency)} : std::nullopt);
+        });
+  };
+  stream.own_past =
+      std::make_shared<const OwnPast>(OwnPast{behind(gaps.until).seq, std::move(read)});
 }
 
 // ----
@@ -309,11 +335,15 @@ asio::awaitable<Response> get_events(Context& context, const Request& request) {
   stream.is_lost = is_lost;
   auto response = stream_answer(request, std::move(stream));
   if (!start.name) co_return response;
-  auto finding = find_start(*context.services.feed_names, *start.name, client_key(request.client));
-  const auto found = co_await std::move(finding);
-  if (!found) co_return problem(found.error());
-  response.stream->after = *found;
-  response.stream->is_lost = !*found;
+  response.stream->after.reset();
+  response.stream->is_lost = true;
+  auto seen = context.services.feed_names->places_in(*start.name);
+  if (!seen) co_return response;
+  auto finding = gaps_in(*context.services.feed_names, *seen, client_key(request.client));
+  const auto gaps = co_await std::move(finding);
+  if (!gaps) co_return problem(gaps.error());
+  response.stream->is_lost = !*gaps;
+  if (*gaps) go_on_behind(*response.stream, context, *std::move(seen), **gaps);
   co_return response;
 }
 

@@ -25,8 +25,9 @@ constexpr FeedSeq feed_after(const FeedCursor& after) {
   return after.seq < 2 ? 0 : after.seq / 2 - 1;
 }
 // The cursor behind all that an entry can show; 0 of the empty feed.
+[[nodiscard]] inline FeedCursor behind(FeedSeq entry) { return {entry == 0 ? 0 : 2 * entry + 1}; }
 [[nodiscard]] inline FeedCursor behind(const FeedEntry& entry) {
-  return {entry.seq == 0 ? 0 : 2 * entry.seq + 1, entry.mark};
+  return {behind(entry.seq).seq, entry.mark};
 }
 
 // Gives events, by increasing seq, the names of their places as ids (service/feed_names.hpp). An

@@ -614,7 +614,7 @@ TEST_CASE(
 
 // It lacks more than the others keep of their logs, so it gets copies of records, of which a
 // subscription's place is none: it began again from the first event.
-TEST_CASE("a new disk learns how far subscriptions got") {
+TEST_CASE("a new disk learns how far subscriptions got, and streams go on there where they were") {
   Shop shop;
   for (const int node : all_nodes) shop.start(node);
   REQUIRE(shop.becomes_ready());
@@ -623,8 +623,8 @@ TEST_CASE("a new disk learns how far subscriptions got") {
     return Client{shop.port(1)}.post("/api/subscriptions/all" + what, body, as_operator);
   };
   const auto behind = [&](int node) {
-    const auto all = Client{shop.port(node)}.get("/api/subscriptions", as_operator).json();
-    return all.at(0).at("behind").get<int>() + all.at(0).at("unsettled").get<int>();
+    const auto row = Client{shop.port(node)}.get("/api/subscriptions", as_operator).json().at(0);
+    return row.at("behind").get<int>() + row.at("unsettled").get<int>();
   };
   Client seller{shop.port(1), "seller"};
   for (int i = 0; i < 20; ++i) (void)seller.offer();
@@ -639,6 +639,13 @@ TEST_CASE("a new disk learns how far subscriptions got") {
     taken += events.size();
   }
   CHECK(eventually([&] { return behind(2) == 0; }));
+  const auto streamed = [&](int node, const std::string& id, std::size_t wanted) {
+    return events_in(Client{shop.port(node)}.stream(
+        "/api/events?after=0", {{"Last-Event-ID", id}}, std::chrono::seconds(10),
+        [&](const std::string& so_far) { return events_in(so_far).size() < wanted; }));
+  };
+  const auto all = streamed(1, "0", 20);
+  REQUIRE(all.size() == 20);
 
   shop.kill(3);
   std::filesystem::remove_all(shop.data(3));
@@ -653,6 +660,15 @@ TEST_CASE("a new disk learns how far subscriptions got") {
   }));
   REQUIRE(shop.becomes_ready());
   CHECK(eventually([&] { return behind(3) == 0; }));
+
+  // Its feed has come shard by shard: who lacked a few events got nearly all there are, and a
+  // cursor that was behind the one that he had come with.
+  std::multiset<Json> lacking;
+  for (std::size_t i = 15; i < all.size(); ++i) lacking.insert(all[i].second);
+  const auto rest = streamed(3, all[14].first, lacking.size());
+  REQUIRE(rest.size() == lacking.size());
+  for (const auto& [id, data] : rest) CHECK(lacking.erase(data) == 1);
+  CHECK(streamed(2, rest.front().first, 4).size() == 4);
 }
 
 // Each of its polls had the event for an ack's time: it was a dead letter that nobody had seen.

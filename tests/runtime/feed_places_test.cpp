@@ -132,6 +132,13 @@ TEST_CASE("who goes on behind the last place that he has all of misses nothing")
       const auto next = nodes[1].journal->read_feed(*last, 1)->front().record;
       CHECK(next.offset >= seen->front()[next.shard]);
     }
+    // Of what he has seen the last comes there.
+    const auto stretch = nodes[1].journal->read_feed(0, end).value();
+    const auto latest = std::find_if(stretch.rbegin(), stretch.rend(), [&](const FeedRecord& fed) {
+      return fed.record.offset < seen->front()[fed.record.shard];
+    });
+    CHECK(nodes[1].places->first_behind(seen->front(), *last) ==
+          (latest == stretch.rend() ? 0 : latest->seq));
     // On the node itself it is the place where he was.
     CHECK(nodes[0].places->last_within(seen->front()) == read_to);
   }

@@ -63,7 +63,7 @@ void FeedReaders::poll(const Member& member, Reader& reader) {
         if (!is_answer(member, reader, answer)) return;
         ShardPlaces places = seen;
         for (const auto& [seq, shard] : **answer) {
-          take(member, reader, member.journal->read_feed(seq - 1, 1).value().at(0), false);
+          take(member, reader, member.journal->read_feed(seq - 1, 1).value().at(0));
           ++places[shard];
         }
         reader.cursor = names_at(member).name_of(places);
@@ -73,14 +73,34 @@ void FeedReaders::poll(const Member& member, Reader& reader) {
 
 void FeedReaders::stream(const Member& member, Reader& reader) {
   const std::size_t limit = 1 + dice_.below(4 * records_per_ask_max);  // then it breaks
-  names_at(member).last_within(
-      understood(member, reader), "streamer",
-      [=, this, &member, &reader, told = told_](const auto& answer) {
+  const ShardPlaces seen = understood(member, reader);
+  names_at(member).gaps_in(
+      seen, "streamer", [=, this, &member, &reader, told = told_](const auto& answer) {
         if (!is_answer(member, reader, answer)) return;
-        const auto records = member.journal->read_feed(**answer, limit).value();
-        for (const FeedRecord& fed : records) take(member, reader, fed, true);
+        const FeedNames::Gaps gaps = **answer;
+        if (gaps.from < gaps.until) return fill_gaps(member, reader, seen, gaps);
+        const auto records = member.journal->read_feed(gaps.from, limit).value();
+        for (const FeedRecord& fed : records) take(member, reader, fed);
         if (!records.empty()) reader.cursor = names_at(member).of({&records.back().seq, 1}).at(0);
         if (records.size() < limit) come_to_end(member, reader, told);
+      });
+}
+
+void FeedReaders::fill_gaps(const Member& member, Reader& reader, const ShardPlaces& seen,
+                            FeedNames::Gaps gaps) {
+  reader.waits = true;
+  names_at(member).missed(
+      seen, gaps, 1 + dice_.below(records_per_ask_max), "streamer",
+      [=, this, &member, &reader](const Answered<FeedNames::Missed>& missed) {
+        reader.waits = false;
+        if (!missed) return;
+        for (const FeedRecord& fed : missed->records) take(member, reader, fed);
+        reader.cursor = missed->names.back();
+        if (missed->through < gaps.until) {
+          if (!dice_.one_in(3)) fill_gaps(member, reader, seen, {missed->through, gaps.until});
+        } else if (names_at(member).of({&gaps.until, 1}) != std::vector{reader.cursor}) {
+          findings_.report("reads", name_of(member) + " leaves a stream with gaps behind it");
+        }
       });
 }
 
@@ -93,11 +113,10 @@ bool FeedReaders::is_answer(const Member& member, Reader& reader,
   return answer && *answer;
 }
 
-void FeedReaders::take(const Member& member, Reader& reader, const FeedRecord& fed,
-                       bool may_repeat) {
+void FeedReaders::take(const Member& member, Reader& reader, const FeedRecord& fed) {
   Offset& next = reader.got[fed.record.shard];
   const Offset offset = fed.record.offset;
-  if (offset > next || (offset < next && !may_repeat))
+  if (offset != next)
     findings_.report("reads", name_of(member) + " goes on behind a cursor with " + describe(fed) +
                                   ", which is record " + std::to_string(offset) +
                                   " of its shard; the reader has " + std::to_string(next));

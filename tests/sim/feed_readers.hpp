@@ -1,6 +1,6 @@
 // Clients who follow the feed of a simulated cluster, and ask another node each time. All that they
-// take along is a cursor (service/feed_names.hpp). Who polls gets every record once, who goes on
-// with a stream at least once; both in the order of its shard.
+// take along is a cursor (service/feed_names.hpp). Who polls, and who goes on with a stream, gets
+// every record once, in the order of its shard.
 #pragma once
 
 #include <cstdint>
@@ -41,11 +41,14 @@ class FeedReaders {
   [[nodiscard]] ShardPlaces understood(const Member& member, const Reader& reader);
   void poll(const Member& member, Reader& reader);
   void stream(const Member& member, Reader& reader);
+  // As a stream does, page by page, until its connection breaks. `seen`: what he has come with.
+  void fill_gaps(const Member& member, Reader& reader, const ShardPlaces& seen,
+                 FeedNames::Gaps gaps);
   // Whether there is something to read; else he asks again some time.
   template <class T>
   [[nodiscard]] bool is_answer(const Member& member, Reader& reader,
                                const Answered<std::optional<T>>& answer);
-  void take(const Member& member, Reader& reader, const FeedRecord& fed, bool may_repeat);
+  void take(const Member& member, Reader& reader, const FeedRecord& fed);
   // There was no more for him; another one may take his place. `told`: by any node, before he
   // asked.
   void come_to_end(const Member& member, Reader& reader, const ShardPlaces& told);

@@ -151,6 +151,19 @@ std::optional<FeedSeq> FeedPlaces::last_within(const ShardPlaces& seen) {
   return is_read ? std::optional{last} : std::nullopt;
 }
 
+std::optional<FeedSeq> FeedPlaces::first_behind(const ShardPlaces& seen, FeedSeq last) const {
+  FeedSeq left = std::accumulate(seen.begin(), seen.end(), FeedSeq{0}) - last;
+  if (left == 0) return last;
+  const bool is_read =
+      each_run(journal_, last, journal_.feed_end(), [&](FeedSeq first, const keys::FeedRun& run) {
+        if (run.first >= seen[run.shard]) return true;
+        const Offset count = std::min<Offset>(run.count, seen[run.shard] - run.first);
+        last = first + count - 1;
+        return (left -= count) > 0;
+      });
+  return is_read && left == 0 ? std::optional{last} : std::nullopt;
+}
+
 std::optional<std::vector<FeedPlaces::Unread>> FeedPlaces::unread(const ShardPlaces& seen,
                                                                   std::size_t limit) {
   const auto last = last_within(seen);

@@ -38,6 +38,8 @@ class FeedPlaces {
   // The last place of the feed up to which everything is within `seen`, which this node has. Who
   // goes on behind it misses nothing, and gets again what other nodes have applied before this one.
   [[nodiscard]] std::optional<FeedSeq> last_within(const ShardPlaces& seen);
+  // And the first from which on none of `seen` comes any more. `last`: as above.
+  [[nodiscard]] std::optional<FeedSeq> first_behind(const ShardPlaces& seen, FeedSeq last) const;
   // Or exactly the next ones that are not within it, at most so many.
   struct Unread {
     FeedSeq seq = 0;
