@@ -151,7 +151,7 @@ void add_subscriptions(Figures& figures, const DeliveryParts& delivery,
           .with_label("subscription", row.id.name);
   };
   of_each("usher_subscription_unsettled",
-          "Events with its members, to be handed out, or behind one that is",
+          "Tickets and orders with an event that is with a member, or to be handed out",
           [](const SubscriptionRow& row) { return row.unsettled; });
   of_each("usher_subscription_behind", "Records of the log that it has not looked at yet",
           [](const SubscriptionRow& row) { return row.behind; });

@@ -52,8 +52,8 @@ struct WebhookSent {
   std::uint64_t life = 0;
   std::optional<WebhookOutcome> found;
   Lease lease;
-  TimeMs began = 0;     // by the steady clock
-  Version version = 0;  // of the subscription, then
+  TimeMs began = 0;  // by the steady clock
+  std::string url = {};
 };
 struct LetterSent {
   std::uint64_t life = 0;

@@ -173,8 +173,7 @@ class Host {
   void on_webhook(const WebhookSent& sent) {
     if (sent.life != life_) return;
     const LeaseId& lease = sent.lease.id;
-    const auto end =
-        webhook_.end(sent.found, sent.lease, sent.began, sent.version != version_, now());
+    const auto end = webhook_.end(sent.found, sent.lease, sent.began, sent.url, now());
     switch (end.verdict) {
       case WebhookCalls::Verdict::acknowledge:
         static_cast<void>(dispatcher_->acknowledge(lease));
@@ -475,7 +474,7 @@ class Host {
   void send(const Lease& lease) {
     count({lease});
     find_out(self_, parts().workers, place_.key.service + '/' + place_.key.name,
-             WebhookSent{life_, {}, lease, now(), version_},
+             WebhookSent{life_, {}, lease, now(), definition_->definition.url},
              [call = webhook_.begin(lease)](Lookup<WebhookSent>& finding) {
                if (!call.may_begin()) return;
                finding.is(std::optional{WebhookOutcome{}});  // what throws from here on does count
@@ -623,10 +622,14 @@ class Host {
         {static_cast<std::uint8_t>(views::positions), row_key_of(place_.key), std::move(value)});
     is_writing_ = true;
     self_->request(runtime().journal_actor, caf::infinite, AppendRequest{std::move(append)})
-        .then([this, life](const AppendAnswer& answer) { on_written(answer.outcome, life); },
-              [this, life](const caf::error&) {
-                on_written(tl::unexpected(StorageError::unavailable), life);
-              });
+        .then(
+            [this, life, began = now()](const AppendAnswer& answer) {
+              written_at_ = began;  // not now: this node may have stood still since
+              on_written(answer.outcome, life);
+            },
+            [this, life](const caf::error&) {
+              on_written(tl::unexpected(StorageError::unavailable), life);
+            });
   }
 
   void on_written(const tl::expected<Appended, StorageError>& outcome, std::uint64_t life) {
@@ -638,7 +641,6 @@ class Host {
       is_leaving_ = true;
       return leave_if_idle();
     }
-    written_at_ = now();
     if (life == life_ && dispatcher_) {
       dispatcher_->written();
       for (auto telling = tellings_.begin(); telling != tellings_.end();) {

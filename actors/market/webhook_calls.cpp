@@ -72,7 +72,9 @@ WebhookCall WebhookCalls::begin(const Lease& lease) {
 }
 
 WebhookCalls::End WebhookCalls::end(const std::optional<WebhookOutcome>& outcome,
-                                    const Lease& lease, TimeMs began, bool is_former, TimeMs now) {
+                                    const Lease& lease, TimeMs began, const std::string& url,
+                                    TimeMs now) {
+  const bool is_former = url != subscription_->definition.url;
   if (!outcome || (is_former && !outcome->is_delivered())) {
     pace_.end_in_vain(now);
     return {};

@@ -63,9 +63,9 @@ class WebhookCalls {
     Verdict verdict = Verdict::take_back;
     DurationMs pause_ms = 0;
   };
-  // nullopt: the call was not made. `is_former`: the subscription has changed since it began.
+  // nullopt: the call was not made. `url`: where it went.
   [[nodiscard]] End end(const std::optional<WebhookOutcome>& outcome, const Lease& lease,
-                        TimeMs began, bool is_former, TimeMs now);
+                        TimeMs began, const std::string& url, TimeMs now);
 
   [[nodiscard]] TimeMs rests_until() const { return std::max(pace_.rests_until(), pauses_until_); }
   // The last ones, as who asks for them is told.

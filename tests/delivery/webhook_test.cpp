@@ -98,7 +98,7 @@ class Receiver {
     server_.Post("/held", [this](const httplib::Request&, httplib::Response& response) {
       ++held;
       eventually([this] { return lets_go.load(); });
-      response.status = 410;
+      response.status = held_status;
     });
     port_ = server_.bind_to_any_port("127.0.0.1");
     thread_ = std::thread{[this] { server_.listen_after_bind(); }};
@@ -117,6 +117,7 @@ class Receiver {
   }
   std::atomic<int> held{0};  // calls of "/held", which last until it lets go
   std::atomic<bool> lets_go{false};
+  std::atomic<int> held_status{410};
 
  private:
   httplib::Server server_;
@@ -601,6 +602,25 @@ TEST_CASE("what a server says that the webhook has left meanwhile is about the p
   shop.attempts();  // whoever answers knows of that
   former.lets_go = true;
   CHECK(eventually([&] { return other.got().size() == 1; }));
+  CHECK(shop.node.stop());
+  CHECK(shop.webhooks.stop(patience_ms));
+}
+
+// Any change was taken for that: a new secret, or a dead letter of another event. The call was made
+// again at once, whatever the server had wished, and was in no list.
+TEST_CASE("what a server says counts, though something else of the webhook has changed meanwhile") {
+  Receiver server{{200}};
+  server.held_status = 500;
+  Shop shop;
+  shop.put(server.url("/held"));
+  shop.sign();
+  shop.offer();
+  REQUIRE(eventually([&] { return server.held == 1; }));
+  shop.sign();
+  shop.attempts();  // whoever answers knows of that
+  server.lets_go = true;
+  CHECK(
+      eventually([&] { return shop.attempts().size() == static_cast<std::size_t>(server.held); }));
   CHECK(shop.node.stop());
   CHECK(shop.webhooks.stop(patience_ms));
 }
