@@ -8,7 +8,6 @@
 
 #include <algorithm>
 #include <caf/event_based_actor.hpp>
-#include <caf/send.hpp>
 #include <caf/stateful_actor.hpp>
 #include <exception>
 #include <limits>
@@ -81,6 +80,7 @@ class AggregateHost {
     std::shared_ptr<const State> state;                         // after the events
     std::vector<ReminderChange> reminders;
     bool gave_birth = false;
+    std::vector<Get<A>> gets;  // that the journal would have answered with it already
   };
   const Runtime& runtime() const { return *place_->runtime; }
   TimeMs now() const { return runtime().clock.now_ms(); }
@@ -90,17 +90,20 @@ class AggregateHost {
 
   bool must_recover() const { return !recovered_ || (Hosted<A>::born_elsewhere && version_ == 0); }
 
+  // As the journal has it; nullopt: a reader has to look.
+  std::optional<Seen<A>> from_memory() const {
+    if (!runtime().options.recover_from_memory) return std::nullopt;
+    auto known = stored_aggregate<A>(runtime().journal, place_->shard, place_->key, Reach::memory);
+    return known ? std::optional{*std::move(known)} : std::nullopt;
+  }
+
   // await() leaves everything else in the mailbox meanwhile: nothing sees a half-recovered state.
   template <class Then>
   void recover(const caf::actor& readers, TimeMs deadline, Then then,
                std::function<void(Failure)> otherwise) {
-    if (runtime().options.recover_from_memory) {
-      const auto known =
-          stored_aggregate<A>(runtime().journal, place_->shard, place_->key, Reach::memory);
-      if (known) {
-        take_over(*known);
-        return then();
-      }
+    if (const auto known = from_memory()) {
+      take_over(*known);
+      return then();
     }
     if (now() > deadline) return otherwise(Failure::timed_out);
     auto job = recovery_job<A>(runtime(), place_->shard, place_->key, deadline);
@@ -144,32 +147,33 @@ class AggregateHost {
     if (left_) return unheard_.emplace_back(std::move(get)), void();
     when_recovered(std::move(get), [this](Get<A> heard) {
       if (runtime().has_rounds)  // a round ends behind the word of all that was shown before it
-        return when_fresh(std::move(heard),
-                          [this](const Get<A>& fresh) { answer(runtime(), fresh, seen()); });
-      batch_ ? answer_from_journal(std::move(heard)) : answer(runtime(), heard, seen());
+        return when_fresh(std::move(heard), [this](const Get<A>& fresh) { answer(fresh); });
+      batch_ ? answer_beside_append(std::move(heard)) : answer(heard);
     });
   }
 
   // Lists, histories and the feed show an append a moment before this actor hears that it is done,
-  // and who has read it there must not miss it here. Nor does he wait for it: the disk may hang.
-  void answer_from_journal(Get<A> get) const {
-    const auto stored = [&runtime = runtime(), shard = place_->shard,
-                         key = place_->key](Reach reach) {
-      return stored_aggregate<A>(runtime.journal, shard, key, reach);
+  // and who has read it there must not miss it here. So he waits for that word if the journal has
+  // it; and only then, as the disk may hang.
+  void answer_beside_append(Get<A> get) {
+    if (const auto stored = from_memory()) return answer_with(stored->version, std::move(get));
+    auto job = recovery_job<A>(runtime(), place_->shard, place_->key, get.deadline);
+    const auto held = unheard_.emplace(unheard_.end(), std::move(get));
+    const auto then = [this, held](const Recovered<A>& stored) {
+      if (left_) return;  // its successor has it
+      Get<A> waiting = std::get<Get<A>>(std::move(*held));
+      unheard_.erase(held);
+      if (stored.is_late) return turn_away(waiting.done, Failure::timed_out);
+      if (!stored.outcome) return turn_away(waiting.done, Failure::unavailable);
+      answer_with(stored.outcome->version, std::move(waiting));
+      leave_if_idle();
     };
-    if (runtime().options.recover_from_memory)
-      if (const auto known = stored(Reach::memory)) return answer(runtime(), get, *known);
-    Job job;  // if it is dropped, `done` says so by itself
-    job.run = [&runtime = runtime(), stored, get = std::move(get)] {
-      if (runtime.clock.now_ms() > get.deadline)
-        refuse(get.done, Failure::timed_out);
-      else if (const auto known = stored(Reach::disk))
-        answer(runtime, get, *known);
-      else
-        refuse(get.done, Failure::unavailable);
-      return caf::message{};
-    };
-    caf::anon_send(runtime().readers, std::move(job));
+    self_->request(runtime().readers, caf::infinite, std::move(job))
+        .then(then,
+              [then](const caf::error&) { then({tl::unexpected(StorageError::unavailable)}); });
+  }
+  void answer_with(Version stored, Get<A> get) {
+    stored > version_&& batch_ ? batch_->gets.push_back(std::move(get)) : answer(get);
   }
 
   // A duty is repeated until it is done. Were it not read when it is late, its repeat would go to
@@ -216,10 +220,10 @@ class AggregateHost {
               [then](const caf::error&) mutable { then(false); });
   }
 
-  static void answer(const Runtime& runtime, const Get<A>& get, const Seen<A>& seen) {
-    if (runtime.clock.now_ms() > get.deadline) return refuse(get.done, Failure::timed_out);
-    if (seen.version == 0) return get.done(tl::unexpected(Refusal{rejections::not_found, 0, {}}));
-    get.done(seen);
+  void answer(const Get<A>& get) const {
+    if (now() > get.deadline) return refuse(get.done, Failure::timed_out);
+    if (version_ == 0) return get.done(tl::unexpected(Refusal{rejections::not_found, 0, {}}));
+    get.done(seen());
   }
 
   void enqueue(Ask<A> ask) {
@@ -382,6 +386,7 @@ class AggregateHost {
     if (!batch.reminders.empty())
       self_->send(place_->reminders, RemindersChanged{std::move(batch.reminders), at});
     publish(batch);
+    for (const Get<A>& get : batch.gets) answer(get);
     notify_watchers();
   }
 

@@ -3,6 +3,7 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <caf/event_based_actor.hpp>
 #include <caf/response_promise.hpp>
 #include <caf/send.hpp>
@@ -130,15 +131,18 @@ struct HungJournal : StandIn {
   }
 };
 
-// Appends are done, and nobody hears of it: the moment between a write and its answer, which lasts
-// for as long as the journal's thread gets no processor.
+// Appends are done, and nobody hears of it before a Tick: the moment between a write and its
+// answer, which lasts for as long as the journal's thread gets no processor.
 struct SilentJournal : StandIn {
   explicit SilentJournal(ShardSpec& spec) : StandIn(spec) {
     place = turns.system().spawn([this](caf::event_based_actor* self) -> caf::behavior {
       return {[this, self](AppendRequest& request) {
-        kept.push_back(self->make_response_promise());
-        caf::anon_send(true_one, std::move(request));
-      }};
+                kept.push_back(self->make_response_promise());
+                caf::anon_send(true_one, std::move(request));
+              },
+              [this](Tick) {
+                for (auto& each : std::exchange(kept, {})) each.deliver(AppendAnswer{Appended{}});
+              }};
     });
   }
 };
@@ -192,7 +196,11 @@ TEST_CASE("given an append that lists show already, then its aggregate is not re
     spec.turns.run();
     REQUIRE(stored_aggregate<Counter>(*spec.journal, 0, ShardSpec::id(1))->state->total == 7);
     for (const std::uint64_t number : {1u, 2u}) spec.get(number), spec.turns.run();
-    CHECK(spec.totals == Totals{5, 7, 3});
+    CHECK(spec.answered() == 1);  // nor before what the append sets off
+    caf::anon_send(journal.place, Tick{});
+    spec.turns.run();
+    std::ranges::sort(spec.totals);
+    CHECK(spec.totals == Totals{3, 3, 5, 7, 7});
   }
 }
 
