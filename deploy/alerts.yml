@@ -153,7 +153,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $value }} shards have no leader, as {{ $labels.instance }} sees it: their tickets can't be sold"
-          action: "Too few nodes are there or connected: /readyz of each says who is missing."
+          action: "Too few nodes are there or connected: /readyz of each says who is missing. If all are there, look at their disks."
       - alert: UsherVotesMissing
         expr: usher_shards_without_own_vote > 0
         for: 30m

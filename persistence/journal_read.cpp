@@ -177,7 +177,10 @@ tl::expected<std::vector<Row>, StorageError> Journal::read_rows(const RowQuery& 
 tl::expected<std::vector<FeedRecord>, StorageError> Journal::read_feed(FeedSeq after,
                                                                        std::size_t limit) const {
   std::vector<FeedRecord> records;
-  if (after >= feed_end()) return records;  // also what most polls find
+  const FeedSeq end = feed_end();
+  if (after >= end) return records;  // also what most polls find
+  // The store shows a turn a moment before that is the end: a cursor there would be of no history.
+  limit = std::min<FeedSeq>(limit, end - after);
   records.reserve(std::min(limit, reserve_max));
   // The first entry that ends behind `after` may begin before it.
   const auto cursor = store_.scan(Family::feed, {keys::feed(after + 1), {}, Direction::ascending});

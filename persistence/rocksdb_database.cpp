@@ -265,7 +265,8 @@ tl::expected<std::shared_ptr<RocksdbDatabase>, std::string> open_rocksdb(
       database_options(folder, options, mode, first_failure, database->read_failures);
   db_options.listeners.push_back(database->pace);
   database->env = options.env != nullptr ? options.env : rocksdb::Env::Default();
-  database->lock_keeper = std::make_shared<LockKeeper>(database->env->GetFileSystem());
+  database->reads = std::make_shared<WatchedReads>(database->env->GetFileSystem());
+  database->lock_keeper = std::make_shared<LockKeeper>(database->reads);
   database->own_env = rocksdb::NewCompositeEnv(database->lock_keeper);
   db_options.env = database->own_env.get();
   rocksdb::DB* db = nullptr;

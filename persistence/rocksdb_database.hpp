@@ -15,6 +15,7 @@
 
 #include "persistence/gaps.hpp"
 #include "persistence/rocksdb_pace.hpp"
+#include "persistence/rocksdb_reads.hpp"
 #include "persistence/rocksdb_store.hpp"
 #include "persistence/sweeper.hpp"
 
@@ -129,6 +130,7 @@ struct RocksdbDatabase {
   std::filesystem::path folder;                 // that directory
   std::shared_ptr<FirstFailure> first_failure;  // null when it is only read
   std::shared_ptr<LockKeeper> lock_keeper;      // below `own_env`
+  std::shared_ptr<WatchedReads> reads;          // below that
   std::unique_ptr<rocksdb::Env> own_env;        // what RocksDB uses
   std::unique_ptr<rocksdb::DB> db;
   std::vector<rocksdb::ColumnFamilyHandle*> handles;  // by Family, then redo and RocksDB's default

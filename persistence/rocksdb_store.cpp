@@ -526,6 +526,7 @@ std::optional<NewestRecord> RocksdbStore::acknowledged() const {
 std::optional<std::string> RocksdbStore::failure() const { return first_failure_->get(); }
 
 FailedReads RocksdbStore::failed_reads() const { return database_->read_failures->get(); }
+DiskReads RocksdbStore::disk_reads() const { return database_->reads->counted(); }
 
 std::size_t RocksdbStore::changes_waiting() const { return behind_ ? behind_->waiting() : 0; }
 

@@ -112,6 +112,7 @@ class RocksdbStore final : public Store {
   std::optional<NewestRecord> acknowledged() const override;
   std::optional<std::string> failure() const override;
   FailedReads failed_reads() const override;
+  DiskReads disk_reads() const override;
   std::optional<std::string> damage() const override;
   std::size_t changes_waiting() const override;  // those that are not in their families yet
   std::uint64_t approximate_bytes() const override;

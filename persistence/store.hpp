@@ -37,6 +37,13 @@ struct FailedReads {
   std::string first;  // why, and of which file
 };
 
+// Reads that have gone to the disk, numbered as they began. Whoever finds that `ended` stays below
+// what `begun` was some time ago knows that one takes that long.
+struct DiskReads {
+  std::uint64_t begun = 0;
+  std::uint64_t ended = 0;  // all up to this one have
+};
+
 // Where the newest record of a batch stands: in the feed, and in its shard.
 struct NewestRecord {
   std::uint64_t seq = 0;
@@ -136,6 +143,7 @@ class Store {
   [[nodiscard]] virtual std::optional<std::string> failure() const = 0;
   // Since it was opened. They stop nothing: what lies elsewhere can still be read. Any thread.
   [[nodiscard]] virtual FailedReads failed_reads() const { return {}; }
+  [[nodiscard]] virtual DiskReads disk_reads() const { return {}; }  // any thread
   // Reads everything whole, also what no scan reads, such as the filters by which a single key is
   // looked for. In words, what is damaged; nullopt: nothing. Any thread; waits for the disk.
   [[nodiscard]] virtual std::optional<std::string> damage() const { return std::nullopt; }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <ctime>
+#include <numeric>
 #include <utility>
 
 #include "actors/runtime/roles.hpp"
@@ -34,7 +35,11 @@ void CommonClock::look_at_all(std::int64_t steady_us) {
   for (const auto& ahead : ahead_of_steady_)
     if (ahead) known.push_back(*ahead);
   std::sort(known.begin(), known.end());
-  median_.store(known[(known.size() - 1) / 2], std::memory_order_relaxed);
+  const std::int64_t lower = known[(known.size() - 1) / 2], upper = known[known.size() / 2];
+  const bool is_lower_wrong = steady_us + lower < past_us_ && steady_us + upper >= past_us_;
+  // Or that clock would be believed when it has come as far, and the time would jump back.
+  if (is_lower_wrong) past_us_ = std::max(past_us_, steady_us + std::midpoint(lower, upper));
+  median_.store(is_lower_wrong ? upper : lower, std::memory_order_relaxed);
   is_alone_.store(known.size() == 1, std::memory_order_relaxed);
 }
 

@@ -4,7 +4,7 @@
 //
 // Nodes tell each other their own clocks; between two words steady time goes on, and what was heard
 // of a node holds when it has gone. Of two clocks the one that is behind counts: a hold rather
-// lasts too long than ends early.
+// lasts too long than ends early. But not if it shows a time that the shop has left behind.
 #pragma once
 
 #include <atomic>
@@ -28,6 +28,8 @@ class CommonClock final : public Clock {
 
   [[nodiscard]] std::int64_t now_us() const override;
 
+  // The shop has been at that time, as its journal says. Before anybody is heard.
+  void was_at(std::int64_t us) { past_us_ = us; }
   // What that node's own clock showed a moment ago. One thread at a time.
   void hear(NodeNumber node, std::int64_t now_us);
   void forget(NodeNumber node);  // it has left the cluster
@@ -37,6 +39,7 @@ class CommonClock final : public Clock {
 
   const Clock& own_;
   const Steady steady_us_;
+  std::int64_t past_us_ = 0;
   std::vector<std::optional<std::int64_t>> ahead_of_steady_;  // by number - 1, of others
   std::atomic<std::int64_t> median_;                          // likewise, of all that are known
   std::atomic<bool> is_alone_{true};

@@ -373,6 +373,7 @@ class JournalActor {
     gauges.commit_began_ms.store(waits_since_ms(), std::memory_order_relaxed);
     gauges.shards_led.store(static_cast<std::int64_t>(replicator().led()));
     gauges.shards_led_for_others.store(replicator().led_for_others(), std::memory_order_relaxed);
+    gauges.is_disk_in_the_way.store(replicator().is_disk_in_the_way(), std::memory_order_relaxed);
     gauges.missed_node.store(replicator().missed(), std::memory_order_relaxed);
     gauges.elections.store(replicator().elections(), std::memory_order_relaxed);
     gauges.shards_deposed.fetch_add(news.deposed.size());

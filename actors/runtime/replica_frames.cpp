@@ -119,6 +119,9 @@ void read(ByteReader& in, AppliedWord& frame) {
 void write(ByteWriter& out, const HeardWord& frame) { out.u16(frame.nodes); }
 void read(ByteReader& in, HeardWord& frame) { frame.nodes = in.u16(); }
 
+void write(ByteWriter&, SlowWord) {}
+void read(ByteReader&, SlowWord&) {}
+
 template <std::size_t What = 0>
 std::optional<ReplicaFrame> read_as(std::size_t what, ByteReader& in) {
   if constexpr (What < std::variant_size_v<ReplicaFrame>) {

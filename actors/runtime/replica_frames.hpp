@@ -21,6 +21,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/runtime/disk_watch.hpp"
 #include "actors/runtime/homes.hpp"
 #include "actors/runtime/witnesses.hpp"
 #include "persistence/journal.hpp"
@@ -70,7 +71,7 @@ struct AppliedWord {
   std::vector<LogIndex> ends;  // by shard
 };
 using ReplicaFrame = std::variant<CoreMessages, CopyOffer, CopyAsk, CopyPiece, CopyFailed, RoundAsk,
-                                  RoundAnswer, Hello, HomeWord, AppliedWord, HeardWord>;
+                                  RoundAnswer, Hello, HomeWord, AppliedWord, HeardWord, SlowWord>;
 
 [[nodiscard]] std::string encode_frame(const ReplicaFrame& frame);
 [[nodiscard]] std::optional<ReplicaFrame> parse_frame(std::string_view bytes);

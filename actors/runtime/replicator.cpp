@@ -35,6 +35,7 @@ Replicator::Replicator(Journal& journal, std::shared_ptr<consensus::ConsensusCor
       operations_(std::make_unique<consensus::Operations>()),
       groups_(journal.shard_count()),
       next_(std::make_unique<Record>()),
+      disk_(options.disk),
       kept_(journal.shard_count(), options.log_bytes_max),
       applied_at_(nodes_max + std::size_t{1}, {std::vector<LogIndex>(journal.shard_count())}),
       rounds_(journal.shard_count(),
@@ -202,13 +203,12 @@ Replicator::News Replicator::tick(bool is_cut_off) {
   const RedoNumber held_by = std::exchange(holding_up_, journal_.holding_up());
   held_up_for_ = holding_up_ != 0 && holding_up_ == held_by ? held_up_for_ + 1 : 0;
   if (is_in_cluster()) tick_members();
-  if (is_sync_late())
-    for (const ShardNumber shard : under_way_->synced)
-      if (groups_[shard].is_leader) operations_->sync_is_late(shard);
+  look_at_disk();
   if (is_in_cluster()) look_at_homes();
   const bool is_due = ticks_ % options_.home_interval == 0;
-  if (is_in_cluster() && (is_leaving_ || is_sync_late() || is_due)) give_leads_home();
+  if (is_in_cluster() && (is_leaving_ || disk_.is_late() || is_due)) give_leads_home();
   News news = turn();
+  if (is_in_cluster() && disk_.has_word()) tell_all(SlowWord{}, news);
   if (is_in_cluster() && ticks_ % options_.applied_interval == 0) tell_applied(news);
   return news;
 }
@@ -492,7 +492,7 @@ std::shared_ptr<const std::string> Replicator::take_record() {
   was_part_ = false;
   if (!is_due) return nullptr;
   under_way_ = std::exchange(next_, std::make_unique<Record>());
-  sync_began_ = ticks_;
+  disk_.begin_sync();
   std::vector<std::string_view> entries;
   entries.reserve(under_way_->entries.size());
   for (const EntryBytes& bytes : under_way_->entries) entries.emplace_back(*bytes);
@@ -509,7 +509,7 @@ bool Replicator::take_waiting_again() {
   under_way_ = std::make_unique<Record>();
   under_way_->bytes = std::make_shared<std::string>(journal_.waiting_again());
   under_way_->is_again = true;
-  sync_began_ = ticks_;
+  disk_.begin_sync();
   return true;
 }
 
@@ -521,7 +521,7 @@ bool Replicator::take_part() {
   under_way_ = std::make_unique<Record>();
   under_way_->bytes = std::make_shared<std::string>(std::move(part->record));
   under_way_->part = std::move(part);
-  sync_began_ = ticks_;
+  disk_.begin_sync();
   was_part_ = true;
   return true;
 }
@@ -535,6 +535,7 @@ Replicator::News Replicator::synced(const tl::expected<RedoNumber, StorageError>
 void Replicator::finish(const tl::expected<RedoNumber, StorageError>& outcome, News& news) {
   INVARIANT(is_syncing());
   const auto record = std::exchange(under_way_, nullptr);
+  disk_.end_sync();
   if (!outcome) {
     journal_.lose();
     return lose_all(news);

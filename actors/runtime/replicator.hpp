@@ -39,6 +39,7 @@
 #include <vector>
 
 #include "actors/runtime/copies.hpp"
+#include "actors/runtime/disk_watch.hpp"
 #include "actors/runtime/homes.hpp"
 #include "actors/runtime/kept_log.hpp"
 #include "actors/runtime/lead_offers.hpp"
@@ -68,12 +69,10 @@ struct ReplicaOptions {
   std::size_t log_bytes_max = 64 << 20;    // kept for others who may lack it, beside what waits
   std::size_t append_bytes_max = 4 << 20;  // of one message's entries, but for the first
   // In ticks (Replicator::tick).
-  std::uint64_t sync_patience = 35;       // who leads, and syncs for longer, lets others lead
-  std::uint64_t sync_ticks_max = 600;     // then this node must end: what others send it piles up
+  DiskPatience disk = {};
   std::uint64_t home_interval = 20;       // how often leads are given back to their homes
   std::uint64_t applied_interval = 4;     // how often the others hear how far logs are applied
   std::uint64_t greeting_patience = 100;  // at a start, for nodes that do not answer
-  std::uint64_t fit_after = 1'200;        // since its last late sync a node may lead all
   std::uint64_t log_again_after = 40;     // an entry that still waits is written once more
   std::uint8_t spread_leads_at = 0;       // Homes
   CopyOptions copies;
@@ -209,6 +208,7 @@ class Replicator {
   // Of these: how many another node should lead, when that was looked at last.
   [[nodiscard]] std::size_t led_for_others() const { return led_for_others_; }
   [[nodiscard]] NodeNumber missed() const { return homes_.missed(); }
+  [[nodiscard]] bool is_disk_in_the_way() const { return disk_.is_in_the_way(); }
   // Leads that it has won, and that nobody had handed to it.
   [[nodiscard]] std::uint64_t elections() const { return elections_; }
   // How far that node's store is known to be synced.
@@ -232,10 +232,7 @@ class Replicator {
   // Every lead has to leave this node; also of shards that have nothing in the sync that hangs, as
   // they would wait for it with whatever is asked of them next.
   [[nodiscard]] bool must_lead_nothing() const {
-    return is_leaving_ || is_sync_late() || !replicas_[options_.self - 1u].has_leads();
-  }
-  [[nodiscard]] bool is_sync_late() const {
-    return is_syncing() && ticks_ - sync_began_ > options_.sync_patience;
+    return is_leaving_ || disk_.is_sync_late() || !replicas_[options_.self - 1u].has_leads();
   }
   void open(ShardNumber shard);
   void open_when_heard();
@@ -285,6 +282,7 @@ class Replicator {
   void tell_applied(News& news);
   void trim_logs();
   void ask_about_homes();
+  void look_at_disk();
   void look_at_homes();
   void give_leads_home();
   void hand_over();
@@ -319,10 +317,10 @@ class Replicator {
 
   std::unique_ptr<Record> next_;       // to be made durable when no sync is under way
   std::unique_ptr<Record> under_way_;  // null: none is
-  std::uint64_t sync_began_ = 0;       // tick
-  bool was_part_ = false;              // the last that was taken, of a copy
-  RedoNumber holding_up_ = 0;          // Journal::holding_up(), at the last tick
-  std::uint64_t held_up_for_ = 0;      // ticks
+  DiskWatch disk_;
+  bool was_part_ = false;          // the last that was taken, of a copy
+  RedoNumber holding_up_ = 0;      // Journal::holding_up(), at the last tick
+  std::uint64_t held_up_for_ = 0;  // ticks
   KeptLog kept_;
   std::vector<AppliedWord> applied_at_;  // by node, this one too: the last that it has told
   Rounds rounds_;
@@ -333,7 +331,6 @@ class Replicator {
   Homes homes_;
   LeadOffers offers_;
   std::optional<HomeWord> word_;  // to be told
-  std::uint64_t late_at_ = 0;     // the last tick in which a sync was late; 0: none was
   bool was_fit_ = true;           // at the last look at homes
   bool is_damaged_ = false;       // likewise: a read of its store has failed
   ReplicaId own_ = 0;

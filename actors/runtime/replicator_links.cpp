@@ -169,6 +169,8 @@ void Replicator::hear(NodeNumber from, std::string_view bytes) {
           hear_messages(from, what);
         } else if constexpr (std::is_same_v<What, HomeWord> || std::is_same_v<What, HeardWord>) {
           homes_.hear(from, what);
+        } else if constexpr (std::is_same_v<What, SlowWord>) {
+          disk_.hear(from, what);
         } else if constexpr (std::is_same_v<What, AppliedWord>) {
           if (what.ends.size() == groups_.size()) applied_at_[from] = what;
         } else if constexpr (std::is_same_v<What, RoundAsk> || std::is_same_v<What, RoundAnswer>) {
@@ -297,8 +299,9 @@ void Replicator::look_after(News& news) {
   keep_past();
   news.objection = witnesses_.objection();
   if (!news.objection.empty() && stores_.condemn) stores_.condemn(news.objection);
-  if (news.objection.empty() && is_syncing() && ticks_ - sync_began_ > options_.sync_ticks_max)
-    news.objection = "the disk hangs: a sync does not end, so this node takes no part any more";
+  if (const auto what = disk_.what_hangs(); what && news.objection.empty())
+    news.objection = "the disk hangs: " + std::string{*what} +
+                     " does not end, so this node takes no part any more";
   for (auto& letter : rounds_.take_letters())
     if (replica_at(letter.to) != 0) news.letters.push_back({letter.to, encode_frame(letter.frame)});
   for (auto& letter : copies_.take_letters())
@@ -356,11 +359,21 @@ void Replicator::ask_about_homes() {
   if (stores_.version) homes_.speak(stores_.version());
 }
 
+void Replicator::look_at_disk() {
+  std::vector<NodeNumber> others;
+  for (NodeNumber node = 1; node <= nodes_max; ++node)
+    if (node != options_.self && replica_at(node) != 0 && replicas_[node - 1u].has_leads() &&
+        homes_.can_lead(node))
+      others.push_back(node);
+  disk_.tick(journal_.store().disk_reads(), others);
+  if (!disk_.is_sync_late()) return;
+  for (const ShardNumber shard : under_way_->synced)
+    if (groups_[shard].is_leader) operations_->sync_is_late(shard);
+}
+
 void Replicator::look_at_homes() {
-  if (is_sync_late()) late_at_ = ticks_;
-  const bool was_late = late_at_ != 0 && ticks_ - late_at_ < options_.fit_after;
   is_damaged_ = journal_.store().failed_reads().count > 0;
-  const bool is_fit = !must_lead_nothing() && !was_late && !is_damaged_;
+  const bool is_fit = !must_lead_nothing() && disk_.is_fit() && !is_damaged_;
   if (ticks_ % options_.home_interval != 0 && is_fit == was_fit_) return;
   was_fit_ = is_fit;
   if (ticks_ % options_.home_interval == 0)
@@ -386,7 +399,7 @@ void Replicator::hand_over() {
   const auto lacking = std::exchange(lacking_, {});
   const auto leads = std::exchange(leads_to_go_, {});
   if (!std::exchange(are_leads_due_, false)) return;
-  const bool can_wait = !must_lead_nothing();
+  const bool can_wait = !must_lead_nothing() && !disk_.is_late();
   // The clients of a node that is missed wait for all of them.
   const std::size_t moves_at_once =
       missed() != 0 ? groups_.size() : std::max(moves_min, groups_.size() / looks_for_all);
@@ -413,7 +426,7 @@ void Replicator::on(const consensus::Progress& progress) {
   const bool must_go = is_removed || must_lead_nothing();
   const NodeNumber home = homes_.of(progress.group);
   // Its home may be waiting for a copy of what can't be read here.
-  const bool may_be_any = is_damaged_ && home != options_.self;
+  const bool may_be_any = (is_damaged_ || disk_.is_late()) && home != options_.self;
   const Peer* best = nullptr;
   std::tuple<bool, bool, consensus::Index> best_rank;
   for (const auto& peer : progress.peers) {

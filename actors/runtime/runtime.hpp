@@ -92,6 +92,7 @@ struct Gauges {
   // Among other nodes.
   std::atomic<std::int64_t> shards_led{0};
   std::atomic<std::uint64_t> shards_led_for_others{0};  // of those: at home on another node
+  std::atomic<bool> is_disk_in_the_way{false};          // DiskWatch
   std::atomic<NodeNumber> missed_node{0};   // that others reach, and this one does not; 0: none
   std::atomic<std::uint64_t> elections{0};  // leads that were won, and not handed over
   std::atomic<std::uint64_t> shards_deposed{0};  // leads that were lost, or given to others

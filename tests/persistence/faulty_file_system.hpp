@@ -18,6 +18,7 @@ enum class DiskFault {
   append_fails,  // nothing of it is written
   append_tears,  // half of it is written
   disk_full,
+  read_hangs,  // until the fault is another one
   // What concerns names. A process that has no descriptor left sees the first two.
   create_fails,  // no new file
   open_fails,    // no file for reading, and no directory
@@ -84,6 +85,22 @@ class FaultyFile final : public rocksdb::FSWritableFileOwnerWrapper {
   std::shared_ptr<DiskState> state_;
 };
 
+class FaultyTable final : public rocksdb::FSRandomAccessFileOwnerWrapper {
+ public:
+  FaultyTable(std::unique_ptr<rocksdb::FSRandomAccessFile>&& file, std::shared_ptr<DiskState> state)
+      : FSRandomAccessFileOwnerWrapper(std::move(file)), state_(std::move(state)) {}
+
+  rocksdb::IOStatus Read(std::uint64_t offset, std::size_t size, const rocksdb::IOOptions& options,
+                         rocksdb::Slice* result, char* scratch,
+                         rocksdb::IODebugContext* debug) const override {
+    while (state_->fault == DiskFault::read_hangs) std::this_thread::yield();
+    return target()->Read(offset, size, options, result, scratch, debug);
+  }
+
+ private:
+  std::shared_ptr<DiskState> state_;
+};
+
 class FaultyFileSystem final : public rocksdb::FileSystemWrapper {
  public:
   explicit FaultyFileSystem(std::shared_ptr<DiskState> state)
@@ -103,7 +120,9 @@ class FaultyFileSystem final : public rocksdb::FileSystemWrapper {
                                         std::unique_ptr<rocksdb::FSRandomAccessFile>* file,
                                         rocksdb::IODebugContext* debug) override {
     if (state_->fails(DiskFault::open_fails, name)) return no_descriptor(name);
-    return FileSystemWrapper::NewRandomAccessFile(name, options, file, debug);
+    const auto opened = FileSystemWrapper::NewRandomAccessFile(name, options, file, debug);
+    if (opened.ok()) *file = std::make_unique<FaultyTable>(std::move(*file), state_);
+    return opened;
   }
   rocksdb::IOStatus NewSequentialFile(const std::string& name, const rocksdb::FileOptions& options,
                                       std::unique_ptr<rocksdb::FSSequentialFile>* file,

@@ -1,5 +1,6 @@
 // A disk that fails below RocksDB: a failed write is "outcome unknown", never "refused"; nothing is
 // written after it; reads go on; the restart decides.
+#include <thread>
 #include <vector>
 
 #include "persistence/verify.hpp"
@@ -61,6 +62,38 @@ struct FailingDisk {
   std::unique_ptr<RocksdbStore> store;
   std::unique_ptr<Journal> journal;
 };
+
+// Who went on from there was told that his cursor is of another history.
+TEST_CASE("the feed gives no record behind its own end, also while that is about to move") {
+  MemoryPlace place;
+  testing::CountingStore store{place.store()};
+  const auto journal = open_journal(store, test_options());
+  std::vector<std::size_t> given;
+  store.on_applied = [&] { given.push_back(journal->read_feed(0, 10).value().size()); };
+  for (const char* stream : {"a", "b"}) {
+    const Append append = to_stream(0, stream, 0, records({"x"}));
+    REQUIRE(journal->write({&append, 1}).front().has_value());
+  }
+  CHECK(given == std::vector<std::size_t>{0, 1});
+}
+
+TEST_CASE("a read that waits for the disk is known for as long as it does") {
+  FailingDisk disk;
+  REQUIRE(disk.append(0));
+  for (StreamVersion version = 1; version < 20; ++version)  // so it is not in the last block
+    REQUIRE(disk.append(version, std::string(10'000, 'x')));
+  disk.restart();
+  disk.state->fault = DiskFault::read_hangs;
+  std::thread reader{[&] { CHECK(disk.journal->read_stream(1, "s", 0, 20).has_value()); }};
+  const auto waiting = [&] {
+    const DiskReads reads = disk.store->disk_reads();
+    return reads.begun - reads.ended;
+  };
+  CHECK(testing::eventually([&] { return waiting() > 0; }));
+  disk.state->fault = DiskFault::none;
+  reader.join();
+  CHECK(testing::eventually([&] { return waiting() == 0; }));
+}
 
 // It was taken for a write that had failed: its buyer heard that nobody knows, and the node ended.
 TEST_CASE("a read that fails before an append refuses that one, and no other") {

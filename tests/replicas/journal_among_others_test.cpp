@@ -105,7 +105,7 @@ TEST_CASE("given a sync without proposals hangs, then what waits behind it is la
   });
   pass(2);
   CHECK(bench.gauges.commit_began_ms != 0);
-  pass(ReplicaOptions{}.sync_ticks_max);
+  pass(DiskPatience{}.hangs);
   REQUIRE(answer.has_value());
   CHECK(answer->outcome.error() == StorageError::unavailable);
   bench.turns.end_all();

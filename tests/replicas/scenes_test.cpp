@@ -48,6 +48,8 @@ class Scene {
 
     bool is_away = false;
     bool has_hung_disk = false;
+    int sync_ticks = 0, synced_for = 0;  // how long each sync takes; and that of `record` has
+    std::string objection;
   };
 
   explicit Scene(std::size_t log_bytes_max = 1 << 20, bool is_restored = false,
@@ -88,7 +90,11 @@ class Scene {
 
   void pass(int ticks) {
     for (; ticks > 0; --ticks) {
-      for (Node& node : nodes_) take(node, node.replicator->tick());
+      for (Node& node : nodes_) {
+        take(node, node.replicator->tick());
+        if (node.record && !node.has_hung_disk && ++node.synced_for >= node.sync_ticks)
+          end_sync(node);
+      }
       deliver();
     }
   }
@@ -158,6 +164,7 @@ class Scene {
   void take(Node& node, Replicator::News news) {
     for (auto& letter : news.letters)
       letters_.push_back({node.number, letter.to, std::move(letter.frame)});
+    if (!news.objection.empty()) node.objection = news.objection;
     for (const ShardNumber shard : news.deposed) node.leads.erase(shard);
     for (const LogPlace& led : news.led) node.leads[led.shard] = led.term;
     for (const auto& [by, ask] : news.wanted) {
@@ -182,7 +189,8 @@ class Scene {
     }
     if (auto record = node.replicator->take_record()) {
       node.record = std::move(record);
-      if (!node.has_hung_disk) end_sync(node);
+      node.synced_for = 0;
+      if (!node.has_hung_disk && node.sync_ticks == 0) end_sync(node);
     }
   }
 
@@ -447,7 +455,7 @@ TEST_CASE("given a disk that hangs, then others lead all that its node has led")
   REQUIRE(node.leads.size() == 2);
   node.has_hung_disk = true;
   scene.write(0, 1);
-  scene.pass(static_cast<int>(ReplicaOptions{}.sync_patience) + 40);
+  scene.pass(static_cast<int>(DiskPatience{}.late) + 40);
   CHECK(node.leads.empty());
   for (ShardNumber shard = 0; shard < shard_count; ++shard) {
     CAPTURE(shard);
@@ -461,7 +469,7 @@ TEST_CASE("given a disk that hangs, then others lead all that its node has led")
     CHECK(node.journal->shard_end(shard) == scene.at(2).journal->shard_end(shard));
   }
   CHECK(node.leads.empty());  // nobody knows yet that its disk is well
-  scene.pass(static_cast<int>(ReplicaOptions{}.fit_after));
+  scene.pass(static_cast<int>(DiskPatience{}.fit_after));
   CHECK(node.leads.size() == 2);  // they are at home here
 }
 
@@ -491,7 +499,7 @@ TEST_CASE("given that no node is fit, then leads stay where they are") {
   Scene scene;
   scene.at(1).has_hung_disk = true;
   scene.write(0, 1);
-  scene.pass(static_cast<int>(ReplicaOptions{}.sync_patience) + 40);
+  scene.pass(static_cast<int>(DiskPatience{}.late) + 40);
   scene.repair_disk(scene.at(1));
   scene.loses = [](NodeNumber from, NodeNumber to, std::string_view) { return from + to == 5; };
   scene.at(2).replicator->lose(3);
@@ -573,6 +581,88 @@ TEST_CASE("given syncs of a half to one and a half seconds on all nodes, then no
   scene.pass(5);
   CHECK(leads() == before);
   CHECK(scene.at(3).journal->shard_end(0) == 7);
+}
+
+// Each election was overtaken by the next, and nothing was sold until the disk was quick again.
+TEST_CASE("given a voter whose syncs outlast an election, then leaders are found all the same") {
+  for (const int sync_ticks : {8, 16, 30}) {
+    for (const bool are_both_slow : {false, true}) {
+      CAPTURE(sync_ticks);
+      CAPTURE(are_both_slow);
+      Scene scene;
+      scene.at(2).sync_ticks = are_both_slow ? sync_ticks : 0;
+      scene.at(3).sync_ticks = sync_ticks;
+      scene.at(1).is_away = true;
+      scene.pass(20 + 8 * sync_ticks);
+      for (ShardNumber shard = 0; shard < shard_count; ++shard) CHECK(scene.leader_of(shard) != 0);
+    }
+  }
+}
+
+// An order with a key takes several syncs: at 1.6 s each all failed, and at 2 s none did.
+TEST_CASE("given one disk that is slow again and again, then those lead whose disks are not") {
+  Scene scene;
+  Scene::Node& node = scene.at(1);
+  node.sync_ticks = 20;
+  const auto leads_behind_a_write = [&] {
+    scene.write(0, 1);
+    scene.pass(node.sync_ticks + 1);
+    return node.leads.size();
+  };
+  CHECK(leads_behind_a_write() == 2);
+  CHECK(leads_behind_a_write() == 2);
+  (void)leads_behind_a_write();
+  scene.pass(100);
+  CHECK(node.leads.empty());
+  CHECK_FALSE(node.replicator->is_disk_in_the_way());  // it keeps up with what is written
+}
+
+// Nothing that was not in its memory could be bought, through any node, for as long as it ran.
+TEST_CASE("given a read that does not end, then others lead, and its node ends") {
+  Scene scene;
+  Scene::Node& node = scene.at(1);
+  for (std::uint64_t read = 1; read <= 10; ++read) {  // some always waits, but none for long
+    node.store.reads = {read, read - 1};
+    scene.pass(10);
+  }
+  CHECK(node.leads.size() == 2);
+  CHECK_FALSE(node.replicator->is_disk_in_the_way());
+  scene.pass(static_cast<int>(DiskPatience{}.late) + 20);
+  CHECK(node.leads.empty());
+  CHECK(node.replicator->is_disk_in_the_way());
+  CHECK(node.objection.empty());
+  SUBCASE("ever") {
+    scene.pass(static_cast<int>(DiskPatience{}.hangs));
+    CHECK(node.objection.starts_with("the disk hangs: a read does not end"));
+  }
+  SUBCASE("unless it does") {
+    node.store.reads.ended = node.store.reads.begun;
+    scene.pass(100);
+    CHECK_FALSE(node.replicator->is_disk_in_the_way());
+  }
+}
+
+TEST_CASE("given reads that take five seconds each, and end by turns, then others lead") {
+  Scene scene;
+  for (std::uint64_t read = 1; read <= 8; ++read) {
+    scene.at(1).store.reads = {read + 4, read};
+    scene.pass(25);
+  }
+  CHECK(scene.at(1).leads.empty());
+}
+
+// Each move takes from memory what could still be sold.
+TEST_CASE("given reads that hang on all nodes, then leads do not go round") {
+  Scene scene;
+  const auto leads = [&] {
+    return std::array{scene.at(1).leads, scene.at(2).leads, scene.at(3).leads};
+  };
+  for (NodeNumber node = 1; node <= 3; ++node) scene.at(node).store.reads = {1, 0};
+  scene.pass(2 * static_cast<int>(DiskPatience{}.late));
+  const auto before = leads();
+  scene.pass(100);
+  CHECK(leads() == before);
+  CHECK_FALSE(scene.at(1).replicator->is_disk_in_the_way());
 }
 
 // A copy from the last ten seconds before all were stopped was believed.

@@ -549,7 +549,7 @@ TEST_CASE("given a sync that does not end among others, then the node says that 
   AmongOthersSpec spec;
   const ReplicaOptions& options = spec.options;
   REQUIRE(spec.replicator->take_record() != nullptr);
-  for (std::uint64_t ticks = 0; ticks < options.sync_ticks_max; ++ticks)
+  for (std::uint64_t ticks = 0; ticks < options.disk.hangs; ++ticks)
     REQUIRE(spec.replicator->tick().objection.empty());
   CHECK(spec.replicator->tick().objection.starts_with("the disk hangs"));
 }

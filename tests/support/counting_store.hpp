@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -19,6 +20,8 @@ class CountingStore final : public Store {
   explicit CountingStore(Store& below) : below_(below) {}
   mutable std::size_t visits = 0;
   bool fails_to_get = false;
+  DiskReads reads;
+  std::function<void()> on_applied;  // when readers see it, and its writer has not gone on
 
   tl::expected<void, StorageError> write(const WriteBatch& batch) override {
     return below_.write(batch);
@@ -29,6 +32,7 @@ class CountingStore final : public Store {
   }
   void apply(std::string entries, RedoNumber done) override {
     below_.apply(std::move(entries), done);
+    if (on_applied) on_applied();
   }
   std::vector<WaitingRecord> take_waiting() override { return below_.take_waiting(); }
   tl::expected<std::optional<std::string>, StorageError> get(Family family, std::string_view key,
@@ -47,6 +51,7 @@ class CountingStore final : public Store {
   std::optional<NewestRecord> acknowledged() const override { return below_.acknowledged(); }
   std::optional<std::string> failure() const override { return below_.failure(); }
   FailedReads failed_reads() const override { return failed_; }
+  DiskReads disk_reads() const override { return reads; }
   std::uint64_t approximate_bytes() const override { return below_.approximate_bytes(); }
 
  private:
