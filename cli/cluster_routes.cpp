@@ -171,10 +171,11 @@ asio::awaitable<Response> get_request(const http::Context& context, const Cluste
 }
 
 // GET /api/admin/cluster/records  ->  200 | 401: how many this node has, by shard
-asio::awaitable<Response> count_records(const Runtime& runtime) {
+asio::awaitable<Response> count_records(const ClusterPart& part, const Runtime& runtime) {
   std::string text;
   JsonWriter json{text};
-  json.begin_object().field("node", runtime.cluster.self).key("records").begin_array();
+  json.begin_object().field("node", runtime.cluster.self).field("history", part.history());
+  json.key("records").begin_array();
   for (ShardNumber shard = 0; shard < runtime.journal.shard_count(); ++shard)
     json.value(runtime.journal.shard_end(shard));
   json.end_array().end_object();
@@ -241,7 +242,7 @@ void add_cluster_routes(http::Router& router, const std::shared_ptr<http::Contex
               });
   };
   on("GET", "", [&part, &runtime](const Request&) { return get_cluster(part, runtime); });
-  on("GET", "/records", [&runtime](const Request&) { return count_records(runtime); });
+  on("GET", "/records", [&part, &runtime](const Request&) { return count_records(part, runtime); });
   on("GET", "/records/:shard/:from/:until",
      [door = std::make_shared<Door>(runtime, 0)](const Request& request) {
        return hash_records(*door, request);

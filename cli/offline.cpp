@@ -212,6 +212,10 @@ int backup(const std::filesystem::path& data, const std::filesystem::path& backu
   if (!done) return fail(done.error());
   std::string text = "backed up " + data.string() + " to " + backups.string() + ": " +
                      text_of(done->backup) + "\n";
+  if (why_not_alone(data))
+    text +=
+        "this is one node of a cluster: what the others acknowledged after it had stopped, or "
+        "while it lagged, is missing. `usher backup --node` of a running one has all\n";
   for (const auto& table : done->renewed)
     text += table + " of the earlier backups was damaged, and is copied anew: look at that disk\n";
   if (std::error_code ignored; std::filesystem::exists(data / "jwt_key", ignored))

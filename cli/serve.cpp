@@ -213,6 +213,9 @@ void log_stop(int status, const Shop& shop, const NodePlace& place, const Rocksd
     return log::info("stopping", {{"time_ms", config.server.shutdown_time_ms}});
   if (place.cluster && place.cluster->is_forced())
     return log::warn("stopping, so that a restart goes on without the others");
+  if (place.cluster && place.cluster->needs_restart() && !store.failure())
+    return log::error(
+        "stopping, as this node can't go on in its cluster: the lines before say why");
   if (shop.journal_has_failed())
     return log::error(
         "the journal failed: stopping, so that a restart finds out what is on the disk",

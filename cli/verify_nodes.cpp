@@ -22,6 +22,7 @@ struct Holder {
   std::string address;
   std::uint64_t node = 0;
   std::vector<std::uint64_t> records;  // how many it has, by shard
+  std::uint64_t history = 0;           // of its cluster; 0: it does not say
 };
 
 // Records of a shard that were hashed as one: up to where they were asked for, or fewer.
@@ -63,7 +64,8 @@ auto read_records(const std::string& node, const std::string& path, Read read) {
 
 std::optional<Holder> holder_at(const std::string& node) {
   return read_records(node, "", [&](const Json& answer) {
-    return Holder{node, answer.at("node"), answer.at("records")};
+    return Holder{node, answer.at("node"), answer.at("records"),
+                  answer.value("history", std::uint64_t{0})};
   });
 }
 
@@ -187,6 +189,10 @@ int verify_nodes(const std::vector<std::string>& nodes, bool json) {
     if (!holder) return 1;
     if (!named.insert(holder->node).second)
       return fail(node + " is " + name_of(holder->node) + ", which was named before");
+    for (const Holder& other : holders)
+      if (other.history != 0 && holder->history != 0 && other.history != holder->history)
+        return fail(other.address + " and " + node +
+                    " belong to two clusters: one was forced, or founded anew, without the other");
     holders.push_back(*std::move(holder));
   }
   if (holders.empty()) return 1;

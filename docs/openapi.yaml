@@ -946,7 +946,7 @@ paths:
             schema: {type: object, required: [event], properties: {event: {$ref: '#/components/schemas/EventId'}}, unevaluatedProperties: false}
       responses:
         '204':
-          description: To whoever asks next, or to the webhook. It stays a dead letter until it is acknowledged.
+          description: To whoever asks next, or to the webhook. It stays a dead letter until a moment after it is acknowledged.
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/WrongScope'}
@@ -1155,6 +1155,7 @@ paths:
                 required: [node, records]
                 properties:
                   node: {type: integer, description: Who answers.}
+                  history: {type: integer, description: 'The same on all nodes of a cluster, and on none of another; 0 until it is founded.'}
                   records: {type: array, items: {type: integer}}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -2043,7 +2044,7 @@ components:
             name: {$ref: '#/components/schemas/Name'}
             service: {type: string, description: "Whose it is; empty for the operator's."}
             createdAt: {type: string, format: date-time}
-            unsettled: {type: integer, description: 'Events that are delivered and not acknowledged, or wait for that.'}
+            unsettled: {type: integer, description: 'Tickets and orders with an event that is delivered and not acknowledged, or waits for that.'}
             behind: {type: integer, description: 'Records of the log that it has not looked at, wanted or not.'}
             oldestAt: {type: [string, 'null'], format: date-time, description: When the oldest unsettled event happened.}
             letters: {type: integer}

@@ -5,6 +5,7 @@
 #include <random>
 #include <set>
 #include <thread>
+#include <utility>
 
 #include "actors/links/addresses.hpp"
 #include "actors/links/knock.hpp"
@@ -29,7 +30,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::chrono::milliseconds knock_pause{500};
+constexpr std::chrono::milliseconds knock_pause{500};  // at each node
 
 // Who dials again within so long finds a node that has just come back.
 constexpr DurationMs pause_ms_on_one_machine = 1'000;
@@ -190,9 +191,14 @@ tl::expected<Membership, std::string> join(const ClusterOptions& cluster, const 
   asked.greeting.agreements = agreements;
   asked.greeting.standing = membership.standing;
   asked.greeting.address = own_address(cluster);
+  std::vector<std::string> nodes = cluster.join;
+  asked.hear_of = [&](const std::string& address) {
+    if (address != asked.greeting.address && std::ranges::find(nodes, address) == nodes.end())
+      nodes.push_back(address);
+  };
   std::set<std::string> said;
   for (std::size_t turn = 0;; ++turn) {
-    asked.at = cluster.join[turn % cluster.join.size()];
+    asked.at = nodes[turn % nodes.size()];
     const auto answer = knock(asked);
     if (answer) {
       membership.node = answer->wanted;
@@ -203,8 +209,9 @@ tl::expected<Membership, std::string> join(const ClusterOptions& cluster, const 
       return membership;
     }
     if (said.insert(answer.error()).second) log::warn(answer.error());
-    if (cluster.is_over && cluster.is_over(knock_pause)) return tl::unexpected(std::string{});
-    if (!cluster.is_over) std::this_thread::sleep_for(knock_pause);
+    const auto pause = knock_pause / static_cast<int>(nodes.size());
+    if (cluster.is_over && cluster.is_over(pause)) return tl::unexpected(std::string{});
+    if (!cluster.is_over) std::this_thread::sleep_for(pause);
   }
 }
 
@@ -363,6 +370,13 @@ tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
     return false;
   };
   options.speak = [](std::uint16_t version) { cluster_version = version; };
+  options.condemn = [&part = *part](const std::string& why) {
+    log::error("this node ends, as another process takes part in its name", {{"why", why}});
+    const std::lock_guard lock{part.mutex_};
+    part.objection_ = why;
+    part.has_failed_.store(true);
+  };
+  if (cluster.clock) cluster.clock->was_at(journal.newest_stamp());
   options.clock_us = [] { return WallClock{}.now_us(); };
   options.hear_clock = [clock = cluster.clock](NodeNumber node, std::int64_t now_us) {
     if (clock) clock->hear(node, now_us);
@@ -509,6 +523,11 @@ std::optional<std::string> ClusterPart::not_ready_because(const Runtime& runtime
   if (const NodeNumber missed = runtime.gauges.missed_node; missed != 0 && missing > 0)
     return "This node can't reach " + name_of(missed) + ", as others can, and has no leader for " +
            std::to_string(missing) + " shards";
+  if (runtime.gauges.is_disk_in_the_way) return "The disk of this node is slow, or hangs";
+  if (std::cmp_equal(missing, runtime.leaders.size()))
+    if (const NodeNumber needed = missing_second(links_->standing(), links_->are_connected()))
+      return "No shard has a leader, as " + name_of(needed) +
+             " had its votes when it went: start it again, or `usher cluster force`";
   // Else, from then on, a shard without a leader is without one for all nodes: to take this one
   // from a balancer would help nobody.
   if (joined_->whole.load() == now) return std::nullopt;

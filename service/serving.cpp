@@ -42,7 +42,7 @@ class Watchdog {
 
 std::string why_failed(const Store& store) {
   const FailedReads reads = store.failed_reads();
-  return store.failure().value_or(reads.count > 0 ? reads.first : "not by the disk");
+  return store.failure().value_or(reads.count > 0 ? reads.first : "the lines before say");
 }
 
 int wait_until_over(Signals& signals, const RocksdbStore& store, Gauges& gauges,

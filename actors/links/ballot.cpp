@@ -43,6 +43,12 @@ Ballot::Next Ballot::next(const Founding& founding, const NodesSeen& seen, std::
   if (is_latest ? word_ || !may_speak : now_ms < again_ms_) return {};
 
   auto changed = change_nodes(own, change_, seen);
+  // Outvoted, its word may have been taken over all the same.
+  if (!changed && has_spoken_)
+    return no(Failure::unknown,
+              "another change came in between, so this one may hold or not: `usher cluster status` "
+              "shows it. Now " +
+                  changed.error());
   if (!changed) return no(Failure::unavailable, std::move(changed.error()));
   if (!is_latest) return begin(own, seen.self, now_ms);
   about_ = changed->node;

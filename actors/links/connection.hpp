@@ -73,6 +73,8 @@ struct Peer {
   bool is_node = false;          // that a session is wanted with
   std::set<std::string> said;    // since the last session
   Settings other_settings;       // as was said
+  // When it first and last refused this process as the second one of its node; 0: it does not.
+  std::int64_t twin_since_ms = 0, twin_last_ms = 0;
   // The empty store with which it was refused, and when.
   StoreId newcomer = 0;
   std::int64_t newcomer_ms = 0;

@@ -98,6 +98,14 @@ std::string another_store(NodeNumber node) {
          std::to_string(node) + "`";
 }
 
+std::string two_clusters(NodeNumber one, NodeNumber other) {
+  return name_of(one) + " and " + name_of(other) +
+         " belong to two clusters of one name: one was forced, or founded anew, without the other. "
+         "Both may sell the same tickets. Stop the nodes of that which is not to go on: they can "
+         "come "
+         "back with empty data directories";
+}
+
 std::string copied(NodeNumber one, NodeNumber other) {
   return name_of(one) + " and " + name_of(other) +
          " have the same store: a data directory was copied. Restore a backup on each node instead";
@@ -200,6 +208,8 @@ Founding::Founding(NodeNumber self, NodeNumber nodes, Standing own)
 }
 
 std::optional<std::string> Founding::refusal(NodeNumber node, const Standing& theirs) const {
+  if (is_founded() && theirs.phase == Phase::founded && theirs.stores != own_.stores)
+    return two_clusters(std::min(self_, node), std::max(self_, node));
   if (is_founded() && place_at(together(own_, theirs), node).store == 0)
     return name_of(node) + " has no place in this cluster";
   if (is_founded())

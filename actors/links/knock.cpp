@@ -3,6 +3,7 @@
 #include <poll.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <optional>
@@ -46,6 +47,7 @@ class Caller {
       if (frames_.is_broken() || !receive() || !send()) return frames_.next();
     }
   }
+  void hurry(std::chrono::milliseconds left) { until_ = std::min(until_, Steady::now() + left); }
   [[nodiscard]] bool has_other_key() const {
     return channel_.end() == SecureChannel::End::other_key;
   }
@@ -77,10 +79,22 @@ class Caller {
   }
 
   const int socket_;
-  const Steady::time_point until_;
+  Steady::time_point until_;
   SecureChannel channel_;
   FrameReader frames_;
 };
+
+// That follows a refusal at once, or not at all.
+void hear_of_nodes(Caller& caller, const Knock& knock) {
+  constexpr std::chrono::milliseconds at_once{100};
+  caller.hurry(at_once);
+  const auto frame = caller.hear();
+  const auto told =
+      frame && frame->kind == WireKind::standing ? decode_standing(frame->body) : std::nullopt;
+  if (!told) return;
+  for (const Placement& place : told->standing.places)
+    if (place.role != Role::gone && !place.address.empty()) knock.hear_of(place.address);
+}
 
 }  // namespace
 
@@ -97,7 +111,11 @@ tl::expected<Greeting, std::string> knock(const Knock& knock) {
                                      : "does not answer as a node of a cluster");
   const auto answer =
       caller.say(WireKind::greeting, encode(knock.greeting)) ? caller.hear() : std::nullopt;
-  if (answer && answer->kind == WireKind::refusal) return tl::unexpected(std::string{answer->body});
+  if (answer && answer->kind == WireKind::refusal) {
+    std::string why{answer->body};
+    if (knock.hear_of) hear_of_nodes(caller, knock);
+    return tl::unexpected(std::move(why));
+  }
   if (answer && answer->kind == WireKind::greeting)
     if (auto theirs = decode_greeting(answer->body);
         theirs && theirs->wanted != 0 && theirs->standing.phase == Phase::founded)

@@ -4,6 +4,7 @@
 // the others know of each other.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <tl/expected.hpp>
 
@@ -17,6 +18,8 @@ struct Knock {
   std::string secret;  // that all nodes have
   Greeting greeting;   // of node 0
   DurationMs ms_max = 3'000;
+  // Told where each of its nodes is, by a cluster that waits for an operator's word. May be empty.
+  std::function<void(const std::string& address)> hear_of = {};
 };
 // Their greeting, in which `wanted` is this node's number from now on. An error in words: why not,
 // or why nobody answers. Blocks.

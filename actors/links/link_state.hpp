@@ -46,7 +46,7 @@ struct LinkState {
   std::atomic<bool> has_begun{false};  // the switchboard, and what stands here is what it knows
   std::atomic<bool> has_ended{false};  // the switchboard, in whatever way
   std::atomic<bool> is_removed{false};
-  std::atomic<bool> is_missed{false};  // by a cluster that exists, so it helps to found none
+  std::atomic<NodeNumber> missed_by{0};  // of a cluster that exists, so it helps to found none
   std::atomic<std::uint64_t> strangers{0};
   std::atomic<std::uint64_t> cuts{0};   // sessions behind whose end no majority was left
   std::atomic<bool> is_cut_off{false};  // since the last of them

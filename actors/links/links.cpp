@@ -116,10 +116,11 @@ std::optional<std::string> Links::not_joined_because() const {
   if (is_founded() && is_majority(standing(), are_here)) return std::nullopt;
   const std::string why = is_founded() ? "Too few nodes of the cluster are connected"
                                        : "The cluster is not founded yet";
-  if (!is_founded() && state_->is_missed.load())
+  if (const NodeNumber caller = state_->missed_by.load(); !is_founded() && caller != 0)
     refusals +=
-        "; a cluster of this name has called, so this node founds none. To begin anew, stop all "
-        "nodes, empty their directories, and start them again";
+        "; " + name_of(caller) +
+        " of a cluster of this name has called, so this node founds none. To begin anew, or from a "
+        "backup, stop all nodes, also those that came later, and start the first ones again";
   return why + (missing.empty() ? "" : ": without " + missing) + refusals;
 }
 

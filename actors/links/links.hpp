@@ -50,6 +50,10 @@ struct LinkOptions {
   // All nodes speak that version: what is written from now on may be in it. The others are told
   // before, and no session with an older program is left. May be empty.
   std::function<void(std::uint16_t version)> speak;
+  // Another process takes part as this node, with the same store, and so this one has forgotten
+  // what that one promises. Its sessions have ended, and no others begin: it must end. May be
+  // empty.
+  std::function<void(const std::string& why)> condemn;
 
   // This node's own clock, for the others; and theirs (actors/runtime/common_clock.hpp). Called by
   // one thread; may be empty.

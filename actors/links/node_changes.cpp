@@ -14,6 +14,10 @@ using Answer = tl::expected<Changed, std::string>;
 
 tl::unexpected<std::string> no(std::string why) { return tl::unexpected(std::move(why)); }
 
+std::string is_being_removed(NodeNumber node) {
+  return name_of(node) + " is being removed: to have it back, add it when it has gone";
+}
+
 // The role that the zones want for that node; nullopt: the one it has, for now. A vote is given up
 // only when it counts, and while nobody is missing whose place it may have to fill.
 std::optional<Role> wanted_role(const Standing& own, NodeNumber node,
@@ -27,6 +31,13 @@ std::optional<Role> wanted_role(const Standing& own, NodeNumber node,
   return Role::learner;
 }
 
+// Without what was moved to nodes that have gone.
+WantedHomes homes_of_nodes(const Standing& own) {
+  WantedHomes homes = own.leads.homes;
+  std::erase_if(homes.moved, [&](const auto& one) { return store_at(own, one.second) == 0; });
+  return homes;
+}
+
 class Changer {
  public:
   Changer(const Standing& own, const NodesSeen& seen) : own_(own), seen_(seen) {}
@@ -34,9 +45,9 @@ class Changer {
   [[nodiscard]] Answer add(const std::string& address) const {
     const auto found = seen_.newcomers.find(address);
     for (const NodeNumber node : nodes()) {
-      if (address_of(node) != address) continue;
+      if (!is_at(node, address)) continue;
       const bool is_new = found != seen_.newcomers.end() && store_at(own_, node) != found->second;
-      if (!is_new) return Changed{node, own_};  // once more
+      if (!is_new) return once_more(node);
       if (is_connected(node)) return no(name_of(node) + " has that address, and is there");
       if (auto why = minority()) return no(*why);
       Placement word = with_new_disk(node, found->second);
@@ -57,29 +68,28 @@ class Changer {
     if (auto why = nobody(node)) return no(*why);
     const bool is_first_store =
         node <= own_.stores.size() && store_at(own_, node) == own_.stores[node - 1u];
-    if (is_connected(node) && !is_first_store) return Changed{node, own_};  // once more
+    if (is_connected(node) && !is_first_store) return once_more(node);
     if (is_connected(node))
       return no(name_of(node) + " is there, with the store that the cluster knows");
     if (auto why = minority()) return no(*why);
     StoreId store = seen_.returning[node - 1u];
     // Who was not there from the first on has no number to knock with.
-    if (const auto found = seen_.newcomers.find(address_of(node));
-        store == 0 && found != seen_.newcomers.end())
-      store = found->second;
+    for (const auto& [address, knocking] : seen_.newcomers)
+      if (store == 0 && is_at(node, address)) store = knocking;
     if (const auto why = refusal_at(address_of(node)); store == 0 && why) return no(*why);
     if (store == 0)
       return no(name_of(node) +
                 " does not knock: start it with an empty data directory, and repeat this");
-    if (store_at(own_, node) == store) return Changed{node, own_};
+    if (store_at(own_, node) == store) return once_more(node);
     return said(with_new_disk(node, store));
   }
 
   [[nodiscard]] Answer set_role(NodeNumber node, Role role) const {
-    if (auto why = nobody(node)) return no(*why);
     Placement word = place_at(own_, node);
+    if (word.role == Role::gone && role == Role::leaving) return Changed{node, own_};
+    if (auto why = nobody(node)) return no(*why);
     if (word.role == role) return Changed{node, own_};
-    if (word.role == Role::leaving)
-      return no(name_of(node) + " is being removed: to have it back, add it when it has gone");
+    if (word.role == Role::leaving) return no(is_being_removed(node));
     if (word.is_joining && role == Role::drained)
       return no(name_of(node) + " is joining, and leads nothing yet");
     if (word.role == Role::learner && role != Role::leaving)
@@ -157,6 +167,17 @@ class Changer {
   [[nodiscard]] bool is_connected(NodeNumber node) const { return seen_.are_connected[node - 1u]; }
   [[nodiscard]] const std::string& address_of(NodeNumber node) const {
     return seen_.addresses[node - 1u];
+  }
+
+  // The settings go on naming the machine of a first node whose number another one has by now.
+  [[nodiscard]] bool is_at(NodeNumber node, const std::string& address) const {
+    return address_of(node) == address || place_at(own_, node).address == address;
+  }
+
+  // Of a store that has its place already.
+  [[nodiscard]] Answer once_more(NodeNumber node) const {
+    if (place_at(own_, node).role == Role::leaving) return no(is_being_removed(node));
+    return Changed{node, own_};
   }
 
   [[nodiscard]] std::optional<std::string> nobody(NodeNumber node) const {
@@ -282,6 +303,8 @@ tl::expected<Changed, std::string> change_nodes(const Standing& own, const NodeC
       return changer.lead({});
     case NodeChange::What::move:
       return changer.move(change.shard, change.node);
+    case NodeChange::What::forget:
+      return changer.lead(homes_of_nodes(own));
     case NodeChange::What::unmove:
       return changer.unmove(change.shard);
   }
@@ -298,6 +321,8 @@ std::optional<NodeChange> own_change(const Standing& own, const OwnFacts& facts)
   if (place.is_joining && facts.votes_in_all) return NodeChange{What::admit, facts.self};
   if (has_placement && wanted_role(own, facts.self, facts.are_connected))
     return NodeChange{What::revote, facts.self};
+  // Or a later node of that number would have them.
+  if (homes_of_nodes(own) != own.leads.homes) return NodeChange{What::forget};
   return std::nullopt;
 }
 

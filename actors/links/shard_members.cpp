@@ -68,8 +68,21 @@ std::optional<std::string> why_not_remove(const Standing& standing, NodeNumber n
       others += (others.empty() ? "node " : ", node ") + std::to_string(other);
   }
   if (stay == 0 || 2 * are_whole > stay) return std::nullopt;
+  if (whole == 0 && !is_connected)
+    return "no shard has a leader who could take the votes of " + name_of(node) +
+           ". If that stays so, they can't do without it: start it again, or `usher cluster force`";
   return "too few of the others would be a majority, as not all vote in all shards yet: " + others +
          ". Repeat this when `usher cluster status` says that they do";
+}
+
+NodeNumber missing_second(const Standing& standing, const std::vector<bool>& are_connected) {
+  std::size_t counted = 0;
+  NodeNumber missing = 0;
+  for (NodeNumber node = 1; node <= nodes_max; ++node) {
+    counted += counts(standing, node) ? 1u : 0u;
+    if (place_at(standing, node).is_joining && !are_connected[node - 1u]) missing = node;
+  }
+  return counted == 1 ? missing : NodeNumber{0};
 }
 
 std::vector<NodeNumber> to_let_go(const Standing& standing, NodeNumber self, const Store& store,

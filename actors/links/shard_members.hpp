@@ -33,4 +33,9 @@ namespace usher {
 [[nodiscard]] std::vector<NodeNumber> to_let_go(const Standing& standing, NodeNumber self,
                                                 const Store& store, ShardNumber shard_count);
 
+// Who was joining a cluster of one, and is away; 0: nobody. Nothing counts on it yet but the shards
+// that have given it a vote: of two, each is needed.
+[[nodiscard]] NodeNumber missing_second(const Standing& standing,
+                                        const std::vector<bool>& are_connected);
+
 }  // namespace usher

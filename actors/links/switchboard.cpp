@@ -25,6 +25,11 @@ NodeNumber first_nodes_of(const LinkOptions& options) {
   return static_cast<NodeNumber>(stores.empty() ? options.nodes.size() : stores.size());
 }
 
+// How the refusal of a second process begins, in all releases.
+std::string words_for_twin(NodeNumber node) {
+  return name_of(node) + " runs twice, with the same data: ";
+}
+
 }  // namespace
 
 Switchboard::Switchboard(caf::io::broker* self, std::shared_ptr<LinkState> state,
@@ -72,7 +77,7 @@ ConnectionPtr Switchboard::add(Handle handle, SecureChannel::Side side) {
 }
 
 void Switchboard::accept(Handle handle) {
-  if (done_) return;
+  if (is_over()) return;
   std::vector<ConnectionPtr> strangers;
   for (const auto& [_, each] : connections_)
     if (each->node == 0) strangers.push_back(each);
@@ -86,7 +91,7 @@ void Switchboard::accept(Handle handle) {
 
 void Switchboard::dial(NodeNumber node) {
   Peer& them = peer(node);
-  if (done_ || !them.is_node || them.session || them.dialled || them.is_looked_up) return;
+  if (is_over() || !them.is_node || them.session || them.dialled || them.is_looked_up) return;
   // One that has moved says so when it knocks; the settings here may know nothing of it.
   const bool is_elsewhere = !them.address.empty() && std::exchange(them.is_told_address, false);
   const std::string at = is_elsewhere ? them.address : address_of(node);
@@ -114,7 +119,7 @@ void Switchboard::looked_up(LookedUp& found) {
 
 void Switchboard::connect(NodeNumber node, const std::vector<Address>& addresses) {
   Peer& them = peer(node);
-  if (done_ || them.session || them.dialled) return;
+  if (is_over() || them.session || them.dialled) return;
   const int socket = start_to_connect(addresses[them.next_address++ % addresses.size()]);
   if (socket < 0) {
     inform_once(node, place_of(node) + " can't be reached");
@@ -347,9 +352,8 @@ std::optional<std::string> Switchboard::why_not(const Connection& connection,
   // start. So both run, on one directory's data.
   if (session && session->start != theirs.start &&
       now_ms() - session->heard_ms <= options_.session_silence_ms / 2)
-    return name_of(theirs.node) + " runs twice, with the same data: " +
-           other_side_of(static_cast<int>(session->handle.id())) + " takes part, and " +
-           other_side_of(static_cast<int>(connection.handle.id())) +
+    return words_for_twin(theirs.node) + other_side_of(static_cast<int>(session->handle.id())) +
+           " takes part, and " + other_side_of(static_cast<int>(connection.handle.id())) +
            " is refused. A data directory was copied, or is shared: end the one that should not "
            "run";
   return std::nullopt;
@@ -371,6 +375,7 @@ void Switchboard::hear_greeting(const ConnectionPtr& connection, std::string_vie
   }
   if (connection->has_dialled && theirs->node != connection->node)
     return refuse(*connection, connection->node, name_of(theirs->node) + " answers for another");
+  if (stands_aside_for(theirs->node)) return end(*connection, "", How::politely);
   Peer& them = peer(theirs->node);
   const bool has_moved = !theirs->address.empty() && theirs->address != address_of(theirs->node);
   them.is_told_address = has_moved;
@@ -412,6 +417,7 @@ void Switchboard::open(const ConnectionPtr& connection) {
   connection->frames.allow(frame_bytes_max);
   them.session = connection;
   them.pause_ms = 0;
+  them.twin_since_ms = 0;
   them.said.clear();
   auto& state = state_->of(node);
   state.line.begin(connection->channel, static_cast<int>(connection->handle.id()),
@@ -451,7 +457,42 @@ void Switchboard::hear_refusal(Connection& connection, std::string_view why) {
     const std::lock_guard lock{state_->mutex};
     state_->of(connection.node).refusal = text;
   }
+  const NodeNumber node = connection.node;
+  const std::int64_t asked_ms = connection.began_ms;
   end(connection, "", How::politely);
+  if (node != 0 && text.starts_with(words_for_twin(options_.self)))
+    hear_of_twin(node, asked_ms, text);
+}
+
+// Nodes that reach only this process must not count on it: two majorities would have no store in
+// common. So it has no sessions until that is cleared up. The process before it may seem to run for
+// a moment; one that is still heard of when its session would have ended does.
+void Switchboard::hear_of_twin(NodeNumber node, std::int64_t asked_ms, const std::string& why) {
+  Peer& them = peer(node);
+  them.pause_ms = 0;  // it asks again soon
+  them.twin_last_ms = now_ms();
+  if (them.twin_since_ms == 0) them.twin_since_ms = now_ms();
+  is_twin_ = asked_ms - them.twin_since_ms >= options_.session_silence_ms;
+  for (const auto& [handle, each] : std::unordered_map{connections_})
+    if (is_twin_ || (each->node != 0 && each->node != node)) end(*each, "", How::at_once);
+  if (is_twin_ && options_.condemn) options_.condemn(why);
+}
+
+// Another one has just taken this process for the second of its node.
+bool Switchboard::stands_aside_for(NodeNumber node) const {
+  const auto doubts = [this](const Peer& them) {
+    return them.twin_since_ms != 0 && now_ms() - them.twin_last_ms < options_.session_silence_ms;
+  };
+  return !doubts(peers_[node - 1u]) && std::ranges::any_of(peers_, doubts);
+}
+
+// What has waited in a socket while this node stood still would set its time back by as much.
+void Switchboard::hear_clock(NodeNumber node, std::string_view bytes) {
+  const DurationMs silence_ms = options_.session_silence_ms;
+  const bool may_be_old =
+      now_ms() - beat_due_ms_ > silence_ms || now_ms() < doubts_clocks_until_ms_;
+  if (options_.hear_clock && !may_be_old && bytes.size() == sizeof(std::int64_t))
+    options_.hear_clock(node, ByteReader{bytes}.i64());
 }
 
 void Switchboard::hear_standing(Connection& connection, std::string_view bytes) {
@@ -488,9 +529,7 @@ void Switchboard::hear_in_session(Connection& connection, const FrameReader::Fra
       state.ping_us = std::max<std::int64_t>(now_us() - ByteReader{frame.body}.i64(), 0);
       return;
     case WireKind::clock:
-      if (options_.hear_clock && frame.body.size() == sizeof(std::int64_t))
-        options_.hear_clock(connection.node, ByteReader{frame.body}.i64());
-      return;
+      return hear_clock(connection.node, frame.body);
     case WireKind::standing:
       return hear_standing(connection, frame.body);
     case WireKind::refusal:
@@ -506,6 +545,7 @@ void Switchboard::beat() {
   const std::int64_t now = now_ms();
   // A beat that comes late says that this node stood still, not that the others were silent.
   const std::int64_t late = std::max<std::int64_t>(now - beat_due_ms_, 0);
+  if (late > options_.session_silence_ms) doubts_clocks_until_ms_ = now + options_.ping_ms;
   std::vector<ConnectionPtr> all;
   all.reserve(connections_.size());
   for (const auto& [_, each] : connections_) all.push_back(each);
@@ -531,6 +571,7 @@ void Switchboard::beat() {
   forget_newcomers();
   if (founds_from_ms_ != 0 && now >= founds_from_ms_) {
     founds_from_ms_ = 0;
+    state_->missed_by = 0;
     advance();
   }
   hold_ballots();

@@ -39,6 +39,8 @@ std::string words_for(const NodeChange& change, const Placement& place) {
       return "one node leads all shards from now on, until it is busy";
     case NodeChange::What::move:
       return shard + " is moved to " + name_of(node);
+    case NodeChange::What::forget:
+      return "shards that were moved to a node that has gone are led as the others are";
     case NodeChange::What::unmove:
       return shard + " is led as the others are";
     case NodeChange::What::remove:
@@ -249,7 +251,7 @@ bool Switchboard::is_missed_by(const Greeting& theirs) {
   if (founding_.is_founded() || theirs.standing.phase != Phase::founded ||
       theirs.cluster != options_.cluster)
     return false;
-  state_->is_missed = would_found_from_nothing();
+  state_->missed_by = theirs.node;
   founds_from_ms_ = would_found_from_nothing()
                         ? std::numeric_limits<std::int64_t>::max()
                         : now_ms() + options_.greeting_ms_max + options_.pause_ms_max;
@@ -295,6 +297,13 @@ void Switchboard::hear_newcomer(Connection& connection, const Greeting& theirs) 
   newcomers_[at] = {theirs.standing.store, now_ms()};
   look_at_nodes();
   no(what);
+  // So that it knocks at all of them, and an operator can ask any. Former releases read no further.
+  Standing all = founding_.own();
+  const auto addresses = addresses_now();
+  for (NodeNumber node = 1; node <= nodes_max; ++node)
+    if (!addresses[node - 1u].empty())
+      all = with_address(std::move(all), node, addresses[node - 1u]);
+  say(connection, WireKind::standing, encode(StandingTold{std::move(all), false}));
 }
 
 void Switchboard::forget_newcomers() {

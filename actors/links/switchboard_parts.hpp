@@ -86,6 +86,7 @@ class Switchboard {
                            std::move(message));
   }
 
+  [[nodiscard]] bool is_over() const { return done_ || is_twin_; }
   void connect(NodeNumber node, const std::vector<Address>& addresses);
   void dial_later(NodeNumber node);
 
@@ -100,6 +101,9 @@ class Switchboard {
   void greet(Connection& connection);
   void hear_greeting(const ConnectionPtr& connection, std::string_view bytes);
   void hear_refusal(Connection& connection, std::string_view why);
+  void hear_of_twin(NodeNumber node, std::int64_t asked_ms, const std::string& why);
+  [[nodiscard]] bool stands_aside_for(NodeNumber node) const;
+  void hear_clock(NodeNumber node, std::string_view bytes);
   void hear_standing(Connection& connection, std::string_view bytes);
   void hear_in_session(Connection& connection, const FrameReader::Frame& frame);
   [[nodiscard]] std::optional<std::string> why_not(const Connection& connection,
@@ -162,6 +166,7 @@ class Switchboard {
   PeerListener listener_;
   bool is_listening_ = false;
   std::shared_ptr<std::promise<void>> done_;  // it hangs up
+  bool is_twin_ = false;                      // LinkOptions::condemn
   std::unordered_map<Handle, ConnectionPtr> connections_;
   std::vector<Peer> peers_;             // by number - 1, this node among them
   std::vector<std::string> addresses_;  // likewise; empty: there is no such node
@@ -182,6 +187,7 @@ class Switchboard {
   std::deque<Change> changes_;  // the first one's ballot is held, the others wait
   std::uint64_t sessions_ = 0;
   std::int64_t beat_due_ms_ = 0;
+  std::int64_t doubts_clocks_until_ms_ = 0;  // as it has stood still
   std::int64_t strangers_told_ms_ = 0;
   std::uint64_t strangers_untold_ = 0;
 };

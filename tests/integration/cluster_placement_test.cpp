@@ -238,7 +238,7 @@ TEST_CASE("two of three are lost for good: the last one is forced, and the clust
   CHECK(shows_all(shop, 2, known));
   CHECK(Client{shop.port(2)}.get(cursor, {{"Accept", "application/json"}}).status == 410);
   shop.start(3);  // it was not lost after all
-  CHECK(shop[2].logs("the store of node 3 is not the one that the cluster knows"));
+  CHECK(shop[2].logs("node 2 and node 3 belong to two clusters of one name"));
   shop.kill(3);
   {
     const Crowd crowd{shop.port(2), 2, known};

@@ -358,4 +358,25 @@ TEST_CASE("given two shards are moved at the same moment through two nodes, both
   }
 }
 
+// Its word had been heard before it was outvoted: it was refused, and held all the same.
+TEST_CASE("given a move and a drain of its node at once, then what is refused does not hold") {
+  int in_doubt = 0;
+  for (test::Seed seed = 1; seed <= 200; ++seed) {
+    CAPTURE(seed);
+    Nodes nodes{seed};
+    nodes.settle();
+    nodes.say(2, {.what = What::move, .node = 3, .shard = 0});
+    nodes.pass(0);
+    for (auto heard = nodes.dice.below(40); heard > 0; --heard) (void)nodes.deliver();
+    nodes.say(3, {What::drain, 3});
+    for (int i = 0; i < 40; ++i) nodes.pass(50), nodes.settle();
+    const auto answer = nodes.answer(2).value();
+    if (answer) continue;
+    const bool is_refused = answer.error().why != decltype(Refusal::why){Failure::unknown};
+    in_doubt += is_refused ? 0 : 1;
+    if (is_refused) CHECK(nodes.standing(1).leads.homes.moved.empty());
+  }
+  CHECK(in_doubt > 0);
+}
+
 }  // namespace ballot_test

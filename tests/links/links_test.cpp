@@ -239,6 +239,73 @@ TEST_CASE(
   CHECK(eventually([&] { return copy.heard.is_connected_to(1); }));
 }
 
+// With node 3, which had been away, it was a majority that knew nothing of what nodes 1 and 2 had
+// acknowledged meanwhile.
+TEST_CASE("given a copy that stays refused, then it ends, and is no node's majority") {
+  LinkCluster cluster{3};
+  for (const NodeNumber node : all_three) cluster.start(node);
+  REQUIRE(are_all_connected(cluster));
+  cluster.stop(3);
+  Disk copied = cluster.disks[1];
+  const KeptPort elsewhere;
+  auto options = cluster.options(2);
+  options.listen = options.address = elsewhere.address();
+  options.session_silence_ms = 300;
+  std::atomic<int> condemned{0};
+  options.condemn = [&](const std::string&) { ++condemned; };
+  LinkNode copy{options, copied};
+  REQUIRE(eventually([&] { return condemned == 1; }));
+  cluster.stop(1), cluster.stop(2);
+  auto third = cluster.options(3);
+  third.nodes[1] = elsewhere.address();
+  cluster.start(3, third);
+  CHECK(eventually([&] { return cluster[3].heard.logged("node 2 (") > 0; }));
+  CHECK(cluster[3].heard.sessions_with(2).empty());
+  CHECK(condemned == 1);
+}
+
+TEST_CASE("given a copy that one node refuses, then it has no session with another meanwhile") {
+  LinkCluster cluster{3};
+  for (const NodeNumber node : all_three) cluster.start(node);
+  REQUIRE(are_all_connected(cluster));
+  cluster.stop(3);
+  Disk copied = cluster.disks[1];
+  const KeptPort elsewhere, nowhere;
+  auto options = cluster.options(2), third = cluster.options(3);
+  options.listen = options.address = third.nodes[1] = elsewhere.address();
+  options.nodes[2] = third.listen = nowhere.address();  // the original does not find it
+  LinkNode copy{options, copied};
+  REQUIRE(eventually([&] { return copy.heard.logged("node 2 runs twice") > 0; }));
+  cluster.start(3, third);
+  REQUIRE(are_connected(cluster, 1, 3));
+  std::this_thread::sleep_for(std::chrono::milliseconds{300});  // it would have one by now
+  CHECK(copy.heard.sessions_with(3).empty());
+}
+
+// Its time was set back by as much, and it took a session that had ended meanwhile.
+TEST_CASE("given a node that has stood still, then it believes no clock that was told meanwhile") {
+  constexpr DurationMs still_ms = 1'500;
+  LinkCluster cluster{2};
+  auto one = cluster.options(1), other = cluster.options(2);
+  const auto steady_us = [] {
+    using namespace std::chrono;
+    return duration_cast<microseconds>(steady_clock::now().time_since_epoch()).count();
+  };
+  other.clock_us = steady_us;
+  one.session_silence_ms = still_ms / 3;
+  std::atomic<std::int64_t> woke_us{0}, first_heard_us{0};
+  one.hear_clock = [&](NodeNumber, std::int64_t told_us) {
+    if (woke_us != 0 && first_heard_us == 0) first_heard_us = told_us;
+    if (woke_us != 0) return;
+    std::this_thread::sleep_for(std::chrono::milliseconds{still_ms});  // it stands still
+    woke_us = steady_us();
+  };
+  cluster.start(1, one), cluster.start(2, other);
+  CHECK(eventually([&] { return first_heard_us != 0; }));
+  CHECK(first_heard_us > woke_us - still_ms * 1'000 / 2);
+  cluster.stop(1);
+}
+
 // `usher cluster roll` took the host from there: it would have restarted the machine that was left.
 TEST_CASE("given a node that has moved, then it is shown where it is") {
   LinkCluster cluster{2};
@@ -367,8 +434,13 @@ TEST_CASE("a further node knocks, is added, and another one leaves for ever") {
   CHECK(change(1, {NodeChange::What::add, 0, address}) ==
         address + " knocks, and is refused: " + unfit.error());
   asked.greeting.agreements.clear();
+  std::vector<std::string> others;  // so an operator can ask any of them
+  asked.hear_of = [&](const std::string& at) { others.push_back(at); };
   const auto refused = knock(asked);
   REQUIRE_FALSE(refused);
+  CHECK(eventually([&] { return !others.empty() || knock(asked).has_value(); }));
+  CHECK(others == std::vector{cluster.ports[0].address(), cluster.ports[1].address(),
+                              cluster.ports[2].address()});
   CHECK(refused.error() ==
         address + " is no node of this cluster yet: say `usher cluster add " + address + "`");
   CHECK(cluster[1].links().newcomers() == std::vector<std::string>{address});

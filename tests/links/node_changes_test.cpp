@@ -345,6 +345,53 @@ TEST_CASE("a shard is moved to a node that can lead, until that is undone or lea
   CHECK(move(0, 2) == "node 2 is not connected");
 }
 
+TEST_CASE("a node that leaves is not said to be added, and its removal can be repeated") {
+  Three cluster;
+  REQUIRE(cluster.add(at_4, 44) == "node 4");
+  REQUIRE(cluster.change({What::remove, 4}) == "node 4");
+  for (const NodeChange& back : {NodeChange{What::add, 0, at_4}, NodeChange{What::replace, 4}})
+    CHECK(cluster.change(back).starts_with("node 4 is being removed"));
+  cluster.let_go(4);
+  CHECK(cluster.change({What::remove, 4}) == "node 4");
+  CHECK(cluster.change({What::remove, 5}).starts_with("there is no node 5"));
+}
+
+TEST_CASE("a shard that was moved to a node is so no longer when that has gone") {
+  Three cluster;
+  cluster.own.version = link_version;
+  const OwnFacts facts{1, {}, true, cluster.seen.are_connected};
+  REQUIRE(cluster.change({.what = What::move, .node = 3, .shard = 7}) == "node 3");
+  REQUIRE(cluster.change({What::remove, 3}) == "node 3");
+  CHECK_FALSE(own_change(cluster.own, facts));
+  cluster.let_go(3);
+  (void)cluster.change(own_change(cluster.own, facts).value());
+  CHECK(cluster.own.leads.homes.moved.empty());
+}
+
+// The settings name the machine that was removed, so nobody knocked from there.
+TEST_CASE("a later node that has the number of a first one is replaced where it is") {
+  Three cluster;
+  cluster.own = with_word(cluster.own, {.node = 2, .store = 22, .address = at_4});
+  cluster.seen.are_connected[1] = false;
+  cluster.seen.newcomers[at_4] = 23;
+  for (const NodeChange& back : {NodeChange{What::add, 0, at_4}, NodeChange{What::replace, 2}})
+    CHECK(store_at(change_nodes(cluster.own, back, cluster.seen).value().standing, 2) == 23);
+}
+
+// Status, readiness and the refusal of its removal all said that nothing was amiss.
+TEST_CASE("a second node that dies while it joins may be needed, and that is said") {
+  Three cluster;
+  cluster.own = {11, Phase::founded, {11}, {}};
+  cluster.own =
+      with_word(cluster.own, {.node = 2, .store = 22, .address = at_4, .is_joining = true});
+  CHECK(missing_second(cluster.own, cluster.seen.are_connected) == 0);
+  cluster.seen.are_connected[1] = false;
+  CHECK(missing_second(cluster.own, cluster.seen.are_connected) == 2);
+  const std::vector<std::size_t> no_leaders(nodes_max);
+  CHECK(
+      why_not_remove(cluster.own, 2, no_leaders, false).value().ends_with("`usher cluster force`"));
+}
+
 TEST_CASE("a node that is forced is a majority, and no former store is ever let in again") {
   Three cluster;
   cluster.own.version = link_version;

@@ -1363,7 +1363,7 @@ export interface components {
             service: string;
             /** Format: date-time */
             createdAt: string;
-            /** @description Events that are delivered and not acknowledged, or wait for that. */
+            /** @description Tickets and orders with an event that is delivered and not acknowledged, or waits for that. */
             unsettled: number;
             /** @description Records of the log that it has not looked at, wanted or not. */
             behind: number;
@@ -3157,7 +3157,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description To whoever asks next, or to the webhook. It stays a dead letter until it is acknowledged. */
+            /** @description To whoever asks next, or to the webhook. It stays a dead letter until a moment after it is acknowledged. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -3443,6 +3443,8 @@ export interface operations {
                     "application/json": {
                         /** @description Who answers. */
                         node: number;
+                        /** @description The same on all nodes of a cluster, and on none of another; 0 until it is founded. */
+                        history?: number;
                         records: number[];
                     };
                 };
