@@ -154,6 +154,17 @@ bool compare(const std::vector<Holder>& holders, Comparison& comparison) {
   return true;
 }
 
+// False after saying so. What one of two clusters has beyond the other is not "not on all yet".
+bool are_of_one_cluster(const std::vector<Holder>& holders) {
+  for (const Holder& one : holders)
+    for (const Holder& other : holders)
+      if (one.history != 0 && other.history != 0 && one.history != other.history)
+        return fail(one.address + " and " + other.address +
+                    " belong to two clusters: one was forced, or founded anew, without the other"),
+               false;
+  return true;
+}
+
 std::string text_of(const Comparison& comparison, bool is_clean) {
   const auto& [nodes, compared, not_on_all, differences] = comparison;
   if (is_clean)
@@ -189,16 +200,13 @@ int verify_nodes(const std::vector<std::string>& nodes, bool json) {
     if (!holder) return 1;
     if (!named.insert(holder->node).second)
       return fail(node + " is " + name_of(holder->node) + ", which was named before");
-    for (const Holder& other : holders)
-      if (other.history != 0 && holder->history != 0 && other.history != holder->history)
-        return fail(other.address + " and " + node +
-                    " belong to two clusters: one was forced, or founded anew, without the other");
     holders.push_back(*std::move(holder));
   }
   if (holders.empty()) return 1;
   Comparison comparison;
   comparison.nodes = holders.size();
-  const bool is_clean = compare(holders, comparison) && comparison.differences.empty();
+  const bool is_one = are_of_one_cluster(holders);
+  const bool is_clean = compare(holders, comparison) && comparison.differences.empty() && is_one;
   return print_only((json ? json_of : text_of)(comparison, is_clean), is_clean ? 0 : 1);
 }
 

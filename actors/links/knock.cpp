@@ -92,8 +92,7 @@ void hear_of_nodes(Caller& caller, const Knock& knock) {
   const auto told =
       frame && frame->kind == WireKind::standing ? decode_standing(frame->body) : std::nullopt;
   if (!told) return;
-  for (const Placement& place : told->standing.places)
-    if (place.role != Role::gone && !place.address.empty()) knock.hear_of(place.address);
+  for (const Placement& place : told->standing.places) knock.hear_of(place.address);
 }
 
 }  // namespace

@@ -66,9 +66,7 @@ class Changer {
 
   [[nodiscard]] Answer replace(NodeNumber node) const {
     if (auto why = nobody(node)) return no(*why);
-    const bool is_first_store =
-        node <= own_.stores.size() && store_at(own_, node) == own_.stores[node - 1u];
-    if (is_connected(node) && !is_first_store) return once_more(node);
+    if (is_connected(node) && !is_first_store(node)) return once_more(node);
     if (is_connected(node))
       return no(name_of(node) + " is there, with the store that the cluster knows");
     if (auto why = minority()) return no(*why);
@@ -169,9 +167,15 @@ class Changer {
     return seen_.addresses[node - 1u];
   }
 
+  [[nodiscard]] bool is_first_store(NodeNumber node) const {
+    return node <= own_.stores.size() && store_at(own_, node) == own_.stores[node - 1u];
+  }
   // The settings go on naming the machine of a first node whose number another one has by now.
   [[nodiscard]] bool is_at(NodeNumber node, const std::string& address) const {
-    return address_of(node) == address || place_at(own_, node).address == address;
+    const bool may_be_another =
+        node <= own_.stores.size() && !is_first_store(node) && !is_connected(node);
+    return address_of(node) == address ||
+           (may_be_another && place_at(own_, node).address == address);
   }
 
   // Of a store that has its place already.

@@ -179,6 +179,7 @@ void Switchboard::end(Connection& connection, const std::string& why, How how) {
   if (!is_majority(founding_.own(), state_->are_connected())) {
     state_->cuts.fetch_add(1);
     state_->is_cut_off = true;
+    majority_since_ms_ = 0;
   }
   founding_.lose(node);
   if (options_.inform && !why.empty())
@@ -468,6 +469,8 @@ void Switchboard::hear_refusal(Connection& connection, std::string_view why) {
 // common. So it has no sessions until that is cleared up. The process before it may seem to run for
 // a moment; one that is still heard of when its session would have ended does.
 void Switchboard::hear_of_twin(NodeNumber node, std::int64_t asked_ms, const std::string& why) {
+  // Who has been part of a majority for a while is the one that others count on.
+  if (majority_since_ms_ != 0 && now_ms() - majority_since_ms_ > options_.greeting_ms_max) return;
   Peer& them = peer(node);
   them.pause_ms = 0;  // it asks again soon
   them.twin_last_ms = now_ms();

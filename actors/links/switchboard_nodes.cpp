@@ -96,7 +96,10 @@ void Switchboard::advance() {
   if (options_.speak) options_.speak(founding_.own().version);
   look_at_nodes();
   state_->is_founded = founding_.is_founded();
-  if (is_majority(founding_.own(), state_->are_connected())) state_->is_cut_off = false;
+  if (is_majority(founding_.own(), state_->are_connected())) {
+    state_->is_cut_off = false;
+    if (majority_since_ms_ == 0) majority_since_ms_ = now_ms();
+  }
   each_other([&](NodeNumber node, Peer& them) {
     if (!is_listening_ || !them.session || !them.is_listening || them.is_told ||
         !founding_.is_member(node))
@@ -299,10 +302,11 @@ void Switchboard::hear_newcomer(Connection& connection, const Greeting& theirs) 
   no(what);
   // So that it knocks at all of them, and an operator can ask any. Former releases read no further.
   Standing all = founding_.own();
+  all.places.clear();
   const auto addresses = addresses_now();
   for (NodeNumber node = 1; node <= nodes_max; ++node)
     if (!addresses[node - 1u].empty())
-      all = with_address(std::move(all), node, addresses[node - 1u]);
+      all.places.push_back({.node = node, .store = 0, .address = addresses[node - 1u]});
   say(connection, WireKind::standing, encode(StandingTold{std::move(all), false}));
 }
 

@@ -186,6 +186,7 @@ class Switchboard {
   };
   std::deque<Change> changes_;  // the first one's ballot is held, the others wait
   std::uint64_t sessions_ = 0;
+  std::int64_t majority_since_ms_ = 0;  // 0: it has none
   std::int64_t beat_due_ms_ = 0;
   std::int64_t doubts_clocks_until_ms_ = 0;  // as it has stood still
   std::int64_t strangers_told_ms_ = 0;

@@ -88,7 +88,11 @@ class AggregateHost {
 
   // ---- recovery
 
-  bool must_recover() const { return !recovered_ || (Hosted<A>::born_elsewhere && version_ == 0); }
+  // Not beside its own first append: that would count twice.
+  bool must_recover() const {
+    const bool is_appending = batch_ && !batch_->events.empty();
+    return !recovered_ || (Hosted<A>::born_elsewhere && version_ == 0 && !is_appending);
+  }
 
   // As the journal has it; nullopt: a reader has to look.
   std::optional<Seen<A>> from_memory() const {

@@ -325,10 +325,7 @@ func (g *group) tick(heartbeat int) {
 	if g.ticks++; !g.leads && len(g.answers) > 0 {
 		g.answers = map[uint64]uint64{}
 	}
-	if g.lead == 0 && g.waitsForVotes() {
-		if g.synced && g.ticks%uint64(heartbeat) == 0 {
-			g.kept = append(g.kept, g.asks...) // or it was lost
-		}
+	if g.lead == 0 && g.waitsForVotes(heartbeat) {
 		return
 	}
 	if g.mayCampaign() {
@@ -341,10 +338,18 @@ func (g *group) tick(heartbeat int) {
 // An election takes a sync of its candidate, and then one of a voter. Where these last longer than raft waits, each is overtaken by
 // the next, for ever. So a replica's own sync does not count. And a candidate takes silence for a sync: its time passes slowly,
 // and it asks again, until somebody says no.
-func (g *group) waitsForVotes() bool {
+func (g *group) waitsForVotes(heartbeat int) bool {
 	const patience = 8 // time-outs
 	s := g.rn.BasicStatus()
-	return s.Lead == 0 && s.Term != g.term || s.RaftState == raft.StateCandidate && g.refused != s.Term && g.ticks%patience != 0
+	if s.Lead == 0 && s.Term != g.term {
+		return true
+	} else if s.RaftState != raft.StateCandidate || g.refused == s.Term {
+		return false
+	}
+	if g.synced && g.ticks%uint64(heartbeat) == 0 {
+		g.kept = append(g.kept, g.asks...)
+	}
+	return g.ticks%patience != 0
 }
 
 func (g *group) noteAsk(m *pb.Message) {

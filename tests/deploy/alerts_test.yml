@@ -66,7 +66,7 @@ tests:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
               summary: "64 shards have no leader, as a sees it: their tickets can't be sold"
-              action: "Too few nodes are there or connected: /readyz of each says who is missing."
+              action: "Too few nodes are there or connected: /readyz of each says who is missing. If all are there, look at their disks."
       - eval_time: 20m
         alertname: UsherDiskFills
         exp_alerts:

@@ -119,6 +119,7 @@ TEST_CASE("a node whose whole disk hangs ends all the same") {
   shop.start(1), shop.start(2);
   shop.start(3, {"--set", "server.shutdown_time=1s"}, faults.environment());
   REQUIRE(shop.becomes_ready());
+  REQUIRE(eventually([&] { return shown(shop[1], 3).at("leads") == 0; }));  // those would wait
   faults.set({{"sync_hangs", "node-3/"}});
   CHECK_FALSE(Client{shop.port(1), "seller"}.offer().empty());
   CHECK(shop[3].wait() == 3);

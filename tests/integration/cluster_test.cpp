@@ -474,7 +474,10 @@ TEST_CASE("nodes that run are compared, and where they hold something else is sa
     CHECK(alike.out.find("3 nodes hold the same ") == 0);
   }
   const std::string two = shop[1].address() + "," + other[2].address();
-  CHECK(compare(two).status == 0);  // as far as both have records
+  const auto apart = compare(two);
+  CHECK(apart.out.empty());  // they are alike as far as both have records
+  CHECK(apart.status == 1);
+  CHECK_MESSAGE(apart.err.find("belong to two clusters") != std::string::npos, apart.err);
   Client seller{other.port(1), "seller"};
   for (int i = 0; i < 200; ++i) (void)seller.offer();
   const auto unlike = compare(two);

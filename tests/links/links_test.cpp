@@ -282,6 +282,23 @@ TEST_CASE("given a copy that one node refuses, then it has no session with anoth
   CHECK(copy.heard.sessions_with(3).empty());
 }
 
+TEST_CASE(
+    "given a node that a majority has counted on, then being taken for a copy costs it nothing") {
+  TwoAndPuppet nodes;
+  auto options = nodes.cluster.options(1);
+  options.greeting_ms_max = 2'000;
+  nodes.cluster.start(1, options), nodes.cluster.start(2);
+  REQUIRE(are_connected(nodes.cluster, 1, 2));
+  std::this_thread::sleep_for(std::chrono::milliseconds{options.greeting_ms_max + 10});  // a while
+  Puppet third{nodes.cluster.ports[0].port(), options.secret};
+  REQUIRE(third.greet(nodes.greeting));
+  third.say(WireKind::refusal, "node 1 runs twice, with the same data: ...");
+  CHECK(third.is_closed_by_the_other_side());
+  REQUIRE(nodes.cluster[1].links().send(2, FrameKind::ask, "still there"));
+  CHECK(eventually([&] { return nodes.cluster[2].heard.frame_count() == 1; }));
+  CHECK(nodes.cluster[1].heard.sessions_with(2) == std::vector<bool>{true});
+}
+
 // Its time was set back by as much, and it took a session that had ended meanwhile.
 TEST_CASE("given a node that has stood still, then it believes no clock that was told meanwhile") {
   constexpr DurationMs still_ms = 1'500;

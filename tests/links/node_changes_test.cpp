@@ -378,6 +378,14 @@ TEST_CASE("a later node that has the number of a first one is replaced where it 
     CHECK(store_at(change_nodes(cluster.own, back, cluster.seen).value().standing, 2) == 23);
 }
 
+TEST_CASE("who knocks from where a node was before it moved is a further one") {
+  Three cluster;
+  REQUIRE(cluster.add(at_4, 44) == "node 4");  // by that all addresses are written down
+  const std::string former = std::exchange(cluster.seen.addresses[1], "10.0.0.22:4100");
+  cluster.seen.are_connected[1] = false;
+  CHECK(cluster.add(former, 55) == "node 5");
+}
+
 // Status, readiness and the refusal of its removal all said that nothing was amiss.
 TEST_CASE("a second node that dies while it joins may be needed, and that is said") {
   Three cluster;
