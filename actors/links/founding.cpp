@@ -102,8 +102,7 @@ std::string two_clusters(NodeNumber one, NodeNumber other) {
   return name_of(one) + " and " + name_of(other) +
          " belong to two clusters of one name: one was forced, or founded anew, without the other. "
          "Both may sell the same tickets. Stop the nodes of that which is not to go on: they can "
-         "come "
-         "back with empty data directories";
+         "come back with empty data directories";
 }
 
 std::string copied(NodeNumber one, NodeNumber other) {

@@ -14,7 +14,7 @@ using Answer = tl::expected<Changed, std::string>;
 
 tl::unexpected<std::string> no(std::string why) { return tl::unexpected(std::move(why)); }
 
-std::string is_being_removed(NodeNumber node) {
+std::string words_for_leaving(NodeNumber node) {
   return name_of(node) + " is being removed: to have it back, add it when it has gone";
 }
 
@@ -87,7 +87,7 @@ class Changer {
     if (word.role == Role::gone && role == Role::leaving) return Changed{node, own_};
     if (auto why = nobody(node)) return no(*why);
     if (word.role == role) return Changed{node, own_};
-    if (word.role == Role::leaving) return no(is_being_removed(node));
+    if (word.role == Role::leaving) return no(words_for_leaving(node));
     if (word.is_joining && role == Role::drained)
       return no(name_of(node) + " is joining, and leads nothing yet");
     if (word.role == Role::learner && role != Role::leaving)
@@ -180,7 +180,7 @@ class Changer {
 
   // Of a store that has its place already.
   [[nodiscard]] Answer once_more(NodeNumber node) const {
-    if (place_at(own_, node).role == Role::leaving) return no(is_being_removed(node));
+    if (place_at(own_, node).role == Role::leaving) return no(words_for_leaving(node));
     return Changed{node, own_};
   }
 

@@ -29,8 +29,8 @@ struct NodeChange {
     balance,    // each its share, and no shard is moved any more
     unbalance,  // as the nodes find it best, likewise
     move,       // that node leads that shard
-    forget,     // no shard is moved any more to a node that has gone (own_change)
     unmove,     // that shard is led as all others are
+    forget,     // and so are all that were moved to a node that has gone (own_change)
   };
   What what = What::add;
   NodeNumber node = 0;

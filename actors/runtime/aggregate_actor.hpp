@@ -160,7 +160,8 @@ class AggregateHost {
   // and who has read it there must not miss it here. So he waits for that word if the journal has
   // it; and only then, as the disk may hang.
   void answer_beside_append(Get<A> get) {
-    if (const auto stored = from_memory()) return answer_with(stored->version, std::move(get));
+    if (const auto stored = from_memory())
+      return answer_not_before(stored->version, std::move(get));
     auto job = recovery_job<A>(runtime(), place_->shard, place_->key, get.deadline);
     const auto held = unheard_.emplace(unheard_.end(), std::move(get));
     const auto then = [this, held](const Recovered<A>& stored) {
@@ -169,15 +170,16 @@ class AggregateHost {
       unheard_.erase(held);
       if (stored.is_late) return turn_away(waiting.done, Failure::timed_out);
       if (!stored.outcome) return turn_away(waiting.done, Failure::unavailable);
-      answer_with(stored.outcome->version, std::move(waiting));
+      answer_not_before(stored.outcome->version, std::move(waiting));
       leave_if_idle();
     };
     self_->request(runtime().readers, caf::infinite, std::move(job))
         .then(then,
               [then](const caf::error&) { then({tl::unexpected(StorageError::unavailable)}); });
   }
-  void answer_with(Version stored, Get<A> get) {
-    stored > version_&& batch_ ? batch_->gets.push_back(std::move(get)) : answer(get);
+  void answer_not_before(Version stored, Get<A> get) {
+    if (!batch_ || stored <= version_) return answer(get);
+    batch_->gets.push_back(std::move(get));
   }
 
   // A duty is repeated until it is done. Were it not read when it is late, its repeat would go to
