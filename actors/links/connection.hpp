@@ -53,6 +53,11 @@ struct Connection {
   std::int64_t began_ms = now_ms();
   std::int64_t heard_ms = 0;  // 0: nothing yet
   std::size_t unsent = 0;     // bytes with the middleman, until it is a session (Line)
+  // When the last ping was sent that it has answered.
+  std::int64_t echoed_us = 0;
+  // The start of the last other process that has greeted as the same node, and when it did first.
+  std::uint64_t rival = 0;
+  std::int64_t rival_since_us = 0;
   // The middleman waits for its socket. It forgets to let go of one that is closed in the turn in
   // which it was added (CAF 0.17.6, default_multiplexer::new_event).
   bool is_settled = false;

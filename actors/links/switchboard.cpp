@@ -25,9 +25,11 @@ NodeNumber first_nodes_of(const LinkOptions& options) {
   return static_cast<NodeNumber>(stores.empty() ? options.nodes.size() : stores.size());
 }
 
-// How the refusal of a second process begins, in all releases.
-std::string words_for_twin(NodeNumber node) {
-  return name_of(node) + " runs twice, with the same data: ";
+// How the refusal of a second process begins, in all releases; and where the first one is known to
+// run still. Former releases never know that.
+std::string words_for_twin(NodeNumber node) { return name_of(node) + " runs twice"; }
+std::string words_for_proven_twin(NodeNumber node) {
+  return words_for_twin(node) + ", with the same data, and both answer: ";
 }
 
 }  // namespace
@@ -349,21 +351,33 @@ std::optional<std::string> Switchboard::why_not(const Connection& connection,
   if (session && session->store != theirs.standing.store)
     return "two nodes believe that they are " + name_of(theirs.node) +
            ": look at cluster.node and cluster.first_nodes of both";
-  // Whoever starts again was closed before, or has been silent for as long as a machine takes to
-  // start. So both run, on one directory's data.
-  if (session && session->start != theirs.start &&
-      now_ms() - session->heard_ms <= options_.session_silence_ms / 2)
-    return words_for_twin(theirs.node) + other_side_of(static_cast<int>(session->handle.id())) +
-           " takes part, and " + other_side_of(static_cast<int>(connection.handle.id())) +
-           " is refused. A data directory was copied, or is shared: end the one that should not "
-           "run";
-  return std::nullopt;
+  // Whoever starts again was mostly closed before, or has been silent for as long as a machine
+  // takes to start. But what a dead process has sent may come late: only a pong proves that it
+  // runs.
+  if (!session || session->start == theirs.start ||
+      now_ms() - session->heard_ms > options_.session_silence_ms / 2)
+    return std::nullopt;
+  if (session->echoed_us <= session->rival_since_us)
+    return words_for_twin(theirs.node) + ", or was started again a moment ago: that will show soon";
+  return words_for_proven_twin(theirs.node) +
+         other_side_of(static_cast<int>(session->handle.id())) + " takes part, and " +
+         other_side_of(static_cast<int>(connection.handle.id())) +
+         " is refused. A data directory was copied, or is shared: end the one that should not run";
+}
+
+void Switchboard::note_rival(const Greeting& theirs) {
+  if (theirs.node > nodes_max) return;
+  const auto& session = peer(theirs.node).session;
+  if (!session || session->start == theirs.start || session->rival == theirs.start) return;
+  session->rival = theirs.start;
+  session->rival_since_us = now_us();
 }
 
 void Switchboard::hear_greeting(const ConnectionPtr& connection, std::string_view bytes) {
   const auto theirs = decode_greeting(bytes);
   if (!theirs) return end(*connection, "sent a greeting that nobody can read", How::at_once);
   if (theirs->node == 0) return hear_newcomer(*connection, *theirs);
+  note_rival(*theirs);
   if (const auto why = why_not(*connection, *theirs)) {
     note_returning(*theirs);
     take_farewell(theirs->standing);
@@ -466,8 +480,8 @@ void Switchboard::hear_refusal(Connection& connection, std::string_view why) {
 }
 
 // Nodes that reach only this process must not count on it: two majorities would have no store in
-// common. So it has no sessions until that is cleared up. The process before it may seem to run for
-// a moment; one that is still heard of when its session would have ended does.
+// common. So it has no sessions until that is cleared up. It ends when the other one is known to
+// run, and has had as long to end as a session takes.
 void Switchboard::hear_of_twin(NodeNumber node, std::int64_t asked_ms, const std::string& why) {
   // Who has been part of a majority for a while is the one that others count on.
   if (majority_since_ms_ != 0 && now_ms() - majority_since_ms_ > options_.greeting_ms_max) return;
@@ -475,7 +489,8 @@ void Switchboard::hear_of_twin(NodeNumber node, std::int64_t asked_ms, const std
   them.pause_ms = 0;  // it asks again soon
   them.twin_last_ms = now_ms();
   if (them.twin_since_ms == 0) them.twin_since_ms = now_ms();
-  is_twin_ = asked_ms - them.twin_since_ms >= options_.session_silence_ms;
+  is_twin_ = why.starts_with(words_for_proven_twin(options_.self)) &&
+             asked_ms - them.twin_since_ms >= options_.session_silence_ms;
   for (const auto& [handle, each] : std::unordered_map{connections_})
     if (is_twin_ || (each->node != 0 && each->node != node)) end(*each, "", How::at_once);
   if (is_twin_ && options_.condemn) options_.condemn(why);
@@ -529,7 +544,8 @@ void Switchboard::hear_in_session(Connection& connection, const FrameReader::Fra
       if (frame.body.size() > sizeof(std::uint64_t) || state.line.is_congested()) return;
       return say(connection, WireKind::pong, frame.body);
     case WireKind::pong:
-      state.ping_us = std::max<std::int64_t>(now_us() - ByteReader{frame.body}.i64(), 0);
+      connection.echoed_us = ByteReader{frame.body}.i64();
+      state.ping_us = std::max<std::int64_t>(now_us() - connection.echoed_us, 0);
       return;
     case WireKind::clock:
       return hear_clock(connection.node, frame.body);

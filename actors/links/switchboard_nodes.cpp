@@ -56,6 +56,10 @@ bool Switchboard::keep(const Standing& standing) {
   if (!options_.keep || !options_.keep(standing)) return false;
   const Standing before = founding_.own();
   founding_.stored(standing);
+  std::erase_if(newcomers_, [&](const auto& one) {  // it has come and gone since it knocked
+    const StoreId store = one.second.store;
+    return node_of_store(before, store) != 0 && node_of_store(standing, store) == 0;
+  });
   if (founding_.is_founded() && before.phase != Phase::founded && options_.inform)
     options_.inform("the cluster is founded");
   if (standing.version > before.version && options_.inform)

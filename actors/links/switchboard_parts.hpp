@@ -108,6 +108,7 @@ class Switchboard {
   void hear_in_session(Connection& connection, const FrameReader::Frame& frame);
   [[nodiscard]] std::optional<std::string> why_not(const Connection& connection,
                                                    const Greeting& theirs) const;
+  void note_rival(const Greeting& theirs);
   // As the first nodes would, too, that have all lost their disks.
   [[nodiscard]] bool would_found_from_nothing() const { return options_.standing.contents.empty(); }
   [[nodiscard]] bool is_missed_by(const Greeting& theirs);

@@ -232,8 +232,11 @@ TEST_CASE(
   options.listen = elsewhere.address();
   LinkNode copy{options, copied};
   for (const Heard* heard : {&copy.heard, &cluster[1].heard})
-    CHECK(eventually([&] { return heard->logged("node 2 runs twice, with the same data: ") > 0; }));
-  CHECK(copy.links().not_joined_because().value_or("").find(" is refused. ") != std::string::npos);
+    CHECK(eventually([&] { return heard->logged("node 2 runs twice, with the same data") > 0; }));
+  CHECK(eventually([&] {
+    return copy.links().not_joined_because().value_or("").find(" is refused. ") !=
+           std::string::npos;
+  }));
   CHECK(cluster[2].heard.sessions_with(1) == std::vector<bool>{true});
   cluster.stop(2);  // then it is the only one
   CHECK(eventually([&] { return copy.heard.is_connected_to(1); }));
@@ -264,6 +267,27 @@ TEST_CASE("given a copy that stays refused, then it ends, and is no node's major
   CHECK(condemned == 1);
 }
 
+// A tunnel still delivered what the killed process had sent. The new one ended, and its directory,
+// the only one, was marked as an old copy.
+TEST_CASE("given a former process that seems to run but answers no ping, then the next one waits") {
+  TwoAndPuppet nodes;
+  auto options = nodes.cluster.options(3);
+  nodes.cluster.start(1);
+  auto former = std::make_unique<Puppet>(nodes.cluster.ports[0].port(), options.secret);
+  REQUIRE(former->greet(nodes.greeting));
+  REQUIRE(eventually([&] { return nodes.cluster[1].heard.is_connected_to(3); }));
+  options.session_silence_ms = 300;
+  std::atomic<bool> is_condemned{false};
+  options.condemn = [&](const std::string&) { is_condemned = true; };
+  const Heard& next = nodes.cluster.start(3, options).heard;
+  REQUIRE(eventually([&] { return next.logged("or was started again a moment ago") > 0; }));
+  std::this_thread::sleep_for(std::chrono::milliseconds{4 * options.session_silence_ms});
+  former = nullptr;
+  CHECK(eventually([&] { return next.is_connected_to(1); }));
+  CHECK_FALSE(is_condemned);
+  nodes.cluster.stop(3);
+}
+
 TEST_CASE("given a copy that one node refuses, then it has no session with another meanwhile") {
   LinkCluster cluster{3};
   for (const NodeNumber node : all_three) cluster.start(node);
@@ -292,7 +316,7 @@ TEST_CASE(
   std::this_thread::sleep_for(std::chrono::milliseconds{options.greeting_ms_max + 10});  // a while
   Puppet third{nodes.cluster.ports[0].port(), options.secret};
   REQUIRE(third.greet(nodes.greeting));
-  third.say(WireKind::refusal, "node 1 runs twice, with the same data: ...");
+  third.say(WireKind::refusal, "node 1 runs twice, with the same data, and both answer: ...");
   CHECK(third.is_closed_by_the_other_side());
   REQUIRE(nodes.cluster[1].links().send(2, FrameKind::ask, "still there"));
   CHECK(eventually([&] { return nodes.cluster[2].heard.frame_count() == 1; }));
@@ -461,6 +485,8 @@ TEST_CASE("a further node knocks, is added, and another one leaves for ever") {
   CHECK(refused.error() ==
         address + " is no node of this cluster yet: say `usher cluster add " + address + "`");
   CHECK(cluster[1].links().newcomers() == std::vector<std::string>{address});
+  asked.at = cluster.ports[2].address();
+  CHECK(eventually([&] { return !knock(asked) && !cluster[3].links().newcomers().empty(); }));
   CHECK(change(1, {NodeChange::What::add, 0, address}) == "4");
   CHECK(cluster[1].links().newcomers().empty());
   asked.at = cluster.ports[1].address();  // the others have heard of it
@@ -494,6 +520,18 @@ TEST_CASE("a further node knocks, is added, and another one leaves for ever") {
   cluster.start(2, first_three(2));
   CHECK(eventually([&] { return cluster[2].links().is_removed(); }));
   CHECK(cluster[1].links().not_joined_because() == std::nullopt);
+
+  // It was shown as knocking again, by those that had not been asked to add it.
+  CHECK(change(1, {NodeChange::What::remove, 4}) == "4");
+  const auto role_of_4 = [&](NodeNumber at) {
+    return place_at(cluster[at].links().standing(), 4).role;
+  };
+  for (const NodeNumber node : {NodeNumber{1}, NodeNumber{3}}) {
+    REQUIRE(eventually([&] { return role_of_4(node) == Role::leaving; }));
+    cluster[node].links().let_go(4);
+  }
+  REQUIRE(eventually([&] { return role_of_4(3) == Role::gone; }));
+  CHECK(cluster[3].links().newcomers().empty());
 }
 
 TEST_CASE(
