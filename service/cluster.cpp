@@ -378,8 +378,10 @@ tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
   };
   if (cluster.clock) cluster.clock->was_at(journal.newest_stamp());
   options.clock_us = [] { return WallClock{}.now_us(); };
-  options.hear_clock = [clock = cluster.clock](NodeNumber node, std::int64_t now_us) {
-    if (clock) clock->hear(node, now_us);
+  options.hear_clock = [clock = cluster.clock, &journal](NodeNumber node, std::int64_t now_us) {
+    if (!clock) return;
+    clock->has_come_to(journal.newest_stamp());
+    clock->hear(node, now_us);
   };
   options.inform = [](const std::string& text) { log::info(text); };
   options.warn = [](const std::string& text) { log::warn(text); };

@@ -86,9 +86,10 @@ class ClusterPart {
  public:
   // Listens for the others and dials them; from now on the cluster may be founded, and the
   // directory belongs to it. Who is to join one waits until it was added. An empty error: it was to
-  // end meanwhile. `system` was made with load_links(). The journal has been opened, and
-  // not written since. Loads the library of consensus, whose threads inherit this one's scheduling.
-  // `agreements`: what must not differ between the nodes, beside what the journal says.
+  // end meanwhile. `system` was made with load_links(). The journal has been opened, not
+  // written since, and outlives this. Loads the library of consensus, whose threads inherit this
+  // one's scheduling. `agreements`: what must not differ between the nodes, beside what the journal
+  // says.
   static tl::expected<std::unique_ptr<ClusterPart>, std::string> open(
       caf::actor_system& system, const ClusterOptions& options, const std::filesystem::path& data,
       const Journal& journal, std::vector<Agreement> agreements);

@@ -7,6 +7,7 @@
 // lasts too long than ends early. But not if it shows a time that the shop has left behind.
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <cstdint>
 #include <functional>
@@ -23,6 +24,8 @@ class CommonClock final : public Clock {
   // Microseconds since some moment; never jumps. Any thread.
   using Steady = std::function<std::int64_t()>;
 
+  static constexpr std::int64_t word_late_us_max = 30'000'000;  // a session has ended long before
+
   // `own` outlives this. It is the time as long as no other is known, or not any more.
   CommonClock(const Clock& own, Steady steady_us);
 
@@ -30,6 +33,9 @@ class CommonClock final : public Clock {
 
   // The shop has been at that time, as its journal says. Before anybody is heard.
   void was_at(std::int64_t us) { past_us_ = us; }
+  // Likewise, while it runs. Then a record may be here sooner than the word of the clock that it
+  // was stamped by, so only a clock that is far behind it is wrong. By the thread of the next two.
+  void has_come_to(std::int64_t us) { past_us_ = std::max(past_us_, us - word_late_us_max); }
   // What that node's own clock showed a moment ago. One thread at a time.
   void hear(NodeNumber node, std::int64_t now_us);
   void forget(NodeNumber node);  // it has left the cluster

@@ -162,6 +162,18 @@ TEST_CASE("a node that comes back before the names of its cluster knows which on
   CHECK(serves_as("not-yet.invalid:4100"));
 }
 
+// Holds began an hour ago, and all ended when a third node came.
+TEST_CASE(
+    "given a node alone, then a second one whose clock is behind does not set the time back") {
+  Shop shop{/*founders=*/1};
+  shop.start(1);
+  REQUIRE(eventually([&] { return shop.readiness(1).status == 200; }));
+  const auto before = hour_of_new_hold(shop.port(1));
+  REQUIRE(add_node(shop, 2, {}, with_clock_ahead("-7200")));
+  REQUIRE(eventually([&] { return shown(shop[1], 2).value("state", "") == "member"; }));
+  CHECK(before <= hour_of_new_hold(shop.port(1)));
+}
+
 // Tickets that were reserved then stayed so for a day, and nothing said why.
 TEST_CASE("a clock that is behind the newest event is in the log") {
   const TempDir folder;

@@ -54,6 +54,17 @@ TEST_CASE("a clock that was found to be behind stays so, also when it has passed
   }
 }
 
+// A node alone was joined by one whose clock was an hour behind: holds began an hour ago.
+TEST_CASE("given records that have come since the start, then a clock far behind them is wrong") {
+  SetClock own;
+  CommonClock clock{own, [] { return std::int64_t{7}; }};
+  clock.has_come_to(own.us);
+  clock.hear(2, own.us - CommonClock::word_late_us_max);
+  CHECK(clock.now_us() == own.us - CommonClock::word_late_us_max);
+  clock.hear(2, own.us - hour);
+  CHECK(clock.now_us() == own.us);
+}
+
 // It had begun with a wrong clock, and kept that for as long as it ran.
 TEST_CASE("given all others have left, then a clock that is put right is the time") {
   SetClock own;
