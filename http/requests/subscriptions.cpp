@@ -243,13 +243,13 @@ Validated<std::vector<LeaseId>> read_leases(const nlohmann::json& body,
       "leases")}};
 }
 
-Validated<std::pair<std::uint64_t, Place>> read_event_id(const nlohmann::json& body,
-                                                         std::size_t shards) {
-  const auto text = text_of(body, "event").value_or("");
+Validated<std::string> read_event_id(const nlohmann::json& body, std::size_t shards) {
+  auto text = text_of(body, "event").value_or("");
   std::pair<std::uint64_t, Place> id;
-  const char* const end = text.data() + text.size();
-  const char* const colon = std::find(text.data(), end, ':');
-  const auto shard = std::from_chars(colon == end ? text.data() : colon + 1, end, id.first);
+  const char* const begin = text.data();
+  const char* const end = begin + text.size();
+  const char* const colon = std::find(begin, end, ':');
+  const auto shard = std::from_chars(colon == end ? begin : colon + 1, end, id.first);
   if (shard.ec == std::errc{} && shard.ptr != end && *shard.ptr == '-') {
     const auto place = std::from_chars(shard.ptr + 1, end, id.second);
     const auto name = place_name(shards, id.first, id.second);
@@ -259,7 +259,7 @@ Validated<std::pair<std::uint64_t, Place>> read_event_id(const nlohmann::json& b
     };
     if (place.ec == std::errc{} && text.starts_with(name) &&
         (text == name || is_mark(std::string_view{text}.substr(name.size()))))
-      return id;
+      return text;
   }
   return tl::unexpected{Complaints{
       complain("Event must be the id of one, such as " + place_name(shards, 12, 345), "event")}};

@@ -49,8 +49,7 @@ namespace usher::http {
 [[nodiscard]] Validated<std::vector<LeaseId>> read_leases(const nlohmann::json& body,
                                                           const SubscriptionLimits& limits);
 // {event}, as event_id() makes it
-[[nodiscard]] Validated<std::pair<std::uint64_t, Place>> read_event_id(const nlohmann::json& body,
-                                                                       std::size_t shards);
+[[nodiscard]] Validated<std::string> read_event_id(const nlohmann::json& body, std::size_t shards);
 // A whole number between min and max; `fallback` when the field is absent.
 [[nodiscard]] Validated<std::int64_t> read_number(const nlohmann::json& body, std::string_view name,
                                                   std::int64_t min, std::int64_t max,

@@ -236,15 +236,32 @@ asio::awaitable<Response> post_extend(Context& context, const Request& request) 
 
 // ---- dead letters
 
+auto letters_of(Context& context, const SubscriptionId& id) {
+  return answer_of<std::vector<DeadLetter>>([&context, id](Callback<std::vector<DeadLetter>> done) {
+    door_of(context)->letters(id, std::move(done));
+  });
+}
+
+// By the whole id of its event: after a restore another one may stand in its place.
+asio::awaitable<tl::expected<Subscription::Letter, Response>> letter_named(Context& context,
+                                                                           const Told& meant) {
+  const std::size_t shards = shards_of(context);
+  const auto id = read_event_id(meant.body, shards);
+  if (!id) co_return tl::unexpected(problem(id.error()));
+  auto reading = letters_of(context, meant.id);
+  const auto letters = co_await std::move(reading);
+  if (!letters) co_return tl::unexpected(problem(letters.error()));
+  for (const DeadLetter& each : *letters)
+    if (event_id(shards, each.event) == *id) co_return each.letter;
+  co_return tl::unexpected(not_found());
+}
+
 // GET /api/subscriptions/:id/letters  ->  200 | 401 | 403 | 404 | 503
 asio::awaitable<Response> list_letters(Context& context, const Request& request) {
   auto asking = meant_by(context, request);
   const auto meant = co_await std::move(asking);
   if (!meant) co_return meant.error();
-  auto start = [&context, id = meant->id](Callback<std::vector<DeadLetter>> done) {
-    door_of(context)->letters(id, std::move(done));
-  };
-  auto reading = answer_of<std::vector<DeadLetter>>(std::move(start));
+  auto reading = letters_of(context, meant->id);
   const auto letters = co_await std::move(reading);
   if (!letters) co_return problem(letters.error());
   const std::size_t shards = shards_of(context);
@@ -270,27 +287,24 @@ asio::awaitable<Response> settle_letter(Context& context, const Request& request
   auto asking = told_by(context, request, {"event"});
   const auto meant = co_await std::move(asking);
   if (!meant) co_return meant.error();
-  const auto letter = read_event_id(meant->body, shards_of(context));
-  if (!letter) co_return problem(letter.error());
+  auto looking = letter_named(context, *meant);
+  const auto letter = co_await std::move(looking);
+  if (!letter) co_return letter.error();
   auto telling =
-      tell<Subscription>(context, meant->id, Subscription::Settle{letter->first, letter->second});
+      tell<Subscription>(context, meant->id, Subscription::Settle{letter->shard, letter->place});
   co_return co_await std::move(telling);
 }
 
 // POST /api/subscriptions/:id/letters/resend {event}  ->  204 | 400 | 401 | 403 | 404 | 503
 asio::awaitable<Response> resend_letter(Context& context, const Request& request) {
   auto asking = told_by(context, request, {"event"});
-  auto meant = co_await std::move(asking);
+  const auto meant = co_await std::move(asking);
   if (!meant) co_return meant.error();
-  const auto letter = read_event_id(meant->body, shards_of(context));
-  if (!letter) co_return problem(letter.error());
-  auto looking = look_once(context, *meant);
-  auto refusal = co_await std::move(looking);
-  if (refusal) co_return *std::move(refusal);
-  const Known& known = *meant->known;
-  if (!known || !known->state->find_letter(letter->first, letter->second)) co_return not_found();
+  auto looking = letter_named(context, *meant);
+  const auto letter = co_await std::move(looking);
+  if (!letter) co_return letter.error();
   auto telling =
-      tell<Delivery>(context, meant->id, Delivery::SendAgain{letter->first, letter->second});
+      tell<Delivery>(context, meant->id, Delivery::SendAgain{letter->shard, letter->place});
   co_return co_await std::move(telling);
 }
 

@@ -118,6 +118,11 @@ TEST_CASE("a subscription goes on in other shards, where its events have names o
   CHECK_MESSAGE(name.starts_with("128:"), name);
   CHECK(letters.at(0).at("data").at("title") == "Concert");
   CHECK(tell(server, "/letters/settle", {{"event", former}}).status == 400);
+  // Of what stood in its place before a restore: it dismissed this one.
+  const std::string place = name.substr(0, name.rfind('-'));
+  for (const std::string& lost : {place, place + "-00000000"})
+    for (const char* route : {"/letters/settle", "/letters/resend"})
+      CHECK(tell(server, route, {{"event", lost}}).status == 404);
   CHECK(tell(server, "/letters/settle", {{"event", name}}).status == 204);
 }
 

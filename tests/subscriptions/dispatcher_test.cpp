@@ -453,6 +453,22 @@ TEST_CASE("who begins anew waits until what may still be with members has ended"
   CHECK(after.take(10, wait).size() == 1);
 }
 
+// A member repeated its acknowledgement through the outage. Nobody ever got the new event.
+TEST_CASE("given the row of a backup, then a lease that came later settles nothing in its place") {
+  Given before;
+  before.sync();
+  const Position backup = before.row;
+  before.log({"lost"});
+  before.sync();
+  CHECK(before.take() == Taken{0});
+  Dispatcher restored{definition(), backup, {}, 0};
+  CHECK(restored.pass(event(0, "instead")));
+  CHECK(restored.write(0));
+  restored.written();
+  CHECK_FALSE(restored.acknowledge(before.leases[0].id));
+  CHECK(restored.take(10, 0).size() == 1);
+}
+
 TEST_CASE("a replay hands nothing out while members may have what was before") {
   Subscription::State subscription;
   subscription.definition = definition();

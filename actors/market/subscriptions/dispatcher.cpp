@@ -44,7 +44,7 @@ Dispatcher::Dispatcher(Subscription::Definition definition, Position last,
       is_hushed_(last.is_hushed),
       quiet_until_(now + last.longest_wait_ms),
       quiet_ms_(last.longest_wait_ms),
-      quiet_below_(marks_),
+      first_marks_(marks_),
       probed_at_(now) {
   INVARIANT(events.size() == last.unsettled.size());
   for (std::size_t i = 0; i < events.size(); ++i) {
@@ -185,7 +185,7 @@ void Dispatcher::written() {
 bool Dispatcher::may_go(const Entry& entry, TimeMs now) const {
   if (entry.stage != Stage::open || entry.is_leased || now < entry.rests_until) return false;
   if (!is_quiet_) return true;
-  return !is_hushed_ && entry.event.place >= quiet_below_.at(entry.event.shard);  // D5
+  return !is_hushed_ && entry.event.place >= first_marks_.at(entry.event.shard);  // D5
 }
 
 Lease Dispatcher::lease(Entry& entry, TimeMs now) {
@@ -278,11 +278,13 @@ std::optional<Dispatcher::Revision> Dispatcher::acknowledge(const LeaseId& id) {
   Entry* entry = find(id);
   if (!entry || entry->stage != Stage::open) return std::nullopt;
   // Nobody else has had the event since: also when the lease has ended, or was given by the one
-  // before.
+  // before. What that one gave beyond its marks was lost with a restore, and another event is
+  // there.
   const bool was_given = entry->serial != 0;  // by this one
   const bool is_ours = was_given && id.incarnation == incarnation_ && id.serial == entry->serial;
-  const bool is_of_the_last =
-      !was_given && id.incarnation == former_incarnation_ && id.delivery == entry->delivery;
+  const bool is_of_the_last = !was_given && id.incarnation == former_incarnation_ &&
+                              id.delivery == entry->delivery &&
+                              id.place < first_marks_.at(id.shard);
   if (!is_ours && !is_of_the_last) return std::nullopt;
   settle(*entry);
   return revision_;  // D4

@@ -216,7 +216,7 @@ class Dispatcher {
   bool is_quiet_ = false, is_hushed_ = false;
   TimeMs quiet_until_ = 0;
   DurationMs quiet_ms_ = 0;
-  Places quiet_below_;
+  Places first_marks_;  // as this one has found them
 
   std::size_t leased_ = 0;
   std::uint64_t serials_ = 0;
