@@ -1,5 +1,5 @@
-// What an operator asks of a cluster through one of its nodes: how it is, what became of a request,
-// and that nodes come and go.
+// The routes of a cluster (service/cluster_routes.hpp) among the shop's: for its operator, and for
+// a service whose token is for the cluster.
 #pragma once
 
 #include <memory>

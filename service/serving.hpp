@@ -15,7 +15,9 @@
 #include "actors/runtime/runtime.hpp"
 #include "base/log/log.hpp"
 #include "http/front/front.hpp"
+#include "persistence/after_restore.hpp"
 #include "service/cluster.hpp"
+#include "service/forcing.hpp"
 #include "service/output.hpp"
 #include "service/signals.hpp"
 
@@ -40,6 +42,13 @@ tl::expected<OpenData, std::string> open_data(const std::filesystem::path& data,
                                               ShardNumber shard_count) {
   static_assert(have_own_streams(typename AllResidents<App>::List{}),
                 "two aggregates have the same stream_kind; 'k' is the runtime's own");
+  const auto begin_anew = [](Store& forced) {
+    return Journal::check_application(forced, App::application()).and_then([&] {
+      return begin_after_restore(forced);
+    });
+  };
+  if (auto forced = finish_forcing(data, {}, begin_anew); !forced)
+    return tl::unexpected(std::move(forced.error()));
   auto store = open_store_of<App>(data, {});
   if (!store) return tl::unexpected(std::move(store.error()));
   auto forgotten = underived_shards(**store);

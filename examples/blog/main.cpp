@@ -6,6 +6,7 @@
 
 #include "examples/blog/routes.hpp"
 #include "http/front/static_files.hpp"
+#include "service/cluster_routes.hpp"
 #include "service/offline.hpp"
 #include "service/serving.hpp"
 
@@ -52,6 +53,7 @@ int serve(const Arguments& arguments) {
   const char* token = std::getenv("USHER_OPERATOR_TOKEN");
   const std::shared_ptr<BlogService> blog{new BlogService{node, token ? token : ""}};
   http::Router router;
+  add_operator_routes(router, *place, node.runtime(), blog->operator_token);
   http::OpenRoutes routes{router};
   add_blog_routes(routes, blog);
   if (const auto page = http::StaticFiles::load({.folder = arguments.page}))

@@ -29,6 +29,13 @@ class OneBlog {
     processes_[node] = std::make_unique<Served>(
         data(node), Arguments{"--first-nodes", nodes, "--node", std::to_string(node + 1)});
   }
+  // `usher cluster ...`, asked of that node: its exit status.
+  [[nodiscard]] int tell(std::size_t node, Arguments words,
+                         const std::string& bearer = token) const {
+    words.insert(words.begin(), "cluster");
+    words.insert(words.end(), {"--node", "127.0.0.1:" + std::to_string(processes_[node]->port())});
+    return usher::integration::run_usher(words, {{"USHER_OPERATOR_TOKEN", bearer}}).status;
+  }
   void kill(std::size_t node) { processes_[node] = nullptr; }
   Served& operator[](std::size_t node) { return *processes_[node]; }
 
@@ -81,6 +88,28 @@ TEST_CASE("posted on one node, commented on another, read on the third when the 
   for (const auto& post : posts) CHECK(blog.statuses(0, post) == Statuses{"approved", "rejected"});
   for (const auto node : all_nodes) CHECK(blog[node].terminate() == 0);
   for (const auto node : all_nodes) CHECK(run_blog("verify", blog.data(node)) == 0);
+}
+
+// Its log said `usher cluster replace 2`, and nobody answered that.
+TEST_CASE("given a lost disk, then its operator replaces it; given two, he forces the last node") {
+  OneBlog blog;
+  for (const auto node : all_nodes) REQUIRE(blog.answers(node));
+  auto first = blog[0].client();
+  const std::string post = new_post(first, "Before the fire");
+  blog.kill(1);
+  std::filesystem::remove_all(blog.data(1));
+  blog.start(1);
+  CHECK(blog[1].client().get("/readyz").status == 503);
+  CHECK(blog.tell(0, {"replace", "2"}, "a guess, and a long one") != 0);
+  REQUIRE(eventually([&] { return blog.tell(0, {"replace", "2", "--wait", "1m"}) == 0; }));
+  REQUIRE(eventually([&] { return blog[1].client().get("/readyz").status == 200; }));
+
+  blog.kill(0), blog.kill(2);
+  REQUIRE(eventually([&] { return blog.tell(1, {"force", "--accept-loss"}) == 0; }));
+  blog.kill(1);
+  blog.start(1);
+  REQUIRE(blog.answers(1));
+  CHECK(blog[1].client().post(comments_of(post), {{"content", "an apple"}}).status == 201);
 }
 
 TEST_CASE("a node of a cluster does not start alone, nor without a key or a place") {
