@@ -198,7 +198,8 @@ void add_replicas(Figures& figures, const Runtime& runtime, const Gauges& g,
   const auto leaderless = std::count_if(runtime.leaders.begin(), runtime.leaders.end(),
                                         [](const auto& leader) { return leader.load() == 0; });
   const auto ahead_us = WallClock{}.now_us() - runtime.clock.now_us();
-  figures.gauge("usher_shards_led", "Shards that this node leads", g.shards_led.load())
+  figures.gauge("usher_node", "The number of this node in its cluster", runtime.cluster.self)
+      .gauge("usher_shards_led", "Shards that this node leads", g.shards_led.load())
       .gauge("usher_shards_led_for_others", "Of those: shards that another node should lead",
              g.shards_led_for_others.load())
       .counter("usher_shard_elections_total", "Leads that this node has won, and was not handed",

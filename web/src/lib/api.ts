@@ -64,6 +64,7 @@ export interface Options {
   own?: boolean; // it reads what is the signed-in user's own
   actsFor?: string | null; // a user's id; whoever is shown as signed in, unless it says otherwise
   fresh?: boolean; // past the browser's cache: the answer says how much time is left
+  patience_ms?: number; // then the server is unreachable
   signal?: AbortSignal;
 }
 
@@ -100,7 +101,7 @@ export async function send<T>(method: Method, path: string, options: Options = {
   if (options.body !== undefined) init.body = JSON.stringify(options.body);
   if (options.fresh) init.cache = 'no-store';
   const timeUp = new AbortController();
-  const timer = setTimeout(() => timeUp.abort(), answer_ms_max);
+  const timer = setTimeout(() => timeUp.abort(), options.patience_ms ?? answer_ms_max);
   const giveUp = () => timeUp.abort();
   options.signal?.addEventListener('abort', giveUp);
   init.signal = timeUp.signal;

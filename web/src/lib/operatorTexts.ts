@@ -35,6 +35,8 @@ export const operatorTexts = {
     title: 'Nodes',
     head: ['Node', 'Address', 'State', 'Leads', 'Votes in', 'Entries behind'],
     states: { member: 'Up', founding: 'Founding', joining: 'Joining', leaving: 'Leaving', drained: 'Drained', learner: 'Up, without a vote' },
+    choice: 'Whose figures are shown',
+    name: (node: number) => `Node ${node}`,
     away: 'Not connected',
     here: (node: number) => `${node} (this one)`,
     of: (shards: number, all: number) => `${shards} of ${all}`,

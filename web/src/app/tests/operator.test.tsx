@@ -146,3 +146,35 @@ test('a token that no header can hold is a wrong one', async () => {
   await enter('сезам');
   expect(await screen.findByText('The node does not accept this token.')).toBeInTheDocument();
 });
+
+// Totals of one node were taken from those of another: an idle shop showed errors and sawteeth.
+test('behind a balancer the figures are those of one node, and another can be chosen', async () => {
+  const { user } = controlRoom();
+  const others = fetch;
+  let second = 0;
+  vi.stubGlobal('fetch', (input: string, init?: RequestInit) => {
+    if (input !== '/api/admin/stats') return others(input, init);
+    second += 1;
+    const node = 2 - (second % 2);
+    const requests = node === 1 ? 10 * second : 5_000 + 70 * second;
+    const stats: Stats = {
+      serverTime: new Date(second * 1000).toISOString(),
+      figures: [{ name: 'usher_node', help: '', kind: 'gauge', labels: {}, value: node }],
+      routes: [{ method: 'GET', route: '/api/tickets', requests, clientErrors: 0, serverErrors: 0, meanMs: 2, p50Ms: 1, p99Ms: 5 }],
+    };
+    return Promise.resolve(Response.json(stats));
+  });
+  await user.type(await screen.findByLabelText('Operator token'), `${token}{Enter}`);
+  expect(await screen.findByRole('listitem', { name: /^Requests: 10 \/s now/ }, { timeout: 5_000 })).toBeInTheDocument();
+  await user.click(screen.getByRole('radio', { name: 'Node 2' }));
+  expect(await screen.findByRole('listitem', { name: /^Requests: 70 \/s now/ }, { timeout: 5_000 })).toBeInTheDocument();
+}, 20_000);
+
+test('a node that hangs is said to be away', async () => {
+  await enter(token);
+  await screen.findByRole('listitem', { name: /^Requests/ });
+  const hang = (_: string, init?: RequestInit) =>
+    new Promise((_resolve, reject) => init?.signal?.addEventListener('abort', () => reject(new Error('aborted'))));
+  vi.stubGlobal('fetch', hang);
+  expect(await screen.findByText(/^The node is not answering/, {}, { timeout: 10_000 })).toBeInTheDocument();
+}, 20_000);

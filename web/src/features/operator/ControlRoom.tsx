@@ -13,7 +13,7 @@ import { texts } from '@/lib/texts';
 import { DeadLetters } from './DeadLetters';
 import { EventFeed } from './EventFeed';
 import { Nodes } from './Nodes';
-import { type Chart, chartsOf, type Sample } from './samples';
+import { type Chart, chartsOf, nodeOf, nodesOf, type Sample } from './samples';
 import { Sparkline } from './Sparkline';
 import { Table } from './Table';
 import { Worries } from './Worries';
@@ -60,7 +60,11 @@ function Door({ onEnter }: { onEnter: (token: string) => void }) {
 }
 
 function Board({ token, onLeave }: { token: string; onLeave: () => void }) {
-  const { state, samples } = useStats(token);
+  const { state, samples: ofAll } = useStats(token);
+  const [wanted, setWanted] = useState(0);
+  const nodes = nodesOf(ofAll);
+  const node = nodes.includes(wanted) ? wanted : nodes[0];
+  const samples = ofAll.filter((sample) => nodeOf(sample) === node);
   if (state === 'refused') {
     return (
       <Notice tone="bad" actions={<Button onClick={onLeave}>{texts.errors.tryAgain}</Button>}>
@@ -72,13 +76,14 @@ function Board({ token, onLeave }: { token: string; onLeave: () => void }) {
   return (
     <div className={css.board}>
       {state === 'away' && <Notice tone="wait">{operatorTexts.away}</Notice>}
+      {nodes.length > 1 && <NodeChoice nodes={nodes} shown={node} onChoose={setWanted} />}
       {latest && <Worries stats={latest.stats} now_ms={latest.at_ms} />}
       <ul className={css.charts}>
         {chartsOf(samples).map((chart) => (
           <ChartCard key={chart.name} chart={chart} />
         ))}
       </ul>
-      <Nodes token={token} />
+      <Nodes token={token} shown={node} />
       <EventFeed token={token} />
       {latest && <Subscriptions stats={latest.stats} />}
       {latest?.stats.figures
@@ -92,6 +97,20 @@ function Board({ token, onLeave }: { token: string; onLeave: () => void }) {
         <Button onClick={onLeave}>{operatorTexts.leave}</Button>
       </div>
     </div>
+  );
+}
+
+function NodeChoice(props: { nodes: number[]; shown: number | undefined; onChoose: (node: number) => void }) {
+  return (
+    <fieldset className={css.subjects}>
+      <legend className="visually-hidden">{operatorTexts.nodes.choice}</legend>
+      {props.nodes.map((node) => (
+        <label key={node}>
+          <input type="radio" name="node" checked={node === props.shown} onChange={() => props.onChoose(node)} />
+          <span>{operatorTexts.nodes.name(node)}</span>
+        </label>
+      ))}
+    </fieldset>
   );
 }
 

@@ -7,6 +7,7 @@ import { formatCount } from '@/lib/format';
 import { operatorTexts } from '@/lib/operatorTexts';
 import type { Cluster } from '@/lib/schema';
 import { Table } from './Table';
+import { patience_ms } from './useStats';
 
 const period_ms = 1_000;
 
@@ -21,10 +22,11 @@ function useElections(leaders: number[] | undefined): number {
   return seen.elections;
 }
 
-export function Nodes({ token }: { token: string }) {
+/** `shown`: whose figures are on the page; behind a balancer another one may be asked. */
+export function Nodes({ token, shown }: { token: string; shown: number | undefined }) {
   const { data } = useQuery({
     queryKey: ['cluster', token],
-    queryFn: async ({ signal }) => (await send<Cluster>('GET', '/api/admin/cluster', { bearer: token, fresh: true, signal })).data,
+    queryFn: async ({ signal }) => (await send<Cluster>('GET', '/api/admin/cluster', { bearer: token, fresh: true, patience_ms, signal })).data,
     refetchInterval: ({ state }) => !hasStatus(state.error, 404) && period_ms,
   });
   const elections = useElections(data?.leaders);
@@ -37,7 +39,7 @@ export function Nodes({ token }: { token: string }) {
       <Table title={title} head={head}>
         {data.nodes.map(({ node, address, zone, state, isConnected, leads, votesIn, behind }) => (
           <tr key={node}>
-            <th scope="row">{node === data.node ? here(node) : node}</th>
+            <th scope="row">{node === (shown || data.node) ? here(node) : node}</th>
             <td>{zone ? inZone(address, zone) : address}</td>
             <td data-bad={!isConnected}>{isConnected ? states[state] : away}</td>
             <td>{of(leads, data.shards)}</td>

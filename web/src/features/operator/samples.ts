@@ -24,6 +24,19 @@ export function figure(stats: Stats, ...names: string[]): number | null {
   return found.length === 0 ? null : found.reduce((sum, f) => sum + (f.value ?? 0), 0);
 }
 
+const samples_of_presence = 12; // who has answered none of so many is away
+
+/** The nodes that answer at this address, ascending: behind a balancer each poll reaches another. */
+export function nodesOf(samples: Sample[]): number[] {
+  const nodes = new Set(samples.slice(-samples_of_presence).map(nodeOf));
+  return [...nodes].sort((a, b) => a - b);
+}
+
+/** 0: it is alone. */
+export function nodeOf({ stats }: Sample): number {
+  return figure(stats, 'usher_node') ?? 0;
+}
+
 type Total = (stats: Stats) => number | null;
 
 const requests: Total = (stats) => stats.routes.reduce((sum, route) => sum + route.requests, 0);

@@ -5,6 +5,7 @@ import type { Stats } from '@/lib/schema';
 import { type Sample, samples_max } from './samples';
 
 const period_ms = 1_000;
+export const patience_ms = 3_000; // a node that hangs must not look as it did last
 
 export type StatsState = 'asking' | 'ok' | 'refused' | 'away';
 
@@ -16,7 +17,7 @@ export function useStats(token: string): { state: StatsState; samples: Sample[] 
     const stop = new AbortController();
     const ask = async () => {
       try {
-        const { data } = await send<Stats>('GET', '/api/admin/stats', { bearer: token, fresh: true, signal: stop.signal });
+        const { data } = await send<Stats>('GET', '/api/admin/stats', { bearer: token, fresh: true, patience_ms, signal: stop.signal });
         const sample = { at_ms: Date.parse(data.serverTime), stats: data };
         setSamples((kept) => [...kept, sample].slice(-samples_max));
         setState('ok');
