@@ -99,6 +99,11 @@ start_cluster
 ! PATH=$folder/bin:$PATH timeout 120 "$odd/dev" cluster 2 --port $port --data other >>log 2>&1 || fail "two clusters at one port"
 grep -q "something else listens at 127.0.0.1:$port" log || fail "it does not say what is in its way"
 
+# The second process ended, but `pid` named it: nobody could end the first one any more.
+first=$(cat "$odd/data-cluster/node-2/pid")
+! sh "$odd/data-cluster/node-2/command" 2>>log || fail "a node was started twice"
+[ "$(cat "$odd/data-cluster/node-2/pid")" = "$first" ] || fail "its pid is another's"
+
 # An `add` that was interrupted left a node that nobody knew: the next start waited for it for ever, and the
 # next `add` made another one.
 add_node() { LC_ALL=C PATH=$folder/bin:$PATH "$odd/dev" cluster add; }
@@ -139,6 +144,17 @@ done
 kill -TERM -- "-$node"
 wait "$node" || true
 [ "$(last_words | grep -c stopped)" = 3 ] || fail "the nodes go on behind a pipe: $(last_words)"
+
+# It waited for a node that had lost its disk, and said nothing.
+rm -r "$odd/data-cluster/node-2/data"
+LC_ALL=C PATH=$folder/bin:$PATH setsid "$odd/dev" cluster >log 2>&1 &
+node=$!
+until grep -q 'usher cluster replace 2' log; do
+  kill -0 "$node" 2>/dev/null || fail "the cluster has ended"
+  sleep 0.1
+done
+kill -TERM -- "-$node"
+wait "$node" || true
 
 # It waited for ever for the first node, which waited for one that had ended.
 mkdir -p broken/node-2/data
