@@ -40,6 +40,12 @@ std::string text_of_node(const Json& node, const Json& status) {
   return text;
 }
 
+bool are_all_votes_told(const Json& status) {
+  const Json& nodes = status.at("nodes");
+  return std::any_of(nodes.begin(), nodes.end(),
+                     [&](const Json& node) { return node.at("votesIn") == status.at("shards"); });
+}
+
 std::string text_of_cluster(const Json& status) {
   std::string text;
   for (const auto& node : status.at("nodes")) text += text_of_node(node, status);
@@ -56,6 +62,8 @@ std::string text_of_cluster(const Json& status) {
   if (const auto missing = status.at("shardsWithoutLeader").dump(); missing != "0")
     text +=
         missing + " shards have no leader; only a leader tells votes, so theirs are not counted\n";
+  else if (!are_all_votes_told(status))
+    text += "not all votes are counted yet: leaders tell them once a second\n";
   if (!status.value("hasMajority", true))
     text +=
         "NO MAJORITY: nothing is sold until more nodes are back. If they are lost for good: "

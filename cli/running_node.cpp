@@ -96,15 +96,21 @@ std::string words_in(const std::string& body) {
   return words.empty() ? body.substr(0, shown_bytes_max) : words;
 }
 
+std::string hint_on_token() {
+  const char* token = std::getenv("USHER_OPERATOR_TOKEN");
+  return token && std::string_view{token}.starts_with(http::token_prefix)
+             ? "; this USHER_OPERATOR_TOKEN is a service's: it has ended, or the operator's own is "
+               "needed"
+             : "; was it started with this USHER_OPERATOR_TOKEN?";
+}
+
 // Empty, or why the answer is not the one that is wanted.
 std::string complaint(const httplib::Result& answer, const std::string& node, int wanted = 200) {
   if (!answer) return "no answer from " + node + ": " + words_for(answer.error());
   if (answer->status == wanted) return {};
   constexpr int not_authorized = 401;
   return "the node at " + node + " answered " + std::to_string(answer->status) + ": " +
-         words_in(answer->body) +
-         (answer->status == not_authorized ? "; was it started with this USHER_OPERATOR_TOKEN?"
-                                           : "");
+         words_in(answer->body) + (answer->status == not_authorized ? hint_on_token() : "");
 }
 
 // The path of the next page; nullopt: this was the last.

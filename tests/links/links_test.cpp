@@ -281,7 +281,7 @@ TEST_CASE("given a former process that seems to run but answers no ping, then th
   options.condemn = [&](const std::string&) { is_condemned = true; };
   const Heard& next = nodes.cluster.start(3, options).heard;
   REQUIRE(eventually([&] { return next.logged("or was started again a moment ago") > 0; }));
-  std::this_thread::sleep_for(std::chrono::milliseconds{4 * options.session_silence_ms});
+  std::this_thread::sleep_for(std::chrono::milliseconds{1'200});  // it would have ended by now
   former = nullptr;
   CHECK(eventually([&] { return next.is_connected_to(1); }));
   CHECK_FALSE(is_condemned);
