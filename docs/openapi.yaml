@@ -34,9 +34,10 @@ info:
     **Conditional requests**: every GET carries an `ETag` and honours `If-None-Match` (304). A
     ticket's or an order's ETag is its version in quotes, so it can be sent as `If-Match` to PUT and
     DELETE (412 when stale). Once a backup was restored it has a mark of that behind the version,
-    `"3-5f2c81aa"`, as versions are given again then; `If-Match: "3"` still does. The ETag of an
-    order that has not ended is weak, because `expiresInMs` runs on while the version stays; If-Match
-    ignores the weakness. PUT and DELETE honour `If-None-Match` as well (412). A change under a
+    `"3-5f2c81aa"`, as versions are given again then; `If-Match: "3"` still does, whichever
+    version 3 was meant. The ETag of an order that has not ended is weak, because `expiresInMs` runs
+    on while the version stays; If-Match ignores the weakness.
+    PUT and DELETE honour `If-None-Match` as well (412). A change under a
     condition that its operation does not support (`If-Unmodified-Since`, or any condition on a POST)
     is 400, never made regardless. So is one with `Content-Range`. Nothing here has a date of its
     last change, so reads ignore conditions by date.
@@ -50,7 +51,8 @@ info:
     **Paging**: lists are arrays; when there may be more, `Link: <url>; rel="next"` leads on. Cursors
     are opaque, and valid only for the same list, order and search; any other is 400. So is an unknown
     or repeated parameter; names that begin with `_` are ignored. A cursor from before a backup was
-    restored is 410.
+    restored is 410. The `after` of a history is a version and no cursor: it goes on in the
+    restored one.
 
     **Following a request**: each answer has an `X-Request-Id`, which is also in the node's log. You
     may send your own (up to 64 letters, digits, `.`, `_`, `-`), and a W3C `traceparent`; a malformed

@@ -26,10 +26,10 @@ NodeNumber first_nodes_of(const LinkOptions& options) {
 }
 
 // How the refusal of a second process begins, in all releases; and where the first one is known to
-// run still. Former releases never know that.
+// run still. Former releases never know that, and go by the words up to the colon.
 std::string words_for_twin(NodeNumber node) { return name_of(node) + " runs twice"; }
 std::string words_for_proven_twin(NodeNumber node) {
-  return words_for_twin(node) + ", with the same data, and both answer: ";
+  return words_for_twin(node) + ", with the same data: both answer, ";
 }
 
 }  // namespace

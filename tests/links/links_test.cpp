@@ -232,7 +232,7 @@ TEST_CASE(
   options.listen = elsewhere.address();
   LinkNode copy{options, copied};
   for (const Heard* heard : {&copy.heard, &cluster[1].heard})
-    CHECK(eventually([&] { return heard->logged("node 2 runs twice, with the same data") > 0; }));
+    CHECK(eventually([&] { return heard->logged("node 2 runs twice, with the same data: ") > 0; }));
   CHECK(eventually([&] {
     return copy.links().not_joined_because().value_or("").find(" is refused. ") !=
            std::string::npos;
@@ -316,7 +316,7 @@ TEST_CASE(
   std::this_thread::sleep_for(std::chrono::milliseconds{options.greeting_ms_max + 10});  // a while
   Puppet third{nodes.cluster.ports[0].port(), options.secret};
   REQUIRE(third.greet(nodes.greeting));
-  third.say(WireKind::refusal, "node 1 runs twice, with the same data, and both answer: ...");
+  third.say(WireKind::refusal, "node 1 runs twice, with the same data: both answer, ...");
   CHECK(third.is_closed_by_the_other_side());
   REQUIRE(nodes.cluster[1].links().send(2, FrameKind::ask, "still there"));
   CHECK(eventually([&] { return nodes.cluster[2].heard.frame_count() == 1; }));
