@@ -23,12 +23,11 @@ std::optional<Slot> slot_in_id(std::string_view text) {
 
 asio::awaitable<Response> if_allowed(http::Context& context, const Request& request,
                                      const ClusterRoute& route) {
-  if (!http::is_operator(context.options.auth, request)) {
-    if (route.is_operators_alone) co_return http::not_authorized();
-    auto asking = http::caller_of(context, request, Scope::cluster);
-    auto caller = co_await std::move(asking);
-    if (!caller) co_return std::move(caller.error());
-  }
+  if (route.is_operators_alone && !http::is_operator(context.options.auth, request))
+    co_return http::not_authorized();
+  auto asking = http::caller_of(context, request, Scope::cluster);
+  auto caller = co_await std::move(asking);
+  if (!caller) co_return std::move(caller.error());
   auto answering = route.handler(request);
   co_return co_await std::move(answering);
 }

@@ -84,14 +84,17 @@ mkdir "$odd"
 cp "$repository/dev" "$odd/dev"
 ln -s "$repository"/{build,config,deploy,web} "$odd"
 port=$((20000 + RANDOM % 10000))
+cluster_says() {  # WORDS: waits for them
+  until grep -q "$1" log; do
+    kill -0 "$node" 2>/dev/null || fail "the cluster has ended"
+    sleep 0.1
+  done
+}
 start_cluster() {
   : >log  # here, or the words of the last one are taken for its own
   LC_ALL=C PATH=$folder/bin:$PATH setsid "$odd/dev" cluster 2 --port $port >log 2>&1 &
   node=$!
-  until grep -q 'the cluster is ready' log; do
-    kill -0 "$node" 2>/dev/null || fail "the cluster has ended"
-    sleep 0.1
-  done
+  cluster_says 'the cluster is ready'
 }
 start_cluster
 
@@ -137,10 +140,7 @@ wait "$node" || true
 # shellcheck disable=SC2016
 LC_ALL=C PATH=$folder/bin:$PATH setsid bash -c 'trap : TERM; "$0" cluster 2>&1 | cat >log' "$odd/dev" &
 node=$!
-until grep -q 'as its operator' log; do
-  kill -0 "$node" 2>/dev/null || fail "the cluster has ended"
-  sleep 0.1
-done
+cluster_says 'as its operator'
 kill -TERM -- "-$node"
 wait "$node" || true
 [ "$(last_words | grep -c stopped)" = 3 ] || fail "the nodes go on behind a pipe: $(last_words)"
@@ -149,10 +149,7 @@ wait "$node" || true
 rm -r "$odd/data-cluster/node-2/data"
 LC_ALL=C PATH=$folder/bin:$PATH setsid "$odd/dev" cluster >log 2>&1 &
 node=$!
-until grep -q 'usher cluster replace 2' log; do
-  kill -0 "$node" 2>/dev/null || fail "the cluster has ended"
-  sleep 0.1
-done
+cluster_says 'usher cluster replace 2'
 kill -TERM -- "-$node"
 wait "$node" || true
 
