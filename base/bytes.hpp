@@ -3,8 +3,11 @@
 // from then on every read gives zero or an empty text. So a decoder reads everything and asks once.
 #pragma once
 
+#include <endian.h>
+
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -12,6 +15,14 @@
 namespace usher {
 
 inline constexpr std::size_t varint_bytes_max = 10;  // 64 bits, seven at a time
+
+// The number in so many bytes, eight at most, which must be there.
+template <std::size_t Size>
+[[nodiscard]] inline std::uint64_t big_endian_at(const char* bytes) {
+  std::uint64_t word = 0;
+  std::memcpy(&word, bytes, Size);
+  return be64toh(word) >> (8 * (sizeof word - Size));
+}
 
 class ByteWriter {
  public:
@@ -55,10 +66,8 @@ class ByteWriter {
  private:
   template <std::size_t Size>
   ByteWriter& big_endian(std::uint64_t value) {
-    char bytes[Size];
-    for (std::size_t i = 0; i < Size; ++i)
-      bytes[i] = static_cast<char>(static_cast<std::uint8_t>(value >> (8 * (Size - 1 - i))));
-    bytes_.append(bytes, Size);
+    const std::uint64_t word = htobe64(value << (8 * (sizeof value - Size)));
+    bytes_.append(reinterpret_cast<const char*>(&word), Size);
     return *this;
   }
 
@@ -87,13 +96,13 @@ class ByteReader {
   // More than 64 bits, or longer than needed (a value has one form only), is malformed.
   std::uint64_t varint() {
     std::uint64_t value = 0;
-    for (std::size_t i = 0; i < varint_bytes_max; ++i) {
-      const std::uint8_t byte = u8();
-      if (!ok()) return 0;
+    for (std::size_t i = 0; i < varint_bytes_max && i < rest_.size(); ++i) {
+      const auto byte = static_cast<std::uint8_t>(rest_[i]);
       if (i == varint_bytes_max - 1 && byte > 1) break;
       value |= static_cast<std::uint64_t>(byte & 0x7f) << (7 * i);
       if (byte & 0x80) continue;
       if (byte == 0 && i > 0) break;
+      rest_.remove_prefix(i + 1);
       return value;
     }
     fail();
@@ -101,11 +110,11 @@ class ByteReader {
   }
   // Points into the input. Asking for more than there is, is malformed.
   std::string_view raw(std::size_t size) {
-    if (malformed_ || size > rest_.size()) {
+    if (size > rest_.size()) {
       fail();
       return {};
     }
-    const std::string_view bytes = rest_.substr(0, size);
+    const std::string_view bytes{rest_.data(), size};
     rest_.remove_prefix(size);
     return bytes;
   }
@@ -132,9 +141,8 @@ class ByteReader {
  private:
   template <std::size_t Size>
   std::uint64_t big_endian() {
-    std::uint64_t value = 0;
-    for (const char byte : raw(Size)) value = (value << 8) | static_cast<std::uint8_t>(byte);
-    return value;
+    const std::string_view bytes = raw(Size);
+    return bytes.empty() ? 0 : big_endian_at<Size>(bytes.data());
   }
 
   std::string_view rest_;

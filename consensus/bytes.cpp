@@ -40,16 +40,6 @@ void put_span(std::string& out, const Span& span) {
   }
 }
 
-std::string_view ByteReader::take(std::size_t count) {
-  if (count > rest_.size()) {
-    fail();
-    return {};
-  }
-  const std::string_view taken = rest_.substr(0, count);
-  rest_.remove_prefix(count);
-  return taken;
-}
-
 void ByteReader::get_ids(std::vector<ReplicaId>& ids) {
   ids.clear();
   for (int n = get<std::uint8_t>(); n > 0 && ok_; --n) ids.push_back(get<ReplicaId>());

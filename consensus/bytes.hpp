@@ -35,7 +35,13 @@ class ByteReader {
     if (!bytes.empty()) std::memcpy(&value, bytes.data(), sizeof value);
     return value;
   }
-  std::string_view take(std::size_t count);  // empty if there is less
+  // Empty if there is less.
+  std::string_view take(std::size_t count) {
+    if (count > rest_.size()) return fail(), std::string_view{};
+    const std::string_view bytes{rest_.data(), count};
+    rest_.remove_prefix(count);
+    return bytes;
+  }
   void get_base(Base& base);
   // Checked: what it leaves behind can be walked through. More than `entries_max` are an error.
   void get_span(Span& span, std::uint64_t entries_max);

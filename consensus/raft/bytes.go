@@ -257,9 +257,9 @@ func (w *writer) flag(v bool) *writer {
 	}
 	return w.u8(0)
 }
-func (w *writer) u16(v uint16) *writer { return w.u8(byte(v)).u8(byte(v >> 8)) }
-func (w *writer) u32(v uint32) *writer { return w.u16(uint16(v)).u16(uint16(v >> 16)) }
-func (w *writer) u64(v uint64) *writer { return w.u32(uint32(v)).u32(uint32(v >> 32)) }
+func (w *writer) u16(v uint16) *writer { w.b = le.AppendUint16(w.b, v); return w }
+func (w *writer) u32(v uint32) *writer { w.b = le.AppendUint32(w.b, v); return w }
+func (w *writer) u64(v uint64) *writer { w.b = le.AppendUint64(w.b, v); return w }
 func (w *writer) ids(ids []uint64) *writer {
 	w.u8(byte(len(ids)))
 	for _, id := range ids {
