@@ -362,6 +362,9 @@ class Journal {
 
   [[nodiscard]] tl::expected<Record, StorageError> read_record(ShardNumber shard, Offset offset,
                                                                Reach reach = Reach::disk) const;
+  [[nodiscard]] tl::expected<std::vector<Record>, StorageError> read_run(ShardNumber shard,
+                                                                         Offset from,
+                                                                         std::size_t count) const;
 
   Store& store_;
   JournalOptions options_;

@@ -174,6 +174,24 @@ tl::expected<std::vector<Row>, StorageError> Journal::read_rows(const RowQuery& 
   return rows;
 }
 
+// Most runs are one or two records, which are looked up; one of a copy has thousands.
+tl::expected<std::vector<Record>, StorageError> Journal::read_run(ShardNumber shard, Offset from,
+                                                                  std::size_t count) const {
+  constexpr std::size_t scanned_min = 32;
+  if (count >= scanned_min) {
+    auto scanned = read_shard(shard, from, count);
+    if (scanned && scanned->size() < count) return corrupt;
+    return scanned;
+  }
+  std::vector<Record> records;
+  while (records.size() < count) {
+    auto record = read_record(shard, from + records.size());
+    if (!record) return tl::unexpected(record.error());
+    records.push_back(*std::move(record));
+  }
+  return records;
+}
+
 tl::expected<std::vector<FeedRecord>, StorageError> Journal::read_feed(FeedSeq after,
                                                                        std::size_t limit) const {
   std::vector<FeedRecord> records;
@@ -191,13 +209,14 @@ tl::expected<std::vector<FeedRecord>, StorageError> Journal::read_feed(FeedSeq a
     if (entry->first < wanted && !records.empty()) return corrupt;
     FeedSeq seq = entry->first;
     for (const keys::FeedRun& run : entry->runs) {
-      for (Offset offset = run.first; offset < run.first + run.count; ++offset, ++seq) {
-        if (seq <= after) continue;
-        if (records.size() == limit) return records;
-        auto record = read_record(run.shard, offset);
-        if (!record) return tl::unexpected(record.error());
-        records.push_back({seq, std::move(*record)});
-      }
+      const std::uint64_t passed = seq > after ? 0 : std::min(run.count, after + 1 - seq);
+      const std::size_t count = std::min(run.count - passed, limit - records.size());
+      auto read = read_run(run.shard, run.first + passed, count);
+      if (!read) return tl::unexpected(read.error());
+      for (Record& record : *read)
+        records.push_back({after + records.size() + 1, std::move(record)});
+      if (records.size() == limit) return records;
+      seq += run.count;
     }
   }
   if (cursor->error()) return tl::unexpected(*cursor->error());

@@ -2,7 +2,7 @@
 #include "persistence/journal_waiting.hpp"
 
 #include <algorithm>
-#include <iterator>
+#include <tuple>
 
 #include "base/invariant.hpp"
 #include "persistence/record_codec.hpp"
@@ -10,17 +10,31 @@
 #include "persistence/version_cache.hpp"
 
 namespace usher {
+namespace {
+
+// Of each record among the changes, in order: its stream, and the version that it brings that to.
+template <class Visit>
+void each_version(const std::vector<RedoChange>& changes, Visit visit) {
+  for (const RedoChange& change : changes) {
+    if (change.family != Family::streams) continue;
+    const auto key = keys::read_stream_key(change.key);
+    INVARIANT(key.has_value());  // we made it
+    visit(key->stream, key->version);
+  }
+}
+
+}  // namespace
 
 // ---- a shard's
 
 void Journal::Waiting::Shard::drop_last() {
   if (indexed_ == entries_.size()) {
     --indexed_;
-    for (const auto& [stream, version] : entries_.back().versions) {
+    each_version(read_entry_changes(entries_.back().logged.changes), [&](auto stream, auto) {
       const auto found = versions_.find(stream);
       found->second.pop_back();
       if (found->second.empty()) versions_.erase(found);
-    }
+    });
   }
   --entries_.back().turn->left;
   entries_.pop_back();
@@ -31,11 +45,11 @@ Journal::Waiting::Entry Journal::Waiting::Shard::take_first() {
   entries_.pop_front();
   if (indexed_ > 0) {
     --indexed_;
-    for (const auto& [stream, version] : entry.versions) {
+    each_version(read_entry_changes(entry.logged.changes), [&](auto stream, auto) {
       const auto found = versions_.find(stream);
       found->second.erase(found->second.begin());
       if (found->second.empty()) versions_.erase(found);
-    }
+    });
   }
   --entry.turn->left;
   return entry;
@@ -43,10 +57,24 @@ Journal::Waiting::Entry Journal::Waiting::Shard::take_first() {
 
 std::optional<StreamVersion> Journal::Waiting::Shard::version_of(std::string_view stream) {
   for (; indexed_ < entries_.size(); ++indexed_)
-    for (const auto& [name, version] : entries_[indexed_].versions)
-      versions_[std::string{name}].push_back(version);
+    each_version(read_entry_changes(entries_[indexed_].logged.changes),
+                 [&](auto name, auto version) { versions_[std::string{name}].push_back(version); });
   const auto found = versions_.find(stream);
   return found == versions_.end() ? std::nullopt : std::optional{found->second.back()};
+}
+
+std::vector<Journal::Waiting::Entry> Journal::Waiting::take(std::span<const LogPlace> committed) {
+  std::vector<Entry> taken;
+  taken.reserve(committed.size());
+  for (const LogPlace& place : committed) {
+    Shard& shard = shards[place.shard];
+    while (!shard.entries().empty() && shard.entries().front().logged.index <= place.index)
+      taken.push_back(shard.take_first());
+  }
+  std::ranges::sort(taken, {}, [](const Entry& entry) {
+    return std::tuple{entry.turn->number, entry.logged.shard, entry.logged.index};
+  });
+  return taken;
 }
 
 RedoNumber Journal::Waiting::forget_done() {
@@ -170,25 +198,6 @@ void Journal::check_kept(const LoggedEntry& entry) const {
                               : entry.last_hash == before.last_hash);
 }
 
-namespace {
-
-// The newest of each stream.
-std::vector<std::pair<std::string_view, StreamVersion>> versions_in(const LoggedEntry& entry) {
-  std::vector<std::pair<std::string_view, StreamVersion>> versions;
-  for (const RedoChange& change : read_entry_changes(entry.changes)) {
-    if (change.family != Family::streams) continue;
-    const auto key = keys::read_stream_key(change.key);
-    INVARIANT(key.has_value());  // we made it
-    versions.emplace_back(key->stream, key->version);
-  }
-  std::sort(versions.rbegin(), versions.rend());
-  const auto of_one_stream = [](const auto& a, const auto& b) { return a.first == b.first; };
-  versions.erase(std::unique(versions.begin(), versions.end(), of_one_stream), versions.end());
-  return versions;
-}
-
-}  // namespace
-
 RedoNumber Journal::holding_up() const {
   const auto& turns = waiting_->turns;
   return turns.empty() || turns.front()->number == waiting_->last ? 0 : turns.front()->number;
@@ -231,10 +240,8 @@ void Journal::keep(RedoNumber number, std::string record, bool is_again) {
       shard.drop_last();
     check_kept(logged);
     ++turn->left;
-    shard.push({turn,
-                logged,
-                {logged.next, logged.term, logged.stamp, logged.last_hash, logged.index},
-                versions_in(logged)});
+    shard.push(
+        {turn, logged, {logged.next, logged.term, logged.stamp, logged.last_hash, logged.index}});
     newest_stamp_ = std::max(newest_stamp_.load(), logged.stamp);
   }
   waiting_->turns.push_back(turn);
@@ -244,21 +251,21 @@ void Journal::keep(RedoNumber number, std::string record, bool is_again) {
 
 namespace {
 
-// How many of its records an entry has in it: of a copy the first ones may have come ahead.
-Offset records_within(const LoggedEntry& entry) {
-  if (entry.kind != LogKind::copied) return entry.records;
-  const auto changes = read_entry_changes(entry.changes);
-  return static_cast<Offset>(
-      std::count_if(changes.begin(), changes.end(),
-                    [](const RedoChange& change) { return change.family == Family::journal; }));
+// How many of an entry's records are not among its changes: the first ones of a copy may have come
+// ahead.
+Offset records_ahead(const LoggedEntry& entry, const std::vector<RedoChange>& changes) {
+  if (entry.kind != LogKind::copied) return 0;
+  return entry.records -
+         static_cast<Offset>(std::ranges::count(changes, Family::journal, &RedoChange::family));
 }
 
-// The records that an entry has in it, as they are in the feed; its first one is there at `seq`.
-void feed_of(const LoggedEntry& entry, FeedSeq seq, std::vector<FeedRecord>& feed) {
-  const Offset ahead = entry.records - records_within(entry);
+// The records among an entry's changes, as they are in the feed; its first one is there at `seq`.
+void feed_of(const LoggedEntry& entry, const std::vector<RedoChange>& changes, FeedSeq seq,
+             std::vector<FeedRecord>& feed) {
+  const Offset ahead = records_ahead(entry, changes);
   Offset offset = entry.next - entry.records + ahead;
   seq += ahead;
-  for (const RedoChange& change : read_entry_changes(entry.changes)) {
+  for (const RedoChange& change : changes) {
     if (change.family != Family::journal) continue;
     auto record = decode_record(*change.value, entry.shard, offset++);
     INVARIANT(record.has_value());
@@ -271,41 +278,35 @@ void feed_of(const LoggedEntry& entry, FeedSeq seq, std::vector<FeedRecord>& fee
 
 std::vector<AppliedEntry> Journal::apply(std::span<const LogPlace> committed,
                                          std::vector<FeedRecord>* feed) {
-  std::map<std::pair<RedoNumber, ShardNumber>, std::vector<Waiting::Entry>> taken;
-  for (const LogPlace& place : committed) {
-    Waiting::Shard& shard = waiting_->shards[place.shard];
-    while (!shard.entries().empty() && shard.entries().front().logged.index <= place.index) {
-      Waiting::Entry entry = shard.take_first();
-      taken[{entry.turn->number, place.shard}].push_back(std::move(entry));
-    }
-  }
-  // Each record is a batch of the feed, so that within one its order stays that of the shards.
+  const std::vector<Waiting::Entry> taken = waiting_->take(committed);
   std::vector<AppliedEntry> applied;
-  for (auto next = taken.begin(); next != taken.end();) {
-    const RedoNumber number = next->first.first;
-    std::vector<Waiting::Entry> entries;
-    for (; next != taken.end() && next->first.first == number; ++next)
-      std::move(next->second.begin(), next->second.end(), std::back_inserter(entries));
-    std::vector<LoggedEntry> logged;
+  std::vector<LoggedEntry> logged;
+  applied.reserve(taken.size());
+  logged.reserve(taken.size());
+  if (feed) feed->reserve(feed->size() + 2 * taken.size());  // an event and a birth
+  // Each record is a batch of the feed, so that within one its order stays that of the shards.
+  for (auto first = taken.begin(), next = first; first != taken.end(); first = next) {
+    const RedoNumber number = first->turn->number;
     std::optional<NewestRecord> newest;
     FeedSeq end = feed_end_.load();
-    for (const Waiting::Entry& entry : entries) {
-      logged.push_back(entry.logged);
-      applied.push_back({{entry.logged.shard, entry.logged.index, entry.logged.term},
-                         end + 1,
-                         entry.logged.kind == LogKind::copied});
-      if (feed) feed_of(entry.logged, end + 1, *feed);
-      end += entry.logged.records;
-      if (entry.logged.records > 0) newest = {end, entry.logged.shard, entry.logged.next - 1};
+    for (logged.clear(); next != taken.end() && next->turn->number == number; ++next) {
+      const LoggedEntry& entry = logged.emplace_back(next->logged);
+      applied.push_back(
+          {{entry.shard, entry.index, entry.term}, end + 1, entry.kind == LogKind::copied});
+      const auto changes = read_entry_changes(entry.changes);
+      if (feed) feed_of(entry, changes, end + 1, *feed);
+      // Whose versions the parts have raised, nobody has noted.
+      if (records_ahead(entry, changes) > 0) versions_->clear();
+      each_version(changes, [&](auto stream, auto version) {
+        versions_->put(VersionCache::stream_id(entry.shard, stream), version);
+      });
+      end += entry.records;
+      if (entry.records > 0) newest = {end, entry.shard, entry.next - 1};
     }
     const RedoNumber done = waiting_->forget_done();
     store_.apply(encode_committed(newest, logged, waiting_->take_promised()),
                  next == taken.end() ? done : std::min(done, number));
-    for (const Waiting::Entry& entry : entries) {
-      // Whose versions the parts have raised, nobody has noted.
-      if (records_within(entry.logged) < entry.logged.records) versions_->clear();
-      for (const auto& [stream, version] : entry.versions)
-        versions_->put(VersionCache::stream_id(entry.logged.shard, stream), version);
+    for (const Waiting::Entry& entry : std::span{first, next}) {
       tails_[entry.logged.shard] = entry.tail;
       ends_[entry.logged.shard].store(entry.tail.next);
     }

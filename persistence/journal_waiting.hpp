@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -28,8 +29,6 @@ struct Journal::Waiting {
     std::shared_ptr<Turn> turn;
     LoggedEntry logged;    // points into the record
     keys::ShardTail tail;  // where the shard ends with it
-    // That it brings streams to, each stream once. They point into the record, too.
-    std::vector<std::pair<std::string_view, StreamVersion>> versions;
   };
   // What is behind the applied end of one shard's log, in order.
   class Shard {
@@ -43,7 +42,7 @@ struct Journal::Waiting {
 
    private:
     std::deque<Entry> entries_;
-    // By stream: what each entry that is about it brings it to, in order. Never an empty one. Made
+    // By stream: what each of its records brings it to, in order. Never an empty one. Made
     // when it is asked: a follower never asks, and a leader's entries are mostly applied by then.
     std::map<std::string, std::vector<StreamVersion>, std::less<>> versions_;
     std::size_t indexed_ = 0;  // the first so many entries are in it
@@ -51,6 +50,8 @@ struct Journal::Waiting {
 
   explicit Waiting(std::size_t shard_count) : shards(shard_count), promises(shard_count) {}
 
+  // The entries up to these places, by record and then by shard.
+  std::vector<Entry> take(std::span<const LogPlace> committed);
   // Takes those from the front that have nothing left. What a store may forget then.
   RedoNumber forget_done();
   // Those that no store has been given yet. It has them from now on.

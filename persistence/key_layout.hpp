@@ -222,7 +222,7 @@ inline std::string promise(ShardNumber shard) {
 inline constexpr std::size_t promise_bytes = 2 + 7 + 2 + 3 * 8 + 4;  // key and value
 inline std::string promise_value(const LoggedPromise& promise) {
   ByteWriter value;
-  value.u64(promise.term).u64(promise.vote).u64(promise.commit);
+  value.reserve(promise_bytes).u64(promise.term).u64(promise.vote).u64(promise.commit);
   const std::uint32_t crc = crc32c(value.view());
   return value.u32(crc).take();
 }

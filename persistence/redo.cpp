@@ -1,7 +1,7 @@
 #include "persistence/redo.hpp"
 
 #include <algorithm>
-#include <cstring>
+#include <utility>
 
 #include "base/bytes.hpp"
 #include "base/invariant.hpp"
@@ -166,13 +166,14 @@ std::string read_turn(ByteReader& reader, std::uint8_t form,
   return derive(entries, promises, newest, changes);
 }
 
-// The first bytes of a place in the order, as one number: most comparisons end with it.
-std::uint64_t rank(const RedoChange& change) {
-  unsigned char first[sizeof(std::uint64_t)] = {static_cast<unsigned char>(change.family)};
-  std::memcpy(first + 1, change.key.data(), std::min(change.key.size(), sizeof first - 1));
-  std::uint64_t number = 0;
-  for (const unsigned char byte : first) number = (number << 8) | byte;
-  return number;
+// The first bytes of a place in the order, as numbers. Most comparisons end with them, and touch no
+// key: they reach beyond a shard and an offset, or the time with which an id begins.
+using Rank = std::pair<std::uint64_t, std::uint64_t>;
+Rank rank_of(const RedoChange& change) {
+  constexpr std::size_t word = sizeof(std::uint64_t);
+  char first[2 * word] = {static_cast<char>(change.family)};
+  change.key.copy(first + 1, sizeof first - 1);
+  return {big_endian_at<word>(first), big_endian_at<word>(first + word)};
 }
 
 }  // namespace
@@ -408,28 +409,21 @@ std::optional<RedoEnd> decode_redo_end(std::string_view value) {
 
 void keep_newest(std::vector<RedoChange>& changes) {
   struct Place {
-    std::uint64_t rank;
-    std::size_t index;
+    Rank rank;
+    const RedoChange* change;
+  };
+  const auto is_before = [](const Place& a, const Place& b) {
+    return a.rank != b.rank ? a.rank < b.rank : a.change->key < b.change->key;
   };
   std::vector<Place> places;
   places.reserve(changes.size());
-  for (std::size_t i = 0; i < changes.size(); ++i) places.push_back({rank(changes[i]), i});
-  std::sort(places.begin(), places.end(), [&](const Place& a, const Place& b) {
-    if (a.rank != b.rank) return a.rank < b.rank;
-    const int order = changes[a.index].key.compare(changes[b.index].key);
-    return order != 0 ? order < 0 : a.index < b.index;
-  });
+  for (const RedoChange& change : changes) places.push_back({rank_of(change), &change});
+  std::stable_sort(places.begin(), places.end(), is_before);
   std::vector<RedoChange> newest;
   newest.reserve(changes.size());
-  for (const Place& place : places) {
-    const RedoChange& change = changes[place.index];
-    const bool again =
-        !newest.empty() && newest.back().family == change.family && newest.back().key == change.key;
-    if (again)
-      newest.back() = change;
-    else
-      newest.push_back(change);
-  }
+  for (std::size_t i = 0; i < places.size(); ++i)
+    if (i + 1 == places.size() || is_before(places[i], places[i + 1]))
+      newest.push_back(*places[i].change);
   changes = std::move(newest);
 }
 

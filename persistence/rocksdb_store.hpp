@@ -39,7 +39,7 @@ struct WriteBehindOptions {
   std::size_t changes_wanted = 16'384;       // as soon as so many wait they are written
   std::size_t changes_max = 65'536;          // at so many the writer waits until they are written
   std::size_t bytes_max = 16 << 20;          // likewise
-  std::chrono::milliseconds delay_max{100};  // nothing waits longer
+  std::chrono::milliseconds delay_max{250};  // nothing waits longer
 };
 
 struct RocksdbOptions {

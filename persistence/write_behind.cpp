@@ -28,21 +28,26 @@ std::uint64_t hash_of(Family family, std::string_view key) {
   return hash_within(static_cast<std::uint64_t>(family), key);
 }
 
+// A key's bits are in one word of its filter, so in one line of the processor's cache (Putze,
+// Sanders, Singler: "Cache-, hash- and space-efficient Bloom filters").
+std::uint64_t bits_of(std::uint64_t hash) {
+  std::uint64_t bits = 0;
+  for (const int from : {28, 34, 40, 46, 52, 58}) bits |= std::uint64_t{1} << (hash >> from) % 64;
+  return bits;
+}
+
 }  // namespace
 
-// Two bits of each hash.
 void KeyFilter::add(Family family, std::string_view key) {
   const std::uint64_t hash = hash_of(family, filtered_part(family, key));
-  for (const std::uint64_t bit : {hash % bits, (hash >> 32) % bits})
-    words_[bit / 64] |= std::uint64_t{1} << (bit % 64);
+  words_[hash % words] |= bits_of(hash);
   is_empty_ = false;
 }
 
 bool KeyFilter::may_have(Family family, std::string_view key) const {
   if (is_empty_) return false;
   const std::uint64_t hash = hash_of(family, filtered_part(family, key));
-  const auto has = [&](std::uint64_t bit) { return (words_[bit / 64] >> (bit % 64)) & 1; };
-  return has(hash % bits) && has((hash >> 32) % bits);
+  return (words_[hash % words] & bits_of(hash)) == bits_of(hash);
 }
 
 void KeyFilter::clear() {
@@ -62,6 +67,18 @@ void WaitingRows::clear() {
   in_order_.clear();
 }
 
+const WaitingSnapshots::Value* WaitingSnapshots::find(std::string_view key) {
+  for (const auto& [each, value] : newest_) by_key_[each] = value;
+  newest_.clear();
+  const auto found = by_key_.find(key);
+  return found == by_key_.end() ? nullptr : &found->second;
+}
+
+void WaitingSnapshots::clear() {
+  newest_.clear();
+  if (!by_key_.empty()) by_key_.clear();  // that goes through all its buckets
+}
+
 void WriteBehind::Generation::add(std::string entry, RedoNumber done) {
   bytes += entry.size();
   entries.push_back(std::move(entry));
@@ -70,7 +87,7 @@ void WriteBehind::Generation::add(std::string entry, RedoNumber done) {
   derived.push_back(read_redo_changes(entries.back(), changes));
   for (; changes_waiting < changes.size(); ++changes_waiting) {
     const RedoChange& change = changes[changes_waiting];
-    if (is_at_hand(change.family)) snapshots[change.key] = change.value;
+    if (is_at_hand(change.family)) snapshots.add(change.key, change.value);
     if (is_filtered(change.family)) filter.add(change.family, change.key);
     if (change.family == Family::views) rows.add(change.key);
   }
@@ -150,12 +167,9 @@ WriteBehind::Standstill WriteBehind::catch_up() noexcept {
 std::optional<std::optional<std::string>> WriteBehind::find_waiting_snapshot(
     std::string_view key) const {
   const std::lock_guard lock{mutex_};
-  for (const Generation* generation : {collecting_.get(), written_.get()}) {
-    const auto found = generation->snapshots.find(key);
-    if (found == generation->snapshots.end()) continue;
-    if (!found->second) return std::optional<std::string>{};
-    return std::optional{std::string{*found->second}};
-  }
+  for (Generation* generation : {collecting_.get(), written_.get()})
+    if (const auto* found = generation->snapshots.find(key))
+      return std::make_optional(std::optional<std::string>{*found});
   return std::nullopt;
 }
 

@@ -22,6 +22,7 @@
 #include <string_view>
 #include <thread>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "persistence/redo.hpp"
@@ -44,8 +45,8 @@ class KeyFilter {
   void clear();
 
  private:
-  static constexpr std::size_t bits = 1 << 20;
-  std::vector<std::uint64_t> words_ = std::vector<std::uint64_t>(bits / 64);
+  static constexpr std::size_t words = 1 << 14;
+  std::vector<std::uint64_t> words_ = std::vector<std::uint64_t>(words);
   bool is_empty_ = true;
 };
 
@@ -61,6 +62,20 @@ class WaitingRows {
  private:
   std::vector<std::string_view> newest_;
   std::set<std::string_view> in_order_;
+};
+
+// Likewise, snapshots: a node that leads nothing hardly ever asks.
+class WaitingSnapshots {
+ public:
+  using Value = std::optional<std::string_view>;  // nullopt: a deletion
+  void add(std::string_view key, Value value) { newest_.emplace_back(key, value); }
+  // The last that was added; null: none was.
+  [[nodiscard]] const Value* find(std::string_view key);
+  void clear();
+
+ private:
+  std::vector<std::pair<std::string_view, Value>> newest_;
+  std::unordered_map<std::string_view, Value> by_key_;
 };
 
 class WriteBehind {
@@ -124,7 +139,7 @@ class WriteBehind {
     // These two point into those two: into memory that stays where it is when a string is moved,
     // as no entry is so short that it would be in the string itself.
     std::vector<RedoChange> changes;
-    std::unordered_map<std::string_view, std::optional<std::string_view>> snapshots;
+    WaitingSnapshots snapshots;
     std::size_t changes_waiting = 0;  // that were added; `changes` itself is being sorted sometimes
     std::size_t bytes = 0;
     RedoEnd end;

@@ -229,6 +229,26 @@ FOR_EVERY_STORE("within a batch the feed is ordered by shard, then as the append
   CHECK(order == Texts{"1.0", "1.1", "1.2", "3.0", "3.1"});
 }
 
+FOR_EVERY_STORE("a page of the feed may begin and end within long and short runs of a shard") {
+  JournalOn<Place> journal;
+  std::vector<Append> turn;
+  FeedSeq end = 0;
+  for (const int count : {70, 2, 40}) {
+    std::vector<NewRecord> run;
+    for (int i = 0; i < count; ++i) run.push_back({7, 2, std::to_string(++end)});
+    turn.push_back(to_stream(static_cast<ShardNumber>(turn.size()), "s", 0, std::move(run)));
+  }
+  for (const auto& outcome : journal->write(turn)) REQUIRE(outcome.has_value());
+  for (FeedSeq after = 0; after < end; ++after) {
+    CAPTURE(after);
+    FeedSeq seq = after;
+    const auto page = journal->read_feed(after, 50).value();
+    for (const FeedRecord& entry : page)
+      CHECK((entry.seq == ++seq && entry.record.payload == std::to_string(seq)));
+    CHECK(seq == std::min(after + 50, end));
+  }
+}
+
 FOR_EVERY_STORE("the feed is read in pages from any place") {
   JournalOn<Place> journal;
   for (StreamVersion version = 0; version < 10; ++version)

@@ -2,9 +2,11 @@
 // families follow behind, also over crashes at any moment.
 #include "persistence/redo.hpp"
 
+#include <algorithm>
 #include <atomic>
 #include <map>
 #include <random>
+#include <set>
 #include <thread>
 
 #include "persistence/key_layout.hpp"
@@ -133,6 +135,20 @@ TEST_CASE("of several changes of one key the last one counts") {
       ++next;
     }
   }
+}
+
+TEST_CASE("changes are sorted by all bytes of their keys, however late these differ") {
+  std::set<std::string> keys;
+  for (std::size_t zeros = 0; zeros < 20; ++zeros)
+    for (const auto* end : {"", "a", "\xff"}) keys.insert(std::string(zeros, '\0') + end);
+  std::vector<RedoChange> changes;
+  for (const auto* value : {"old", "new"})
+    for (auto key = keys.rbegin(); key != keys.rend(); ++key)
+      changes.push_back({Family::views, *key, value});
+  keep_newest(changes);
+  CHECK(std::ranges::equal(changes, keys, [](const RedoChange& change, const std::string& key) {
+    return change.key == key && change.value == "new";
+  }));
 }
 
 TEST_CASE("reading through what is not in the families yet shows it as if it were") {
