@@ -2,8 +2,6 @@
 
 #include <sys/socket.h>
 
-#include <utility>
-
 namespace usher {
 namespace {
 
@@ -11,24 +9,13 @@ namespace {
 // it.
 constexpr std::size_t ahead_bytes = 256 << 10;
 constexpr std::size_t piece_bytes = 64 << 10;  // what one turn takes out of the queue
-// Frames that follow each other faster than this are cheaper together: the switchboard sends what
-// has gathered until it looks, in one record and one system call.
-constexpr std::chrono::microseconds gathering_time{500};
 
 }  // namespace
 
-Line::Put Line::put(FrameKind kind, std::string frame) {
-  const bool is_short = frame.size() <= piece_bytes;
-  if (!queue_.put(kind, std::move(frame))) return Put::refused;
-  return is_short && try_now() ? Put::is_sent : Put::waits;
-}
-
-bool Line::try_now() {
+bool Line::try_to_send() {
   // Who has it may have looked into the queue before our frame was there: then nobody has it.
   const std::unique_lock lock{mutex_, std::try_to_lock};
   if (!lock || !channel_ || unsent_ > 0 || !left_.empty()) return false;
-  const auto now = std::chrono::steady_clock::now();
-  if (now - std::exchange(tried_, now) < gathering_time) return false;
   return !send_piece() || (left_.empty() && queue_.is_empty());
 }
 

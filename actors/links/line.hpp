@@ -1,14 +1,14 @@
-// The sending side of the sessions with one node. A small frame is sent by the thread that has it:
-// it leaves without waking anybody. What is long, or what the socket does not take at once, waits
-// for the switchboard, which alone may use the middleman. (Private to this folder.)
+// The sending side of the sessions with one node. Any thread may send what waits, without waking
+// anybody. What is long, or what the socket does not take at once, waits for the switchboard, which
+// alone may use the middleman. (Private to this folder.)
 #pragma once
 
 #include <atomic>
-#include <chrono>
 #include <cstdint>
 #include <mutex>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "actors/links/frames.hpp"
@@ -20,9 +20,12 @@ class Line {
  public:
   explicit Line(const SendLimits& limits) : queue_(limits) {}
 
-  enum class Put : std::uint8_t { refused, is_sent, waits };
-  // Any thread. It waits: the switchboard has to pump().
-  [[nodiscard]] Put put(FrameKind kind, std::string frame);
+  // Any thread. As SendQueue::put: it leaves with the next try_to_send() or pump().
+  [[nodiscard]] bool put(FrameKind kind, std::string frame) {
+    return queue_.put(kind, std::move(frame));
+  }
+  // Any thread; never waits. False: something may be left, and the switchboard has to pump().
+  [[nodiscard]] bool try_to_send();
   [[nodiscard]] const SendQueue& queue() const { return queue_; }
   [[nodiscard]] std::uint64_t sent_bytes() const { return sent_bytes_.load(); }
 
@@ -45,7 +48,6 @@ class Line {
   [[nodiscard]] bool is_congested() const;
 
  private:
-  [[nodiscard]] bool try_now();
   [[nodiscard]] bool send_piece();
 
   SendQueue queue_;
@@ -53,7 +55,6 @@ class Line {
   mutable std::mutex mutex_;  // guards the channel, who takes out of the queue, and all below
   SecureChannel* channel_ = nullptr;  // null: there is no session
   int socket_ = -1;
-  std::chrono::steady_clock::time_point tried_{};  // when put() had a frame for it last
   std::size_t unsent_ = 0;
   std::vector<char> left_;  // behind that: what the middleman is to have next
   std::string words_;       // these two keep their memory

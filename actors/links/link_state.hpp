@@ -16,6 +16,7 @@ struct LinkState {
   struct Peer {
     explicit Peer(const SendLimits& limits) : line(limits) {}
     Line line;
+    std::atomic<bool> is_courier_called{false};
     std::atomic<bool> is_node{false};  // that this one wants a session with, or this one
     std::atomic<bool> counts{false};   // towards a majority: it is not leaving
     std::atomic<bool> has_session{false};

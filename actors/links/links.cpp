@@ -4,6 +4,7 @@
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
+#include <caf/event_based_actor.hpp>
 #include <caf/io/middleman.hpp>
 #include <caf/send.hpp>
 #include <chrono>
@@ -17,6 +18,26 @@
 #include "base/invariant.hpp"
 
 namespace usher {
+namespace {
+
+void send_waiting(LinkState& state, NodeNumber to, const caf::actor& switchboard) {
+  if (!state.of(to).line.try_to_send() && !state.is_woken.exchange(true))
+    caf::anon_send(switchboard, SomethingWaits{});
+}
+
+// Asks and answers come one by one, and in bursts. The courier's turn is behind that of all actors
+// who have work now: so what one commit answers is one record of TLS, one system call, and one
+// wake-up over there; and nobody waits for a timer. It ends with the last handle of it.
+caf::behavior courier(caf::event_based_actor* self, const std::shared_ptr<LinkState>& state,
+                      const caf::actor& switchboard) {
+  self->attach_functor([state] { state->has_failed = true; });  // before that, by an exception
+  return {[state, switchboard](NodeNumber to) {
+    state->of(to).is_courier_called.store(false);  // before looking: who comes behind calls again
+    send_waiting(*state, to, switchboard);
+  }};
+}
+
+}  // namespace
 
 void load_links(caf::actor_system_config& config) {
   config.load<caf::io::middleman>();
@@ -42,7 +63,9 @@ tl::expected<std::unique_ptr<Links>, std::string> Links::open(caf::actor_system&
 }
 
 Links::Links(std::shared_ptr<LinkState> state, caf::actor switchboard)
-    : state_(std::move(state)), switchboard_(std::move(switchboard)) {}
+    : state_(std::move(state)),
+      switchboard_(std::move(switchboard)),
+      courier_(switchboard_->home_system().spawn<caf::hidden>(courier, state_, switchboard_)) {}
 
 Links::~Links() { close(); }
 
@@ -59,10 +82,14 @@ void Links::close() {
 
 bool Links::send(NodeNumber to, FrameKind kind, std::string frame) {
   if (to == 0 || to > nodes_max || to == state_->self) return false;
-  const Line::Put put = state_->of(to).line.put(kind, std::move(frame));
-  if (put == Line::Put::waits && !state_->is_woken.exchange(true))
-    caf::anon_send(switchboard_, SomethingWaits{});
-  return put != Line::Put::refused;
+  LinkState::Peer& peer = state_->of(to);
+  if (!peer.line.put(kind, std::move(frame))) return false;
+  // Such a frame has all of a turn already, and a heartbeat must not wait for busy actors.
+  if (kind == FrameKind::raft)
+    send_waiting(*state_, to, switchboard_);
+  else if (!peer.is_courier_called.exchange(true))
+    caf::anon_send(courier_, to);
+  return true;
 }
 
 void Links::listen(PeerListener listener) {

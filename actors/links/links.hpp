@@ -150,6 +150,7 @@ class Links final : public Peers {
 
   std::shared_ptr<LinkState> state_;  // shared with the switchboard
   const caf::actor switchboard_;
+  const caf::actor courier_;  // sends asks and answers
   bool is_closed_ = false;
 };
 

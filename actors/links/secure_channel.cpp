@@ -117,9 +117,14 @@ bool SecureChannel::receive(std::string_view bytes, std::string& said) {
   if (!is_open_) return true;
   std::array<char, SSL3_RT_MAX_PLAIN_LENGTH> words;
   std::size_t size = 0;
-  ERR_clear_error();
-  while (SSL_read_ex(tls_, words.data(), words.size(), &size) == 1) said.append(words.data(), size);
-  return SSL_get_error(tls_, 0) == SSL_ERROR_WANT_READ || fail();
+  // OpenSSL takes its time also to clear no error, and for a read that finds nothing.
+  if (ERR_peek_error() != 0) ERR_clear_error();
+  while (BIO_ctrl_pending(from_network_) > 0 || SSL_has_pending(tls_) == 1) {
+    if (SSL_read_ex(tls_, words.data(), words.size(), &size) != 1)
+      return SSL_get_error(tls_, 0) == SSL_ERROR_WANT_READ || fail();
+    said.append(words.data(), size);
+  }
+  return true;
 }
 
 bool SecureChannel::shake_hands() {

@@ -605,6 +605,7 @@ void Switchboard::once(NodeNumber node, const std::string& text,
 }
 
 void Switchboard::hang_up(std::shared_ptr<std::promise<void>> done) {
+  send_what_waits();  // the last answers: the courier may not have had its turn
   listener_ = {};
   done_ = std::move(done);
   for (const Change& change : std::exchange(changes_, {}))

@@ -73,6 +73,22 @@ TEST_CASE("with the same key two sides understand each other") {
   CHECK(pair.heard_by_dialler == much);
 }
 
+TEST_CASE("all that was said is heard with its last byte, however the bytes arrive") {
+  for (const std::size_t piece : {1u, 7u, 16'384u}) {
+    CAPTURE(piece);
+    Pair pair{"a key", "a key"};
+    const std::string much(20'000, 'x');
+    pair.dials.say(much);
+    pair.dials.say("and a word");
+    std::vector<char> bytes;
+    pair.dials.take(bytes);
+    const std::string_view all{bytes.data(), bytes.size()};
+    for (std::size_t at = 0; at < all.size(); at += piece)
+      REQUIRE(pair.answers.receive(all.substr(at, piece), pair.heard_by_answerer));
+    CHECK(pair.heard_by_answerer == much + "and a word");
+  }
+}
+
 TEST_CASE("with another key both sides know why they don't") {
   Pair pair{"a key", "another key"};
   CHECK_FALSE(pair.dials.is_open());

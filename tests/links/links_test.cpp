@@ -3,8 +3,11 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <array>
 #include <atomic>
+#include <caf/actor_system.hpp>
+#include <caf/event_based_actor.hpp>
 #include <chrono>
 #include <filesystem>
 #include <future>
@@ -119,6 +122,29 @@ TEST_CASE("frames arrive once, whole, and in the order of their kind") {
     };
     CHECK((of_kind(heard) == of_kind(sent)));
   }
+}
+
+TEST_CASE("given actors that are busy, then an answer leaves behind their work, or with others") {
+  LinkCluster cluster{2};
+  for (const NodeNumber node : both) {
+    auto options = cluster.options(node);
+    options.ping_ms = 3'600'000;  // a ping takes along whatever waits
+    cluster.start(node, std::move(options));
+  }
+  REQUIRE(are_connected(cluster, 1, 2));
+  std::promise<void> work;
+  cluster[1].system().spawn([end = work.get_future().share()] { end.wait(); });
+  REQUIRE(cluster[1].links().send(2, FrameKind::answer, "sold"));
+
+  SUBCASE("when they are done") { work.set_value(); }
+  SUBCASE("with a heartbeat, which waits for nobody") {
+    REQUIRE(cluster[1].links().send(2, FrameKind::raft, "heartbeat"));
+  }
+  SUBCASE("when its node ends") { cluster[1].links().close(); }
+  CHECK(eventually([&] {
+    const auto heard = cluster[2].heard.frames();
+    return std::ranges::count(heard, "sold", &Frame::body) == 1;
+  }));
 }
 
 TEST_CASE("what can't be sent is refused at once") {

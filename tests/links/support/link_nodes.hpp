@@ -98,6 +98,7 @@ class LinkNode {
     links_ = *std::move(opened);
     links_->listen(heard.listener());
   }
+  caf::actor_system& system() { return threads_.system(); }
   Links& links() { return *links_; }
 
   Heard heard;
