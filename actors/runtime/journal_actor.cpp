@@ -33,6 +33,9 @@ constexpr std::chrono::milliseconds core_tick{50};
 // Each turn costs every node a sync and four wake-ups, whatever it holds (bench/log.md). But not
 // for longer than this: where others are far away, or a shard is stuck, turns follow each other.
 constexpr std::int64_t gathering_us_max = 5'000;
+// Where a turn was done within that time lately, the others are near. One that takes longer there
+// waits for processors, and further turns would only take more of these.
+constexpr std::int64_t near_gathering_us_max = 20'000, near_for_us = 1'000'000;
 
 // Who leads at the end hands over first, but does not wait for ever.
 constexpr int hand_over_ticks_max = 20;
@@ -273,7 +276,8 @@ class JournalActor {
   }
 
   [[nodiscard]] std::int64_t gathering_ends_us() const {
-    return waiting_.begin()->second.began_us + gathering_us_max;
+    const std::int64_t began_us = waiting_.begin()->second.began_us;
+    return began_us + (began_us < near_until_us_ ? near_gathering_us_max : gathering_us_max);
   }
   [[nodiscard]] bool is_gathering() const {
     return !waiting_.empty() && appends_.size() < runtime_->options.group_commit_appends_max &&
@@ -397,7 +401,9 @@ class JournalActor {
     pace_.took(now - turn.came_us);
     if (resolved.outcome)
       count_commit(*runtime_, 1, count_records(turn.appends[resolved.append]), now - turn.began_us);
-    if (--turn.left == 0) waiting_.erase(found);
+    if (--turn.left > 0) return;
+    if (now - turn.began_us < gathering_us_max) near_until_us_ = now + near_for_us;
+    waiting_.erase(found);
   }
 
   // Nothing more comes of it: whoever waits hears so.
@@ -414,10 +420,11 @@ class JournalActor {
 
   void publish(std::vector<FeedRecord> committed, std::vector<FeedRecord> waited) {
     if (!runtime_->on_committed || (committed.empty() && waited.empty())) return;
+    if (committed.empty()) committed.swap(waited);
     committed.insert(committed.end(), std::make_move_iterator(waited.begin()),
                      std::make_move_iterator(waited.end()));
-    std::sort(committed.begin(), committed.end(),
-              [](const FeedRecord& a, const FeedRecord& b) { return a.seq < b.seq; });
+    if (!std::ranges::is_sorted(committed, {}, &FeedRecord::seq))
+      std::ranges::sort(committed, {}, &FeedRecord::seq);
     self_->send(publisher_, FeedBatch{std::move(committed)});
   }
 
@@ -551,6 +558,7 @@ class JournalActor {
   std::map<Rounds::Ticket, std::function<void(bool is_fresh)>> readers_;
   std::int64_t appends_came_us_ = 0;  // the first of them
   std::int64_t looks_again_us_ = 0;
+  std::int64_t near_until_us_ = 0;
   CopyPace pace_;
   std::map<std::pair<NodeNumber, ShardNumber>, CopyAsk> copies_asked_;
   std::pair<NodeNumber, ShardNumber> gave_last_;

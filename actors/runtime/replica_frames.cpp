@@ -21,6 +21,12 @@ void read(ByteReader& in, StorePlace& place) {
 
 void write(ByteWriter& out, const CoreMessages& frame) {
   write(out, frame.place);
+  std::size_t size_max = out.size();
+  for (const auto& [shard, message, entries] : frame.messages) {
+    size_max += sizeof shard + message.size() + (2 + entries.size()) * varint_bytes_max;
+    for (const std::string_view entry : entries) size_max += entry.size();
+  }
+  out.reserve(size_max);
   for (const auto& [shard, message, entries] : frame.messages) {
     out.u16(shard).text(message).varint(entries.size());
     for (const std::string_view entry : entries) out.text(entry);

@@ -195,7 +195,7 @@ Replicator::Written Replicator::write(std::span<const Append> appends) {
 
 Replicator::News Replicator::tick(bool is_cut_off) {
   ++ticks_;
-  untold_.clear();  // heartbeats follow
+  for (auto& [node, posts] : untold_) posts.clear();  // heartbeats follow
   operations_->tick_all();
   rounds_.tick(is_cut_off);
   copies_.tick();
@@ -391,6 +391,7 @@ void Replicator::write_and_wait(Step& step) {
   next_->synced.insert(next_->synced.end(), step.synced.begin(), step.synced.end());
 
   std::vector<Post> posts;
+  posts.reserve(step.mails.size());
   for (const auto& [shard, mail] : step.mails)
     if (auto post = posted(shard, mail)) {
       auto& where = mail.waits ? next_->posts : posts;

@@ -340,10 +340,7 @@ class Replicator {
   std::vector<CopyWanted> wanted_;
   std::vector<std::uint64_t> read_in_;  // by node: the tick in which it asked for a round
   std::vector<bool> are_open_;          // by node: it has spoken of logs since it was heard first
-  std::vector<Post> untold_;            // appends without entries, until the next tick
-  std::map<std::pair<NodeNumber, ShardNumber>, std::pair<LogIndex, LogIndex>> last_untold_;
-  // The last append with entries: what they follow, and in which tick it left.
-  std::map<std::pair<NodeNumber, ShardNumber>, std::pair<LogPlace, std::uint64_t>> last_sent_;
+  std::map<NodeNumber, std::vector<Post>> untold_;  // appends without entries, until the next tick
   bool are_leads_due_ = false;  // to be looked at in this turn, all of them; and what was found:
   std::set<ReplicaId> lacking_;
   std::set<ReplicaId> behind_;  // that lack much of a shard, as far as was looked in this turn

@@ -1,6 +1,5 @@
 // A replicator among others: what it sends, and what it makes of what comes.
 #include <algorithm>
-#include <iterator>
 #include <map>
 #include <tuple>
 #include <type_traits>
@@ -55,6 +54,7 @@ std::optional<std::vector<LoggedEntry>> entries_of(const CoreMessages::One& one,
 // nullopt: the log no longer has what it is about, as a lead was lost or the log trimmed meanwhile.
 std::optional<Replicator::Post> Replicator::posted(ShardNumber shard, const consensus::Mail& mail) {
   const NodeNumber to = node_of(mail.to);
+  if (to > nodes_max) return std::nullopt;
   consensus::Message message;
   INVARIANT(consensus::parse_message(mail.bytes, message));
   Post post{to, shard, std::string{mail.bytes}, {}, {}, {}};
@@ -89,10 +89,10 @@ std::optional<Replicator::Post> Replicator::posted(ShardNumber shard, const cons
 // each round of reads is one. A node that is far away would get it dozens of times.
 bool Replicator::was_just_sent(const Post& post, const consensus::Message& append) {
   constexpr std::uint64_t repeat_interval = 2;  // ticks
-  auto& [behind, at] = last_sent_[{post.to, post.shard}];
+  Group::Sent& last = groups_[post.shard].sent[post.to];
   const LogPlace place{post.shard, append.index, append.term};
-  if (behind == place && ticks_ < at + repeat_interval) return true;
-  behind = place, at = ticks_;
+  if (last.behind == place && ticks_ < last.at + repeat_interval) return true;
+  last.behind = place, last.at = ticks_;
   return false;
 }
 
@@ -101,19 +101,15 @@ bool Replicator::was_just_sent(const Post& post, const consensus::Message& appen
 // core says again is a question, as an answer was lost.
 bool Replicator::can_wait(const Post& post) {
   if (!post.tells || reads_now(post.to)) return false;
-  auto& last = last_untold_[{post.to, post.shard}];
+  auto& last = groups_[post.shard].sent[post.to].untold;
   return std::exchange(last, *post.tells) != *post.tells;
 }
 
 bool Replicator::reads_now(NodeNumber node) const { return ticks_ <= read_in_[node] + 1; }
 
 void Replicator::tell_readers(News& news) {
-  const auto wanted = std::stable_partition(untold_.begin(), untold_.end(),
-                                            [&](const Post& post) { return !reads_now(post.to); });
-  if (wanted == untold_.end()) return;
-  std::vector<Post> posts{std::make_move_iterator(wanted), std::make_move_iterator(untold_.end())};
-  untold_.erase(wanted, untold_.end());
-  send(std::move(posts), news);
+  for (auto& [node, posts] : untold_)
+    if (reads_now(node)) send(std::exchange(posts, {}), news);
 }
 
 void Replicator::send(std::vector<Post> posts, News& news) {
@@ -131,7 +127,7 @@ void Replicator::send(std::vector<Post> posts, News& news) {
   for (Post& post : posts) {
     if (!witnesses_.knows(post.to)) continue;
     if (can_wait(post)) {
-      untold_.push_back(std::move(post));
+      untold_[post.to].push_back(std::move(post));
       continue;
     }
     Frame& frame = frames[post.to];

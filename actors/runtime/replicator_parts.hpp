@@ -1,6 +1,7 @@
 // What a replicator is made of. Of replicator.cpp and replicator_links.cpp alone.
 #pragma once
 
+#include <array>
 #include <deque>
 #include <map>
 #include <memory>
@@ -23,6 +24,12 @@ struct Replicator::Group {
     TurnNumber turn = 0;
     std::size_t append = 0;
     Outcome answer;  // if that entry is applied; but for its place in the feed
+  };
+  // The last appends for one node.
+  struct Sent {
+    std::pair<LogIndex, LogIndex> untold;  // what the one without entries tells
+    LogPlace behind;                       // what the entries of the other follow
+    std::uint64_t at = 0;                  // the tick in which that one left
   };
   std::optional<consensus::Members> members_at_start;  // nullopt: the founders
   bool is_open = false;
@@ -48,6 +55,8 @@ struct Replicator::Group {
   // Of others, until the next Ready has taken what it needs: entries, and a copy.
   std::map<std::pair<LogIndex, Epoch>, EntryBytes> held;
   EntryBytes copy;
+
+  std::array<Sent, nodes_max + std::size_t{1}> sent{};  // by node
 };
 
 // A message of the core with what only this side has.

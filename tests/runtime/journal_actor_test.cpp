@@ -136,6 +136,27 @@ TEST_CASE(
   CHECK(spec.gauges.append_queue == 0);
 }
 
+TEST_CASE("given others that have stored a turn quickly, then a slow one is waited for longer") {
+  WaitingSpec waiting;
+  JournalSpec& spec = waiting.spec;
+  waiting.core->others->commits = 1;
+  waiting.tick();
+  REQUIRE(spec.answers[waiting.first].has_value());
+  waiting.core->others->commits = 0;
+  int waits_ms = 20;
+  SUBCASE("just now") {}
+  SUBCASE("but not if that was long ago") { spec.turns.pass(1'000), waits_ms = 5; }
+
+  for (const auto* stream : {"b", "c"}) {
+    spec.send(spec.append(stream, 0));
+    spec.turns.run();
+  }
+  spec.turns.pass(waits_ms - 1);
+  CHECK(spec.gauges.append_queue == 1);
+  spec.turns.pass(1);
+  CHECK(spec.gauges.append_queue == 0);
+}
+
 TEST_CASE("given the limit of one sync, when more have come, then it takes several") {
   RuntimeOptions options;
   options.group_commit_appends_max = 1;

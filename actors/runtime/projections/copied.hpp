@@ -7,6 +7,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <tuple>
 #include <type_traits>
 #include <unordered_map>
 #include <utility>
@@ -28,8 +29,7 @@ using StatesBefore = std::unordered_map<std::string, Seen<A>>;  // by stream
 struct CopyDerivation {
   const Journal& journal;
   ShardNumber shard;
-  // By stored key.
-  std::unordered_map<std::string, std::optional<std::string>> rows, reminders, snapshots;
+  WriteBatch changes;  // in order: of several of one key the last counts
 
   // What is stored may be ahead: by a copy that was given up, or an entry that a flush has cut.
   // That does not say that all the rest of it is there, or stays; so no record is passed over.
@@ -56,16 +56,22 @@ struct CopyDerivation {
     Seen<A>& seen = known->second;
     if (record.version != seen.version + 1) return false;
     auto after = A::evolve(seen.state.get(), *event);
-    const Derived derived =
-        derive<A>(*key, seen.state.get(), seen.version, std::span{&*event, 1}, after);
-    for (const RowChange& row : derived.rows) rows[keys::row(row.view, row.key, shard)] = row.value;
+    Derived derived = derive<A>(*key, seen.state.get(), seen.version, std::span{&*event, 1}, after);
+    for (RowChange& row : derived.rows)
+      changes.puts.push_back(
+          {Family::views, keys::row(row.view, row.key, shard), std::move(row.value)});
     for (const ReminderChange& change : derived.reminders)
-      reminders[keys::reminder(shard, change.key)] =
-          change.set ? std::optional{std::string{}} : std::nullopt;
-    snapshots[keys::snapshot(shard, record.stream)] =
-        keys::snapshot_value(record.version, encode_state(after));
+      changes.puts.push_back({Family::reminders, keys::reminder(shard, change.key),
+                              change.set ? std::optional{std::string{}} : std::nullopt});
     seen = {record.version, std::make_shared<const typename A::State>(std::move(after))};
     return true;
+  }
+
+  template <class A>
+  void put_snapshots(const StatesBefore<A>& states) {
+    for (const auto& [stream, seen] : states)
+      changes.put(Family::snapshots, keys::snapshot(shard, stream),
+                  keys::snapshot_value(seen.version, encode_state(*seen.state)));
   }
 };
 
@@ -78,7 +84,9 @@ template <class App>
 std::optional<WriteBatch> derive_copied(const Journal& journal, ShardNumber shard, Offset first,
                                         const std::vector<std::string>& records) {
   ForEachAggregate<App, detail::StatesBefore> states;
-  detail::CopyDerivation derivation{journal, shard, {}, {}, {}};
+  detail::CopyDerivation derivation{journal, shard, {}};
+  constexpr std::size_t changes_usual = 4;  // of a record
+  derivation.changes.puts.reserve(changes_usual * records.size());
   Offset offset = first;
   for (const std::string& bytes : records) {
     const auto record = decode_record(bytes, shard, offset++);
@@ -89,14 +97,8 @@ std::optional<WriteBatch> derive_copied(const Journal& journal, ShardNumber shar
     });
     if (!is_taken) return std::nullopt;
   }
-  WriteBatch batch;
-  const auto put_all = [&](Family family, auto& changes) {
-    for (auto& [key, value] : changes) batch.puts.push_back({family, key, std::move(value)});
-  };
-  put_all(Family::views, derivation.rows);
-  put_all(Family::reminders, derivation.reminders);
-  put_all(Family::snapshots, derivation.snapshots);
-  return batch;
+  std::apply([&](const auto&... each) { (derivation.put_snapshots(each), ...); }, states);
+  return std::move(derivation.changes);
 }
 
 }  // namespace usher
