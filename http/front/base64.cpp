@@ -45,8 +45,8 @@ std::optional<std::string> from_base64(std::string_view text) {
   static constexpr auto values = digit_values();
   for (int i = 0; i < 2 && !text.empty() && text.back() == '='; ++i) text.remove_suffix(1);
   if (text.size() % 4 == 1) return std::nullopt;
-  std::string out;
-  out.reserve(text.size() * 3 / 4);
+  std::string out(text.size() * 3 / 4, '\0');
+  auto next = out.begin();
   std::uint32_t bits = 0;
   unsigned count = 0;
   for (const char c : text) {
@@ -56,7 +56,7 @@ std::optional<std::string> from_base64(std::string_view text) {
     count += 6;
     if (count >= 8) {
       count -= 8;
-      out += static_cast<char>((bits >> count) & 0xFF);
+      *next++ = static_cast<char>((bits >> count) & 0xFF);
     }
   }
   return out;

@@ -129,6 +129,20 @@ std::optional<Claims> claims_of_token(const AuthOptions& options, std::string_vi
   return signed_claims(options, token);
 }
 
+// What we have written ourselves, and so does cookie-session, needs no parser: each node of a
+// cluster reads each buyer's cookie once.
+std::optional<std::string> token_in(std::string_view holder) {
+  constexpr std::string_view before = R"({"jwt":")", behind = R"("})";
+  if (holder.starts_with(before)) {
+    const auto rest = holder.substr(before.size());
+    const auto token = rest.substr(0, rest.find('"'));
+    if (rest.substr(token.size()) == behind && token.find('\\') == std::string_view::npos)
+      return std::string{token};
+  }
+  const auto object = json_object(holder);
+  return object ? text_member(*object, "jwt") : std::nullopt;
+}
+
 std::optional<Claims> claims_of_cookie(const AuthOptions& options, std::string_view value) {
   // The token is encoded twice in it, each time a third longer; blanks and names are few.
   if (value.size() > 4 * options.token_bytes_max) return std::nullopt;
@@ -139,9 +153,8 @@ std::optional<Claims> claims_of_cookie(const AuthOptions& options, std::string_v
     decoded = std::move(*plain);
     value = decoded;
   }
-  const auto holder = json_part(value);
-  if (!holder) return std::nullopt;
-  const auto token = text_member(*holder, "jwt");
+  const auto holder = from_base64(value);
+  const auto token = holder ? token_in(*holder) : std::nullopt;
   return token ? claims_of_token(options, *token) : std::nullopt;
 }
 

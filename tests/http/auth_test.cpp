@@ -276,6 +276,22 @@ TEST_CASE("a session is found wherever clients put it") {
   CHECK_FALSE(found({{"X-Cookie", pair}}));
 }
 
+TEST_CASE("a cookie is read as JSON, however much it looks like one of ours") {
+  const auto options = course();
+  const auto token = issue_token(options, ada, now);
+  const auto is_ada = [&](const std::string& holder) {
+    return session_of(options, with({{"Cookie", "express:sess=" + base64(holder)}}), now) == ada;
+  };
+  const std::string begun = R"({"jwt":")";
+  CHECK(is_ada(begun + token + R"("})"));
+  CHECK(is_ada(begun + token + R"(","theme":"dark"})"));
+  CHECK(is_ada(begun + "\\u0065" + token.substr(1) + R"("})"));
+  CHECK_FALSE(is_ada(begun + token));
+  CHECK_FALSE(is_ada(begun + token + R"("}})"));
+  CHECK_FALSE(is_ada(begun + token + R"(","jwt":"the last counts"})"));
+  CHECK_FALSE(is_ada(begun + "}"));
+}
+
 TEST_CASE("only the first few cookies of a name are tried") {
   const auto options = course();
   std::string many;
