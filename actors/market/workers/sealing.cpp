@@ -1,7 +1,6 @@
 #include "actors/market/workers/sealing.hpp"
 
 #include <openssl/core_names.h>
-#include <openssl/crypto.h>
 #include <openssl/evp.h>
 #include <openssl/rand.h>
 
@@ -27,7 +26,7 @@ const unsigned char* bytes_of(std::string_view text) {
 unsigned char* bytes_of(std::string& text) { return reinterpret_cast<unsigned char*>(text.data()); }
 
 // Null: there is none.
-MacContext new_hmac(const std::string& key) {
+MacContext new_hmac() {
   // Never freed, as workers may outlive main().
   static EVP_MAC* const hmac = EVP_MAC_fetch(nullptr, OSSL_MAC_NAME_HMAC, nullptr);
   MacContext made{hmac ? EVP_MAC_CTX_new(hmac) : nullptr};
@@ -35,20 +34,8 @@ MacContext new_hmac(const std::string& key) {
   const std::array settings{
       OSSL_PARAM_construct_utf8_string(OSSL_MAC_PARAM_DIGEST, digest.data(), 0),
       OSSL_PARAM_construct_end()};
-  if (!made || EVP_MAC_init(made.get(), bytes_of(key), key.size(), settings.data()) != 1) return {};
+  if (!made || EVP_MAC_CTX_set_params(made.get(), settings.data()) != 1) return {};
   return made;
-}
-
-// Making one takes longer than a token's signature, and a thread mostly has one key.
-EVP_MAC_CTX* hmac_with(std::string_view key) {
-  thread_local std::string last_key;
-  thread_local MacContext last;
-  if (!last || key.size() != last_key.size() ||
-      CRYPTO_memcmp(key.data(), last_key.data(), key.size()) != 0) {
-    last_key = key;
-    last = new_hmac(last_key);
-  }
-  return last.get();
 }
 
 }  // namespace
@@ -56,11 +43,13 @@ EVP_MAC_CTX* hmac_with(std::string_view key) {
 std::string hmac_of(std::string_view key, std::string_view text) {
   std::array<unsigned char, EVP_MAX_MD_SIZE> mac{};
   std::size_t size = 0;
-  EVP_MAC_CTX* const context = hmac_with(key);
-  const bool is_done = context != nullptr &&
-                       EVP_MAC_init(context, nullptr, 0, nullptr) == 1 &&  // with the key it has
-                       EVP_MAC_update(context, bytes_of(text), text.size()) == 1 &&
-                       EVP_MAC_final(context, mac.data(), &size, mac.size()) == 1;
+  thread_local MacContext context;  // making one takes longer than a token's signature
+  if (!context) context = new_hmac();
+  if (key.empty()) key = "";  // a null pointer would mean the key before
+  const bool is_done = context &&
+                       EVP_MAC_init(context.get(), bytes_of(key), key.size(), nullptr) == 1 &&
+                       EVP_MAC_update(context.get(), bytes_of(text), text.size()) == 1 &&
+                       EVP_MAC_final(context.get(), mac.data(), &size, mac.size()) == 1;
   if (!is_done) return {};
   return {reinterpret_cast<const char*>(mac.data()), size};
 }
