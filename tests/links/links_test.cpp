@@ -125,7 +125,8 @@ TEST_CASE("frames arrive once, whole, and in the order of their kind") {
 }
 
 TEST_CASE("given actors that are busy, then an answer leaves behind their work, or with others") {
-  LinkCluster cluster{2};
+  TwoAndPuppet founded;
+  LinkCluster& cluster = founded.cluster;
   for (const NodeNumber node : both) {
     auto options = cluster.options(node);
     options.ping_ms = 3'600'000;  // a ping takes along whatever waits
