@@ -104,8 +104,9 @@ Journal::Turn Journal::prepare(std::span<const Append> appends) {
     const FeedSeq first_seq = turn.next_seq_;
     keys::ShardTail tail = end;
     for (; next != accepted.end() && appends[*next].shard == shard; ++next) {
-      results[*next] = put_records(appends[*next], tail, turn);
-      put_derived(appends[*next], turn.batch_);
+      const Append& append = appends[*next];
+      results[*next] = put_records(append, tail, turn);
+      put_derived(shard, append.reminders, append.rows, turn.batch_);
     }
     if (tail.next > end.next) turn.batch_.newest = {turn.next_seq_ - 1, shard, tail.next - 1};
     if (turn.batch_.puts.size() == before) continue;
@@ -295,18 +296,19 @@ Appended Journal::put_records(const Append& append, keys::ShardTail& tail, Turn&
   return place;
 }
 
-void Journal::put_derived(const Append& append, WriteBatch& batch) {
-  for (const ReminderChange& change : append.reminders) {
+void Journal::put_derived(ShardNumber shard, std::span<const ReminderChange> reminders,
+                          std::span<const RowChange> rows, WriteBatch& batch) {
+  for (const ReminderChange& change : reminders) {
     if (change.set)
-      batch.put(Family::reminders, keys::reminder(append.shard, change.key), {});
+      batch.put(Family::reminders, keys::reminder(shard, change.key), {});
     else
-      batch.erase(Family::reminders, keys::reminder(append.shard, change.key));
+      batch.erase(Family::reminders, keys::reminder(shard, change.key));
   }
-  for (const RowChange& row : append.rows) {
+  for (const RowChange& row : rows) {
     if (row.value)
-      batch.put(Family::views, keys::row(row.view, row.key, append.shard), *row.value);
+      batch.put(Family::views, keys::row(row.view, row.key, shard), *row.value);
     else
-      batch.erase(Family::views, keys::row(row.view, row.key, append.shard));
+      batch.erase(Family::views, keys::row(row.view, row.key, shard));
   }
 }
 

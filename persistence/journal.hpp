@@ -315,6 +315,10 @@ class Journal {
   [[nodiscard]] ShardNumber shard_count() const { return options_.shard_count; }
   [[nodiscard]] const Store& store() const { return store_; }
 
+  // Adds them to the batch as they are stored, of an append and of a copy alike. Any thread.
+  static void put_derived(ShardNumber shard, std::span<const ReminderChange> reminders,
+                          std::span<const RowChange> rows, WriteBatch& batch);
+
  private:
   using Refusal = std::optional<StorageError>;
   struct StreamPlace {
@@ -348,7 +352,6 @@ class Journal {
                                               const StreamPlace& place) const;
   static Appended put_records(const Append& append, keys::ShardTail& tail, Turn& turn);
   static void end_entry(ShardNumber shard, const keys::ShardTail& tail, Offset records, Turn& turn);
-  static void put_derived(const Append& append, WriteBatch& batch);
 
   // What waits (journal_waiting.cpp).
   struct Waiting;

@@ -207,16 +207,16 @@ tl::expected<std::vector<FeedRecord>, StorageError> Journal::read_feed(FeedSeq a
     const FeedSeq wanted = after + records.size() + 1;
     if (!entry || entry->first > wanted) return corrupt;
     if (entry->first < wanted && !records.empty()) return corrupt;
-    FeedSeq seq = entry->first;
+    std::uint64_t to_pass = wanted - entry->first;
     for (const keys::FeedRun& run : entry->runs) {
-      const std::uint64_t passed = seq > after ? 0 : std::min(run.count, after + 1 - seq);
+      const std::uint64_t passed = std::min(run.count, to_pass);
+      to_pass -= passed;
       const std::size_t count = std::min(run.count - passed, limit - records.size());
       auto read = read_run(run.shard, run.first + passed, count);
       if (!read) return tl::unexpected(read.error());
       for (Record& record : *read)
         records.push_back({after + records.size() + 1, std::move(record)});
       if (records.size() == limit) return records;
-      seq += run.count;
     }
   }
   if (cursor->error()) return tl::unexpected(*cursor->error());

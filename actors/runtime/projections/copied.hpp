@@ -56,13 +56,9 @@ struct CopyDerivation {
     Seen<A>& seen = known->second;
     if (record.version != seen.version + 1) return false;
     auto after = A::evolve(seen.state.get(), *event);
-    Derived derived = derive<A>(*key, seen.state.get(), seen.version, std::span{&*event, 1}, after);
-    for (RowChange& row : derived.rows)
-      changes.puts.push_back(
-          {Family::views, keys::row(row.view, row.key, shard), std::move(row.value)});
-    for (const ReminderChange& change : derived.reminders)
-      changes.puts.push_back({Family::reminders, keys::reminder(shard, change.key),
-                              change.set ? std::optional{std::string{}} : std::nullopt});
+    const Derived derived =
+        derive<A>(*key, seen.state.get(), seen.version, std::span{&*event, 1}, after);
+    Journal::put_derived(shard, derived.reminders, derived.rows, changes);
     seen = {record.version, std::make_shared<const typename A::State>(std::move(after))};
     return true;
   }
