@@ -286,7 +286,7 @@ class JournalActor {
   // One message at a time: an earlier one leads here again.
   void look_again_at(std::int64_t us) {
     const std::int64_t now = steady_us(*self_);
-    if (now < looks_again_us_) return;
+    if (now < looks_again_us_ && looks_again_us_ <= us) return;
     looks_again_us_ = us;
     self_->delayed_send(self_, std::chrono::microseconds{us - now}, Flush{});
   }
