@@ -149,6 +149,11 @@ NodeNumber Forwarding::whom_to_ask(const Errand& errand) const {
                          : runtime_.leaders[errand.shard_].load(std::memory_order_acquire);
 }
 
+bool Forwarding::has_moved(const Errand& errand) const {
+  const NodeNumber leader = whom_to_ask(errand);
+  return leader != 0 && leader != errand.asked_;
+}
+
 void Forwarding::attempt(ErrandPtr errand) {
   const DurationMs now = steady_ms();
   if (now > errand->ends_ms_) return give_up(*errand, Failure::timed_out);
@@ -378,7 +383,9 @@ bool Forwarding::tick() {
     const std::lock_guard lock{mutex_};
     std::erase_if(out_, [&](const auto& numbered) {
       const Out& out = numbered.second;
-      if (now <= std::min(out.again_ms, out.errand->ends_ms_)) return false;
+      // Who has lost its lead may have gone without a word; a read need not wait to find out.
+      const bool is_overtaken = out.errand->manner_.changes_nothing && has_moved(*out.errand);
+      if (!is_overtaken && now <= std::min(out.again_ms, out.errand->ends_ms_)) return false;
       due.push_back(out.errand);
       --places_at(out.at, *out.errand);
       return true;
@@ -386,9 +393,7 @@ bool Forwarding::tick() {
     lost = due.size();
     std::erase_if(held_, [&](const Held& held) {
       const Errand& errand = *held.errand;
-      const NodeNumber leader = whom_to_ask(errand);
-      const bool has_moved = leader != 0 && leader != errand.asked_;
-      if (!has_moved && now < held.until_ms && now <= errand.ends_ms_) return false;
+      if (!has_moved(errand) && now < held.until_ms && now <= errand.ends_ms_) return false;
       due.push_back(held.errand);
       return true;
     });

@@ -148,6 +148,7 @@ class Forwarding {
   };
 
   [[nodiscard]] NodeNumber whom_to_ask(const Errand& errand) const;
+  [[nodiscard]] bool has_moved(const Errand& errand) const;  // its shard, since it was last sent
   void attempt(ErrandPtr errand);
   void send(ErrandPtr errand, NodeNumber to, DurationMs now);
   void hold(ErrandPtr errand, DurationMs now);

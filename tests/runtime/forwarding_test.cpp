@@ -180,6 +180,22 @@ TEST_CASE("a read whose answer does not come is asked again, and an answer to th
   CHECK(read.size() == 1);
 }
 
+TEST_CASE(
+    "a read at a leader that is silent goes to the next one at once, and a command does not") {
+  ForwardingSpec spec;
+  spec.led_by(3);
+  spec.ask(1, spec.add(5));
+  spec.led_by(2);
+  spec.let(FrameKind::ask, Fate::is_lost);
+  const auto& read = spec.get(1);
+  const auto& command = spec.ask(1, spec.add(1));
+  spec.links.weather({});
+  spec.led_by(3);
+  spec.pass(40);
+  CHECK(is_total(read, 5));
+  CHECK(command.empty());
+}
+
 TEST_CASE("an answer counts when it comes from whom was asked") {
   ForwardingSpec spec;
   std::uint64_t number = 0;
