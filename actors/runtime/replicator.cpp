@@ -578,6 +578,8 @@ void Replicator::resolve(const AppliedEntry& applied, News& news) {
   const LogPlace& place = applied.place;
   newest_epoch_ = std::max(newest_epoch_.load(), place.term);
   led_by(place, news);
+  if (std::exchange(groups_[place.shard].applied_term, place.term) != place.term)
+    rounds_.on_new_leader(place.shard);
   rounds_.on_applied(place.shard, place.index);
   note_change(place);
   auto& pending = groups_[place.shard].pending;

@@ -41,6 +41,7 @@ struct Replicator::Group {
   LogPlace end;
   std::deque<Pending> pending;  // in order
   NodeNumber leader = 0;        // that was told
+  Epoch applied_term = 0;       // of the last entry that was applied since the start
   Epoch offered_in = 0;         // the last term whose leader has offered its lead to this replica
 
   // Of who leads here.

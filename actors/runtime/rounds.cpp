@@ -25,6 +25,7 @@ void Rounds::want(ShardNumber number, const Reader& reader) {
 // One round of a shard at a time: whoever comes meanwhile shares the next.
 void Rounds::ask(consensus::Operations& operations) {
   if (!all_ && !next_all_.empty()) begin_all();
+  if (all_ && std::exchange(all_->has_missed_leader, false)) ask_all();
   for (const ShardNumber number : std::exchange(unanswered_, {}))
     if (shards_[number].round != 0) operations.read(number, shards_[number].round);
   std::vector<ShardNumber> later;
@@ -76,6 +77,10 @@ void Rounds::tell(ShardNumber number, const Reader& reader, std::optional<LogInd
 void Rounds::on_lead(ShardNumber number, Epoch epoch) {
   shards_[number].epoch = epoch;
   if (epoch == 0) give_up(number);
+}
+
+void Rounds::on_new_leader(ShardNumber shard) {
+  if (all_ && !all_->indexes[shard]) all_->has_missed_leader = true;
 }
 
 void Rounds::give_up(ShardNumber number) {

@@ -62,6 +62,8 @@ class Rounds {
   void on_index(ShardNumber shard, std::uint64_t number, LogIndex index);
 
   void on_lead(ShardNumber shard, Epoch epoch);  // 0: it is led here no longer
+  // On whichever node: it answers for the shard from now on, and has not when it was asked before.
+  void on_new_leader(ShardNumber shard);
   void on_applied(ShardNumber shard, LogIndex index);
   void tick(bool is_cut_off = false);
 
@@ -95,6 +97,7 @@ class Rounds {
     std::vector<std::optional<LogIndex>> indexes;  // by shard
     std::size_t unknown = 0;                       // of these
     std::uint64_t asked = 0;                       // tick
+    bool has_missed_leader = false;                // since then
   };
   struct Other {
     NodeNumber node = 0;
