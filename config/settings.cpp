@@ -399,8 +399,9 @@ std::vector<Setting> all_settings() {
                "How often the leader of a shard reports to the others. A multiple of 50ms."),
       duration(SETTING(cluster, election_ms), 100, minute,
                "After one to two times this long without word from its leader, a shard elects "
-               "another: it stands still for so long when a node dies. If this is too short, a "
-               "busy machine is taken for a dead one. A multiple of 50ms."),
+               "another: it stands still for so long when a machine is lost (a process that ends "
+               "is noticed at once). If this is too short, a busy machine is taken for a dead one. "
+               "A multiple of 50ms."),
       duration(SETTING(cluster, leader_wait_ms), 100, 5 * minute,
                "How long a request waits for a shard that elects a leader. Then: 503, and "
                "nothing has happened. At least cluster.election. A node that has lost its majority "

@@ -49,6 +49,7 @@ class Operations {
   // Be a candidate now, not at the next time-out. Nothing happens where that can't be.
   void campaign(GroupNr group);
   // The link to this replica is gone, or has dropped something: send no more than tries to it.
+  // If it is the leader: until it is heard again, candidates need not wait for the time-out here.
   void unreachable(GroupNr group, ReplicaId replica);
   // What became of a snapshot message to this replica. Without it, that one stands still for ever.
   void snapshot_result(GroupNr group, ReplicaId to, bool has_arrived);

@@ -243,8 +243,12 @@ void Replicator::lose(NodeNumber node) {
   are_open_[node] = false;
   homes_.lose(node);
   if (replica_at(node) == 0) return;
-  for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
-    if (groups_[shard].is_leader) operations_->unreachable(shard, replica_at(node));
+  for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard) {
+    const bool has_led = groups_[shard].leader == node;
+    if (groups_[shard].is_leader || has_led) operations_->unreachable(shard, replica_at(node));
+    // One candidate, so no votes are split. It wins only if most have lost that node.
+    if (has_led && homes_.of(shard) == options_.self) operations_->campaign(shard);
+  }
 }
 
 // ---- copies

@@ -52,6 +52,8 @@ type group struct {
 	asks     []pb.Message      // for votes, and not answered
 	refused  uint64            // the last term in which somebody has refused it a vote
 	answers  map[uint64]uint64 // by replica: the tick of its last one, since this replica leads
+
+	vacantUntil uint64 // tick (vacancy.go)
 }
 type core struct {
 	rand   *rand.Rand
@@ -168,6 +170,9 @@ func core_turn(handle C.int64_t, p unsafe.Pointer, n C.size_t, out unsafe.Pointe
 		case op == 2: // who sends, and to whom, is not the caller's to know: late ones are no mistake
 			m := in.message()
 			if g := c.group(nr); g != nil && g.id == m.To && (m.Type != pb.MsgTimeoutNow || g.mayTakeOver()) {
+				if g.isVacant() {
+					g.hearInVacancy(&m)
+				}
 				_ = g.rn.Step(m) // unknown senders and stale messages are no errors of ours
 				if g.leads && m.Term == g.term && (m.Type == pb.MsgAppResp || m.Type == pb.MsgHeartbeatResp) {
 					g.answers[m.From] = g.ticks
@@ -236,6 +241,7 @@ func (c *core) open(nr uint16, in *reader) {
 		panic(err)
 	}
 	g.rn = rn
+	g.beginVacancy(config.ElectionTick)
 	for int(nr) >= len(c.groups) {
 		c.groups = append(c.groups, nil)
 	}
@@ -274,11 +280,13 @@ func (c *core) do(op byte, g *group, in *reader) {
 			g.rn.ReadIndex(ticket)
 		}
 	case 8:
-		if g.mayCampaign() {
-			_ = g.rn.Campaign()
-		}
+		g.campaign()
 	case 9:
-		g.rn.ReportUnreachable(in.u64())
+		if lost := in.u64(); lost == g.lead {
+			g.beginVacancy(c.config.ElectionTick)
+		} else {
+			g.rn.ReportUnreachable(lost)
+		}
 	case 10:
 		to := in.u64()
 		g.rn.ReportSnapshot(to, raft.SnapshotStatus(2-in.u8()))
@@ -309,6 +317,12 @@ func (g *group) mayCampaign() bool {
 	return mutated(candidateWithoutSnapshot) || g.installs == 0 || g.rn.BasicStatus().Applied >= g.installs
 }
 
+func (g *group) campaign() {
+	if g.mayCampaign() {
+		_ = g.rn.Campaign()
+	}
+}
+
 // Raft campaigns for a lead that it is handed whatever it has not applied yet. If that is its own removal, it panics when it has
 // won. (Later versions do not do it.)
 func (g *group) mayTakeOver() bool {
@@ -327,6 +341,9 @@ func (g *group) tick(heartbeat int) {
 	}
 	if g.lead == 0 && g.waitsForVotes(heartbeat) {
 		return
+	}
+	if g.isVacant() {
+		g.tickInVacancy()
 	}
 	if g.mayCampaign() {
 		g.rn.Tick()

@@ -161,9 +161,15 @@ void Replicas::crash(Node& node) {
   node.asked.clear();
   node.reads.clear();
   node.leads.clear();
+  if (step_ % 3 != 0) end_sessions_with(node.number);  // else its machine has gone
   node.back_at = step_ + 1 + dice_.below(dice_.one_in(4) ? 400 : 60);
   if (is_old(node)) return put_old_disk_back(node);
   if (!is_calm_ && dice_.one_in(4) && voters() > 2 && are_members_right()) lose_disk(node);
+}
+
+void Replicas::end_sessions_with(NodeNumber lost) {
+  for (const auto& node : nodes_)
+    if (node->replicator && node->number != lost) node->replicator->lose(lost);
 }
 
 bool Replicas::are_members_right() const {
@@ -287,6 +293,7 @@ void Replicas::step() {
     cuts_.clear();
     if (dice_.one_in(2)) {
       const auto one = static_cast<NodeNumber>(1 + dice_.below(nodes_.size()));
+      if (step_ % 3 == 0) end_sessions_with(one);  // it goes on, and is replaced before it knows
       const auto last = static_cast<NodeNumber>(nodes_.size());
       for (NodeNumber other = 1; other <= last; ++other) {
         if (other == one) continue;

@@ -72,6 +72,7 @@ class Replicas {
 
   void start(Node& node);
   void crash(Node& node);
+  void end_sessions_with(NodeNumber lost);
   void put_old_disk_back(Node& node);
   void put_right_disk_back(Node& node);
   void lose_disk(Node& node);

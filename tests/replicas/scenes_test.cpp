@@ -34,8 +34,11 @@ const std::string row_of_parts = keys::row(1, "part", 0);
 class Scene {
  public:
   struct Node {
+    explicit Node(std::shared_ptr<MemoryDisk> its) : medium(std::move(its)) {}
+
     NodeNumber number = 0;
-    MemoryStore disk{std::make_shared<MemoryDisk>()};
+    std::shared_ptr<MemoryDisk> medium;
+    MemoryStore disk{medium};
     testing::CountingStore store{disk};
     std::unique_ptr<Journal> journal;
     std::unique_ptr<Replicator> replicator;
@@ -43,6 +46,7 @@ class Scene {
     std::shared_ptr<const std::string> record;  // whose sync does not end
     std::size_t copies = 0;                     // that have come
     std::vector<std::string> parts;             // likewise: where each begins
+    std::size_t fresh_reads = 0;
 
     StorePast past;  // that it has kept last
 
@@ -113,6 +117,21 @@ class Scene {
       deliver();
     }
   }
+  // What comes of it without any time passing.
+  void turn(NodeNumber number) {
+    take(at(number), at(number).replicator->turn());
+    deliver();
+  }
+  void end_session(NodeNumber of, NodeNumber with) {
+    at(of).replicator->lose(with);
+    turn(of);
+  }
+  // As behind kill -9: what was being synced is lost.
+  void restart_all() {
+    for (const Node& killed : std::exchange(nodes_, {}))
+      make(killed.number, killed.medium->copy(), killed.past);
+    for (Node& node : nodes_) take(node, node.replicator->open());
+  }
   void repair_disk(Node& node) {
     node.has_hung_disk = false;
     if (node.record) end_sync(node);
@@ -136,8 +155,9 @@ class Scene {
     std::string frame;
   };
 
-  void make(NodeNumber number) {
-    Node& node = nodes_.emplace_back();
+  void make(NodeNumber number, std::shared_ptr<MemoryDisk> disk = std::make_shared<MemoryDisk>(),
+            const StorePast& past = {}) {
+    Node& node = nodes_.emplace_back(std::move(disk));
     node.number = number;
     JournalOptions journal_options;
     journal_options.shard_count = shards_;
@@ -156,9 +176,9 @@ class Scene {
         std::make_unique<Replicator>(*node.journal, std::shared_ptr{std::move(core)}, options);
     NodeStores stores{cluster,
                       [this] { return replicas_; },
-                      [&node](const StorePast& past) { node.past = past; },
+                      [&node](const StorePast& newer) { node.past = newer; },
                       {}};
-    REQUIRE(node.replicator->begin_start({}, number, std::move(stores)).has_value());
+    REQUIRE(node.replicator->begin_start(past, ++starts_, std::move(stores)).has_value());
   }
 
   void take(Node& node, Replicator::News news) {
@@ -167,6 +187,7 @@ class Scene {
     if (!news.objection.empty()) node.objection = news.objection;
     for (const ShardNumber shard : news.deposed) node.leads.erase(shard);
     for (const LogPlace& led : news.led) node.leads[led.shard] = led.term;
+    for (const Rounds::Done& read : news.reads) node.fresh_reads += read.is_fresh ? 1 : 0;
     for (const auto& [by, ask] : news.wanted) {
       const auto records =
           *node.journal->read_bytes(ask.shard, ask.from, ask.until, log_bytes_max_);
@@ -221,6 +242,7 @@ class Scene {
   std::deque<Letter> letters_, held_;
   std::optional<ShardNumber> held_shard_;
   std::int64_t now_us_ = 0;
+  std::uint64_t starts_ = 0;
   int streams_ = 0;
 };
 
@@ -563,6 +585,59 @@ TEST_CASE("leads that are handed over are no elections, and those of a node that
     CHECK(scene.at(2).replicator->led_for_others() + scene.at(3).replicator->led_for_others() == 2);
   }
   CHECK(scene.at(2).leads.size() + scene.at(3).leads.size() == shard_count);
+}
+
+TEST_CASE("given a leader whose sessions end, then others lead without waiting for a time-out") {
+  Scene scene;
+  NodeNumber heir = 2;  // of shard 0; that of shard 3 is node 3
+  SUBCASE("all have the same") {}
+  SUBCASE("the heir lacks an entry") {
+    scene.at(2).is_away = true;
+    scene.write(0, 1);
+    scene.at(2).is_away = false;
+    heir = 3;
+  }
+  scene.at(1).is_away = true;
+  scene.end_session(2, 1);
+  CHECK(scene.leader_of(0) == 0);  // node 3 still believes in node 1
+  scene.end_session(3, 1);
+  CHECK(scene.leader_of(3) == 3);
+  scene.pass(1);
+  CHECK(scene.leader_of(0) == heir);
+}
+
+TEST_CASE("given sessions with a leader that end by turns, then it stays the leader") {
+  Scene scene;
+  const auto leads = scene.at(1).leads;
+  for (const NodeNumber node : std::array<NodeNumber, 4>{2, 3, 2, 3}) {
+    scene.end_session(node, 1);
+    scene.pass(2);  // a heartbeat
+  }
+  CHECK(scene.at(1).leads == leads);
+}
+
+TEST_CASE("given all were killed and the leader had lost an entry, then nobody waits a time-out") {
+  Scene scene;
+  scene.at(1).has_hung_disk = true;
+  scene.write(0, 1);
+  scene.pass(2);
+  scene.restart_all();
+  scene.pass(2);
+  CHECK(scene.leader_of(0) > 1);
+  CHECK(scene.leader_of(3) == 1);
+}
+
+// Lists and histories stood still for a third of a second with each lead that moved.
+TEST_CASE("given a list that finds a shard without a leader, then it goes on when there is one") {
+  Scene scene;
+  scene.at(1).is_away = true;
+  scene.at(2).replicator->read_all(1);
+  scene.turn(2);
+  REQUIRE(scene.at(2).fresh_reads == 0);
+  scene.end_session(2, 1);
+  scene.end_session(3, 1);
+  scene.pass(2);
+  CHECK(scene.at(2).fresh_reads == 1);
 }
 
 TEST_CASE("given syncs of a half to one and a half seconds on all nodes, then no lead moves") {
