@@ -102,5 +102,5 @@ set_tests_properties(integration_faults PROPERTIES COST 115)
 if(CMAKE_BINARY_DIR STREQUAL "${CMAKE_SOURCE_DIR}/build/release")
   add_test(NAME integration_dev
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/dev_test.sh ${CMAKE_SOURCE_DIR})
-  set_tests_properties(integration_dev PROPERTIES TIMEOUT 120)
+  set_tests_properties(integration_dev PROPERTIES TIMEOUT 180)
 endif()

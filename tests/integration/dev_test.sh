@@ -85,7 +85,9 @@ cp "$repository/dev" "$odd/dev"
 ln -s "$repository"/{build,config,deploy,web} "$odd"
 port=$((20000 + RANDOM % 10000))
 cluster_says() {  # WORDS: waits for them
+  local deadline=$((SECONDS + 60))
   until grep -q "$1" log; do
+    [ $SECONDS -lt $deadline ] || fail "it does not say: $1"
     kill -0 "$node" 2>/dev/null || fail "the cluster has ended"
     sleep 0.1
   done
@@ -120,6 +122,10 @@ start_cluster
 add_node >>log 2>&1 || fail "no node was added"
 grep -q '^node 3 ' log || fail "there is no node 3"
 [ ! -e "$odd/data-cluster/node-4" ] || fail "one node too many"
+# It ended before the new node had its votes: who killed another one then had no majority.
+USHER_OPERATOR_TOKEN=$(cat "$odd/data-cluster/operator_token") \
+  "$repository/build/release/usher" cluster status --node "http://127.0.0.1:$port" >log 2>&1 || true
+grep "127.0.0.1:$((port + 102))" log | grep -qv joining || fail "node 3 has not joined"
 
 # Ctrl-C is for everybody in the terminal: the nodes heard it, and then a second signal, which cuts off
 # what is in flight. And one that somebody had paused kept all from ending.
@@ -145,11 +151,11 @@ kill -TERM -- "-$node"
 wait "$node" || true
 [ "$(last_words | grep -c stopped)" = 3 ] || fail "the nodes go on behind a pipe: $(last_words)"
 
-# It waited for a node that had lost its disk, and said nothing.
-rm -r "$odd/data-cluster/node-2/data"
+# It waited for a node that had lost its disk, and said nothing; or only of the first, which waits for those.
+rm -r "$odd"/data-cluster/node-[23]/data
 LC_ALL=C PATH=$folder/bin:$PATH setsid "$odd/dev" cluster >log 2>&1 &
 node=$!
-cluster_says 'usher cluster replace 2'
+cluster_says 'node 2 does not take part.*usher cluster replace 2'
 kill -TERM -- "-$node"
 wait "$node" || true
 
