@@ -117,17 +117,16 @@ struct Member {
     const std::size_t caught = may_tear && batches % 2 == 1 ? batches % 101 : 0;
     if (!has_lazy_disk) return;
     disk->forget_unflushed(caught);
-    is_torn = is_torn || caught > 0;
+    was_torn = was_torn || caught > 0;
   }
   void flush_now_and_then() {
-    if (!has_lazy_disk || disk->batches_written() % 50 != 0) return;
-    disk->flush();
-    is_torn = false;
+    if (has_lazy_disk && disk->batches_written() % 50 == 0) disk->flush();
   }
-  // For its last end: only a start makes a torn flush whole, and no further one follows.
+  // For its last end: only a start makes a torn flush whole, and no further one follows. A
+  // flush since the tear proves nothing: its entries may still have waited for a majority then.
   void leave_no_tear() {
     may_tear = false;
-    if (has_lazy_disk && is_torn) disk->flush();
+    if (has_lazy_disk && was_torn) disk->flush();
   }
 
   // The next write fails, if that is wanted.
@@ -154,8 +153,8 @@ struct Member {
   std::optional<MemoryDisk::Outcome> fail_next;
   std::unique_ptr<CommonClock> clock;
   bool has_lazy_disk = false;
-  bool may_tear = true;  // a flush, as it is killed
-  bool is_torn = false;  // its last flush may have been
+  bool may_tear = true;   // a flush, as it is killed
+  bool was_torn = false;  // one of its flushes may have been
   std::unique_ptr<MemoryStore> store;
   std::unique_ptr<Journal> journal;
   std::unique_ptr<Node> node;  // null: it is down

@@ -58,6 +58,7 @@ TEST_CASE("seeds that have found something in an hour find nothing") {
   SUBCASE("a clock is set back by hours between two steps of a request") { seed = 2'711'269; }
   SUBCASE("the simulation itself: a flush is torn, and no other follows") { seed = 2'711'360; }
   SUBCASE("likewise, in a backup") { seed = 2'711'421; }
+  SUBCASE("likewise, where one follows before the torn entry is applied again") { seed = 123'284; }
   SUBCASE("a lead is moved to a node that has missed another one") { seed = 12'306; }
   const Campaign campaign{.plan = {.seed = seed, .nodes = 3, .minutes = 60}, .seeds = 1};
   const auto report = run(campaign);

@@ -611,7 +611,7 @@ class ClusterSimulation {
     now_ms_ = before.now_ms_;
     for (auto& member : members_) {
       member->disk = backup.disk->copy();
-      member->is_torn = true;  // its node may have only just started
+      member->was_torn = true;  // its node may have only just started
       member->watch();
       member->world.pass(now_ms_);
       start(*member);
