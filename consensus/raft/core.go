@@ -170,6 +170,7 @@ func core_turn(handle C.int64_t, p unsafe.Pointer, n C.size_t, out unsafe.Pointe
 		case op == 2: // who sends, and to whom, is not the caller's to know: late ones are no mistake
 			m := in.message()
 			if g := c.group(nr); g != nil && g.id == m.To && (m.Type != pb.MsgTimeoutNow || g.mayTakeOver()) {
+				g.takeHearsay(&m)
 				if g.isVacant() {
 					g.hearInVacancy(&m)
 				}
@@ -327,12 +328,20 @@ func (g *group) campaign() {
 // won. (Later versions do not do it.)
 func (g *group) mayTakeOver() bool {
 	commit := g.rn.BasicStatus().Commit
-	for k := len(g.log.changes) - 1; k >= 0 && g.log.changes[k].Index > g.applied; k-- {
-		if g.log.changes[k].Index <= commit {
-			return mutated(heirWithoutMembers)
-		}
+	if g.hasChangeIn(g.applied, commit) {
+		return mutated(heirWithoutMembers)
 	}
 	return g.mayCampaign() && commit <= g.log.last
+}
+
+// Of the members.
+func (g *group) hasChangeIn(behind, upTo uint64) bool {
+	for k := len(g.log.changes) - 1; k >= 0 && g.log.changes[k].Index > behind; k-- {
+		if g.log.changes[k].Index <= upTo {
+			return true
+		}
+	}
+	return false
 }
 
 func (g *group) tick(heartbeat int) {
@@ -463,11 +472,13 @@ func (c *core) ready(g *group) {
 	}
 	o.span(news)
 	g.log.append(news)
+	rd.Messages = withoutAnswersToHearsay(rd.Messages)
 	o.u32(uint32(len(rd.Messages)))
 	for i := range rd.Messages {
 		m := &rd.Messages[i]
 		g.cut(m)
 		g.noteAsk(m)
+		g.addHearsay(m)
 		o.flag(sync && !g.early(m, news)).mail(m)
 	}
 	committed := uint64(0)

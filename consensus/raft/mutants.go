@@ -17,4 +17,5 @@ const (
 	earlyFirstEntry                            // who is being removed gets the first entry of a lead before its leader has it
 	readRemoved                                // a leader reads although it has applied its own removal
 	heirWithoutMembers                         // a lead is taken over before a committed change of the members is applied
+	noHearsay                                  // nobody but a leader says that a change of the members is committed
 )

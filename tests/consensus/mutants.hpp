@@ -59,6 +59,7 @@ enum class CoreMutant : std::int32_t {
   early_first_entry,
   read_removed,
   heir_without_members,
+  no_hearsay,
 };
 inline constexpr std::array core_mutant_names = {
     std::pair{CoreMutant::early_term, std::string_view{"early_term"}},
@@ -74,6 +75,7 @@ inline constexpr std::array core_mutant_names = {
     std::pair{CoreMutant::early_first_entry, std::string_view{"early_first_entry"}},
     std::pair{CoreMutant::read_removed, std::string_view{"read_removed"}},
     std::pair{CoreMutant::heir_without_members, std::string_view{"heir_without_members"}},
+    std::pair{CoreMutant::no_hearsay, std::string_view{"no_hearsay"}},
 };
 
 }  // namespace usher::consensus::sim

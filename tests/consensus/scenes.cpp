@@ -2,128 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <deque>
-#include <utility>
+#include <vector>
+
+#include "tests/consensus/stage.hpp"
 
 namespace usher::consensus::sim {
-
-// Group 0 of a cluster of five; what is under way lies in `mail`.
-class Stage final : public Cluster {
- public:
-  explicit Stage(Plan wanted) : Cluster(std::move(wanted)) {}
-
-  void carry(const Packet& packet) override { mail.push_back(packet); }
-  void sync_begins(Node&) override {}
-
-  Node& at(int nr) { return *nodes[static_cast<std::size_t>(nr)]; }
-  [[nodiscard]] ReplicaId replica_on(int nr) { return at(nr).disk[0].replica; }
-
-  void expect(bool is_so, const char* what) {
-    if (!is_so) fail(what);
-  }
-  void sync(int nr) {
-    while (!at(nr).queue.empty()) at(nr).sync();
-  }
-  [[nodiscard]] bool is_under_way(MessageType type, int from, int to) {
-    return std::any_of(mail.begin(), mail.end(), [&](const Packet& packet) {
-      return packet.type == type && packet.from == from && packet.to == to;
-    });
-  }
-  Packet take(MessageType type, int from, int to) {
-    const auto found = std::find_if(mail.begin(), mail.end(), [&](const Packet& packet) {
-      return packet.type == type && packet.from == from && packet.to == to;
-    });
-    if (found == mail.end())
-      fail("no such message", static_cast<u64>(type), static_cast<u64>(from), static_cast<u64>(to));
-    Packet packet = std::move(*found);
-    mail.erase(found);
-    return packet;
-  }
-  void deliver(MessageType type, int from, int to) { at(to).arrive(take(type, from, to)); }
-
-  // Whatever goes to or comes from others stays under way. The syncs of those that hang do not end.
-  void quiesce(const std::set<int>& among, const std::set<int>& hanging = {}) {
-    for (bool has_moved = true; has_moved;) {
-      has_moved = false;
-      for (const int nr : among) {
-        if (hanging.contains(nr)) continue;
-        has_moved = has_moved || !at(nr).queue.empty();
-        sync(nr);
-      }
-      for (std::size_t i = 0; i < mail.size();) {
-        if (!among.contains(mail[i].from) || !among.contains(mail[i].to)) {
-          ++i;
-          continue;
-        }
-        const Packet packet = std::move(mail[i]);
-        mail.erase(mail.begin() + static_cast<std::ptrdiff_t>(i));
-        at(packet.to).arrive(packet);
-        has_moved = true;
-      }
-      check_acknowledged(0);
-    }
-  }
-  void tick(int nr) {
-    at(nr).tick();
-    at(nr).turn();
-  }
-  void pass(u64 ticks, const std::set<int>& among, const std::set<int>& hanging) {
-    for (; ticks > 0; --ticks) {
-      for (const int nr : among) tick(nr);
-      quiesce(among, hanging);
-    }
-  }
-  void restart(int nr) {  // what is not synced is lost
-    at(nr).crash(0);
-    at(nr).start();
-  }
-  void campaign(int nr) {
-    at(nr).in.campaign(0);
-    at(nr).turn();
-  }
-  void pre_votes_for(int candidate, int voter) {
-    campaign(candidate);
-    deliver(MessageType::pre_vote, candidate, voter);
-    deliver(MessageType::pre_vote_answer, voter, candidate);
-    sync(candidate);
-  }
-  void votes_for(int candidate, int voter) {
-    deliver(MessageType::vote, candidate, voter);
-    sync(voter);
-    deliver(MessageType::vote_answer, voter, candidate);
-  }
-  void elect(int nr, const std::set<int>& among) {
-    campaign(nr);
-    quiesce(among);
-    expect(at(nr).leads(0), "not elected");
-  }
-  void forget_leader(int nr) {  // an election time-out without a word from it
-    for (u64 i = 0; i < plan.election_ticks; ++i) at(nr).in.tick(0);
-    at(nr).turn();
-    std::erase_if(mail, [&](const Packet& packet) { return packet.from == nr; });
-  }
-  void propose(int leader) {
-    at(leader).propose(0, {1000 + truth[0].high});
-    at(leader).turn();
-  }
-  void read(int leader) {
-    at(leader).read(0);
-    at(leader).turn();
-  }
-  void change(int leader, EntryKind kind, ReplicaId replica) {
-    at(leader).change(0, kind, replica);
-    at(leader).turn();
-  }
-  ReplicaId join(int leader, int nr, ReplicaId id, const std::set<int>& among) {  // as a learner
-    at(nr).open(0, id);
-    change(leader, EntryKind::add_learner, id);
-    quiesce(among);
-    return id;
-  }
-
-  std::deque<Packet> mail;  // in order
-};
-
 namespace {
 
 // 2 votes for 1, starts again, and is asked by 3 for the same term.
@@ -281,13 +164,18 @@ void removal_is_known_before_the_drop(Stage& s) {
   s.expect(s.may_drop(0, first), "not known at the end");
 }
 
-// 4 is promoted; 2, which leads, and 3 know it, 4 does not, but was to have one entry more than 3.
-// 1 is behind them. Then 2 is lost for ever.
-void who_is_promoted_has_not_the_longest_log(Stage& s) {
+// 2 leads 1 to 3, and 4 as a learner.
+ReplicaId begin_with_a_learner(Stage& s) {
   s.found(0, 3);
   for (int i = 1; i <= 4; ++i) s.at(i).start();
   s.elect(2, {1, 2, 3});
-  const ReplicaId fourth = s.join(2, 4, s.new_replica(0, 4), {1, 2, 3, 4});
+  return s.join(2, 4, s.new_replica(0, 4), {1, 2, 3, 4});
+}
+
+// 4 is promoted; 2, which leads, and 3 know it, 4 does not, but was to have one entry more than 3.
+// 1 is behind them. Then 2 is lost for ever.
+void who_is_promoted_has_not_the_longest_log(Stage& s) {
+  const ReplicaId fourth = begin_with_a_learner(s);
   s.change(2, EntryKind::add_voter, fourth);
   s.sync(2);
   s.propose(2);
@@ -312,10 +200,7 @@ void who_is_promoted_has_not_the_longest_log(Stage& s) {
 // 4 is removed; 2, which leads, knows it, 3 does not; 4 was to know it, and to have one entry more
 // than 3. 1 is behind them. Then 2 is lost for ever.
 void who_is_removed_has_not_the_longest_log(Stage& s) {
-  s.found(0, 3);
-  for (int i = 1; i <= 4; ++i) s.at(i).start();
-  s.elect(2, {1, 2, 3});
-  const ReplicaId fourth = s.join(2, 4, s.new_replica(0, 4), {1, 2, 3, 4});
+  const ReplicaId fourth = begin_with_a_learner(s);
   s.change(2, EntryKind::add_voter, fourth);
   s.quiesce({1, 2, 3, 4});
   s.change(2, EntryKind::remove_member, fourth);
@@ -688,6 +573,83 @@ void who_is_being_removed_takes_no_lead(Stage& s) {
   s.expect(!s.is_under_way(MessageType::vote, 2, 3), "who is no member asks for votes");
 }
 
+// All have the change, and nobody but 2 knows that it is committed; its disk does not yet.
+void commit_unheard(Stage& s, EntryKind kind, ReplicaId replica) {
+  s.change(2, kind, replica);
+  s.sync(2);
+  for (const int nr : {1, 3, 4}) {
+    s.deliver(MessageType::append, 2, nr);
+    s.sync(nr);
+  }
+  for (const int nr : {1, 3}) s.deliver(MessageType::append_answer, nr, 2);
+}
+
+// 1 is elected, gives its first entry to 4 alone, and is lost for ever.
+void leave_the_newest_log_with_fourth(Stage& s, const std::vector<int>& voters) {
+  for (int i = 1; i <= 4; ++i) s.restart(i);
+  s.mail.clear();
+  s.campaign(1);
+  for (const int nr : voters) {
+    s.deliver(MessageType::pre_vote, 1, nr);
+    s.deliver(MessageType::pre_vote_answer, nr, 1);
+  }
+  s.sync(1);
+  for (const int nr : voters) s.votes_for(1, nr);
+  s.sync(1);
+  s.deliver(MessageType::append, 1, 4);
+  s.sync(4);
+  s.expect(s.at(4).memory[0].last() > s.at(2).memory[0].last(), "4 has not the newest log");
+  s.at(1).lose_disk();
+  s.mail.clear();
+}
+
+void expect_a_leader_among(Stage& s, const std::set<int>& left) {
+  s.pass(20 * s.plan.election_ticks, left, {});
+  s.expect(std::ranges::any_of(left, [&](int nr) { return s.at(nr).leads(0); }),
+           "nobody is ever elected again");
+}
+
+// 2 and 3 know that 4 is promoted, and need its vote; it does not know. (Seed 133260 with slow
+// syncs.)
+void promotion_is_told_without_a_leader(Stage& s) {
+  commit_unheard(s, EntryKind::add_voter, begin_with_a_learner(s));
+  s.quiesce({2, 3});
+  s.expect(s.at(3).replica[0]->members.voters.size() == 4, "3 does not know");
+  leave_the_newest_log_with_fourth(s, {3});
+  expect_a_leader_among(s, {2, 3, 4});
+}
+
+// 4 knows that it is removed; 2 and 3 do not, and ask for its vote.
+void removal_is_told_without_a_leader(Stage& s) {
+  const ReplicaId fourth = begin_with_a_learner(s);
+  s.change(2, EntryKind::add_voter, fourth);
+  s.quiesce({1, 2, 3, 4});
+  commit_unheard(s, EntryKind::remove_member, fourth);
+  s.deliver(MessageType::append, 2, 4);
+  s.sync(4);
+  s.expect(s.at(4).replica[0]->members.voters.size() == 3, "4 does not know");
+  leave_the_newest_log_with_fourth(s, {2, 3});
+  expect_a_leader_among(s, {2, 3, 4});
+}
+
+// 1 alone has the removal of 3, at an index where the others have committed something else.
+void hearsay_commits_no_other_entry(Stage& s) {
+  s.found(0, 3);
+  for (int i = 1; i <= 3; ++i) s.at(i).start();
+  s.elect(1, {1, 2, 3});
+  s.change(1, EntryKind::remove_member, s.replica_on(3));
+  s.sync(1);
+  for (int i = 1; i <= 3; ++i) s.restart(i);
+  s.mail.clear();
+  s.elect(2, {2, 3});
+  s.expect(s.at(3).replica[0]->applied == s.at(1).memory[0].last(), "not at the same index");
+  s.mail.clear();
+  s.campaign(3);
+  s.deliver(MessageType::pre_vote, 3, 1);
+  s.sync(1);
+  s.expect(s.at(1).replica[0]->members.voters.size() == 3, "removed by hearsay");
+}
+
 constexpr std::array all_scenes = {
     Scene{"vote outlives a restart", vote_outlives_a_restart},
     Scene{"acknowledgement waits for its term", acknowledgement_waits_for_its_term},
@@ -715,6 +677,9 @@ constexpr std::array all_scenes = {
           who_is_removed_gets_nothing_that_may_be_lost},
     Scene{"who has removed itself does not read", who_has_removed_itself_does_not_read},
     Scene{"who is being removed takes no lead", who_is_being_removed_takes_no_lead},
+    Scene{"promotion is told without a leader", promotion_is_told_without_a_leader},
+    Scene{"removal is told without a leader", removal_is_told_without_a_leader},
+    Scene{"hearsay commits no other entry", hearsay_commits_no_other_entry},
 };
 
 }  // namespace
