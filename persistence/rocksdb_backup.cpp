@@ -332,7 +332,7 @@ tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
   const std::string bound = metadata_of(acked_->bound(), *this);
   // Then all that is in tables, which are checked. Nobody reads the log of a store that runs.
   if (!failure())
-    if (const auto flushed = database_->db->Flush({}, database_->handles); !flushed.ok())
+    if (const auto flushed = database_->flush(); !flushed.ok())
       return tl::unexpected("the backup failed: " + flushed.ToString());
   rocksdb::CreateBackupOptions options;
   rocksdb::BackupID number = 0;

@@ -22,10 +22,13 @@ constexpr const char* redo_family = "redo";
 constexpr std::size_t shard_bytes = 2;     // in front of a key
 constexpr std::size_t view_bytes = 1;      // likewise, of a row
 constexpr double bloom_bits_per_key = 10;  // one look-up in a hundred reads a block for nothing
+// A table goes to the disk while it is made. All at its end, it would hold up the syncs of the log:
+// by 25 ms for 16 MiB.
+constexpr std::uint64_t table_bytes_at_once = 256 << 10;
 // So many flushes are compacted together, instead of four, where a filter spares readers most of
 // them: the next level is written again half as often.
 constexpr int filtered_tables_together = 8;
-static_assert(filtered_tables_together < CompactionPace::tables_behind);
+static_assert(filtered_tables_together < TablePace::tables_behind);
 // A file of reminders in which so many of so many neighbours are deletions is compacted soon: who
 // begins to lead would walk over all of them. That rewrites the whole family, which has only what
 // is still to come. Rows stay for ever, so theirs are left to the sweeper.
@@ -123,6 +126,7 @@ rocksdb::DBOptions database_options(const std::filesystem::path& folder,
   db.max_bgerror_resume_count = 0;  // what a failed sync left behind is for the restart to find out
   db.max_total_wal_size = options.wal_bytes_max;
   db.db_write_buffer_size = options.write_buffers_bytes;
+  db.bytes_per_sync = table_bytes_at_once;
   db.max_open_files = options.open_files_max;
   // At most 16 tables of a family are opened now, by so many new threads for each family.
   db.max_file_opening_threads = 1;
@@ -156,7 +160,7 @@ void size_levels(rocksdb::ColumnFamilyOptions& column, const RocksdbOptions& opt
 
 rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Family family,
                                             const std::shared_ptr<rocksdb::Cache>& cache,
-                                            const std::shared_ptr<CompactionPace>& pace) {
+                                            const std::shared_ptr<TablePace>& pace) {
   rocksdb::BlockBasedTableOptions table;
   table.block_cache = cache;
   table.cache_index_and_filter_blocks = true;  // or they would grow without a bound
@@ -176,7 +180,7 @@ rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Famil
     column.table_properties_collector_factories.push_back(
         rocksdb::NewCompactOnDeletionCollectorFactory(deletions_window, deletions_max));
   }
-  column.table_properties_collector_factories.push_back(CompactionPace::rests_by(pace));
+  column.table_properties_collector_factories.push_back(TablePace::rests_by(pace));
   column.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
   // Within a shard, or a view, most keys grow: the search for a key's place starts at the last one.
   column.memtable_insert_with_hint_prefix_extractor.reset(
@@ -195,6 +199,12 @@ rocksdb::ColumnFamilyOptions redo_options(const RocksdbOptions& options) {
   return column;
 }
 
+// Until a flush has ended, a start has to read what came meanwhile, too; and should that fill a
+// write buffer, writes would wait.
+std::size_t flush_lag_max(const RocksdbOptions& options) {
+  return std::min(options.wal_bytes_max / 4, options.write_buffer_bytes / 2);
+}
+
 // RocksDB 7.8 begins a log with each start, and removes none before it flushes something (its pull
 // request 11409). A node that is refused, and started again each second, would fill its disk.
 bool has_many_logs(const std::filesystem::path& folder) {
@@ -209,7 +219,13 @@ bool has_many_logs(const std::filesystem::path& folder) {
 
 }  // namespace
 
+rocksdb::Status RocksdbDatabase::flush() {
+  const TablePace::Awaited here{*pace};
+  return db->Flush({}, handles);
+}
+
 void RocksdbDatabase::end_background_work() {
+  const TablePace::Awaited here{*pace};
   rocksdb::CancelAllBackgroundWork(db.get(), /*wait=*/true);
   sweeper.reset();
 }
@@ -235,7 +251,7 @@ RocksdbDatabase::~RocksdbDatabase() {
     // So that the next start has no log to replay, which it would do twice. Everything in the log
     // is synced already: should this fail, the next start is slower, and that is all.
     if (first_failure && has_many_logs(db->GetName())) (void)db->Delete({}, "nothing");
-    if (first_failure) (void)db->Flush({}, handles);
+    if (first_failure) (void)flush();
     end_background_work();
     for (auto* handle : handles) (void)db->DestroyColumnFamilyHandle(handle);
     (void)db->Close();
@@ -278,6 +294,7 @@ tl::expected<std::shared_ptr<RocksdbDatabase>, std::string> open_rocksdb(
   if (opened.ok()) {
     database->redo = database->handles[family_count];
     database->pace->watch(database->handles);
+    database->pace->let_flushes_lag(flush_lag_max(options));
   }
   if (mode != OpenMode::read_only) {
     database->first_failure = first_failure;

@@ -120,6 +120,8 @@ struct RocksdbDatabase {
   void abandon();
   // Of RocksDB's own, and of the sweeper. Returns when none is left.
   void end_background_work();
+  // Of all families, without rests; returns when it is done.
+  [[nodiscard]] rocksdb::Status flush();
 
   [[nodiscard]] rocksdb::ColumnFamilyHandle* family(Family family) const {
     return handles[static_cast<std::size_t>(family)];
@@ -136,7 +138,7 @@ struct RocksdbDatabase {
   std::vector<rocksdb::ColumnFamilyHandle*> handles;  // by Family, then redo and RocksDB's default
   rocksdb::ColumnFamilyHandle* redo = nullptr;        // one of them
   const std::shared_ptr<ReadFailures> read_failures = std::make_shared<ReadFailures>();
-  const std::shared_ptr<CompactionPace> pace = std::make_shared<CompactionPace>();
+  const std::shared_ptr<TablePace> pace = std::make_shared<TablePace>();
   Gaps gaps;
   std::unique_ptr<Sweeper> sweeper;  // null when it is only read
 };

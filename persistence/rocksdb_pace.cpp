@@ -25,7 +25,8 @@ std::chrono::nanoseconds processor_time_of_thread() {
 // Of one table, on the thread that writes it.
 class Rests final : public rocksdb::TablePropertiesCollector {
  public:
-  explicit Rests(std::shared_ptr<const CompactionPace> pace) : pace_(std::move(pace)) {}
+  Rests(std::shared_ptr<const TablePace> pace, bool is_flush)
+      : pace_(std::move(pace)), is_flush_(is_flush) {}
 
   const char* Name() const override { return "Rests"; }
   rocksdb::Status AddUserKey(const rocksdb::Slice&, const rocksdb::Slice&, rocksdb::EntryType,
@@ -33,10 +34,11 @@ class Rests final : public rocksdb::TablePropertiesCollector {
     return {};
   }
   void BlockAdd(std::uint64_t, std::uint64_t, std::uint64_t) override {
-    if (!pace_ || Steady::now() - began_ < piece) return;
+    if (Steady::now() - began_ < piece) return;
     // Who has waited for a processor, or for the disk, has had some of its rest.
     const auto worked = processor_time_of_thread() - worked_before_;
-    if (pace_->may_rest()) std::this_thread::sleep_until(began_ + time_for_work * worked);
+    if (is_flush_ ? pace_->may_flush_rest() : pace_->may_compaction_rest())
+      std::this_thread::sleep_until(began_ + time_for_work * worked);
     began_ = Steady::now();
     worked_before_ += worked;
   }
@@ -46,38 +48,38 @@ class Rests final : public rocksdb::TablePropertiesCollector {
  private:
   using Steady = std::chrono::steady_clock;
 
-  const std::shared_ptr<const CompactionPace> pace_;  // null: it never rests
-  Steady::time_point began_ = Steady::now();          // this piece
+  const std::shared_ptr<const TablePace> pace_;
+  const bool is_flush_;
+  Steady::time_point began_ = Steady::now();  // this piece
   std::chrono::nanoseconds worked_before_ = processor_time_of_thread();
 };
 
 class RestsOfTables final : public rocksdb::TablePropertiesCollectorFactory {
  public:
-  explicit RestsOfTables(std::shared_ptr<const CompactionPace> pace) : pace_(std::move(pace)) {}
+  explicit RestsOfTables(std::shared_ptr<const TablePace> pace) : pace_(std::move(pace)) {}
 
   const char* Name() const override { return "RestsOfTables"; }
-  // A flush makes tables of the first level: writes may wait for it, and so does a start.
   rocksdb::TablePropertiesCollector* CreateTablePropertiesCollector(Context table) override {
-    return new Rests{table.level_at_creation > 0 ? pace_ : nullptr};
+    return new Rests{pace_, table.level_at_creation == 0};
   }
 
  private:
-  const std::shared_ptr<const CompactionPace> pace_;
+  const std::shared_ptr<const TablePace> pace_;
 };
 
 }  // namespace
 
-std::shared_ptr<rocksdb::TablePropertiesCollectorFactory> CompactionPace::rests_by(
-    std::shared_ptr<const CompactionPace> pace) {
+std::shared_ptr<rocksdb::TablePropertiesCollectorFactory> TablePace::rests_by(
+    std::shared_ptr<const TablePace> pace) {
   return std::make_shared<RestsOfTables>(std::move(pace));
 }
 
-void CompactionPace::watch(std::vector<rocksdb::ColumnFamilyHandle*> families) {
+void TablePace::watch(std::vector<rocksdb::ColumnFamilyHandle*> families) {
   const std::lock_guard lock{mutex_};
   families_ = std::move(families);
 }
 
-void CompactionPace::look_at(rocksdb::DB& db) {
+void TablePace::look_at(rocksdb::DB& db) {
   const std::lock_guard lock{mutex_};
   is_behind_ = std::any_of(families_.begin(), families_.end(), [&](auto* family) {
     std::string tables;

@@ -428,7 +428,7 @@ tl::expected<void, std::string> RocksdbStore::pass_damage(RedoEnd end, RedoNumbe
   end.number = last;
   rocksdb::WriteOptions synced;
   synced.sync = true;
-  rocksdb::Status status = database_->db->Flush({}, database_->handles);
+  rocksdb::Status status = database_->flush();
   if (status.ok())
     status = database_->db->Put(synced, database_->redo, redo_key(0), encode_redo_end(end));
   if (!status.ok()) return tl::unexpected("the damage can't be passed: " + status.ToString());

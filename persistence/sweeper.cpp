@@ -53,9 +53,7 @@ void Sweeper::note(Walk walk) noexcept {
     // The one before has done all but return.
     thread_ = std::jthread{[this, walk = std::move(walk)](const std::stop_token& stop) {
       ::pthread_setname_np(::pthread_self(), "sweeper");
-      database_.pace->set_awaited(true);
       const std::uint64_t rewritten = sweep(walk, stop);
-      database_.pace->set_awaited(false);
       const std::lock_guard ending{mutex_};
       due_at_ = std::max(deletions_min_, rewritten);
       is_sweeping_ = false;
@@ -72,7 +70,8 @@ std::uint64_t Sweeper::sweep(const Walk& walk, const std::stop_token& stop) {
   const auto may_go_on = [&] {
     return !stop.stop_requested() && !database_.first_failure->happened();
   };
-  if (!may_go_on() || !database_.db->Flush({}, database_.handles).ok()) return 0;
+  const TablePace::Awaited by_lists{*database_.pace};
+  if (!may_go_on() || !database_.flush().ok()) return 0;
   const int levels = database_.db->NumberLevels(database_.family(walk.family));
   std::uint64_t rewritten = 0;
   for (int level = 0, pauses = 0; level < levels && pauses < pauses_max && may_go_on();) {

@@ -253,6 +253,7 @@ void WriteBehind::write_part(rocksdb::WriteBatch& batch, rocksdb::Status& status
   rocksdb::WriteOptions options;
   options.disableWAL = true;  // the redo log has it, until it is flushed
   if (status.ok()) status = database_.db->Write(options, &batch);
+  database_.pace->wrote(batch.GetDataSize());
   batch.Clear();
 }
 

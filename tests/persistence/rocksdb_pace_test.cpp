@@ -1,5 +1,5 @@
-// When compactions rest. Only what holds on the busiest machine is asked: that a rest is no shorter
-// than it should be, and that there is none.
+// When compactions and flushes rest. Only what holds on the busiest machine is asked: that a rest
+// is no shorter than it should be, and that there is none.
 #include "persistence/rocksdb_pace.hpp"
 
 #include <sys/resource.h>
@@ -8,6 +8,7 @@
 #include <ctime>
 
 #include "persistence/rocksdb_database.hpp"
+#include "persistence/write_behind.hpp"
 #include "tests/persistence/stores.hpp"
 #include "tests/support/eventually.hpp"
 
@@ -39,10 +40,10 @@ void keep_busy() {
 }
 
 // As RocksDB writes a table of one block.
-Written write_table(const std::shared_ptr<CompactionPace>& pace, int level) {
+Written write_table(const std::shared_ptr<TablePace>& pace, int level) {
   const auto began = std::chrono::steady_clock::now();
   const std::unique_ptr<rocksdb::TablePropertiesCollector> table{
-      CompactionPace::rests_by(pace)->CreateTablePropertiesCollector({0, level})};
+      TablePace::rests_by(pace)->CreateTablePropertiesCollector({0, level})};
   keep_busy();
   const long before = pauses_of_thread();
   table->BlockAdd(0, 0, 0);
@@ -50,14 +51,56 @@ Written write_table(const std::shared_ptr<CompactionPace>& pace, int level) {
 }
 
 TEST_CASE("given a compaction that keeps up, then it works for a quarter of the time at most") {
-  CHECK(write_table(std::make_shared<CompactionPace>(), 1).took >= 4 * work);
+  CHECK(write_table(std::make_shared<TablePace>(), 1).took >= 4 * work);
 }
 
-TEST_CASE("given a flush, or a compaction that somebody waits for, then it does not rest") {
-  const auto pace = std::make_shared<CompactionPace>();
+TEST_CASE("given a flush, then it rests until too much was written behind it") {
+  const auto pace = std::make_shared<TablePace>();
+  CHECK(write_table(pace, 0).pauses == 0);  // of a start
+  pace->let_flushes_lag(1'000);
+  pace->wrote(999);
+  CHECK(write_table(pace, 0).took >= 4 * work);
+  pace->wrote(1);
   CHECK(write_table(pace, 0).pauses == 0);
-  pace->set_awaited(true);
-  CHECK(write_table(pace, 1).pauses == 0);
+  CHECK(pace->may_compaction_rest());
+}
+
+TEST_CASE("given somebody who waits for them, then neither flushes nor compactions rest") {
+  const auto pace = std::make_shared<TablePace>();
+  pace->let_flushes_lag(1'000);
+  {
+    const TablePace::Awaited by_one{*pace};
+    { const TablePace::Awaited by_another{*pace}; }
+    CHECK(write_table(pace, 0).pauses == 0);
+    CHECK(write_table(pace, 1).pauses == 0);
+  }
+  CHECK(pace->may_flush_rest());
+  CHECK(pace->may_compaction_rest());
+}
+
+TEST_CASE("given a quarter of the log's bound behind a flush, then only the next one may rest") {
+  DiskPlace place;
+  place.close();
+  RocksdbOptions options;
+  options.wal_bytes_max = 4 << 20;
+  const auto opened = open_rocksdb(database_folder(place.dir), options, OpenMode::existing,
+                                   std::make_shared<FirstFailure>());
+  REQUIRE(opened.has_value());
+  RocksdbDatabase& database = **opened;
+  WriteBehind behind{database, {}, {}};
+  RedoNumber number = 0;
+  const auto write = [&](std::size_t bytes) {
+    WriteBatch batch;
+    batch.put(Family::snapshots, "key", std::string(bytes, 'x'));
+    behind.add(encode_redo(batch), ++number);
+    (void)behind.catch_up();
+  };
+  write(1'000 << 10);
+  CHECK(database.pace->may_flush_rest());
+  write(24 << 10);
+  CHECK_FALSE(database.pace->may_flush_rest());
+  REQUIRE(database.flush().ok());
+  CHECK(database.pace->may_flush_rest());
 }
 
 TEST_CASE("given flushes that pile up, then compactions do not rest until they have caught up") {
@@ -69,14 +112,14 @@ TEST_CASE("given flushes that pile up, then compactions do not rest until they h
   RocksdbDatabase& database = **opened;
   auto* const family = database.family(Family::snapshots);
   REQUIRE(database.db->SetOptions(family, {{"disable_auto_compactions", "true"}}).ok());
-  for (int tables = 0; tables < CompactionPace::tables_behind; ++tables) {
-    CHECK(database.pace->may_rest());
+  for (int tables = 0; tables < TablePace::tables_behind; ++tables) {
+    CHECK(database.pace->may_compaction_rest());
     REQUIRE(database.db->Put({}, family, "key", "value").ok());
     REQUIRE(database.db->Flush({}, database.handles).ok());
   }
-  CHECK(testing::eventually([&] { return !database.pace->may_rest(); }));
+  CHECK(testing::eventually([&] { return !database.pace->may_compaction_rest(); }));
   REQUIRE(database.db->SetOptions(family, {{"disable_auto_compactions", "false"}}).ok());
-  CHECK(testing::eventually([&] { return database.pace->may_rest(); }));
+  CHECK(testing::eventually([&] { return database.pace->may_compaction_rest(); }));
 }
 
 }  // namespace
