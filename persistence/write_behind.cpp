@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <span>
 #include <utility>
 
 #include "base/invariant.hpp"
@@ -34,6 +35,17 @@ std::uint64_t bits_of(std::uint64_t hash) {
   std::uint64_t bits = 0;
   for (const int from : {28, 34, 40, 46, 52, 58}) bits |= std::uint64_t{1} << (hash >> from) % 64;
   return bits;
+}
+
+// Sorted changes lie all over their entries, which have waited until no cache has them any more.
+void fetch_ahead_of(const RedoChange& change, std::span<const RedoChange> changes) {
+  constexpr std::size_t ahead = 8, line_bytes = 64, lines = 3;  // a key, and most values behind it
+  const auto place = static_cast<std::size_t>(&change - changes.data()) + ahead;
+  if (place >= changes.size()) return;
+  const RedoChange& soon = changes[place];
+  const std::size_t bytes = soon.key.size() + soon.value.value_or("").size();
+  for (std::size_t at = 0; at < std::min(bytes, lines * line_bytes); at += line_bytes)
+    __builtin_prefetch(soon.key.data() + at);
 }
 
 }  // namespace
@@ -224,6 +236,7 @@ bool WriteBehind::write(Generation& generation) {
   rocksdb::Status status;
   std::string_view stream;  // of the change before
   for (const RedoChange& change : generation.changes) {
+    fetch_ahead_of(change, generation.changes);
     // A stream's entries are seen together: who reads it may do so at any moment.
     const bool goes_on =
         change.family == Family::streams && filtered_part(change.family, change.key) == stream;
