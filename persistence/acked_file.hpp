@@ -35,7 +35,10 @@ struct AckedBound {
 [[nodiscard]] std::optional<std::pair<std::uint64_t, AckedBound>> decode_slot(
     std::string_view slot);
 
-enum class AckedFileError { missing, damaged };
+struct AckedFileError {
+  std::string words;    // behind the file's name: "is missing"
+  bool is_lost = true;  // else the system did not read it, and may do so the next time
+};
 // The newer of the slots that are intact.
 [[nodiscard]] tl::expected<AckedBound, AckedFileError> read_acked(
     const std::filesystem::path& path);

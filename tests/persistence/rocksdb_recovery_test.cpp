@@ -198,6 +198,22 @@ TEST_CASE("an epoch that was begun is not forgotten either") {
   CHECK(mentions(refusal, "record 1 (shard 1, offset 0)"));
 }
 
+// It was called damaged, and the operator was sent to his backups for a read that had failed once.
+TEST_CASE(
+    "given a bound that the system does not read, then the next start is advised, and works") {
+  Shop shop;
+  CrashImage image{shop.journal.place.dir};
+  const fs::path acked = image.dir / "acked";
+  const std::string intact = read_file(acked);
+  fs::remove(acked);
+  fs::create_directory(acked);
+  CHECK(mentions(image.refusal(), "can't be read (Is a directory)"));
+  CHECK(mentions(image.refusal(), "start again"));
+  fs::remove(acked);
+  write_file(acked, intact);
+  CHECK(image.records() == 11);
+}
+
 TEST_CASE("the bound survives damage to one of its slots, not to both") {
   Shop shop;
   CrashImage image{shop.journal.place.dir};
