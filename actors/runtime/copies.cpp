@@ -70,7 +70,7 @@ void Copies::begin_queued() {
     if (coming.stage != Coming::Stage::queued || busy >= options_.coming_max) continue;
     ++busy;
     coming.stage = Coming::Stage::asking;
-    coming.heard = ticks_;  // it may have waited for long
+    coming.began = coming.heard = ticks_;  // it may have waited for long
     go_on(shard, coming);
   }
 }
@@ -84,8 +84,14 @@ void Copies::ask(ShardNumber shard, Coming& coming) {
   letters_.push_back({coming.leader, encode_frame(CopyAsk{shard, next, coming.end.next})});
 }
 
+bool Copies::holds_enough(const Coming& coming) const {
+  return coming.bytes >= options_.held_bytes_max ||
+         (coming.bytes >= options_.part_bytes_min &&
+          ticks_ - coming.began >= options_.held_for_max);
+}
+
 void Copies::go_on(ShardNumber shard, Coming& coming) {
-  const bool is_part = coming.bytes >= options_.held_bytes_max && coming.next() < coming.end.next &&
+  const bool is_part = holds_enough(coming) && coming.next() < coming.end.next &&
                        end_with_entry(shard, coming.from.next, *coming.records);
   if (!coming.kept && !is_part) return ask(shard, coming);
   coming.stage = Coming::Stage::deriving;
@@ -143,7 +149,7 @@ void Copies::wrote_part(ShardNumber shard, std::uint64_t number, bool is_of_use)
   coming.records = std::make_shared<std::vector<std::string>>();
   coming.bytes = 0;
   coming.stage = Coming::Stage::asking;
-  coming.heard = ticks_;
+  coming.began = coming.heard = ticks_;
   ask(shard, coming);
 }
 

@@ -34,6 +34,11 @@ struct CopyOptions {
   // Of records of each that are held in memory, but for the last piece. They are there several
   // times until they are written.
   std::size_t held_bytes_max = 1 << 20;
+  // What comes slowly does so for the sake of clients (copy_pace.hpp), and a whole MiB of it would
+  // keep a processor from them for a tenth of a second. So from so many bytes on records are held
+  // only for so many ticks of the replicator.
+  std::size_t part_bytes_min = 64 << 10;
+  std::uint64_t held_for_max = 2;
   // In ticks of the replicator: without a word for so long it is asked again, or given up.
   std::uint64_t repeat = 10;
   std::uint64_t patience = 40;
@@ -119,7 +124,8 @@ class Copies {
         std::make_shared<std::vector<std::string>>();      // behind that
     std::size_t bytes = 0;                                 // of these
     std::shared_ptr<const std::vector<std::string>> kept;  // null: not here yet
-    std::uint64_t asked = 0, heard = 0;                    // ticks
+    std::uint64_t began = 0;             // the tick in which the first of them were asked for
+    std::uint64_t asked = 0, heard = 0;  // ticks
     std::optional<std::string> part;
     WriteBatch derived;
 
@@ -134,6 +140,7 @@ class Copies {
   [[nodiscard]] keys::ShardTail begin_of(const CopyOffer& offer,
                                          const keys::ShardTail& applied) const;
   void ask(ShardNumber shard, Coming& coming);
+  [[nodiscard]] bool holds_enough(const Coming& coming) const;
   void go_on(ShardNumber shard, Coming& coming);
   void begin_queued();
   void give_up(std::map<ShardNumber, Coming>::iterator coming);

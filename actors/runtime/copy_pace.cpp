@@ -21,14 +21,18 @@ std::size_t CopyPace::place_of(std::int64_t us) {
   return std::min(4 * doublings + quarter, places - 1);
 }
 
-std::size_t CopyPace::p99() const {
+std::size_t CopyPace::slowest_of(std::uint64_t appends) const {
   const auto all = std::accumulate(times_.begin(), times_.end(), std::uint64_t{0});
   std::uint64_t longer = 0;
   for (std::size_t place = places; all > 0 && place-- > 0;) {
     longer += times_[place];
-    if (longer * 100 > all) return place;
+    if (longer * appends > all) return place;
   }
   return 0;
+}
+
+std::size_t CopyPace::piece_bytes() const {
+  return static_cast<std::size_t>(std::max(rate_, options_.piece_bytes_min));
 }
 
 void CopyPace::gave(std::size_t bytes) {
@@ -44,14 +48,13 @@ void CopyPace::tick(std::size_t led, std::size_t shards) {
   const auto part_of = [&](std::int64_t all) {
     return all * part / static_cast<std::int64_t>(shards);
   };
-  const std::size_t now = p99();
   if (has_given_) {
     const auto appends = std::accumulate(times_.begin(), times_.end(), std::int64_t{0});
     const auto growth =
         appends * options_.append_bytes / static_cast<std::int64_t>(options_.window);
-    adapt(now, std::clamp(growth, part_of(options_.bytes_min), options_.bytes_max));
+    adapt(std::clamp(growth, part_of(options_.bytes_min), options_.bytes_max));
   } else if (ticks_ >= calm_from_) {
-    learn(now);
+    learn();
     rate_ = part_of(options_.bytes_first);
   }
   times_ = {};
@@ -59,20 +62,26 @@ void CopyPace::tick(std::size_t led, std::size_t shards) {
 }
 
 // Of the good seconds: one in which tables are compacted is no licence for copies to do the same.
-void CopyPace::learn(std::size_t now) {
-  if (now == 0) return;
-  if (usual_ == 0)
-    usual_ = now;
-  else
-    usual_ = now > usual_ ? usual_ + 1 : (usual_ + now) / 2;
+void CopyPace::learn() {
+  for (auto& [appends, usual] : usual_) {
+    const std::size_t now = slowest_of(appends);
+    if (now == 0) return;
+    if (usual == 0)
+      usual = now;
+    else
+      usual = now > usual ? usual + 1 : (usual + now) / 2;
+  }
 }
 
-void CopyPace::adapt(std::size_t now, std::int64_t rate_min) {
-  if (now == 0)  // nobody writes
+void CopyPace::adapt(std::int64_t rate_min) {
+  std::size_t longer = 0;  // by so many places
+  for (const auto& [appends, usual] : usual_)
+    if (usual != 0) longer = std::max(longer, std::max(slowest_of(appends), usual) - usual);
+  if (std::ranges::max(times_) == 0)  // nobody writes
     rate_ *= 2;
-  else if (usual_ == 0 || now <= usual_ + no_longer)
+  else if (longer <= no_longer)
     rate_ += rate_ / 4;
-  else if (now > usual_ + half_as_long_again)
+  else if (longer > half_as_long_again)
     rate_ /= 2;
   rate_ = std::clamp(rate_, rate_min, options_.bytes_max);
 }

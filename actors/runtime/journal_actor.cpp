@@ -465,9 +465,9 @@ class JournalActor {
     gave_last_ = next->first;
     is_giving_ = true;
     Job job;
-    job.run = [runtime = runtime_, by = next->first.first, ask = next->second] {
-      const auto records = runtime->journal.read_bytes(ask.shard, ask.from, ask.until,
-                                                       runtime->options.copy_piece_bytes);
+    job.run = [runtime = runtime_, by = next->first.first, ask = next->second,
+               bytes = std::min(pace_.piece_bytes(), runtime_->options.copy_piece_bytes)] {
+      const auto records = runtime->journal.read_bytes(ask.shard, ask.from, ask.until, bytes);
       CopyPiece piece{ask.shard, ask.from, {}};
       if (records) piece.records.assign(records->begin(), records->end());
       send_piece(*runtime, by, piece);

@@ -45,7 +45,7 @@ struct RuntimeOptions {
   DurationMs job_ms_max = 300'000;          // of any worker: then the job is given up
   std::size_t scheduler_threads = 2;
   std::size_t replicated_log_bytes_max = 64 << 20;  // kept in memory for other nodes that lag
-  std::size_t copy_piece_bytes = 256 << 10;         // read and sent at once for one that lags more
+  std::size_t copy_piece_bytes = 256 << 10;         // at most at once, for one that lags more
   std::uint8_t spread_leads_at = 70;                // percent of a node's processors (homes.hpp)
   bool recover_from_memory = true;  // at once, what the store has there; else by a reader
   bool keep_snapshots = true;       // false, for tests: whoever is read is replayed

@@ -183,6 +183,25 @@ TEST_CASE("a part ends where an entry does, and the rest of that is asked for ag
   CHECK(asked(copies).at(0).from == 3);
 }
 
+// Each MiB kept the processors from clients for a tenth of a second, however slowly it had come.
+TEST_CASE("records that come slowly are written in small parts, and others in large ones") {
+  const CopyOptions options;
+  Copies copies{options};
+  copies.hear(leader, {shard, end_at(1'000), "message"}, {});
+  Offset next = 0;
+  const auto parts_behind = [&](std::uint64_t ticks, std::size_t bytes) {
+    for (; ticks > 0; --ticks) copies.tick();
+    copies.hear(leader, {shard, next++, {std::string(bytes, 'x')}});
+    return copies.take_came();
+  };
+  CHECK(parts_behind(options.held_for_max, options.part_bytes_min - 1).empty());
+  const auto small = parts_behind(0, 1).at(0);
+  copies.derived(shard, small.number, "part");
+  copies.wrote_part(shard, copies.take_part(of_any_shard).value().number, true);
+  CHECK(parts_behind(options.held_for_max - 1, options.held_bytes_max - 1).empty());
+  CHECK(parts_behind(0, 1).size() == 1);
+}
+
 // It began anew after two seconds of silence, so a shard that takes minutes might never have come.
 TEST_CASE(
     "given parts of a copy whose leader fell silent, then the next offer goes on behind them") {

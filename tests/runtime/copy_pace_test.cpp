@@ -53,6 +53,27 @@ TEST_CASE("one append in a hundred may take longer") {
   CHECK(pace.bytes_per_tick() == before / 2);
 }
 
+// Short of processors, all appends took twice as long. The slowest did not, and copies went on.
+TEST_CASE("given most clients wait twice as long, though the slowest do not, then copies slow") {
+  CopyPace pace;
+  const auto pass_with_slow_ones = [&](std::int64_t usual_us, bool gives) {
+    for (int i = 0; i < 5; ++i) pace.took(20'000);
+    pass_second(pace, usual_us, gives);
+  };
+  pass_with_slow_ones(5'000, false);
+  pass_with_slow_ones(5'000, true);
+  CHECK(pace.bytes_per_tick() > options.bytes_first);
+  for (int second = 0; second < 2; ++second) pass_with_slow_ones(10'000, true);
+  CHECK(pace.bytes_per_tick() == options.bytes_min);
+}
+
+TEST_CASE("a piece has what a tick allows, but is never tiny") {
+  CopyPace pace;
+  CHECK(pace.piece_bytes() == options.bytes_first);
+  for (std::uint64_t tick = 0; tick < options.window; ++tick) pace.tick(1, 64);
+  CHECK(pace.piece_bytes() == options.piece_bytes_min);
+}
+
 TEST_CASE("what a large piece has beyond the credit, the next ones wait for") {
   CopyPace pace;
   pace.gave(static_cast<std::size_t>(3 * options.bytes_first));
