@@ -208,6 +208,7 @@ Replicator::News Replicator::tick(bool is_cut_off) {
   const bool is_due = ticks_ % options_.home_interval == 0;
   if (is_in_cluster() && (is_leaving_ || disk_.is_late() || is_due)) give_leads_home();
   News news = turn();
+  tell_newcomers(news);
   if (is_in_cluster() && disk_.has_word()) tell_all(SlowWord{}, news);
   if (is_in_cluster() && ticks_ % options_.applied_interval == 0) tell_applied(news);
   return news;

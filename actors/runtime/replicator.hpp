@@ -260,6 +260,9 @@ class Replicator {
   void hold_refusals(Step& step);
   [[nodiscard]] std::optional<Post> posted(ShardNumber shard, const consensus::Mail& mail);
   void send(std::vector<Post> posts, News& news);
+  [[nodiscard]] bool is_for_newcomer(const Post& post) const;
+  void tell_newcomers(News& news);
+  void send_now(std::vector<Post> posts, News& news);
   [[nodiscard]] bool was_just_sent(const Post& post, const consensus::Message& append);
   [[nodiscard]] bool can_wait(const Post& post);
   [[nodiscard]] bool reads_now(NodeNumber node) const;
@@ -341,6 +344,7 @@ class Replicator {
   std::vector<std::uint64_t> read_in_;  // by node: the tick in which it asked for a round
   std::vector<bool> are_open_;          // by node: it has spoken of logs since it was heard first
   std::map<NodeNumber, std::vector<Post>> untold_;  // appends without entries, until the next tick
+  std::map<NodeNumber, std::vector<Post>> for_newcomers_;  // leave with the next tick, in order
   bool are_leads_due_ = false;  // to be looked at in this turn, all of them; and what was found:
   std::set<ReplicaId> lacking_;
   std::set<ReplicaId> behind_;  // that lack much of a shard, as far as was looked in this turn

@@ -1,5 +1,6 @@
 // A replicator among others: what it sends, and what it makes of what comes.
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <tuple>
 #include <type_traits>
@@ -112,7 +113,34 @@ void Replicator::tell_readers(News& news) {
     if (reads_now(node)) send(std::exchange(posts, {}), news);
 }
 
+// No write waits for a replica that has yet to get its vote. So it hears of them once in a tick,
+// which costs it one sync and everybody a few wake-ups, instead of as many with each turn.
+bool Replicator::is_for_newcomer(const Post& post) const {
+  const auto& newcomers = groups_[post.shard].newcomers;
+  return std::ranges::count(newcomers, replica_at(post.to)) > 0 && !reads_now(post.to);
+}
+
+void Replicator::tell_newcomers(News& news) {
+  for (auto& [node, posts] : std::exchange(for_newcomers_, {})) send_now(std::move(posts), news);
+}
+
+// What waits for a node is not passed: an append behind a gap would be refused.
 void Replicator::send(std::vector<Post> posts, News& news) {
+  std::vector<Post> due;
+  due.reserve(posts.size());
+  for (Post& post : posts) {
+    if (is_for_newcomer(post)) {
+      for_newcomers_[post.to].push_back(std::move(post));
+      continue;
+    }
+    if (auto before = for_newcomers_.extract(post.to))
+      std::ranges::move(before.mapped(), std::back_inserter(due));
+    due.push_back(std::move(post));
+  }
+  send_now(std::move(due), news);
+}
+
+void Replicator::send_now(std::vector<Post> posts, News& news) {
   if (!witnesses_.objection().empty()) return;
   struct Frame {
     CoreMessages messages;

@@ -98,8 +98,14 @@ void Replicator::consider_members(const consensus::Progress& progress) {
   Group& group = groups_[progress.group];
   if (group.has_right_members || group.change || !group.leads) return;
   group.voters.clear();
-  for (const auto& peer : progress.peers)
-    if (!peer.is_learner) group.voters.push_back(peer.replica);
+  group.newcomers.clear();
+  for (const auto& peer : progress.peers) {
+    const auto wanted = std::ranges::find(replicas_, peer.replica, &Replica::id);
+    if (!peer.is_learner)
+      group.voters.push_back(peer.replica);
+    else if (wanted != replicas_.end() && wanted->has_vote())
+      group.newcomers.push_back(peer.replica);
+  }
   auto next = next_change(progress, replicas_, own_);
   group.wanted = std::move(next.change);
   group.has_right_members = next.is_done;
@@ -134,6 +140,7 @@ EntryBytes Replicator::change_at(const LogPlace& place, const keys::ShardTail& b
 
 void Replicator::forget_changes(Group& group) {
   group.has_right_members = false;
+  group.newcomers.clear();
   group.wanted.reset();
   group.change.reset();
   group.changed_at = 0;
@@ -142,6 +149,7 @@ void Replicator::forget_changes(Group& group) {
 void Replicator::note_change(const LogPlace& applied) {
   Group& group = groups_[applied.shard];
   if (group.changed_at == 0 || applied.index < group.changed_at) return;
+  group.newcomers.clear();  // writes may wait for one of them from now on
   group.change.reset();
   group.changed_at = 0;
 }

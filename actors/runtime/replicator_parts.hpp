@@ -47,6 +47,7 @@ struct Replicator::Group {
   // Of who leads here.
   bool has_right_members = false;
   std::vector<ReplicaId> voters;       // as long as it has not
+  std::vector<ReplicaId> newcomers;    // learners that are to have a vote, until members change
   std::optional<MemberChange> wanted;  // to be proposed
   std::optional<MemberChange> change;  // that is proposed and not applied
   LogIndex changed_at = 0;             // its entry; 0: there is none yet

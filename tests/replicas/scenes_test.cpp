@@ -376,6 +376,27 @@ TEST_CASE("given a fourth node that still gets copies, then it has no vote anywh
   for (const int shard : {0, 3}) CHECK(scene.voters_of(static_cast<ShardNumber>(shard)) == 4);
 }
 
+// It synced each write as the others do, and took the processors that these needed for it.
+TEST_CASE("given a node without its vote yet, then it hears of writes with the next tick") {
+  Scene scene{/*log_bytes_max=*/4'000};
+  scene.write(0, 400);
+  scene.hold_copies_of(0);
+  scene.join();
+  scene.pass(100);
+  const auto lacks = [&](NodeNumber node) {
+    return scene.at(1).journal->log_end(3).index - scene.at(node).journal->log_end(3).index;
+  };
+  scene.write(3, 5);
+  CHECK(lacks(2) == 0);
+  CHECK(lacks(4) == 5);
+  scene.pass(1);
+  CHECK(lacks(4) == 0);
+  scene.release_copies();  // and from the moment at which a write may wait for it: at once
+  for (int left = 100; left > 0 && scene.voters_of(3) < 4; --left) scene.pass(1);
+  scene.write(3, 5);
+  CHECK(lacks(4) == 0);
+}
+
 // A leader asks only now and then who the nodes are. In between it had decided to give the vote,
 // and then a shard waited for one that was on its way out.
 TEST_CASE("given a node that is told to leave before it has its votes, then it gets none") {
