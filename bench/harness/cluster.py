@@ -113,6 +113,12 @@ class UsherCluster(System):
         """Of /metrics, all asked nodes together."""
         return sum(figure(port, name) for port in self.ports)
 
+    def cores_used(self, seconds: float) -> float:
+        """By all asked nodes together, from now on for so long."""
+        before, began = self.figure("process_cpu_seconds_total"), time.monotonic()
+        time.sleep(seconds)
+        return (self.figure("process_cpu_seconds_total") - before) / (time.monotonic() - began)
+
 
 class Balancer(System):
     """nginx in front of a cluster's nodes, as `./dev cluster` starts it."""
