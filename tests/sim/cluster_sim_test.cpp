@@ -60,6 +60,7 @@ TEST_CASE("seeds that have found something in an hour find nothing") {
   SUBCASE("likewise, in a backup") { seed = 2'711'421; }
   SUBCASE("likewise, where one follows before the torn entry is applied again") { seed = 123'284; }
   SUBCASE("a lead is moved to a node that has missed another one") { seed = 12'306; }
+  SUBCASE("the simulation itself: nobody is busy, so leads stay together") { seed = 290'432; }
   const Campaign campaign{.plan = {.seed = seed, .nodes = 3, .minutes = 60}, .seeds = 1};
   const auto report = run(campaign);
   CHECK_MESSAGE(!report.failure, (report.failure ? explain(campaign.plan, *report.failure) : ""));
