@@ -50,6 +50,15 @@ wait $! || true
 ! runs "$folder/node-1" || fail "it has ended, and was taken for one that runs"
 rm -r "$folder/node-1"
 
+# A CI said that the page's tests had failed; which one had scrolled out of what it keeps.
+(
+  cd "$folder"
+  eval "$(sed -n -e '/^die()/p' -e '/^say()/,/^}/p' -e '/^[a-z_]*_beside()/,/^}/p' "$repository/dev")"
+  begin_beside sh -c 'seq 500; echo "FAIL this one"; exit 1'
+  end_beside || { seq 500; die_of_beside "it failed"; }
+) >"$folder/log" 2>&1 && fail "what failed beside the build has passed"
+tail -n 2 "$folder/log" | grep -q 'FAIL this one' || fail "its last words do not say what failed"
+
 # By a link, and from a folder in which CDPATH would find another one of the same name.
 mkdir -p "$folder"/{links,old/usher,new/usher}/build
 ln -s "$folder/dev" "$folder/links/dev"
