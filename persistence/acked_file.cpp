@@ -45,18 +45,17 @@ std::optional<std::pair<std::uint64_t, AckedBound>> decode_slot(std::string_view
   return std::pair{generation, bound};
 }
 
-tl::expected<AckedBound, AckedFileError> read_acked(const std::filesystem::path& path) {
+tl::expected<AckedBound, std::string> read_acked(const std::filesystem::path& path) {
   const auto bytes = read_file(path);
   if (!bytes && bytes.error() == std::errc::no_such_file_or_directory)
-    return tl::unexpected(AckedFileError{"is missing"});
-  if (!bytes)
-    return tl::unexpected(AckedFileError{"can't be read (" + bytes.error().message() + ")", false});
+    return tl::unexpected<std::string>("is missing");
+  if (!bytes) return tl::unexpected("can't be read (" + bytes.error().message() + ")");
   std::optional<std::pair<std::uint64_t, AckedBound>> newer;
   for (std::size_t i = 0; i < slot_count && i * slot_distance < bytes->size(); ++i) {
     const auto slot = decode_slot(std::string_view{*bytes}.substr(i * slot_distance));
     if (slot && (!newer || slot->first > newer->first)) newer = slot;
   }
-  if (!newer) return tl::unexpected(AckedFileError{"is damaged"});
+  if (!newer) return tl::unexpected<std::string>("is damaged");
   return newer->second;
 }
 

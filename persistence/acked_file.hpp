@@ -35,13 +35,9 @@ struct AckedBound {
 [[nodiscard]] std::optional<std::pair<std::uint64_t, AckedBound>> decode_slot(
     std::string_view slot);
 
-struct AckedFileError {
-  std::string words;    // behind the file's name: "is missing"
-  bool is_lost = true;  // else the system did not read it, and may do so the next time
-};
-// The newer of the slots that are intact.
-[[nodiscard]] tl::expected<AckedBound, AckedFileError> read_acked(
-    const std::filesystem::path& path);
+// The newer of the slots that are intact. An error is to stand behind the file's name: "is
+// missing".
+[[nodiscard]] tl::expected<AckedBound, std::string> read_acked(const std::filesystem::path& path);
 
 class AckedFile {
  public:

@@ -38,15 +38,15 @@ std::string name_of(const NewestRecord& record) {
          ", offset " + std::to_string(record.offset) + ")";
 }
 
-// `is_lost`: else another start may find all well.
-std::string way_out(const fs::path& data_dir, bool is_lost = true) {
+// RocksDB does not always tell a read that failed from what is damaged. So the first advice is the
+// one that costs nothing.
+std::string way_out(const fs::path& data_dir) {
   if (const auto closed = closed_file_in(data_dir); !closed.empty())
     return ". But " + closed + ". Give it to the one who runs the node (chown), and start again";
   return ". Nothing was changed in " + data_dir.string() +
-         (is_lost ? ". Put"
-                  : ". Look after the disk, and start again. If that does not help, put") +
-         " the damaged files back if you have them, or make a new data directory of a backup "
-         "with `usher restore`; one node of several begins anew as after a lost disk";
+         ". If the system could not read it, mend that and start again. Else put the damaged "
+         "files back if you have them, or make a new data directory of a backup with "
+         "`usher restore`; one node of several begins anew as after a lost disk";
 }
 
 // What a start finds in the redo log.
@@ -140,8 +140,8 @@ tl::expected<void, std::string> check_nothing_is_lost(const AckedBound& recovere
   return {};
 }
 
-std::string unusable(const fs::path& data_dir, const AckedFileError& error) {
-  return "the file " + acked_path(data_dir).string() + " " + error.words +
+std::string unusable(const fs::path& data_dir, const std::string& why) {
+  return "the file " + acked_path(data_dir).string() + " " + why +
          ": without it nobody can tell whether acknowledged records are missing";
 }
 
@@ -268,9 +268,7 @@ tl::expected<Checked, std::string> check_before_writing(const fs::path& data_dir
                           (folder / "CURRENT").string() + way_out(data_dir));
   }
   if (options.accept_loss) return Checked{};
-  if (!bound)
-    return tl::unexpected(unusable(data_dir, bound.error()) +
-                          way_out(data_dir, bound.error().is_lost));
+  if (!bound) return tl::unexpected(unusable(data_dir, bound.error()) + way_out(data_dir));
   // The first start was cut short: there may be no families yet, and nothing was promised.
   if (bound->writes == 0) return Checked{OpenMode::create, {}};
   const auto recovered = open_rocksdb(folder, options, OpenMode::read_only, nullptr);

@@ -7,6 +7,7 @@
 
 #include "persistence/redo.hpp"
 #include "persistence/verify.hpp"
+#include "tests/persistence/faulty_file_system.hpp"
 #include "tests/persistence/stores.hpp"
 #include "tests/support/damaged_tables.hpp"
 
@@ -212,6 +213,22 @@ TEST_CASE(
   fs::remove(acked);
   write_file(acked, intact);
   CHECK(image.records() == 11);
+}
+
+TEST_CASE("given a database that the system does not read, then likewise") {
+  Shop shop;
+  for (const char* const extension : {".log", "CURRENT"}) {
+    CAPTURE(extension);
+    CrashImage image{shop.journal.place.dir};
+    const auto disk = std::make_shared<DiskState>();
+    disk->extension = extension;
+    disk->fault = DiskFault::open_fails;
+    const auto env = rocksdb::NewCompositeEnv(std::make_shared<FaultyFileSystem>(disk));
+    RocksdbOptions options;
+    options.env = env.get();
+    CHECK(mentions(image.refusal(options), "start again"));
+    CHECK(image.records() == 11);
+  }
 }
 
 TEST_CASE("the bound survives damage to one of its slots, not to both") {
