@@ -52,7 +52,7 @@ void CopyPace::tick(std::size_t led, std::size_t shards) {
     const auto appends = std::accumulate(times_.begin(), times_.end(), std::int64_t{0});
     const auto growth =
         appends * options_.append_bytes / static_cast<std::int64_t>(options_.window);
-    adapt(std::clamp(growth, part_of(options_.bytes_min), options_.bytes_max));
+    adapt(appends, std::clamp(growth, part_of(options_.bytes_min), options_.bytes_max));
   } else if (ticks_ >= calm_from_) {
     learn();
     rate_ = part_of(options_.bytes_first);
@@ -73,11 +73,11 @@ void CopyPace::learn() {
   }
 }
 
-void CopyPace::adapt(std::int64_t rate_min) {
+void CopyPace::adapt(std::int64_t written, std::int64_t rate_min) {
   std::size_t longer = 0;  // by so many places
   for (const auto& [appends, usual] : usual_)
     if (usual != 0) longer = std::max(longer, std::max(slowest_of(appends), usual) - usual);
-  if (std::ranges::max(times_) == 0)  // nobody writes
+  if (written == 0)
     rate_ *= 2;
   else if (longer <= no_longer)
     rate_ += rate_ / 4;

@@ -52,7 +52,7 @@ class CopyPace {
   // The place of the slowest of so many appends, mostly; 0: there were none.
   [[nodiscard]] std::size_t slowest_of(std::uint64_t appends) const;
   void learn();
-  void adapt(std::int64_t rate_min);
+  void adapt(std::int64_t written, std::int64_t rate_min);  // `written`: appends in this window
 
   struct Usual {
     std::uint64_t slowest_of = 0;

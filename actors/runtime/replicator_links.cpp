@@ -126,10 +126,13 @@ void Replicator::tell_newcomers(News& news) {
 
 // What waits for a node is not passed: an append behind a gap would be refused.
 void Replicator::send(std::vector<Post> posts, News& news) {
+  const auto waits = [this](const Post& post) { return is_for_newcomer(post); };
+  if (for_newcomers_.empty() && std::ranges::none_of(posts, waits))
+    return send_now(std::move(posts), news);
   std::vector<Post> due;
   due.reserve(posts.size());
   for (Post& post : posts) {
-    if (is_for_newcomer(post)) {
+    if (waits(post)) {
       for_newcomers_[post.to].push_back(std::move(post));
       continue;
     }
