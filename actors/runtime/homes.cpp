@@ -130,7 +130,7 @@ NodeNumber Homes::of(ShardNumber shard) const {
     const NodeNumber node = moved->second;
     if (std::binary_search(nodes_.begin(), nodes_.end(), node) && can_lead(node)) return node;
   }
-  if (!are_spread_ && !wanted_.are_spread) return first_;
+  if (!are_spread()) return first_;
   if (!keeps_shares_) return nodes_[shard % nodes_.size()];
   const NodeNumber owner = shares_[shard];
   return can_lead(owner) ? owner : stand_in_for(owner, shard);

@@ -75,6 +75,8 @@ class Homes {
   // A node that others have heard for some seconds, and this one has not; 0: there is none.
   [[nodiscard]] NodeNumber missed() const;
 
+  // Else the first node leads all that were not moved.
+  [[nodiscard]] bool are_spread() const { return are_spread_ || wanted_.are_spread; }
   [[nodiscard]] NodeNumber of(ShardNumber shard) const;
   [[nodiscard]] bool can_lead(NodeNumber node) const;  // it is there, and fit
 

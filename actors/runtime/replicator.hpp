@@ -207,6 +207,7 @@ class Replicator {
   [[nodiscard]] std::size_t led() const { return led_; }  // shards
   // Of these: how many another node should lead, when that was looked at last.
   [[nodiscard]] std::size_t led_for_others() const { return led_for_others_; }
+  [[nodiscard]] bool are_leads_spread() const { return homes_.are_spread(); }
   [[nodiscard]] NodeNumber missed() const { return homes_.missed(); }
   [[nodiscard]] bool is_disk_in_the_way() const { return disk_.is_in_the_way(); }
   // Leads that it has won, and that nobody had handed to it.

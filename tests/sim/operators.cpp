@@ -396,9 +396,9 @@ std::string Operators::change_role(Operation& operation, NodeChange::What what) 
   const bool may_have_none = std::ranges::count(shares_seen_by(member), member.number) == 0 ||
                              !member.standing.leads.homes.moved.empty();
   // One node may lead all until it is busy (decision 32). Mostly it comes to be so, but not always.
-  const bool may_stay_together =
-      operation.looks == patience && member.node->runtime().options.spread_leads_at != 0 &&
-      !member.standing.leads.homes.are_spread && leading_in(member.standing).at(0) != member.number;
+  const bool may_stay_together = operation.looks == patience &&
+                                 !member.node->runtime().replicator->are_leads_spread() &&
+                                 leading_in(member.standing).at(0) != member.number;
   return leads > 0 || may_have_none || may_stay_together ? "" : "it leads nothing";
 }
 
