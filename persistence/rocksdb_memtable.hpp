@@ -1,8 +1,8 @@
 // RocksDB's own skip list, which compares keys by one call instead of four.
 //
-// Debian builds RocksDB with its assertions, and those of the skip list compare some thirty pairs
-// of keys behind each insert. Each went through two virtual calls, a counter of the thread and
-// memcmp: half of all that writing behind the redo log cost (bench/log.md).
+// Debian builds RocksDB with its assertions, and those of the skip list compare keys once more
+// behind each insert. Each comparison went through two virtual calls, a counter of the thread and
+// memcmp. Without these, writing behind the redo log takes a quarter less time (bench/log.md).
 #pragma once
 
 #include <rocksdb/memtablerep.h>
