@@ -164,6 +164,7 @@ test('errors of what stands in front of the blog pass: the page comes back by it
   await page.getByRole('status').getByText("can't answer now (502)").waitFor();
   await page.getByRole('button', { name: 'Show more posts' }).click();
   await page.getByRole('heading', { name: 'Behind a proxy' }).waitFor();
+  expect(await page.getByRole('status').textContent()).toBe('');
   visitor.problems.length = 0; // the two errors
 });
 
@@ -176,6 +177,23 @@ test('by keyboard and ear: what was done is said, and the focus stays', async ()
   await page.getByRole('status').getByText('Published').waitFor();
   await page.getByRole('heading', { name: 'By keyboard' }).waitFor();
   expect(await button.evaluate((element) => element === document.activeElement)).toBe(true);
+});
+
+test('a list that comes late does not take away what was said of a post meanwhile', async () => {
+  await ask('POST', '/posts', { title: 'In the late list' });
+  const visitor = await house.visitor();
+  const { page } = visitor;
+  let answer = (): void => undefined;
+  const held = new Promise<void>((done) => (answer = done));
+  await page.route('**/posts', async (route) => {
+    if (route.request().method() === 'GET') await held;
+    await route.continue();
+  });
+  await visitor.goto('/');
+  await publish(page, 'Quicker than the list');
+  answer();
+  await post(page, 'In the late list').waitFor();
+  expect(await page.getByRole('status').textContent()).toBe('Published');
 });
 
 test('text runs as its script does', async () => {

@@ -67,10 +67,14 @@ async function ask(target, options) {
   return { body, next: /<([^>]+)>/.exec(answer.headers.get("Link") ?? "")?.[1] };
 }
 
-// Says how it went, also to those who can't see what has changed.
+// Says how it went, also to those who can't see what has changed. An action that has nothing to
+// say takes back its own words alone: a list may come behind the answer to what was written.
+let toldOf;
 async function tell(action, done = "") {
   let failed;
   await action().catch((error) => (failed = error));
+  if (!failed && !done && toldOf !== action) return;
+  toldOf = action;
   $("notice").textContent = failed?.message ?? done;
   $("notice").className = failed ? "bad" : "";
 }
