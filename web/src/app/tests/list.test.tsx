@@ -77,8 +77,10 @@ test('searching asks the server and is in the address', async () => {
 
   await user.clear(screen.getByRole('searchbox'));
   await user.type(screen.getByRole('searchbox'), 'zzz');
-  await waitFor(() => expect(window.location.search).toBe('?q=zzz')); // on a busy machine "z" has found nothing before
-  await user.click(await screen.findByRole('button', { name: 'Show all tickets' }));
+  // On a busy machine "zz" has found nothing before, and its button outlasts its address.
+  await screen.findByText('zzz', { selector: 'bdi' });
+  expect(window.location.search).toBe('?q=zzz');
+  await user.click(screen.getByRole('button', { name: 'Show all tickets' }));
   await waitFor(() => expect(titles()).toEqual(['Football', 'Opera']));
 });
 
