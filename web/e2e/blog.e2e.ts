@@ -18,6 +18,7 @@ async function publish(page: Page, title: string): Promise<void> {
   await page.getByLabel('New post').fill(title);
   await page.getByRole('button', { name: 'Publish' }).click();
   await page.getByRole('heading', { name: title, exact: true }).waitFor();
+  await page.locator('form[aria-busy=true]').waitFor({ state: 'detached' }); // its event may be quicker than its answer
 }
 
 const post = (page: Page, title: string) => page.getByRole('article').filter({ has: page.getByRole('heading', { name: title, exact: true }) });

@@ -24,7 +24,7 @@ function binary(name: string): string {
 /** Below those that the system gives to connections: it is still free when its node comes back. */
 async function freePort(): Promise<number> {
   for (;;) {
-    const port = 10_000 + Math.floor(Math.random() * 20_000);
+    const port = 11_000 + Math.floor(Math.random() * 19_000); // browsers and fetch refuse 10080
     const server = createServer();
     const isFree = await new Promise<boolean>((done) => {
       server.once('error', () => done(false));
