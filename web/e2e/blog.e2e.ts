@@ -14,11 +14,24 @@ async function arrive(viewport = { width: 1000, height: 800 }): Promise<Page> {
   return visitor.page;
 }
 
+const isAnswered = (page: Page) => page.locator('form[aria-busy=true]').waitFor({ state: 'detached' });
+
 async function publish(page: Page, title: string): Promise<void> {
   await page.getByLabel('New post').fill(title);
   await page.getByRole('button', { name: 'Publish' }).click();
   await page.getByRole('heading', { name: title, exact: true }).waitFor();
-  await page.locator('form[aria-busy=true]').waitFor({ state: 'detached' }); // its event may be quicker than its answer
+  await isAnswered(page); // its event may be quicker
+}
+
+/** Such requests for /posts stay on their way until what it gives is called. */
+async function holdBack(page: Page, method: 'GET' | 'POST'): Promise<() => void> {
+  let release = (): void => undefined;
+  const held = new Promise<void>((done) => (release = done));
+  await page.route('**/posts', async (route) => {
+    if (route.request().method() === method) await held;
+    await route.continue();
+  });
+  return release;
 }
 
 const post = (page: Page, title: string) => page.getByRole('article').filter({ has: page.getByRole('heading', { name: title, exact: true }) });
@@ -184,17 +197,27 @@ test('a list that comes late does not take away what was said of a post meanwhil
   await ask('POST', '/posts', { title: 'In the late list' });
   const visitor = await house.visitor();
   const { page } = visitor;
-  let answer = (): void => undefined;
-  const held = new Promise<void>((done) => (answer = done));
-  await page.route('**/posts', async (route) => {
-    if (route.request().method() === 'GET') await held;
-    await route.continue();
-  });
+  const answer = await holdBack(page, 'GET');
   await visitor.goto('/');
   await publish(page, 'Quicker than the list');
   answer();
   await post(page, 'In the late list').waitFor();
   expect(await page.getByRole('status').textContent()).toBe('Published');
+});
+
+test('an answer that comes late does not take away what was typed meanwhile', async () => {
+  const page = await arrive();
+  const field = page.getByLabel('New post');
+  await publish(page, 'At once');
+  expect(await field.inputValue()).toBe('');
+  const answer = await holdBack(page, 'POST');
+  await field.fill('On a slow line');
+  await field.press('Enter');
+  await field.fill('The next thought');
+  answer();
+  await post(page, 'On a slow line').waitFor();
+  await isAnswered(page);
+  expect(await field.inputValue()).toBe('The next thought');
 });
 
 test('text runs as its script does', async () => {

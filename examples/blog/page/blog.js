@@ -80,13 +80,14 @@ async function tell(action, done = "") {
 }
 
 function write(form, target, done, then) {
-  const body = JSON.stringify(Object.fromEntries(new FormData(form)));
+  const written = () => JSON.stringify(Object.fromEntries(new FormData(form)));
+  const body = written();
   if (form.ariaBusy === "true") return; // a second click, or Enter, while the first is on its way
   form.ariaBusy = "true"; // its button is not disabled: it would lose the focus
   return tell(async () => {
     const headers = { "Content-Type": "application/json" };
     const answer = await ask(target, { method: "POST", headers, body });
-    form.reset();
+    if (written() === body) form.reset(); // else the next one is being typed
     then(answer.body);
   }, done).finally(() => (form.ariaBusy = "false"));
 }
