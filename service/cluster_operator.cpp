@@ -3,6 +3,7 @@
 
 #include "actors/links/membership.hpp"
 #include "actors/links/shard_members.hpp"
+#include "actors/links/small_file.hpp"
 #include "actors/links/zones.hpp"
 #include "base/json_writer.hpp"
 #include "base/log/log.hpp"
