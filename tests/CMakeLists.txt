@@ -31,6 +31,9 @@ function(usher_tests folder)
   endif()
   usher_unity(${folder}_tests AT_A_TIME 20 APART ${arg_APART})
   add_test(NAME ${folder} COMMAND ${folder}_tests)
+  if(USHER_ASAN)
+    math(EXPR arg_TIMEOUT "5 * ${arg_TIMEOUT}")  # under the sanitizers all takes several times as long
+  endif()
   set_tests_properties(${folder} PROPERTIES TIMEOUT ${arg_TIMEOUT})
 endfunction()
 
