@@ -95,21 +95,17 @@ test('the longest title makes no window scroll sideways, and markup is text', as
 test('two clicks publish once', async () => {
   const page = await arrive();
   let asked = 0;
-  let answer = (): void => undefined; // lets the first one through, when both clicks have been made
-  const held = new Promise<void>((done) => (answer = done));
-  await page.route('**/posts', async (route) => {
-    if (route.request().method() === 'POST') {
-      asked += 1;
-      await held;
-    }
-    await route.continue();
+  page.on('request', (request) => {
+    if (request.method() === 'POST') asked += 1;
   });
+  const answer = await holdBack(page, 'POST'); // until both clicks have been made
   await page.getByLabel('New post').fill('Only once');
   await page.getByLabel('New post').press('Enter');
   await page.getByLabel('New post').press('Enter');
   await page.getByRole('button', { name: 'Publish' }).click({ force: true });
   answer();
   await page.getByRole('heading', { name: 'Only once' }).waitFor();
+  await isAnswered(page);
   await publish(page, 'And after it another');
   expect(await page.getByRole('heading', { name: 'Only once' }).count()).toBe(1);
   expect(asked).toBe(2); // one each
