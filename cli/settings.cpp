@@ -15,6 +15,7 @@ RocksdbOptions rocksdb_options(const Sized& sized) {
   options.write_buffer_bytes = config.journal.write_buffer_bytes;
   options.write_buffers_bytes = config.journal.write_buffers_bytes;
   options.wal_bytes_max = config.journal.wal_bytes_max;
+  options.bulk_wal_bytes_max = config.journal.write_buffers_bytes / 2;  // it is in them, too
   options.acked_sync_interval = std::chrono::milliseconds(config.journal.acked_sync_ms);
   return options;
 }

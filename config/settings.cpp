@@ -260,7 +260,8 @@ std::vector<Setting> all_settings() {
       bytes(SETTING(journal, wal_bytes_max), 0, 1'024 * gib,
             "Size of the write-ahead log that forces a flush: bounds a start after a crash. 0: a "
             "sixteenth of the memory, at most 128MiB, and 16MiB in a cluster. There each node "
-            "takes up to a quarter less, so that they flush at different moments."),
+            "takes up to a quarter less, so that they flush at different moments; and one that "
+            "gets more than this as copies, half of write_buffers_bytes meanwhile."),
       duration(SETTING(journal, acked_sync_ms), 10, minute,
                "How often the bound of what was acknowledged is written beside the log."),
 

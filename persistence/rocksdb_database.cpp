@@ -28,7 +28,7 @@ constexpr double bloom_bits_per_key = 10;  // one look-up in a hundred reads a b
 constexpr std::uint64_t table_bytes_at_once = 256 << 10;
 // So many flushes are compacted together, instead of four, where a filter spares readers most of
 // them: the next level is written again half as often.
-constexpr int filtered_tables_together = 8;
+constexpr int filtered_tables_together = 8, scanned_tables_together = 4;
 static_assert(filtered_tables_together < TablePace::tables_behind);
 // A file of reminders in which so many of so many neighbours are deletions is compacted soon: who
 // begins to lead would walk over all of them. That rewrites the whole family, which has only what
@@ -113,6 +113,12 @@ bool is_looked_up_by_key(Family family) {
   return family != Family::views && family != Family::reminders;
 }
 
+// A node that lacks much answers no lists.
+int tables_together(Family family, Load load) {
+  return is_looked_up_by_key(family) || load == Load::bulk ? filtered_tables_together
+                                                           : scanned_tables_together;
+}
+
 rocksdb::DBOptions database_options(const std::filesystem::path& folder,
                                     const RocksdbOptions& options, OpenMode mode,
                                     const std::shared_ptr<FirstFailure>& first_failure,
@@ -176,7 +182,6 @@ rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Famil
     table.index_type = rocksdb::BlockBasedTableOptions::kTwoLevelIndexSearch;
     column.memtable_whole_key_filtering = true;
     column.memtable_prefix_bloom_size_ratio = 0.02;
-    column.level0_file_num_compaction_trigger = filtered_tables_together;
   } else if (family == Family::reminders) {
     column.table_properties_collector_factories.push_back(
         rocksdb::NewCompactOnDeletionCollectorFactory(deletions_window, deletions_max));
@@ -188,6 +193,7 @@ rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Famil
   column.memtable_insert_with_hint_prefix_extractor.reset(
       rocksdb::NewFixedPrefixTransform(family == Family::views ? view_bytes : shard_bytes));
   column.write_buffer_size = options.write_buffer_bytes;
+  column.level0_file_num_compaction_trigger = tables_together(family, Load::usual);
   size_levels(column, options);
   column.compression = rocksdb::kLZ4Compression;
   return column;
@@ -224,6 +230,23 @@ bool has_many_logs(const std::filesystem::path& folder) {
 rocksdb::Status RocksdbDatabase::flush() {
   const TablePace::Awaited here{*pace};
   return db->Flush({}, handles);
+}
+
+void RocksdbDatabase::resize(const RocksdbOptions& options, Load load) {
+  RocksdbOptions sized = options;
+  if (load == Load::bulk) sized.wal_bytes_max = options.bulk_wal_bytes_max;
+  rocksdb::ColumnFamilyOptions column;
+  size_levels(column, sized);
+  for (const Family large : {Family::journal, Family::streams, Family::snapshots, Family::views}) {
+    if (first_failure->happened()) return;
+    (void)db->SetOptions(
+        family(large),
+        {{"max_bytes_for_level_base", std::to_string(column.max_bytes_for_level_base)},
+         {"level0_file_num_compaction_trigger", std::to_string(tables_together(large, load))}});
+  }
+  pace->let_flushes_lag(flush_lag_max(sized));
+  if (!first_failure->happened())
+    (void)db->SetDBOptions({{"max_total_wal_size", std::to_string(sized.wal_bytes_max)}});
 }
 
 void RocksdbDatabase::end_background_work() {

@@ -14,6 +14,7 @@
 #include "persistence/key_layout.hpp"
 #include "persistence/redo_overlay.hpp"
 #include "persistence/redo_start.hpp"
+#include "persistence/rocksdb_bulk.hpp"
 #include "persistence/rocksdb_cursor.hpp"
 #include "persistence/rocksdb_database.hpp"
 #include "persistence/unfinished_directory.hpp"
@@ -382,6 +383,7 @@ tl::expected<void, std::string> RocksdbStore::open_to_write(const fs::path& data
     waiting_.clear();  // the loss is accepted of these, too: the mark is behind them
     behind_ = std::make_unique<WriteBehind>(*database_, redo.end, options.write_behind);
   }
+  bulk_ = std::make_unique<BulkLoad>(*database_, options);
   redo_number_ = redo.end.number;
   bound_at_start_ = bound_of(redo.end);
   if (auto made = make_acked(bound_at_start_); !made) return made;
@@ -442,6 +444,7 @@ tl::expected<void, StorageError> RocksdbStore::write(const WriteBatch& batch) {
 }
 
 void RocksdbStore::apply(std::string entries, RedoNumber done) {
+  if (copied_part_in(entries)) bulk_->came(entries.size());
   behind_->add(std::move(entries), done);
 }
 
@@ -490,8 +493,8 @@ tl::expected<std::optional<std::string>, StorageError> RocksdbStore::get(Family 
 }
 
 std::unique_ptr<Cursor> RocksdbStore::scan(Family family, KeyRange range, Reach reach) const {
-  if (behind_ && family == Family::views && !range.upper.empty()) {
-    if (const auto generation = behind_->generation_without(range)) {
+  if (behind_ && !range.upper.empty()) {
+    if (const auto generation = behind_->generation_without(family, range)) {
       auto cursor = std::make_unique<RocksdbCursor>(database_, nullptr, family, range, reach);
       if (behind_->generation() == generation) return started(std::move(cursor), {}, family, range);
     }

@@ -51,30 +51,34 @@ void fetch_ahead_of(const RedoChange& change, std::span<const RedoChange> change
 }  // namespace
 
 void KeyFilter::add(Family family, std::string_view key) {
-  const std::uint64_t hash = hash_of(family, filtered_part(family, key));
-  words_[hash % words] |= bits_of(hash);
-  is_empty_ = false;
+  newest_.push_back(hash_of(family, filtered_part(family, key)));
 }
 
-bool KeyFilter::may_have(Family family, std::string_view key) const {
+bool KeyFilter::may_have(Family family, std::string_view key) {
+  for (const std::uint64_t hash : newest_) {
+    words_[hash % words] |= bits_of(hash);
+    is_empty_ = false;
+  }
+  newest_.clear();
   if (is_empty_) return false;
   const std::uint64_t hash = hash_of(family, filtered_part(family, key));
   return (words_[hash % words] & bits_of(hash)) == bits_of(hash);
 }
 
 void KeyFilter::clear() {
+  newest_.clear();
   if (!is_empty_) std::fill(words_.begin(), words_.end(), 0);
   is_empty_ = true;
 }
 
-bool WaitingRows::has_any_in(const KeyRange& range) {
+bool WaitingKeys::has_any_in(const KeyRange& range) {
   in_order_.insert(newest_.begin(), newest_.end());
   newest_.clear();
   const auto first = in_order_.lower_bound(range.lower);
   return first != in_order_.end() && *first < range.upper;
 }
 
-void WaitingRows::clear() {
+void WaitingKeys::clear() {
   newest_.clear();
   in_order_.clear();
 }
@@ -91,6 +95,10 @@ void WaitingSnapshots::clear() {
   if (!by_key_.empty()) by_key_.clear();  // that goes through all its buckets
 }
 
+WaitingKeys* WriteBehind::Generation::keys_of(Family family) {
+  return family == Family::views ? &rows : family == Family::journal ? &records : nullptr;
+}
+
 void WriteBehind::Generation::add(std::string entry, RedoNumber done) {
   bytes += entry.size();
   entries.push_back(std::move(entry));
@@ -101,13 +109,14 @@ void WriteBehind::Generation::add(std::string entry, RedoNumber done) {
     const RedoChange& change = changes[changes_waiting];
     if (is_at_hand(change.family)) snapshots.add(change.key, change.value);
     if (is_filtered(change.family)) filter.add(change.family, change.key);
-    if (change.family == Family::views) rows.add(change.key);
+    if (auto* waiting = keys_of(change.family)) waiting->add(change.key);
   }
 }
 
 void WriteBehind::Generation::clear() {
   snapshots.clear();
   rows.clear();
+  records.clear();
   changes.clear();
   entries.clear();
   derived.clear();
@@ -196,9 +205,12 @@ bool WriteBehind::may_change(Family family, std::string_view key) const {
   return collecting_->filter.may_have(family, key) || written_->filter.may_have(family, key);
 }
 
-std::optional<std::uint64_t> WriteBehind::generation_without(const KeyRange& rows) const {
+std::optional<std::uint64_t> WriteBehind::generation_without(Family family,
+                                                             const KeyRange& range) const {
   const std::lock_guard lock{mutex_};
-  if (collecting_->rows.has_any_in(rows) || written_->rows.has_any_in(rows)) return std::nullopt;
+  for (Generation* generation : {collecting_.get(), written_.get()})
+    if (auto* waiting = generation->keys_of(family); !waiting || waiting->has_any_in(range))
+      return std::nullopt;
   return generation_;
 }
 

@@ -38,21 +38,23 @@ class WriteBatch;
 namespace usher {
 
 // Which keys may be waiting: no false "no", few false "yes". For families that are asked by key.
+// Its bits are set when somebody asks, which a follower hardly ever does.
 class KeyFilter {
  public:
   void add(Family family, std::string_view key);
-  [[nodiscard]] bool may_have(Family family, std::string_view key) const;
+  [[nodiscard]] bool may_have(Family family, std::string_view key);
   void clear();
 
  private:
   static constexpr std::size_t words = 1 << 14;
   std::vector<std::uint64_t> words_ = std::vector<std::uint64_t>(words);
-  bool is_empty_ = true;
+  bool is_empty_ = true;               // these are
+  std::vector<std::uint64_t> newest_;  // hashes that are not in them
 };
 
-// Which rows wait; the keys must outlive it. Put in order when somebody asks: on most nodes nobody
-// does.
-class WaitingRows {
+// Which keys of one family wait; they must outlive it. Put in order when somebody asks: on most
+// nodes nobody does.
+class WaitingKeys {
  public:
   void add(std::string_view key) { newest_.push_back(key); }
   // Of a range that has an upper end.
@@ -121,11 +123,12 @@ class WriteBehind {
   [[nodiscard]] bool may_change(Family family, std::string_view key) const;
   [[nodiscard]] bool anything_waits() const;
 
-  // For a reader of a few rows among many that change, who need not have those written first. If
-  // none that waits is in the range, which has an upper end, this gives generation(). An iterator
-  // that is made before that has become another one has the range as it is now: whatever comes
-  // meanwhile is of the next generation. Any thread; waits for nothing.
-  [[nodiscard]] std::optional<std::uint64_t> generation_without(const KeyRange& rows) const;
+  // For a reader of a few rows or records among many that change, who need not have those written
+  // first. If none that waits is in the range, which has an upper end, this gives generation(). An
+  // iterator that is made before that has become another one has the range as it is now: whatever
+  // comes meanwhile is of the next generation. Any thread; waits for nothing.
+  [[nodiscard]] std::optional<std::uint64_t> generation_without(Family family,
+                                                                const KeyRange& range) const;
   // How often writing has begun.
   [[nodiscard]] std::uint64_t generation() const;
 
@@ -144,7 +147,8 @@ class WriteBehind {
     std::size_t bytes = 0;
     RedoEnd end;
     KeyFilter filter;
-    WaitingRows rows;
+    WaitingKeys rows, records;
+    WaitingKeys* keys_of(Family family);  // null: they are not kept
     void add(std::string entry, RedoNumber done);
     void clear();
   };

@@ -159,4 +159,8 @@ class FaultyFileSystem final : public rocksdb::FileSystemWrapper {
   std::shared_ptr<DiskState> state_;
 };
 
+inline std::unique_ptr<rocksdb::Env> faulty_env(std::shared_ptr<DiskState> state) {
+  return rocksdb::NewCompositeEnv(std::make_shared<FaultyFileSystem>(std::move(state)));
+}
+
 }  // namespace usher

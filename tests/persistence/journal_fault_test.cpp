@@ -56,8 +56,7 @@ struct FailingDisk {
 
   fs::path dir = DiskPlace::make_directory();
   std::shared_ptr<DiskState> state = std::make_shared<DiskState>();
-  std::unique_ptr<rocksdb::Env> env =
-      rocksdb::NewCompositeEnv(std::make_shared<FaultyFileSystem>(state));
+  std::unique_ptr<rocksdb::Env> env = faulty_env(state);
   RocksdbOptions options;
   std::unique_ptr<RocksdbStore> store;
   std::unique_ptr<Journal> journal;

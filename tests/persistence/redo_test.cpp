@@ -269,19 +269,20 @@ TEST_CASE("a snapshot is read while it waits, and what waits goes on waiting") {
 }
 
 // In a sale each buyer's orders are looked for, and each look had all changes written first.
-TEST_CASE("rows are read at once while none of their range waits, and what waits goes on waiting") {
+TEST_CASE("rows and records are read at once while none of their range waits; the rest waits on") {
+  Family family{};
+  SUBCASE("rows") { family = Family::views; }
+  SUBCASE("records") { family = Family::journal; }
   DiskPlace place;
   place.close();
   place.options.write_behind.delay_max = never;
   place.open();
   const auto write = [&](const char* key, std::optional<std::string> value) {
     WriteBatch batch;
-    batch.puts.push_back({Family::views, key, std::move(value)});
+    batch.puts.push_back({family, key, std::move(value)});
     REQUIRE(place.store().write(batch).has_value());
   };
-  const auto scan = [&](Reach reach) {
-    return place.store().scan(Family::views, {"b", "c"}, reach);
-  };
+  const auto scan = [&](Reach reach) { return place.store().scan(family, {"b", "c"}, reach); };
   write("a", "before");
   write("c", "behind");
   for (const Reach reach : {Reach::memory, Reach::disk}) {
@@ -523,16 +524,16 @@ TEST_CASE("a stream's entries of one batch come to their family together") {
 TEST_CASE("who was told that no row of his waits can tell whether any was written since") {
   Behind place{{.delay_max = never}};
   const KeyRange range{"b", "c"};
-  const auto generation = place.behind->generation_without(range);
+  const auto generation = place.behind->generation_without(Family::views, range);
   REQUIRE(generation.has_value());
   WriteBatch batch;
   batch.put(Family::views, "b", "row");
   place.add(batch);
-  CHECK_FALSE(place.behind->generation_without(range));
+  CHECK_FALSE(place.behind->generation_without(Family::views, range));
   CHECK(place.behind->generation() == generation);
   (void)place.behind->catch_up();
   CHECK(place.behind->generation() != generation);
-  CHECK(place.behind->generation_without(range) == place.behind->generation());
+  CHECK(place.behind->generation_without(Family::views, range) == place.behind->generation());
 }
 
 // The families are flushed between two parts when the first has filled them, and a crash leaves

@@ -223,7 +223,7 @@ TEST_CASE("given a database that the system does not read, then likewise") {
     const auto disk = std::make_shared<DiskState>();
     disk->extension = extension;
     disk->fault = DiskFault::open_fails;
-    const auto env = rocksdb::NewCompositeEnv(std::make_shared<FaultyFileSystem>(disk));
+    const auto env = faulty_env(disk);
     RocksdbOptions options;
     options.env = env.get();
     CHECK(mentions(image.refusal(options), "start again"));
