@@ -5,6 +5,10 @@
 namespace usher::consensus {
 namespace {
 
+// In a message's bytes, as parse_message reads them.
+constexpr std::size_t commit_at = 2 + 5 * sizeof(std::uint64_t);
+constexpr std::size_t context_at = commit_at + 2 * sizeof(Index);
+
 bool is_known(MessageType type) {
   switch (type) {
     case MessageType::append:
@@ -22,6 +26,16 @@ bool is_known(MessageType type) {
   return false;  // the library takes more types, from its own process
 }
 
+// The bytes of an append, with other entries.
+std::string with_entries(const Message& append, const Span& entries) {
+  const auto context_bytes = static_cast<std::uint8_t>(append.bytes[context_at]);
+  std::string bytes;
+  bytes.reserve(append.bytes.size());
+  bytes = append.bytes.substr(0, context_at + 1 + context_bytes);
+  put_span(bytes, entries);
+  return bytes;
+}
+
 }  // namespace
 
 bool parse_message(std::string_view bytes, Message& out) {
@@ -31,6 +45,7 @@ bool parse_message(std::string_view bytes, Message& out) {
   out.base = {};
   out.type = in.get<MessageType>();
   const auto reject = in.get<std::uint8_t>();
+  out.refuses = reject != 0;
   out.from = in.get<ReplicaId>();
   out.to = in.get<ReplicaId>();
   out.term = in.get<Term>();
@@ -57,14 +72,25 @@ bool parse_message(std::string_view bytes, Message& out) {
 }
 
 std::string with_first_entries(const Message& append, std::size_t count) {
-  std::string whole;
-  put_span(whole, append.entries);
   Span first;
   append.entries.for_each([&](Index index, Term term, EntryKind kind, ReplicaId replica) {
     if (index < append.entries.first + count) first.append(index, term, kind, replica);
   });
-  std::string bytes{append.bytes.substr(0, append.bytes.size() - whole.size())};
-  put_span(bytes, first);
+  return with_entries(append, first);
+}
+
+std::optional<std::string> joined(const Message& first, const Message& next) {
+  const auto end_of = [](const Message& append) {
+    return append.entries.empty() ? append.index : append.entries.last();
+  };
+  if (first.type != MessageType::append || next.type != first.type || next.term != first.term ||
+      next.to != first.to || next.index != end_of(first) ||
+      end_of(next) - first.index > message_entries_max)
+    return std::nullopt;
+  Span all = first.entries;
+  next.entries.for_each([&](auto... entry) { all.append(entry...); });
+  std::string bytes = with_entries(first, all);
+  bytes.replace(commit_at, sizeof(Index), next.bytes, commit_at, sizeof(Index));
   return bytes;
 }
 

@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -32,6 +33,7 @@ inline constexpr std::uint32_t message_entries_max = 65'536;
 struct Message {
   std::string_view bytes;  // the whole; valid as long as what was parsed
   MessageType type{};
+  bool refuses = false;  // of an answer
   ReplicaId from = 0, to = 0;
   Term term = 0;     // of the sender
   Index index = 0;   // append: the entry before the first; append_answer: the last that is there
@@ -47,5 +49,9 @@ struct Message {
 // The same append with no more than its first entries, for links that carry no frame of any length.
 // The sender's core hears from the answer, or from the next append's refusal, what is missing.
 [[nodiscard]] std::string with_first_entries(const Message& append, std::size_t count);
+
+// One append that says what these two say behind each other. nullopt: `next` does not go on where
+// `first` ends, in the same term and to the same replica; or they have too many entries. Pure.
+[[nodiscard]] std::optional<std::string> joined(const Message& first, const Message& next);
 
 }  // namespace usher::consensus

@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
 #include <caf/event_based_actor.hpp>
@@ -156,6 +157,19 @@ std::vector<bool> Links::are_connected() const { return state_->are_connected();
 std::uint64_t Links::cuts() const { return state_->cuts.load(); }
 
 bool Links::is_cut_off() const { return state_->is_cut_off.load(); }
+
+std::optional<std::int64_t> Links::majority_ping_us() const {
+  std::size_t nodes = 0;
+  std::vector<std::int64_t> pings{0};  // of this one
+  for (const auto& peer : state_->peers) {
+    if (!peer->counts) continue;
+    ++nodes;
+    if (peer->has_session && peer->ping_us > 0) pings.push_back(peer->ping_us);
+  }
+  if (pings.size() <= nodes / 2) return std::nullopt;
+  std::ranges::sort(pings);
+  return pings[nodes / 2];
+}
 
 LinkFigures Links::figures() const {
   constexpr double us_per_second = 1e6;

@@ -139,6 +139,7 @@ class Links final : public Peers {
   // something since it was another number.
   [[nodiscard]] std::uint64_t cuts() const;
   [[nodiscard]] bool is_cut_off() const override;
+  [[nodiscard]] std::optional<std::int64_t> majority_ping_us() const override;
   [[nodiscard]] LinkFigures figures() const;
 
   // Ends all sessions. Nobody may send any more when it is called, and nobody is called any more

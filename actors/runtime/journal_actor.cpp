@@ -16,6 +16,7 @@
 #include "actors/runtime/copy_pace.hpp"
 #include "actors/runtime/failures.hpp"
 #include "actors/runtime/feed_publisher.hpp"
+#include "actors/runtime/gathering.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/replicator.hpp"
 #include "actors/runtime/steady_time.hpp"
@@ -28,14 +29,6 @@ namespace {
 
 // How often the core hears that time passes.
 constexpr std::chrono::milliseconds core_tick{50};
-
-// While other nodes store a turn's entries, what comes waits for that, and shares the next turn.
-// Each turn costs every node a sync and four wake-ups, whatever it holds (bench/log.md). But not
-// for longer than this: where others are far away, or a shard is stuck, turns follow each other.
-constexpr std::int64_t gathering_us_max = 5'000;
-// Where a turn was done within that time lately, the others are near. One that takes longer there
-// waits for processors, and further turns would only take more of these.
-constexpr std::int64_t near_gathering_us_max = 20'000, near_for_us = 1'000'000;
 
 // Who leads at the end hands over first, but does not wait for ever.
 constexpr int hand_over_ticks_max = 20;
@@ -244,9 +237,11 @@ class JournalActor {
     if (has_failed()) return fail();  // whoever has noticed it
     self_->delayed_send(self_, core_tick, CoreTick{});
     runtime_->gauges.core_ticks.fetch_add(1, std::memory_order_relaxed);
+    const Peers* peers = runtime_->cluster.peers;
+    if (const auto ping_us = peers ? peers->majority_ping_us() : std::nullopt)
+      gathering_.note_answer(steady_us(*self_), *ping_us);
     News news;
     ask_replicator([&] {
-      const Peers* peers = runtime_->cluster.peers;
       const bool is_first = peers && !std::exchange(is_open_, true);
       news = is_first ? replicator().open() : replicator().tick(peers && peers->is_cut_off());
     });
@@ -272,15 +267,16 @@ class JournalActor {
       commit();
       sync();
     }
-    if (!appends_.empty() && is_gathering()) look_again_at(gathering_ends_us());
+    // Also if that has passed just now. The end of a sync leads here by itself.
+    if (!appends_.empty() && !replicator().is_syncing()) look_again_at(gathering_ends_us());
   }
 
   [[nodiscard]] std::int64_t gathering_ends_us() const {
-    const std::int64_t began_us = waiting_.begin()->second.began_us;
-    return began_us + (began_us < near_until_us_ ? near_gathering_us_max : gathering_us_max);
+    if (waiting_.empty()) return gathering_.ends(appends_.size(), std::nullopt);
+    return gathering_.ends(appends_.size(), waiting_.begin()->second.began_us);
   }
   [[nodiscard]] bool is_gathering() const {
-    return !waiting_.empty() && appends_.size() < runtime_->options.group_commit_appends_max &&
+    return appends_.size() < runtime_->options.group_commit_appends_max &&
            steady_us(*self_) < gathering_ends_us();
   }
   // One message at a time: an earlier one leads here again.
@@ -402,7 +398,7 @@ class JournalActor {
     if (resolved.outcome)
       count_commit(*runtime_, 1, count_records(turn.appends[resolved.append]), now - turn.began_us);
     if (--turn.left > 0) return;
-    if (now - turn.began_us < gathering_us_max) near_until_us_ = now + near_for_us;
+    gathering_.end_turn(now, {turn.began_us, turn.appends.size()}, appends_.size());
     waiting_.erase(found);
   }
 
@@ -558,7 +554,7 @@ class JournalActor {
   std::map<Rounds::Ticket, std::function<void(bool is_fresh)>> readers_;
   std::int64_t appends_came_us_ = 0;  // the first of them
   std::int64_t looks_again_us_ = 0;
-  std::int64_t near_until_us_ = 0;
+  Gathering gathering_;
   CopyPace pace_;
   std::map<std::pair<NodeNumber, ShardNumber>, CopyAsk> copies_asked_;
   std::pair<NodeNumber, ShardNumber> gave_last_;

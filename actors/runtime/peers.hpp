@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 
 namespace usher {
@@ -39,6 +40,9 @@ class Peers {
   // This node has lost its sessions with most of the others, so nobody should wait long for them.
   // Any thread.
   [[nodiscard]] virtual bool is_cut_off() const { return false; }
+  // How long it took lately until so many others had answered a ping that they are a majority with
+  // this node; nullopt: not known. Any thread.
+  [[nodiscard]] virtual std::optional<std::int64_t> majority_ping_us() const { return {}; }
 };
 
 // What links hand on; both are called by one thread at a time for each node, and must not block.

@@ -47,6 +47,7 @@
 #include "actors/runtime/peers.hpp"
 #include "actors/runtime/replica_frames.hpp"
 #include "actors/runtime/rounds.hpp"
+#include "actors/runtime/thrift.hpp"
 #include "actors/runtime/witnesses.hpp"
 #include "persistence/journal.hpp"
 
@@ -75,6 +76,7 @@ struct ReplicaOptions {
   std::uint64_t greeting_patience = 100;  // at a start, for nodes that do not answer
   std::uint64_t log_again_after = 40;     // an entry that still waits is written once more
   std::uint8_t spread_leads_at = 0;       // Homes
+  ThriftOptions thrift = {};
   CopyOptions copies;
 };
 
@@ -261,8 +263,9 @@ class Replicator {
   void hold_refusals(Step& step);
   [[nodiscard]] std::optional<Post> posted(ShardNumber shard, const consensus::Mail& mail);
   void send(std::vector<Post> posts, News& news);
-  [[nodiscard]] bool is_for_newcomer(const Post& post) const;
-  void tell_newcomers(News& news);
+  [[nodiscard]] bool may_postpone(const Post& post) const;
+  void take_postponed(NodeNumber node, std::vector<Post>& due);
+  void send_postponed(NodeNumber node, News& news);
   void send_now(std::vector<Post> posts, News& news);
   [[nodiscard]] bool was_just_sent(const Post& post, const consensus::Message& append);
   [[nodiscard]] bool can_wait(const Post& post);
@@ -328,6 +331,7 @@ class Replicator {
   KeptLog kept_;
   std::vector<AppliedWord> applied_at_;  // by node, this one too: the last that it has told
   Rounds rounds_;
+  Thrift thrift_;
   Copies copies_;
   Witnesses witnesses_;
   NodeStores stores_;
@@ -345,7 +349,7 @@ class Replicator {
   std::vector<std::uint64_t> read_in_;  // by node: the tick in which it asked for a round
   std::vector<bool> are_open_;          // by node: it has spoken of logs since it was heard first
   std::map<NodeNumber, std::vector<Post>> untold_;  // appends without entries, until the next tick
-  std::map<NodeNumber, std::vector<Post>> for_newcomers_;  // leave with the next tick, in order
+  std::map<NodeNumber, std::vector<Post>> postponed_;  // leave with the next tick, in order
   bool are_leads_due_ = false;  // to be looked at in this turn, all of them; and what was found:
   std::set<ReplicaId> lacking_;
   std::set<ReplicaId> behind_;  // that lack much of a shard, as far as was looked in this turn

@@ -58,7 +58,7 @@ std::optional<Replicator::Post> Replicator::posted(ShardNumber shard, const cons
   if (to > nodes_max) return std::nullopt;
   consensus::Message message;
   INVARIANT(consensus::parse_message(mail.bytes, message));
-  Post post{to, shard, std::string{mail.bytes}, {}, {}, {}};
+  Post post{to, shard, message.type, std::string{mail.bytes}, {}, {}, {}};
   if (message.type == consensus::MessageType::append && message.entries.empty())
     post.tells = {message.index, message.commit};
   if (message.type == consensus::MessageType::snapshot) {
@@ -109,35 +109,70 @@ bool Replicator::can_wait(const Post& post) {
 bool Replicator::reads_now(NodeNumber node) const { return ticks_ <= read_in_[node] + 1; }
 
 void Replicator::tell_readers(News& news) {
-  for (auto& [node, posts] : untold_)
-    if (reads_now(node)) send(std::exchange(posts, {}), news);
+  for (NodeNumber node = 1; node <= nodes_max; ++node) {
+    if (!reads_now(node)) continue;
+    if (auto untold = untold_.extract(node)) send_now(std::move(untold.mapped()), news);
+    send_postponed(node, news);
+  }
 }
 
-// No write waits for a replica that has yet to get its vote. So it hears of them once in a tick,
-// which costs it one sync and everybody a few wake-ups, instead of as many with each turn.
-bool Replicator::is_for_newcomer(const Post& post) const {
-  const auto& newcomers = groups_[post.shard].newcomers;
-  return std::ranges::count(newcomers, replica_at(post.to)) > 0 && !reads_now(post.to);
+// No write waits for a replica that has yet to get its vote, or that is spared. So it hears of them
+// once in a tick, which costs it one sync and everybody a few wake-ups, instead of as many with
+// each turn.
+bool Replicator::may_postpone(const Post& post) const {
+  if (reads_now(post.to)) return false;
+  const Group& group = groups_[post.shard];
+  if (std::ranges::count(group.newcomers, replica_at(post.to)) > 0) return true;
+  const bool are_voters_known = group.has_right_members || !group.newcomers.empty();
+  return post.type == consensus::MessageType::append && are_voters_known && !group.change &&
+         thrift_.spares(post.to, group.voters);
 }
 
-void Replicator::tell_newcomers(News& news) {
-  for (auto& [node, posts] : std::exchange(for_newcomers_, {})) send_now(std::move(posts), news);
+bool Replicator::Post::take_in(Post& next, std::size_t bytes_max) {
+  std::size_t bytes = 0;
+  for (const Post* post : {this, &next})
+    for (const EntryBytes& entry : post->entries) bytes += entry->size();
+  if (bytes > bytes_max) return false;
+  consensus::Message own, other;
+  INVARIANT(consensus::parse_message(message, own));
+  INVARIANT(consensus::parse_message(next.message, other));
+  auto both = consensus::joined(own, other);
+  if (!both) return false;
+  message = *std::move(both);
+  std::ranges::move(next.entries, std::back_inserter(entries));
+  tells = entries.empty() ? next.tells : std::nullopt;
+  return true;
 }
 
-// What waits for a node is not passed: an append behind a gap would be refused.
+// A shard's appends as one, which has one answer.
+void Replicator::take_postponed(NodeNumber node, std::vector<Post>& due) {
+  auto posts = postponed_.extract(node);
+  if (!posts) return;
+  std::map<ShardNumber, std::size_t> lasts;  // in `due`
+  for (Post& post : posts.mapped()) {
+    const auto [last, is_first] = lasts.try_emplace(post.shard);
+    if (!is_first && due[last->second].take_in(post, options_.append_bytes_max)) continue;
+    last->second = due.size();
+    due.push_back(std::move(post));
+  }
+}
+
+void Replicator::send_postponed(NodeNumber node, News& news) {
+  std::vector<Post> due;
+  take_postponed(node, due);
+  send_now(std::move(due), news);
+}
+
+// No append passes what is postponed: behind a gap it would be refused.
 void Replicator::send(std::vector<Post> posts, News& news) {
-  const auto waits = [this](const Post& post) { return is_for_newcomer(post); };
-  if (for_newcomers_.empty() && std::ranges::none_of(posts, waits))
-    return send_now(std::move(posts), news);
   std::vector<Post> due;
   due.reserve(posts.size());
   for (Post& post : posts) {
-    if (waits(post)) {
-      for_newcomers_[post.to].push_back(std::move(post));
+    if (may_postpone(post)) {
+      postponed_[post.to].push_back(std::move(post));
       continue;
     }
-    if (auto before = for_newcomers_.extract(post.to))
-      std::ranges::move(before.mapped(), std::back_inserter(due));
+    if (post.type == consensus::MessageType::append || post.copy) take_postponed(post.to, due);
     due.push_back(std::move(post));
   }
   send_now(std::move(due), news);
@@ -237,6 +272,9 @@ void Replicator::hear_messages(NodeNumber from, const CoreMessages& frame) {
     if (!entries) continue;
     Group& group = groups_[one.shard];
     if (message.type == consensus::MessageType::timeout_now) group.offered_in = message.term;
+    if (message.type == consensus::MessageType::append_answer && !message.refuses &&
+        message.index > journal_.applied_end(one.shard).index)
+      thrift_.note_in_time(from);
     if (!entries->empty()) holding_.push_back(one.shard);
     for (std::size_t i = 0; i < entries->size(); ++i)
       group.held[{(*entries)[i].index, (*entries)[i].term}] =
@@ -273,6 +311,7 @@ void Replicator::lose(NodeNumber node) {
   witnesses_.hurry();  // it may have ended, and be an old copy when this node has started anew
   are_open_[node] = false;
   homes_.lose(node);
+  thrift_.suspend();
   if (replica_at(node) == 0) return;
   for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard) {
     const bool has_led = groups_[shard].leader == node;
@@ -440,6 +479,7 @@ void Replicator::hand_over() {
     if (can_wait && (lacking.contains(replica) || moved == moves_at_once || offers_.rests(node)))
       continue;
     operations_->hand_over(shard, replica);
+    thrift_.suspend();
     if (can_wait) offers_.made(shard, node);
     ++moved;
   }

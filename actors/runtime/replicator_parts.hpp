@@ -13,6 +13,7 @@
 
 #include "actors/runtime/members.hpp"
 #include "actors/runtime/replicator.hpp"
+#include "consensus/message.hpp"
 #include "consensus/results.hpp"
 #include "persistence/redo.hpp"
 
@@ -46,7 +47,7 @@ struct Replicator::Group {
 
   // Of who leads here.
   bool has_right_members = false;
-  std::vector<ReplicaId> voters;       // as long as it has not
+  std::vector<ReplicaId> voters;       // at the last look, which ends when it has
   std::vector<ReplicaId> newcomers;    // learners that are to have a vote, until members change
   std::optional<MemberChange> wanted;  // to be proposed
   std::optional<MemberChange> change;  // that is proposed and not applied
@@ -65,11 +66,16 @@ struct Replicator::Group {
 struct Replicator::Post {
   NodeNumber to = 0;
   ShardNumber shard = 0;
+  consensus::MessageType type{};
   std::string message;
   std::vector<EntryBytes> entries;
   std::optional<keys::ShardTail> copy;  // it offers one, which ends so
   // Of an append without entries: where its log ends, and what is committed there.
   std::optional<std::pair<LogIndex, LogIndex>> tells;
+
+  // Makes one append of the two. False, and nothing has changed: `next` does not go on where this
+  // ends, or their entries have more bytes together.
+  [[nodiscard]] bool take_in(Post& next, std::size_t bytes_max);
 };
 
 // What one sync makes durable, and what waits for it.

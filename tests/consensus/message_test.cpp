@@ -150,3 +150,27 @@ TEST_CASE("no cut and no flipped bit gets past the reader's end") {
   }
   CHECK(taken > 1'000);  // numbers that are other numbers
 }
+
+TEST_CASE("appends that follow each other are one, with what the last says is committed") {
+  const auto join = [](const std::string& one, const std::string& other) {
+    Message first, next;
+    REQUIRE(parse_message(one, first));
+    REQUIRE(parse_message(other, next));
+    return joined(first, next);
+  };
+  const std::string first = append_of(entries_from(11));
+  const Parts behind{.log_term = 5, .index = 12, .commit = 12};
+  Span more, all = entries_from(11);
+  for (Span* span : {&more, &all}) span->append(13, 5, EntryKind::add_voter, 7);
+  CHECK(join(first, append_of(more, behind)) == append_of(all, {.commit = 12}));
+  CHECK(join(first, append_of({}, behind)) == append_of(entries_from(11), {.commit = 12}));
+  CHECK(join(append_of({}), first) == first);
+
+  CHECK_FALSE(join(first, first));
+  CHECK_FALSE(join(first, append_of({}, {.index = 13})));
+  CHECK_FALSE(join(first, append_of({}, {.term = 6, .index = 12})));
+  CHECK_FALSE(join(first, append_of({}, {.to = 3, .index = 12})));
+  CHECK_FALSE(join(first, bytes_of({.type = MessageType::heartbeat, .index = 12})));
+  CHECK(join(first, append_of({13, {{message_entries_max - 2, 5}}, {}}, behind)));
+  CHECK_FALSE(join(first, append_of({13, {{message_entries_max - 1, 5}}, {}}, behind)));
+}

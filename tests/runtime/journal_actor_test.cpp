@@ -157,6 +157,24 @@ TEST_CASE("given others that have stored a turn quickly, then a slow one is wait
   CHECK(spec.gauges.append_queue == 0);
 }
 
+TEST_CASE("given a turn of many who do not come back, then the next waits as long as that took") {
+  WaitingSpec waiting;
+  JournalSpec& spec = waiting.spec;
+  for (const auto* stream : {"b", "c", "d", "e", "f"}) spec.send(spec.append(stream, 0));
+  spec.turns.run();
+  spec.turns.pass(5);  // their turn begins
+  spec.turns.pass(3);
+  waiting.core->others->commits = 1;
+  for (int ticks = 0; ticks < 20 && !spec.answers.back(); ++ticks) waiting.tick();
+  REQUIRE(spec.answers.back().has_value());
+  spec.send(spec.append("g", 0));
+  spec.turns.run();
+  spec.turns.pass(2);
+  CHECK(spec.gauges.append_queue == 1);
+  spec.turns.pass(1);
+  CHECK(spec.gauges.append_queue == 0);
+}
+
 TEST_CASE("given the limit of one sync, when more have come, then it takes several") {
   RuntimeOptions options;
   options.group_commit_appends_max = 1;
