@@ -58,7 +58,9 @@ FRONT = [
 CLUSTER = [
     Workload("cluster_reserve", "Reserve a ticket that nobody else wants", "reserve_distinct",
              ("usher", "usher-cluster", "express-postgres-standby"), uses_up=True),
-    Workload("cluster_reserve_at_leader", "The same, all asked at the node that leads the tickets",
+    Workload("cluster_reserve_first_at_leader", "The same, all asked at the node that leads",
+             "reserve_distinct", ("usher-cluster",), uses_up=True),
+    Workload("cluster_reserve_at_leader", "Reserve at the node that leads, behind all other loads",
              "reserve_distinct", ("usher-cluster",)),
     Workload("cluster_read", "Read one ticket, asked at the node that leads it", "read_one",
              ("usher", "usher-cluster"), connections=(1, 64)),
