@@ -8,7 +8,7 @@ namespace usher {
 
 Thrift::Thrift(NodeNumber self, const ThriftOptions& options) : options_(options) {
   std::iota(nodes_.begin(), nodes_.end(), NodeNumber{1});
-  std::ranges::rotate(nodes_, std::ranges::find(nodes_, self));
+  std::rotate(nodes_.begin(), std::ranges::find(nodes_, self), nodes_.end());
 }
 
 void Thrift::tick() {
