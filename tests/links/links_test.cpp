@@ -586,20 +586,12 @@ TEST_CASE("a node is cut off from when it loses its majority until it has one ag
   CHECK_FALSE(cluster[1].links().is_cut_off());  // the others may be there in a moment
   cluster.start(2), cluster.start(3);
   REQUIRE(are_all_connected(cluster));
+  CHECK(eventually([&] { return cluster[1].links().majority_ping_us() > 0; }));
   cluster.stop(2), cluster.stop(3);
   CHECK(eventually([&] { return cluster[1].links().is_cut_off(); }));
+  CHECK_FALSE(cluster[1].links().majority_ping_us());
   cluster.start(3);
   CHECK(eventually([&] { return !cluster[1].links().is_cut_off(); }));
-}
-
-TEST_CASE("how far away a majority is, is known while there is one") {
-  LinkCluster cluster{3};
-  cluster.start(1), cluster.start(2), cluster.start(3);
-  REQUIRE(are_all_connected(cluster));
-  cluster.stop(3);
-  CHECK(eventually([&] { return cluster[1].links().majority_ping_us() > 0; }));
-  cluster.stop(2);
-  CHECK(eventually([&] { return !cluster[1].links().majority_ping_us(); }));
 }
 
 TEST_CASE("a node that takes connections and says nothing delays no other") {
