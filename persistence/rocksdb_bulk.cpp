@@ -13,16 +13,17 @@ void BulkLoad::came(std::size_t bytes) {
   if (options_.bulk_wal_bytes_max <= options_.wal_bytes_max) return;
   const auto now = std::chrono::steady_clock::now();
   const std::lock_guard lock{mutex_};
-  bytes_ = (now < ends_ ? bytes_ : 0) + bytes;
+  const std::size_t before = now < ends_ ? bytes_ : 0;
+  bytes_ = before + bytes;
   ends_ = now + options_.bulk_pause_max;
-  if (bytes_ < options_.wal_bytes_max) return;
-  if (!follower_.joinable())
-    follower_ = std::jthread{[this](const std::stop_token& stop) { follow(stop); }};
+  if (bytes_ < options_.wal_bytes_max || before >= options_.wal_bytes_max) return;
+  if (!resizer_.joinable())
+    resizer_ = std::jthread{[this](const std::stop_token& stop) { resize_by_load(stop); }};
   wake_.notify_one();
 }
 
 // RocksDB syncs some files for each change of its options, which no turn should wait for.
-void BulkLoad::follow(const std::stop_token& stop) {
+void BulkLoad::resize_by_load(const std::stop_token& stop) {
   ::pthread_setname_np(::pthread_self(), "bulk-load");
   const auto is_on = [this] {
     return bytes_ >= options_.wal_bytes_max && std::chrono::steady_clock::now() < ends_;

@@ -27,7 +27,7 @@ class BulkLoad {
   void came(std::size_t bytes);
 
  private:
-  void follow(const std::stop_token& stop);
+  void resize_by_load(const std::stop_token& stop);
 
   RocksdbDatabase& database_;
   const RocksdbOptions options_;
@@ -35,7 +35,7 @@ class BulkLoad {
   std::size_t bytes_ = 0;                       // of parts, since the last pause between them
   std::chrono::steady_clock::time_point ends_;  // unless another one comes
   std::condition_variable_any wake_;
-  std::jthread follower_;  // from the first large copy on; last: it uses everything above
+  std::jthread resizer_;  // from the first large copy on; last: it uses everything above
 };
 
 }  // namespace usher

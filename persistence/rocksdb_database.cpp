@@ -29,7 +29,8 @@ constexpr std::uint64_t table_bytes_at_once = 256 << 10;
 // So many flushes are compacted together, instead of four, where a filter spares readers most of
 // them: the next level is written again half as often.
 constexpr int filtered_tables_together = 8, scanned_tables_together = 4;
-static_assert(filtered_tables_together < TablePace::tables_behind);
+// Up to here a log is short, as that of a node among others is (docs/decisions/0048).
+constexpr std::size_t short_log_bytes_max = 32 << 20;
 // A file of reminders in which so many of so many neighbours are deletions is compacted soon: who
 // begins to lead would walk over all of them. That rewrites the whole family, which has only what
 // is still to come. Rows stay for ever, so theirs are left to the sweeper.
@@ -113,10 +114,17 @@ bool is_looked_up_by_key(Family family) {
   return family != Family::views && family != Family::reminders;
 }
 
-// A node that lacks much answers no lists.
-int tables_together(Family family, Load load) {
-  return is_looked_up_by_key(family) || load == Load::bulk ? filtered_tables_together
-                                                           : scanned_tables_together;
+bool has_short_log(const RocksdbOptions& options) {
+  return options.wal_bytes_max <= short_log_bytes_max;
+}
+
+// Small flushes wait for twice as many. But not where requests ask the filter of each table: a
+// birth those of streams, a list those of snapshots for each of its rows.
+int tables_together(Family family, const RocksdbOptions& options) {
+  const int usual =
+      is_looked_up_by_key(family) ? filtered_tables_together : scanned_tables_together;
+  const bool is_asked_often = family == Family::streams || family == Family::snapshots;
+  return has_short_log(options) && !is_asked_often ? 2 * usual : usual;
 }
 
 rocksdb::DBOptions database_options(const std::filesystem::path& folder,
@@ -156,13 +164,27 @@ rocksdb::DBOptions database_options(const std::filesystem::path& folder,
 // written again with every few of them. So that level must be small where flushes are: behind a
 // short log, as a node among others has it (RocksDB's tuning guide: level 1 as large as level 0).
 // Its files are small then, and those of further levels grow, or there would be too many.
-void size_levels(rocksdb::ColumnFamilyOptions& column, const RocksdbOptions& options) {
+void size_levels(rocksdb::ColumnFamilyOptions& column, Family family,
+                 const RocksdbOptions& options) {
   constexpr std::uint64_t level_bytes_min = 16 << 20, files_of_level = 4;
+  const int tables = tables_together(family, options);
+  const int more_than_usual = std::max(tables - filtered_tables_together, 0);
+  column.level0_file_num_compaction_trigger = tables;
+  column.level0_slowdown_writes_trigger += more_than_usual;
+  column.level0_stop_writes_trigger += more_than_usual;
+
   const std::uint64_t level_bytes = std::max(2 * options.wal_bytes_max, level_bytes_min);
   if (level_bytes >= column.max_bytes_for_level_base) return;
   column.max_bytes_for_level_base = level_bytes;
   column.target_file_size_base = level_bytes / files_of_level;
   column.target_file_size_multiplier = 2;
+  if (!has_short_log(options)) return;
+  // What is written again within minutes is not compressed. A family has up to half of what the
+  // log had then, and so many bytes start a compaction, too.
+  column.compression_per_level = {rocksdb::kNoCompression, rocksdb::kNoCompression,
+                                  column.compression};
+  column.max_bytes_for_level_base =
+      std::max(static_cast<std::uint64_t>(tables) * options.wal_bytes_max / 2, level_bytes);
 }
 
 rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Family family,
@@ -193,9 +215,8 @@ rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Famil
   column.memtable_insert_with_hint_prefix_extractor.reset(
       rocksdb::NewFixedPrefixTransform(family == Family::views ? view_bytes : shard_bytes));
   column.write_buffer_size = options.write_buffer_bytes;
-  column.level0_file_num_compaction_trigger = tables_together(family, Load::usual);
-  size_levels(column, options);
   column.compression = rocksdb::kLZ4Compression;
+  size_levels(column, family, options);
   return column;
 }
 
@@ -235,14 +256,12 @@ rocksdb::Status RocksdbDatabase::flush() {
 void RocksdbDatabase::resize(const RocksdbOptions& options, Load load) {
   RocksdbOptions sized = options;
   if (load == Load::bulk) sized.wal_bytes_max = options.bulk_wal_bytes_max;
-  rocksdb::ColumnFamilyOptions column;
-  size_levels(column, sized);
   for (const Family large : {Family::journal, Family::streams, Family::snapshots, Family::views}) {
     if (first_failure->happened()) return;
-    (void)db->SetOptions(
-        family(large),
-        {{"max_bytes_for_level_base", std::to_string(column.max_bytes_for_level_base)},
-         {"level0_file_num_compaction_trigger", std::to_string(tables_together(large, load))}});
+    rocksdb::ColumnFamilyOptions column;
+    size_levels(column, large, sized);
+    (void)db->SetOptions(family(large), {{"max_bytes_for_level_base",
+                                          std::to_string(column.max_bytes_for_level_base)}});
   }
   pace->let_flushes_lag(flush_lag_max(sized));
   if (!first_failure->happened())

@@ -84,7 +84,8 @@ void TablePace::look_at(rocksdb::DB& db) {
   is_behind_ = std::any_of(families_.begin(), families_.end(), [&](auto* family) {
     std::string tables;
     return db.GetProperty(family, rocksdb::DB::Properties::kNumFilesAtLevelPrefix + "0", &tables) &&
-           std::stoi(tables) >= tables_behind;
+           std::stoi(tables) + tables_to_spare >=
+               db.GetOptions(family).level0_slowdown_writes_trigger;
   });
 }
 

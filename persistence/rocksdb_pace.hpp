@@ -22,8 +22,8 @@ namespace usher {
 // Any thread.
 class TablePace final : public rocksdb::EventListener {
  public:
-  // With so many tables in a family's first level it is behind; from 20 on RocksDB holds up writes.
-  static constexpr int tables_behind = 12;
+  // A family is behind when so few further tables in its first level would hold up writes.
+  static constexpr int tables_to_spare = 8;
 
   // While there is one, nothing rests. The pace must outlive it.
   class Awaited {

@@ -104,22 +104,35 @@ TEST_CASE("given a quarter of the log's bound behind a flush, then only the next
 }
 
 TEST_CASE("given flushes that pile up, then compactions do not rest until they have caught up") {
-  DiskPlace place;
-  place.close();
-  const auto opened = open_rocksdb(database_folder(place.dir), {}, OpenMode::existing,
-                                   std::make_shared<FirstFailure>());
-  REQUIRE(opened.has_value());
-  RocksdbDatabase& database = **opened;
-  auto* const family = database.family(Family::snapshots);
-  REQUIRE(database.db->SetOptions(family, {{"disable_auto_compactions", "true"}}).ok());
-  for (int tables = 0; tables < TablePace::tables_behind; ++tables) {
-    CHECK(database.pace->may_compaction_rest());
-    REQUIRE(database.db->Put({}, family, "key", "value").ok());
-    REQUIRE(database.db->Flush({}, database.handles).ok());
+  struct Behind {
+    std::size_t wal_bytes_max;
+    Family family;
+    int tables;
+  };
+  for (const Behind behind : {Behind{128 << 20, Family::snapshots, 12},
+                              {128 << 20, Family::journal, 12},
+                              {16 << 20, Family::snapshots, 12},
+                              {16 << 20, Family::journal, 20}}) {
+    CAPTURE(behind.wal_bytes_max);
+    CAPTURE(name_of(behind.family));
+    DiskPlace place;
+    place.close();
+    place.options.wal_bytes_max = behind.wal_bytes_max;
+    const auto opened = open_rocksdb(database_folder(place.dir), place.options, OpenMode::existing,
+                                     std::make_shared<FirstFailure>());
+    REQUIRE(opened.has_value());
+    RocksdbDatabase& database = **opened;
+    auto* const family = database.family(behind.family);
+    REQUIRE(database.db->SetOptions(family, {{"disable_auto_compactions", "true"}}).ok());
+    for (int tables = 0; tables < behind.tables; ++tables) {
+      CHECK(database.pace->may_compaction_rest());
+      REQUIRE(database.db->Put({}, family, "key", "value").ok());
+      REQUIRE(database.db->Flush({}, database.handles).ok());
+    }
+    CHECK(testing::eventually([&] { return !database.pace->may_compaction_rest(); }));
+    REQUIRE(database.db->SetOptions(family, {{"disable_auto_compactions", "false"}}).ok());
+    CHECK(testing::eventually([&] { return database.pace->may_compaction_rest(); }));
   }
-  CHECK(testing::eventually([&] { return !database.pace->may_compaction_rest(); }));
-  REQUIRE(database.db->SetOptions(family, {{"disable_auto_compactions", "false"}}).ok());
-  CHECK(testing::eventually([&] { return database.pace->may_compaction_rest(); }));
 }
 
 }  // namespace
