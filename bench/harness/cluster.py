@@ -19,6 +19,8 @@ NODES = 3
 SLOT_DIGITS = slice(8, 12)  # of a ticket's id; the slot decides the shard
 PAUSE_SECONDS = 0.01        # between tries to write
 WRITE_SECONDS_MAX = 60
+IDLE_CORES = 0.2            # one compaction takes a quarter
+SETTLE_SECONDS_MAX = 300
 READS = 3                   # more than what nodes ask each other of their own accord meanwhile
 
 
@@ -113,12 +115,6 @@ class UsherCluster(System):
         """Of /metrics, all asked nodes together."""
         return sum(figure(port, name) for port in self.ports)
 
-    def cores_used(self, seconds: float) -> float:
-        """By all asked nodes together, from now on for so long."""
-        before, began = self.figure("process_cpu_seconds_total"), time.monotonic()
-        time.sleep(seconds)
-        return (self.figure("process_cpu_seconds_total") - before) / (time.monotonic() - began)
-
 
 class Balancer(System):
     """nginx in front of a cluster's nodes, as `./dev cluster` starts it."""
@@ -146,6 +142,25 @@ def figure(port: int, name: str) -> float:
     if not found:
         raise BenchError(f"/metrics has no {name}")
     return sum(found)
+
+
+def cores_used(system: System, seconds: float) -> float:
+    """By all asked nodes together, from now on for so long."""
+    def cpu_seconds() -> float:
+        return sum(figure(port, "process_cpu_seconds_total") for port in system.ports)
+
+    before, began = cpu_seconds(), time.monotonic()
+    time.sleep(seconds)
+    return (cpu_seconds() - before) / (time.monotonic() - began)
+
+
+def settle(system: System, seconds: float) -> None:
+    """Until flushes and compactions have ended; each look takes so long."""
+    until = time.monotonic() + SETTLE_SECONDS_MAX
+    while (cores := cores_used(system, seconds)) >= IDLE_CORES:
+        if time.monotonic() > until:
+            raise BenchError(f"after {SETTLE_SECONDS_MAX} s without load {system.name} still uses "
+                             f"{cores:.2f} cores")
 
 
 class Seller:
