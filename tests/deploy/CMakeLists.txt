@@ -1,7 +1,7 @@
 # deploy/ with the real programs: those that are missing here are skipped, in one line.
 find_package(Python3 COMPONENTS Interpreter)
 if(Python3_FOUND AND TARGET usher AND NOT USHER_ASAN)
-  foreach(name metrics prometheus nginx package image_source containers kubernetes)
+  foreach(name metrics prometheus nginx package image_source containers kubernetes api_server)
     add_test(NAME deploy_${name}
              COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/deploy_test.py ${name}
                      --binary $<TARGET_FILE:usher> --build ${CMAKE_BINARY_DIR})

@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 """What is in deploy/, tried with the real programs: Prometheus, nginx, dpkg, Podman, kubectl.
 
-  deploy_test.py metrics | prometheus | nginx | package | containers | kubernetes
+  deploy_test.py metrics | prometheus | nginx | package | containers | kubernetes | api_server
                  --binary usher --build FOLDER
 
-Each needs packages of the group [deploy] of deploy/packages.txt; without them it says in one line
-that it is skipped, and ends with status 77.
+Each needs packages of the group [deploy] of deploy/packages.txt, or programs of Kubernetes; without
+them it says in one line that it is skipped, and ends with status 77.
 """
 import argparse
 import contextlib
@@ -777,6 +777,68 @@ def test_kubernetes(binary, folder, build):
             check_scaling(container, binary, folder / "scaled", variables)
 
 
+@contextlib.contextmanager
+def api_server(folder):
+    """Gives kubectl's command for it. There is no machine behind it, so no pod starts."""
+    store, peers, port = f"http://127.0.0.1:{free_port()}", free_port(), free_port()
+    key, tokens, log = folder / "accounts.key", folder / "tokens.csv", folder / "api-server.log"
+    run("openssl", "genrsa", "-out", key, "2048")
+    tokens.write_text("of-the-tests,operator,1,system:masters\n")
+    etcd = ["etcd", "--data-dir", folder / "etcd", "--listen-client-urls", store,
+            "--advertise-client-urls", store, "--listen-peer-urls", f"http://127.0.0.1:{peers}"]
+    server = ["kube-apiserver", f"--etcd-servers={store}", f"--secure-port={port}",
+              "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1",
+              "--endpoint-reconciler-type=none", f"--cert-dir={folder}",
+              f"--token-auth-file={tokens}", "--service-account-issuer=tests",
+              f"--service-account-key-file={key}", f"--service-account-signing-key-file={key}",
+              "--disable-admission-plugins=ServiceAccount"]  # a controller would make those
+    kubectl = ["kubectl", f"--kubeconfig={os.devnull}", f"--cache-dir={folder / 'cache'}",
+               f"--server=https://127.0.0.1:{port}", "--token=of-the-tests",
+               f"--certificate-authority={folder / 'apiserver.crt'}"]
+    with log.open("w") as out, child(etcd, stdout=out, stderr=out), \
+            child(server, stdout=out, stderr=out):
+        try:
+            wait_for("the API server is ready", lambda: subprocess.run(
+                [*kubectl, "get", "--raw=/readyz"], capture_output=True, check=False).returncode == 0)
+        except AssertionError as error:
+            raise AssertionError(f"{error}\n{log.read_text()[-4_000:]}") from error
+        yield kubectl
+
+
+def first_pod(nodes):
+    """As the controller of that StatefulSet makes it. Most of a template is judged only then."""
+    template, name = nodes["spec"]["template"], f"{nodes['metadata']['name']}-0"
+    claims = [each["metadata"]["name"] for each in nodes["spec"]["volumeClaimTemplates"]]
+    volumes = [{"name": claim, "persistentVolumeClaim": {"claimName": f"{claim}-{name}"}}
+               for claim in claims]
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": {**template["metadata"], "name": name},
+            "spec": {**template["spec"], "volumes": volumes + template["spec"].get("volumes", [])}}
+
+
+def test_api_server(_binary, folder, _build):
+    """It judges values, too, and by the strictest standard for pods. A warning is a mistake."""
+    need("kubectl", "kube-apiserver", "etcd")
+    with api_server(folder) as kubectl:
+        for overlay, namespace in [("kind", "laptop"), ("production", "usher")]:
+            here = [*kubectl, f"--namespace={namespace}", "--warnings-as-errors"]
+            run(*here, "create", "namespace", namespace)
+            run(*here, "label", "namespace", namespace,
+                "pod-security.kubernetes.io/enforce=restricted")
+            run(*here, "apply", "--validate=strict", "-k", DEPLOY / "kubernetes" / overlay)
+            run(*here, "apply", "--validate=strict", "-f", DEPLOY / "kubernetes/repair.yaml")
+            pod = json.dumps(first_pod(json.loads(run(*here, "get", "statefulset/usher", "-ojson"))))
+            try_pod = [*here, "create", "--validate=strict", "--dry-run=server", "-f", "-"]
+            run(*try_pod, input=pod)
+
+        for right, wrong, complaint in [
+                ('"readinessProbe"', '"readynessProbe"', "unknown field"),
+                ('"containerPort": 4100', '"containerPort": 410000', "must be between"),
+                ('"runAsNonRoot": true', '"runAsNonRoot": false', "violates PodSecurity")]:
+            said = subprocess.run(try_pod, input=pod.replace(right, wrong), text=True,
+                                  capture_output=True, check=False).stderr
+            check(complaint in said, f"{wrong} is found: {said}")
+
+
 def main():
     tests = {name.removeprefix("test_"): test for name, test in globals().items()
              if name.startswith("test_")}
@@ -785,6 +847,8 @@ def main():
     parser.add_argument("--binary", type=Path, required=True)
     parser.add_argument("--build", type=Path, required=True)
     arguments = parser.parse_args()
+    fetched = arguments.build.resolve().parent / "kubernetes/programs/bin"  # by ./dev
+    os.environ["PATH"] = f"{fetched}{os.pathsep}{os.environ['PATH']}"
     with tempfile.TemporaryDirectory(prefix="usher-deploy-") as folder:
         tests[arguments.test](arguments.binary.resolve(), Path(folder), arguments.build.resolve())
 
