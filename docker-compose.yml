@@ -1,7 +1,7 @@
 # One shop of three nodes, and nginx in front of them, on this machine:
 #   docker compose up                  builds for ten minutes, once; then http://127.0.0.1:3000
 #   docker compose kill node-2         the shop goes on
-#   docker compose up -d               and has it back
+#   docker compose start node-2        and has it back
 #   docker compose down --volumes      ends it, and removes what was sold
 # docs/cluster.md says what else to try, and what it takes to run one for strangers.
 

@@ -642,8 +642,11 @@ def run_cluster(podman, context):
 
             compose("kill", "node-2")
             buyer.buy()
-            compose("up", "-d")
+            others = ["inspect", "-f", "{{.State.Pid}}", containers["node-1"], containers["node-3"]]
+            processes = podman(*others)
+            compose("start", "node-2")  # by `up`, Compose 5 made all of them anew
             wait_for("node 2 is back", lambda: is_healthy("node-2"))
+            check(podman(*others) == processes, "the others have gone on")
 
             cut_off, network = containers["node-3"], f"{project}_default"
             podman("network", "disconnect", network, cut_off)
