@@ -70,40 +70,51 @@ usher_layer(usher_base FOLDERS base LINK dep_expected dep_icu)
 usher_layer(usher_log FOLDERS base/log LINK usher_base dep_log)
 usher_layer(usher_model FOLDERS actors/runtime/model LINK usher_base)
 usher_layer(usher_domain FOLDERS actors/market/domain LINK usher_model)
-usher_layer(usher_persistence FOLDERS persistence LINK usher_base dep_rocksdb dep_crypto)
+usher_layer(usher_persistence
+            FOLDERS persistence persistence/files persistence/journal persistence/rocksdb
+                    persistence/wal
+            LINK usher_base dep_rocksdb dep_crypto)
 usher_layer(usher_consensus FOLDERS consensus LINK usher_base ${CMAKE_DL_LIBS})
 # The runtime knows no application: whoever wants one links it (tests/tidy checks the includes).
 usher_layer(usher_runtime_codec FOLDERS actors/runtime/codec LINK usher_model usher_persistence)
-usher_layer(usher_runtime FOLDERS actors/runtime actors/runtime/projections
+usher_layer(usher_runtime
+            FOLDERS actors/runtime actors/runtime/entities actors/runtime/placement
+                    actors/runtime/projections actors/runtime/replication actors/runtime/routing
+                    actors/runtime/scheduling
             LINK usher_runtime_codec usher_persistence usher_consensus dep_caf
                  $<LINK_ONLY:usher_log>)
 # Between the nodes of a cluster; who is alone never uses it.
-usher_layer(usher_links FOLDERS actors/links LINK usher_runtime usher_persistence dep_caf_io dep_ssl)
+usher_layer(usher_links FOLDERS actors/cluster/membership actors/cluster/transport
+            LINK usher_runtime usher_persistence dep_caf_io dep_ssl)
 usher_layer(usher_codec FOLDERS actors/market/codec LINK usher_domain usher_runtime_codec)
 # Who has which event of a subscription: pure.
 usher_layer(usher_subscriptions FOLDERS actors/market/subscriptions LINK usher_codec)
-usher_layer(usher_actors FOLDERS actors/market actors/market/projections actors/market/workers
+usher_layer(usher_actors
+            FOLDERS actors/market actors/market/delivery actors/market/payments
+                    actors/market/projections actors/market/workers
             LINK usher_runtime usher_subscriptions dep_crypto dep_curl dep_json)
 usher_layer(usher_config FOLDERS config LINK usher_base dep_expected dep_toml)
 # The web's engine: it would serve any application.
-usher_layer(usher_front FOLDERS http/front
+usher_layer(usher_front FOLDERS http/front http/front/net http/front/protocol http/front/sse
             LINK usher_log dep_asio dep_crypto dep_json dep_ssl dep_prometheus)
 # What the program of any application needs, between the runtime and the web's engine.
-usher_layer(usher_service FOLDERS service LINK usher_runtime usher_links usher_front dep_cli)
+usher_layer(usher_service FOLDERS service service/cluster service/process
+            LINK usher_runtime usher_links usher_front dep_cli)
 usher_layer(usher_http FOLDERS http/requests http/views http/routes
             LINK usher_service usher_actors dep_asio dep_crypto dep_json dep_ssl dep_prometheus
                  dep_yaml)
 foreach(layer IN ITEMS base consensus persistence runtime actors front service http)
   usher_unity(usher_${layer})
 endforeach()
-usher_unity(usher_links APART actors/links/link_version.cpp)  # tests link another in its place
+usher_unity(usher_links APART actors/cluster/membership/link_version.cpp)  # tests link another in its place
 # The node serves its own description.
 file(READ ${CMAKE_SOURCE_DIR}/docs/openapi.yaml OPENAPI_YAML)
 configure_file(cmake/openapi_yaml.cpp.in ${CMAKE_BINARY_DIR}/openapi_yaml.cpp @ONLY)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS docs/openapi.yaml)
 target_sources(usher_http PRIVATE ${CMAKE_BINARY_DIR}/openapi_yaml.cpp)
 
-file(GLOB cli_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/cli/*.cpp)
+file(GLOB cli_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/cli/*.cpp
+     ${CMAKE_SOURCE_DIR}/cli/cluster/*.cpp ${CMAKE_SOURCE_DIR}/server/*.cpp)
 if(EXISTS ${CMAKE_SOURCE_DIR}/main.cpp)
   add_executable(usher main.cpp ${cli_sources})
   target_link_libraries(usher PRIVATE usher_http usher_actors usher_links usher_config usher_log dep_cli

@@ -19,7 +19,7 @@ target_link_libraries(journal_bench PRIVATE usher_flags usher_persistence dep_ro
 
 # Usher's door for commands, without HTTP.
 add_executable(market_bench market_bench.cpp load/report.cpp
-  ${CMAKE_SOURCE_DIR}/cli/settings.cpp)
+  ${CMAKE_SOURCE_DIR}/server/settings.cpp)
 target_link_libraries(market_bench PRIVATE usher_flags usher_http usher_actors usher_config dep_json
                       dep_cli)
 # The node's allocator, as in the node itself.

@@ -24,8 +24,8 @@
 
 #include "bench/load/random.hpp"
 #include "persistence/journal.hpp"
-#include "persistence/redo.hpp"
-#include "persistence/rocksdb_store.hpp"
+#include "persistence/rocksdb/rocksdb_store.hpp"
+#include "persistence/wal/redo.hpp"
 
 namespace {
 

@@ -12,7 +12,7 @@
 
 #include "actors/market/node.hpp"
 #include "actors/market/ticket_shop.hpp"
-#include "persistence/rocksdb_store.hpp"
+#include "persistence/rocksdb/rocksdb_store.hpp"
 
 namespace usher::bench {
 

@@ -17,8 +17,8 @@
 #include "bench/load/histogram.hpp"
 #include "bench/load/report.hpp"
 #include "bench/local_node.hpp"
-#include "cli/settings.hpp"
 #include "config/config.hpp"
+#include "server/settings.hpp"
 
 namespace {
 

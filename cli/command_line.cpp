@@ -14,7 +14,7 @@
 #include "base/text.hpp"
 #include "cli/command_set.hpp"
 #include "config/settings.hpp"
-#include "service/output.hpp"
+#include "service/process/output.hpp"
 
 namespace usher::cli {
 namespace {

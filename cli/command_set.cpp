@@ -10,10 +10,10 @@
 #include "base/host_port.hpp"
 #include "base/text.hpp"
 #include "cli/commands.hpp"
-#include "cli/data_directory.hpp"
 #include "config/settings.hpp"
 #include "config/units.hpp"
-#include "service/output.hpp"
+#include "server/data_directory.hpp"
+#include "service/process/output.hpp"
 
 namespace usher::cli {
 

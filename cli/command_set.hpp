@@ -8,13 +8,13 @@
 #include <utility>
 #include <vector>
 
+#include "server/serve.hpp"
+
 namespace CLI {
 class App;
 }
 
 namespace usher::cli {
-
-inline constexpr int exit_usage = 2;
 
 // CLI11 takes "[a,b]" for two words, also behind "--". So those of another program's command get
 // this at their end, which no argument can have, until they are read.

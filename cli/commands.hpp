@@ -10,19 +10,9 @@
 #include <vector>
 
 #include "config/config.hpp"
+#include "server/serve.hpp"
 
 namespace usher::cli {
-
-struct ServeArguments {
-  Config config;
-  std::string config_file;  // where it is from, for the log; may be empty
-  std::filesystem::path data;
-  std::filesystem::path backups;  // where `usher backup --node` puts them
-  bool production = false;
-  bool expect_data = false;  // refuse to start where no store is
-};
-// Runs a node until SIGTERM or SIGINT. 3: the journal failed, restart me.
-int serve(const ServeArguments& arguments);
 
 // Checks a data directory offline against every promise that it can show. `json`: a report on
 // standard output instead of text.
@@ -62,7 +52,7 @@ int revoke_token(const std::string& node, const std::string& id_or_token);
 int cluster_status(const std::string& address, bool json);
 // What its nodes have in their logs about one request, by time. Likewise.
 int explain_request(const std::string& address, const std::string& id, bool json);
-// What an operator wants of the nodes of a cluster (actors/links/node_changes.hpp).
+// What an operator wants of the nodes of a cluster (actors/cluster/membership/node_changes.hpp).
 struct Changing {
   std::string node;  // its address: who is asked
   bool undo = false;
@@ -77,7 +67,7 @@ int remove_node(const Changing& changing, std::uint16_t number);
 int balance_leads(const Changing& changing);
 // `shard`: its number, or the id of a ticket in it.
 int move_shard(const Changing& changing, const std::string& shard, std::uint16_t to);
-// The node that is asked goes on without the others (service/forcing.hpp).
+// The node that is asked goes on without the others (service/cluster/forcing.hpp).
 int force_node(const Changing& changing, bool accepts_loss);
 // Restarts its nodes one after the other, by number.
 struct Rolling {

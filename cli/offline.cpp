@@ -10,19 +10,19 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
-#include "actors/links/small_file.hpp"
+#include "actors/cluster/membership/small_file.hpp"
 #include "actors/market/projections/other_shards.hpp"
 #include "actors/market/projections/restored_shop.hpp"
 #include "actors/market/ticket_shop.hpp"
 #include "base/hex.hpp"
 #include "cli/commands.hpp"
-#include "cli/data_directory.hpp"
-#include "cli/label.hpp"
 #include "http/views/feed_view.hpp"
-#include "persistence/rocksdb_store.hpp"
-#include "persistence/unfinished_directory.hpp"
+#include "persistence/rocksdb/rocksdb_store.hpp"
+#include "persistence/rocksdb/unfinished_directory.hpp"
+#include "server/data_directory.hpp"
+#include "server/label.hpp"
 #include "service/cluster.hpp"
-#include "service/output.hpp"
+#include "service/process/output.hpp"
 
 namespace usher::cli {
 namespace {

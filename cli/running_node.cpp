@@ -14,10 +14,10 @@
 
 #include "base/hex.hpp"
 #include "base/host_port.hpp"
-#include "cli/asking.hpp"
+#include "cli/cluster/asking.hpp"
 #include "cli/commands.hpp"
 #include "http/routes/services.hpp"
-#include "service/output.hpp"
+#include "service/process/output.hpp"
 
 namespace usher::cli {
 namespace {

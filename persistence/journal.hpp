@@ -5,10 +5,10 @@
 // Each shard is a log of entries: one for all that a turn appends to it, and one that begins an
 // epoch. A turn goes three steps: prepare() says what its appends come to, log() makes that
 // durable, apply() makes it visible. Between the last two stands who decides what is committed: a
-// replicator with its core of consensus (actors/runtime/replicator.hpp), or write(), for which
-// durable is enough, as it is for who has the directory to himself. Where it is not enough, a turn
-// is proposed: its entries are durable and wait, others are prepared behind them, and each shard's
-// are applied when they are said to be committed, or replaced if they never are.
+// replicator with its core of consensus (actors/runtime/replication/replicator.hpp), or write(),
+// for which durable is enough, as it is for who has the directory to himself. Where it is not
+// enough, a turn is proposed: its entries are durable and wait, others are prepared behind them,
+// and each shard's are applied when they are said to be committed, or replaced if they never are.
 //
 // Threads: what is not const belongs to one thread at a time (the journal actor); every const
 // function may be called by any thread.

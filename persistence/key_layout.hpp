@@ -16,7 +16,7 @@
 #include "base/bytes.hpp"
 #include "persistence/checksum.hpp"
 #include "persistence/journal.hpp"
-#include "persistence/redo.hpp"
+#include "persistence/wal/redo.hpp"
 
 namespace usher::keys {
 

@@ -5,8 +5,8 @@
 
 #include "base/invariant.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/redo.hpp"
-#include "persistence/redo_start.hpp"
+#include "persistence/wal/redo.hpp"
+#include "persistence/wal/redo_start.hpp"
 
 namespace usher {
 namespace {

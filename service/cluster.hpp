@@ -17,13 +17,13 @@
 #include <utility>
 #include <vector>
 
-#include "actors/links/links.hpp"
-#include "actors/runtime/actor_threads.hpp"
+#include "actors/cluster/transport/links.hpp"
 #include "actors/runtime/common_clock.hpp"
-#include "actors/runtime/comparison.hpp"
+#include "actors/runtime/placement/witnesses.hpp"
+#include "actors/runtime/replication/comparison.hpp"
 #include "actors/runtime/runtime.hpp"
-#include "actors/runtime/witnesses.hpp"
-#include "service/processor_use.hpp"
+#include "actors/runtime/scheduling/actor_threads.hpp"
+#include "service/process/processor_use.hpp"
 
 namespace CLI {
 class App;
@@ -31,7 +31,7 @@ class App;
 
 namespace usher {
 
-// What the core of consensus counts in (actors/runtime/journal_actor.cpp).
+// What the core of consensus counts in (actors/runtime/replication/journal_actor.cpp).
 inline constexpr DurationMs core_tick_ms = 50;
 
 // What an operator says about the nodes that are to be one; config/usher.toml has the reasons.

@@ -8,8 +8,8 @@
 #include <string>
 
 #include "actors/runtime/projections/offline.hpp"
-#include "service/output.hpp"
-#include "service/progress.hpp"
+#include "service/process/output.hpp"
+#include "service/process/progress.hpp"
 
 namespace usher {
 

@@ -15,11 +15,11 @@
 #include "actors/runtime/runtime.hpp"
 #include "base/log/log.hpp"
 #include "http/front/front.hpp"
-#include "persistence/after_restore.hpp"
+#include "persistence/journal/after_restore.hpp"
 #include "service/cluster.hpp"
-#include "service/forcing.hpp"
-#include "service/output.hpp"
-#include "service/signals.hpp"
+#include "service/cluster/forcing.hpp"
+#include "service/process/output.hpp"
+#include "service/process/signals.hpp"
 
 namespace usher {
 

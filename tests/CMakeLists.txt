@@ -57,10 +57,10 @@ target_sources(subscriptions_tests PRIVATE subscriptions/simulation.cpp)
 usher_tests(delivery TIMEOUT 120 LINK usher_actors dep_httplib APART delivery/webhook_test.cpp)
 # What turns settings into options; the commands are tested by tests/integration.
 usher_tests(cli TIMEOUT 60 LINK usher_http usher_config)
-target_sources(cli_tests PRIVATE ${CMAKE_SOURCE_DIR}/cli/certificate.cpp
-               ${CMAKE_SOURCE_DIR}/cli/goal.cpp
-               ${CMAKE_SOURCE_DIR}/cli/sales.cpp ${CMAKE_SOURCE_DIR}/cli/settings.cpp
-               ${CMAKE_SOURCE_DIR}/cli/told_settings.cpp ${CMAKE_SOURCE_DIR}/cli/wholeness.cpp)
+target_sources(cli_tests PRIVATE ${CMAKE_SOURCE_DIR}/server/certificate.cpp
+               ${CMAKE_SOURCE_DIR}/cli/cluster/goal.cpp
+               ${CMAKE_SOURCE_DIR}/server/sales.cpp ${CMAKE_SOURCE_DIR}/server/settings.cpp
+               ${CMAKE_SOURCE_DIR}/server/told_settings.cpp ${CMAKE_SOURCE_DIR}/cli/cluster/wholeness.cpp)
 usher_tests(tidy TIMEOUT 120 LINK usher_flags)
 
 # Folders with build rules of their own.

@@ -4,8 +4,8 @@
 
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/domain/purchase.hpp"
+#include "actors/market/payments/gateway_actor.hpp"
 #include "actors/market/projections/rows.hpp"
-#include "actors/market/workers/gateway_actor.hpp"
 #include "actors/runtime/outbox.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 

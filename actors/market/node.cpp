@@ -5,13 +5,13 @@
 #include <utility>
 
 #include "actors/market/caf_market.hpp"
-#include "actors/market/caf_subscriptions.hpp"
-#include "actors/market/delivery_parts.hpp"
+#include "actors/market/delivery/caf_subscriptions.hpp"
+#include "actors/market/delivery/delivery_parts.hpp"
+#include "actors/market/payments/gateway_actor.hpp"
 #include "actors/market/ticket_shop.hpp"
-#include "actors/market/workers/gateway_actor.hpp"
-#include "actors/runtime/fair_line.hpp"
 #include "actors/runtime/runtime_node.hpp"
-#include "actors/runtime/worker_pool.hpp"
+#include "actors/runtime/scheduling/fair_line.hpp"
+#include "actors/runtime/scheduling/worker_pool.hpp"
 
 namespace usher {
 

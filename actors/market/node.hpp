@@ -10,10 +10,10 @@
 
 #include "actors/market/market.hpp"
 #include "actors/market/options.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/workers/password.hpp"
-#include "actors/market/workers/payment_gateway.hpp"
-#include "actors/runtime/actor_threads.hpp"
 #include "actors/runtime/runtime.hpp"
+#include "actors/runtime/scheduling/actor_threads.hpp"
 #include "base/clock.hpp"
 #include "persistence/journal.hpp"
 

@@ -7,10 +7,10 @@
 
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/codec/subscription_codec.hpp"
-#include "actors/market/delivery_host.hpp"
+#include "actors/market/delivery/delivery_host.hpp"
+#include "actors/market/delivery/subscription_hosting.hpp"
 #include "actors/market/hosting.hpp"
 #include "actors/market/options.hpp"
-#include "actors/market/subscription_hosting.hpp"
 #include "actors/runtime/application.hpp"
 #include "actors/runtime/projections/replay.hpp"
 

@@ -18,10 +18,10 @@
 #include "actors/runtime/answers.hpp"
 #include "actors/runtime/codec/codec.hpp"
 #include "actors/runtime/exactly_once.hpp"
-#include "actors/runtime/forwarding.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/projections/history.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
+#include "actors/runtime/routing/forwarding.hpp"
 #include "actors/runtime/runtime.hpp"
 
 namespace usher {

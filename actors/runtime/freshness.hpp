@@ -39,8 +39,8 @@ class Freshness {
       then(is_fresh);
     });
   }
-  // The journal has parts of a copy, which nobody may read (persistence/copied_parts.hpp). A round
-  // that begins from now on ends behind them. By the thread that answers the fence.
+  // The journal has parts of a copy, which nobody may read (persistence/journal/copied_parts.hpp).
+  // A round that begins from now on ends behind them. By the thread that answers the fence.
   void doubt(DurationMs now_ms) { doubted_ms_ = now_ms, as_of_ms_ = never; }
   // It lacks nothing that was answered so long ago; nullopt: no round has ended well yet.
   [[nodiscard]] std::optional<DurationMs> lag_ms(DurationMs now_ms) const {

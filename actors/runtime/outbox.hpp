@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "actors/runtime/codec/codec.hpp"
-#include "actors/runtime/forwarding.hpp"
 #include "actors/runtime/messages.hpp"
+#include "actors/runtime/routing/forwarding.hpp"
 #include "actors/runtime/runtime.hpp"
 
 namespace usher {

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "actors/runtime/forwarding.hpp"
-#include "actors/runtime/replicator.hpp"
+#include "actors/runtime/replication/replicator.hpp"
+#include "actors/runtime/routing/forwarding.hpp"
 #include "consensus/consensus_core.hpp"
 
 namespace usher {

@@ -9,10 +9,10 @@
 #include <utility>
 
 #include "actors/runtime/failures.hpp"
-#include "actors/runtime/fair_line.hpp"
-#include "actors/runtime/journal_actor.hpp"
-#include "actors/runtime/replicator.hpp"
-#include "actors/runtime/worker_pool.hpp"
+#include "actors/runtime/replication/journal_actor.hpp"
+#include "actors/runtime/replication/replicator.hpp"
+#include "actors/runtime/scheduling/fair_line.hpp"
+#include "actors/runtime/scheduling/worker_pool.hpp"
 
 namespace usher {
 

@@ -12,11 +12,11 @@
 #include <memory>
 #include <vector>
 
-#include "actors/runtime/forwarding.hpp"
+#include "actors/runtime/entities/shard_actor.hpp"
 #include "actors/runtime/projections/audit.hpp"
 #include "actors/runtime/projections/copied.hpp"
+#include "actors/runtime/routing/forwarding.hpp"
 #include "actors/runtime/runtime.hpp"
-#include "actors/runtime/shard_actor.hpp"
 #include "consensus/consensus_core.hpp"
 
 namespace usher {

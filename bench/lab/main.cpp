@@ -353,7 +353,7 @@ int main(int argc, char** argv) {
   ::prctl(PR_SET_TIMERSLACK, 1UL, 0UL, 0UL, 0UL);
   // Memory that was freed is used again, and not given back: page faults cost microseconds.
   ::mallopt(M_TRIM_THRESHOLD, 1 << 30);
-  // As the server's threads (cli/serve.cpp): who is woken waits for a pause of who runs.
+  // As the server's threads (server/serve.cpp): who is woken waits for a pause of who runs.
   const sched_param no_priority{};
   ::sched_setscheduler(0, SCHED_BATCH, &no_priority);
   Options options;

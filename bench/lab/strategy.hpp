@@ -14,7 +14,7 @@ namespace usher::lab {
 class Client;
 
 // How the actors of a strategy run, if it has any. What is not said is as in `usher serve`
-// (actors/runtime/actor_threads.hpp; the self-test compares them).
+// (actors/runtime/scheduling/actor_threads.hpp; the self-test compares them).
 struct ActorSettings {
   bool steals = false;      // CAF's own default, work stealing, in place of the server's scheduler
   std::size_t workers = 0;  // threads; 0: as many as the server takes

@@ -17,10 +17,10 @@
 #include <string>
 #include <vector>
 
-#include "http/front/event_ring.hpp"
 #include "http/front/message.hpp"
-#include "http/front/paced_rounds.hpp"
 #include "http/front/public_event.hpp"
+#include "http/front/sse/event_ring.hpp"
+#include "http/front/sse/paced_rounds.hpp"
 
 namespace usher::http {
 

@@ -12,9 +12,9 @@
 
 #include "base/host_port.hpp"
 #include "http/front/event_streams.hpp"
-#include "http/front/front_state.hpp"
-#include "http/front/listener.hpp"
-#include "http/front/tls.hpp"
+#include "http/front/net/front_state.hpp"
+#include "http/front/net/listener.hpp"
+#include "http/front/net/tls.hpp"
 
 namespace usher::http {
 

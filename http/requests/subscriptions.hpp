@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
+#include "actors/market/delivery/subscription_door.hpp"
 #include "actors/market/domain/service_token.hpp"
 #include "actors/market/domain/subscription.hpp"
-#include "actors/market/subscription_door.hpp"
 #include "actors/market/subscriptions/event_id.hpp"
 #include "http/front/json_body.hpp"
 #include "http/requests/subscription_codes.hpp"

@@ -17,7 +17,7 @@
 #include "http/routes/sessions.hpp"
 #include "http/views/feed_view.hpp"
 #include "http/views/problem.hpp"
-#include "service/feed_names.hpp"
+#include "service/cluster/feed_names.hpp"
 
 namespace usher::http {
 namespace {

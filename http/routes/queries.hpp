@@ -9,7 +9,7 @@
 #include "actors/market/market.hpp"
 #include "actors/market/once.hpp"
 #include "service/ask.hpp"
-#include "service/feed_names.hpp"
+#include "service/cluster/feed_names.hpp"
 
 namespace usher::http {
 

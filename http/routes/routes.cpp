@@ -10,7 +10,7 @@
 #include "http/front/ascii.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/etag.hpp"
-#include "http/front/front_state.hpp"
+#include "http/front/net/front_state.hpp"
 #include "http/front/open_routes.hpp"
 #include "http/front/text.hpp"
 #include "http/front/waits.hpp"

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <tl/expected.hpp>
 
-#include "actors/market/subscription_door.hpp"
+#include "actors/market/delivery/subscription_door.hpp"
 #include "http/routes/context.hpp"
 #include "service/ask.hpp"
 

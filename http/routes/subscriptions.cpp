@@ -18,7 +18,7 @@
 #include "http/routes/listing.hpp"
 #include "http/routes/meant_subscription.hpp"
 #include "http/views/delivery_view.hpp"
-#include "service/feed_names.hpp"
+#include "service/cluster/feed_names.hpp"
 
 namespace usher::http {
 namespace {

@@ -30,9 +30,10 @@ constexpr FeedSeq feed_after(const FeedCursor& after) {
   return {behind(entry.seq).seq, entry.mark};
 }
 
-// Gives events, by increasing seq, the names of their places as ids (service/feed_names.hpp). An
-// entry that shows as two is passed with the second: who has seen the first alone gets both again.
-// `names_of`: of places behind entries; none: they are not known.
+// Gives events, by increasing seq, the names of their places as ids
+// (service/cluster/feed_names.hpp). An entry that shows as two is passed with the second: who has
+// seen the first alone gets both again. `names_of`: of places behind entries; none: they are not
+// known.
 using NamesOf = std::function<std::vector<std::string>(std::span<const FeedSeq>)>;
 void name_events(std::vector<PublicEvent>& events, const NamesOf& names_of);
 

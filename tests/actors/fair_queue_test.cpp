@@ -1,6 +1,6 @@
 // Whose turn it is among those that wait. A crowd of one address that asked for lists filled the
 // only queue there was: recoveries were refused, and locks outlived their deadline.
-#include "actors/runtime/fair_queue.hpp"
+#include "actors/runtime/scheduling/fair_queue.hpp"
 
 #include <doctest/doctest.h>
 
@@ -13,8 +13,8 @@
 #include <thread>
 #include <vector>
 
-#include "actors/runtime/fair_line.hpp"
-#include "actors/runtime/worker_pool.hpp"
+#include "actors/runtime/scheduling/fair_line.hpp"
+#include "actors/runtime/scheduling/worker_pool.hpp"
 #include "tests/support/test_node.hpp"
 
 namespace fair_queue_test {

@@ -1,7 +1,7 @@
 // The actor between orders and the gateway: one request at a time for each payment, and none that
 // was refused counts as under way. (What an answer makes of an order: node_test, and the
 // simulation.)
-#include "actors/market/workers/gateway_actor.hpp"
+#include "actors/market/payments/gateway_actor.hpp"
 
 #include <doctest/doctest.h>
 

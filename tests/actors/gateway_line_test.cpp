@@ -1,5 +1,5 @@
 // Whose turn it is at the payment gateway.
-#include "actors/market/workers/gateway_line.hpp"
+#include "actors/market/payments/gateway_line.hpp"
 
 #include <doctest/doctest.h>
 

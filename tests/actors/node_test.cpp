@@ -5,7 +5,7 @@
 #include <thread>
 #include <vector>
 
-#include "actors/runtime/aggregate_actor.hpp"
+#include "actors/runtime/entities/aggregate_actor.hpp"
 #include "tests/support/test_node.hpp"
 
 namespace node_test {

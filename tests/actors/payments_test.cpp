@@ -8,7 +8,7 @@
 #include <stdexcept>
 
 #include "actors/market/domain/decline.hpp"
-#include "actors/market/workers/gateway_actor.hpp"
+#include "actors/market/payments/gateway_actor.hpp"
 #include "actors/runtime/messages.hpp"
 #include "tests/support/test_node.hpp"
 

@@ -1,5 +1,5 @@
-// Stripe's units and limits (actors/market/workers/stripe_amounts.hpp).
-#include "actors/market/workers/stripe_amounts.hpp"
+// Stripe's units and limits (actors/market/payments/stripe_amounts.hpp).
+#include "actors/market/payments/stripe_amounts.hpp"
 
 #include <doctest/doctest.h>
 

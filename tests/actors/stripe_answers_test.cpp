@@ -1,7 +1,7 @@
-// What Stripe's answers mean, one by one (actors/market/workers/stripe_answers.hpp).
+// What Stripe's answers mean, one by one (actors/market/payments/stripe_answers.hpp).
 // Found in use: 400 amount_too_small held a ticket for ever, because everything that was no 402 was
 // taken for unknown; and {"paid":null} ended the worker that read it.
-#include "actors/market/workers/stripe_answers.hpp"
+#include "actors/market/payments/stripe_answers.hpp"
 
 #include <doctest/doctest.h>
 

@@ -12,7 +12,7 @@
 #include <thread>
 #include <vector>
 
-#include "actors/market/workers/payment_gateway.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/kept_port.hpp"
 

@@ -7,7 +7,7 @@
 #include <memory>
 #include <set>
 
-#include "actors/runtime/actor_threads.hpp"
+#include "actors/runtime/scheduling/actor_threads.hpp"
 #include "examples/blog/node.hpp"
 #include "persistence/memory_store.hpp"
 

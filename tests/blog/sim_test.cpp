@@ -8,8 +8,8 @@
 
 #include "examples/blog/node.hpp"
 #include "examples/blog/queries.hpp"
+#include "persistence/journal/verify.hpp"
 #include "persistence/memory_store.hpp"
-#include "persistence/verify.hpp"
 #include "tests/sim/world.hpp"
 
 namespace sim_test {

@@ -1,5 +1,5 @@
 // The certificate's end, which somebody is to be told of in time.
-#include "cli/certificate.hpp"
+#include "server/certificate.hpp"
 
 #include <doctest/doctest.h>
 #include <unistd.h>

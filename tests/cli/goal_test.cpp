@@ -1,5 +1,5 @@
 // `--wait` ends when a change is done, and not before.
-#include "cli/goal.hpp"
+#include "cli/cluster/goal.hpp"
 
 #include <doctest/doctest.h>
 

@@ -2,7 +2,7 @@
 // a server runs.
 #include <doctest/doctest.h>
 
-#include "cli/settings.hpp"
+#include "server/settings.hpp"
 
 namespace options_test {
 

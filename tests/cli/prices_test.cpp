@@ -1,10 +1,10 @@
 // Which prices may be offered: the settings', and what the gateway can charge.
 #include <doctest/doctest.h>
 
-#include "actors/market/workers/stripe_amounts.hpp"
-#include "cli/label.hpp"
-#include "cli/settings.hpp"
+#include "actors/market/payments/stripe_amounts.hpp"
 #include "persistence/memory_store.hpp"
+#include "server/label.hpp"
+#include "server/settings.hpp"
 #include "tests/support/source_folder.hpp"
 
 namespace prices_test {

@@ -1,5 +1,5 @@
 // The figures of what was sold are what the store says, whatever was tried.
-#include "cli/sales.hpp"
+#include "server/sales.hpp"
 
 #include <doctest/doctest.h>
 

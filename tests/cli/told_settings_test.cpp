@@ -1,10 +1,10 @@
-#include "cli/told_settings.hpp"
+#include "server/told_settings.hpp"
 
 #include <doctest/doctest.h>
 
 #include <string>
 
-#include "actors/links/greeting.hpp"
+#include "actors/cluster/membership/greeting.hpp"
 #include "config/settings.hpp"
 
 namespace told_settings_test {

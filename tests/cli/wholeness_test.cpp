@@ -1,6 +1,6 @@
 // A node may be stopped while the others can do without it: not a moment earlier, and no later,
 // however much they are asked to write.
-#include "cli/wholeness.hpp"
+#include "cli/cluster/wholeness.hpp"
 
 #include <doctest/doctest.h>
 

@@ -59,8 +59,9 @@ void add_read(const std::string& text, Names& names) {
 
 TEST_CASE("every setting is read by the program") {
   Names read;
-  for (const auto& entry : fs::directory_iterator(usher::testing::source_folder() / "cli"))
-    if (entry.path().extension() == ".cpp") add_read(content_of(entry.path()), read);
+  for (const char* folder : {"cli", "server"})
+    for (const auto& entry : fs::directory_iterator(usher::testing::source_folder() / folder))
+      if (entry.path().extension() == ".cpp") add_read(content_of(entry.path()), read);
   const auto all = all_settings();
   CHECK(all.size() > 70);
   for (const auto& name : all) {

@@ -18,7 +18,7 @@ if(TARGET usher_raft)
   # The study of docs/scale.md. Of the runtime it takes one file, for next_change: the whole of it
   # takes minutes to compile.
   add_library(usher_consensus_scale STATIC fleet.cpp placement.cpp repair.cpp scale.cpp
-              scale_table.cpp ${CMAKE_SOURCE_DIR}/actors/runtime/members.cpp)
+              scale_table.cpp ${CMAKE_SOURCE_DIR}/actors/runtime/placement/members.cpp)
   target_link_libraries(usher_consensus_scale PUBLIC usher_consensus_simulation
                         PRIVATE usher_persistence)
 

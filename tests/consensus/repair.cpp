@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/runtime/members.hpp"
+#include "actors/runtime/placement/members.hpp"
 
 namespace usher::consensus::sim {
 namespace {

@@ -1,6 +1,6 @@
 // Replaces the replicas of lost nodes in a fleet: what the leader of a meta group would order. The
-// steps of each group are the product's (next_change, actors/runtime/members.hpp). Orders arrive at
-// once, and a new replica gets the whole log, which is short.
+// steps of each group are the product's (next_change, actors/runtime/placement/members.hpp). Orders
+// arrive at once, and a new replica gets the whole log, which is short.
 #pragma once
 
 #include <list>

@@ -1,5 +1,5 @@
 // The host of a subscription by itself, under a shard that is the test.
-#include "actors/market/delivery_host.hpp"
+#include "actors/market/delivery/delivery_host.hpp"
 
 #include <doctest/doctest.h>
 
@@ -9,8 +9,8 @@
 #include <future>
 #include <memory>
 
-#include "actors/runtime/actor_threads.hpp"
 #include "actors/runtime/messages.hpp"
+#include "actors/runtime/scheduling/actor_threads.hpp"
 #include "tests/support/test_node.hpp"
 
 namespace delivery_host_test {

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/delivery_parts.hpp"
+#include "actors/market/delivery/delivery_parts.hpp"
+#include "actors/market/delivery/subscription_door.hpp"
 #include "actors/market/node.hpp"
-#include "actors/market/subscription_door.hpp"
 #include "actors/market/ticket_shop.hpp"
 #include "actors/market/workers/sealing.hpp"
 #include "actors/runtime/messages.hpp"

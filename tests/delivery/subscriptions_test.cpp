@@ -9,7 +9,7 @@
 #include <thread>
 
 #include "actors/market/codec/event_codec.hpp"
-#include "actors/market/delivery_parts.hpp"
+#include "actors/market/delivery/delivery_parts.hpp"
 #include "actors/market/projections/restored_shop.hpp"
 #include "actors/market/projections/subscription_lists.hpp"
 #include "actors/market/projections/subscription_log.hpp"

@@ -17,8 +17,8 @@
 #include <mutex>
 #include <thread>
 
-#include "actors/market/delivery_parts.hpp"
-#include "actors/market/webhooks.hpp"
+#include "actors/market/delivery/delivery_parts.hpp"
+#include "actors/market/delivery/webhooks.hpp"
 #include "actors/market/workers/public_address.hpp"
 #include "actors/market/workers/sealing.hpp"
 #include "base/hex.hpp"

@@ -4,8 +4,9 @@
 if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   # What is fuzzed has to be instrumented, or libFuzzer is blind. Only these files: Clang 14 can't
   # compile asio's coroutines, and no parser has any.
-  set(parsed_by_http front/accept front/ascii front/base64 front/errors front/etag front/framing front/json
-                     front/json_body front/message front/public_event front/rate_limit front/text requests/auth
+  set(parsed_by_http front/accept front/ascii front/base64 front/errors front/etag front/json
+                     front/protocol/framing front/sse/public_event
+                     front/json_body front/message front/rate_limit front/text requests/auth
                      requests/email requests/validation routes/listing views/conditional
                      views/json_views views/problem)
   list(TRANSFORM parsed_by_http PREPEND ${CMAKE_SOURCE_DIR}/http/)
@@ -14,10 +15,10 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
        ${CMAKE_SOURCE_DIR}/base/*.cpp ${CMAKE_SOURCE_DIR}/actors/market/domain/*.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/codec/*.cpp
        ${CMAKE_SOURCE_DIR}/actors/runtime/model/*.cpp ${CMAKE_SOURCE_DIR}/actors/runtime/codec/*.cpp
-       ${CMAKE_SOURCE_DIR}/actors/runtime/ask_frames.cpp
+       ${CMAKE_SOURCE_DIR}/actors/runtime/routing/ask_frames.cpp
        ${CMAKE_SOURCE_DIR}/config/*.cpp ${CMAKE_SOURCE_DIR}/consensus/*.cpp
-       ${CMAKE_SOURCE_DIR}/persistence/acked_file.cpp
-       ${CMAKE_SOURCE_DIR}/persistence/checksum.cpp ${CMAKE_SOURCE_DIR}/persistence/record_codec.cpp)
+       ${CMAKE_SOURCE_DIR}/persistence/wal/acked_file.cpp
+       ${CMAKE_SOURCE_DIR}/persistence/checksum.cpp ${CMAKE_SOURCE_DIR}/persistence/journal/record_codec.cpp)
   add_library(usher_fuzzed STATIC ${parsed_by_http} ${read_back})
   target_compile_options(usher_fuzzed PUBLIC -fsanitize=fuzzer-no-link,address,undefined
                          -fno-sanitize-recover=undefined)

@@ -7,7 +7,7 @@
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/codec/question_codec.hpp"
 #include "actors/market/hosting.hpp"
-#include "actors/runtime/ask_frames.hpp"
+#include "actors/runtime/routing/ask_frames.hpp"
 
 namespace {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "http/front/framing.hpp"
+#include "http/front/protocol/framing.hpp"
 
 namespace usher::http::testing {
 

@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "persistence/acked_file.hpp"
 #include "persistence/checksum.hpp"
+#include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/record_codec.hpp"
+#include "persistence/wal/acked_file.hpp"
 
 namespace {
 

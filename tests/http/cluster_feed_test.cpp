@@ -1,8 +1,8 @@
 // The feed at a node among others. Each node has an order of its own, so there a client's cursor
-// says how much of each shard he has seen (service/feed_names.hpp).
+// says how much of each shard he has seen (service/cluster/feed_names.hpp).
 #include "actors/market/domain/ids.hpp"
 #include "http/requests/auth.hpp"
-#include "service/feed_names.hpp"
+#include "service/cluster/feed_names.hpp"
 #include "tests/support/api_client.hpp"
 #include "tests/support/test_node.hpp"
 

@@ -1,7 +1,7 @@
 // docs/contract.md, section 4: the events, who sees them, and the two ways to read them.
 #include "http/views/feed_view.hpp"
 #include "persistence/journal.hpp"
-#include "service/feed_names.hpp"
+#include "service/cluster/feed_names.hpp"
 #include "tests/support/api_client.hpp"
 
 namespace events_routes_test {

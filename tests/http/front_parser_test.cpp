@@ -7,7 +7,7 @@
 #include <cstring>
 
 #include "http/front/ascii.hpp"
-#include "http/front/parser.hpp"
+#include "http/front/protocol/parser.hpp"
 #include "tests/fuzz/framing_property.hpp"
 
 namespace usher::http::front_parser_test {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "http/front/turns.hpp"
+#include "http/front/net/turns.hpp"
 
 namespace handshake_turns_test {
 

@@ -34,7 +34,7 @@ std::set<std::string> tokens_in(const std::string& file) {
 
 // Whoever had only the description could try one card, and none that is declined.
 TEST_CASE("docs/openapi.yaml has each token of the sandbox") {
-  const auto known = tokens_in("actors/market/workers/sandbox_gateway.cpp");
+  const auto known = tokens_in("actors/market/payments/sandbox_gateway.cpp");
   CHECK(known.size() > 10);
   CHECK(tokens_in("docs/openapi.yaml") == known);
 }

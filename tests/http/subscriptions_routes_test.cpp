@@ -9,10 +9,10 @@
 #include <tuple>
 
 #include "actors/market/codec/event_codec.hpp"
-#include "actors/market/delivery_parts.hpp"
+#include "actors/market/delivery/delivery_parts.hpp"
 #include "http/front/public_event.hpp"
-#include "persistence/redo.hpp"
-#include "service/feed_names.hpp"
+#include "persistence/wal/redo.hpp"
+#include "service/cluster/feed_names.hpp"
 #include "tests/support/api_client.hpp"
 #include "tests/support/source_folder.hpp"
 #include "tests/support/test_node.hpp"

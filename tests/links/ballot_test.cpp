@@ -1,7 +1,7 @@
 // Operators say what they want of the nodes, to several of these at once, while links break and
 // nodes end: in every order that a seed comes to. What was answered with yes holds from then on,
 // until somebody says otherwise behind it.
-#include "actors/links/ballot.hpp"
+#include "actors/cluster/membership/ballot.hpp"
 
 #include <doctest/doctest.h>
 
@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/links/greeting.hpp"
+#include "actors/cluster/membership/greeting.hpp"
 #include "tests/support/dice.hpp"
 
 namespace ballot_test {

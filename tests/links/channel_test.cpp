@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "actors/links/addresses.hpp"
-#include "actors/links/frames.hpp"
-#include "actors/links/greeting.hpp"
-#include "actors/links/membership.hpp"
-#include "actors/links/secure_channel.hpp"
-#include "actors/links/small_file.hpp"
+#include "actors/cluster/membership/greeting.hpp"
+#include "actors/cluster/membership/membership.hpp"
+#include "actors/cluster/membership/small_file.hpp"
+#include "actors/cluster/transport/addresses.hpp"
+#include "actors/cluster/transport/frames.hpp"
+#include "actors/cluster/transport/secure_channel.hpp"
 
 namespace channel_test {
 

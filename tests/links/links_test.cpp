@@ -1,5 +1,5 @@
 // Nodes and their links over real sockets.
-#include "actors/links/links.hpp"
+#include "actors/cluster/transport/links.hpp"
 
 #include <doctest/doctest.h>
 
@@ -19,7 +19,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/links/knock.hpp"
+#include "actors/cluster/transport/knock.hpp"
 #include "tests/links/support/link_nodes.hpp"
 #include "tests/links/support/puppet.hpp"
 

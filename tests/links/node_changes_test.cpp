@@ -1,13 +1,13 @@
 // What an operator may do to the nodes of a cluster that runs.
-#include "actors/links/node_changes.hpp"
+#include "actors/cluster/membership/node_changes.hpp"
 
 #include <doctest/doctest.h>
 
 #include <string>
 #include <vector>
 
-#include "actors/links/greeting.hpp"
-#include "actors/links/shard_members.hpp"
+#include "actors/cluster/membership/greeting.hpp"
+#include "actors/cluster/membership/shard_members.hpp"
 
 namespace node_changes_test {
 

@@ -1,5 +1,5 @@
 // Who votes, where nodes are lost together.
-#include "actors/links/zones.hpp"
+#include "actors/cluster/membership/zones.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/links/greeting.hpp"
-#include "actors/links/node_changes.hpp"
+#include "actors/cluster/membership/greeting.hpp"
+#include "actors/cluster/membership/node_changes.hpp"
 
 namespace zones_test {
 

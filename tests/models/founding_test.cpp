@@ -5,7 +5,7 @@
 //   no store takes part that has forgotten that it did;
 //   nobody is refused while no disk has lost anything;
 // and from everywhere the nodes come to take part, if nothing else fails.
-#include "actors/links/founding.hpp"
+#include "actors/cluster/membership/founding.hpp"
 
 #include <doctest/doctest.h>
 

@@ -25,10 +25,10 @@
 #include <utility>
 #include <vector>
 
-#include "actors/links/greeting.hpp"
-#include "actors/links/node_changes.hpp"
-#include "actors/links/shard_members.hpp"
-#include "actors/links/zones.hpp"
+#include "actors/cluster/membership/greeting.hpp"
+#include "actors/cluster/membership/node_changes.hpp"
+#include "actors/cluster/membership/shard_members.hpp"
+#include "actors/cluster/membership/zones.hpp"
 #include "persistence/memory_store.hpp"
 #include "tests/models/explorer.hpp"
 

@@ -17,7 +17,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/links/greeting.hpp"
+#include "actors/cluster/membership/greeting.hpp"
 #include "tests/models/explorer.hpp"
 
 namespace versions_test {

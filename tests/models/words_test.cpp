@@ -1,8 +1,8 @@
 // What operators say of a node, at two others at once, while links break and nodes end. A ballot
-// has three steps (actors/links/ballot.hpp); when most have heard of it, and when most have a word,
-// is what the product says (founding). Three nodes, and a word on one of them: whether it is
-// drained; or the word on who is to lead. Each hears the others late, and forgets what they said
-// when a session ends.
+// has three steps (actors/cluster/membership/ballot.hpp); when most have heard of it, and when most
+// have a word, is what the product says (founding). Three nodes, and a word on one of them: whether
+// it is drained; or the word on who is to lead. Each hears the others late, and forgets what they
+// said when a session ends.
 //
 // Checked after every step: who decides knows all that was answered before his ballot began.
 #include <doctest/doctest.h>
@@ -13,7 +13,7 @@
 #include <cstdint>
 #include <string>
 
-#include "actors/links/founding.hpp"
+#include "actors/cluster/membership/founding.hpp"
 #include "tests/models/explorer.hpp"
 
 namespace words_test {

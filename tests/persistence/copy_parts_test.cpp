@@ -3,10 +3,10 @@
 #include <string>
 #include <vector>
 
-#include "persistence/after_restore.hpp"
-#include "persistence/copied_parts.hpp"
+#include "persistence/journal/after_restore.hpp"
+#include "persistence/journal/copied_parts.hpp"
+#include "persistence/journal/verify.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/verify.hpp"
 #include "tests/persistence/stores.hpp"
 
 namespace usher::copy_parts_test {

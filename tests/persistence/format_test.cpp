@@ -7,10 +7,10 @@
 #include <map>
 #include <sstream>
 
-#include "persistence/acked_file.hpp"
+#include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/record_codec.hpp"
-#include "persistence/redo.hpp"
+#include "persistence/wal/acked_file.hpp"
+#include "persistence/wal/redo.hpp"
 #include "tests/persistence/damage.hpp"
 #include "tests/support/source_folder.hpp"
 

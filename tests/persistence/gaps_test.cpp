@@ -1,6 +1,6 @@
 // While the first tickets of the list were sold, 3,000 a second, who asked for the first page
 // waited for seconds. Scans jump over what others have walked over, and must never jump over a row.
-#include "persistence/gaps.hpp"
+#include "persistence/rocksdb/gaps.hpp"
 
 #include <atomic>
 #include <deque>
@@ -10,7 +10,7 @@
 #include <thread>
 
 #include "base/bytes.hpp"
-#include "persistence/rocksdb_cursor.hpp"
+#include "persistence/rocksdb/rocksdb_cursor.hpp"
 #include "tests/persistence/stores.hpp"
 
 namespace usher::gaps_test {

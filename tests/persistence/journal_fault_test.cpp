@@ -3,7 +3,7 @@
 #include <thread>
 #include <vector>
 
-#include "persistence/verify.hpp"
+#include "persistence/journal/verify.hpp"
 #include "tests/persistence/faulty_file_system.hpp"
 #include "tests/persistence/stores.hpp"
 #include "tests/support/counting_store.hpp"

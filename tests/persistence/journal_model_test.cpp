@@ -6,7 +6,7 @@
 #include <random>
 #include <set>
 
-#include "persistence/verify.hpp"
+#include "persistence/journal/verify.hpp"
 #include "tests/persistence/stores.hpp"
 
 namespace usher::journal_model_test {

@@ -2,12 +2,12 @@
 // replaced in it, and what a start makes of all that.
 #include <algorithm>
 
-#include "persistence/after_restore.hpp"
-#include "persistence/copied_parts.hpp"
+#include "persistence/journal/after_restore.hpp"
+#include "persistence/journal/copied_parts.hpp"
+#include "persistence/journal/verify.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/redo.hpp"
-#include "persistence/redo_start.hpp"
-#include "persistence/verify.hpp"
+#include "persistence/wal/redo.hpp"
+#include "persistence/wal/redo_start.hpp"
 #include "tests/persistence/damage.hpp"
 #include "tests/persistence/stores.hpp"
 #include "tests/support/eventually.hpp"

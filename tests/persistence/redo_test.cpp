@@ -1,6 +1,6 @@
 // The redo log: its entries, reading through what is not in the families yet, and a store whose
 // families follow behind, also over crashes at any moment.
-#include "persistence/redo.hpp"
+#include "persistence/wal/redo.hpp"
 
 #include <algorithm>
 #include <atomic>
@@ -9,10 +9,10 @@
 #include <set>
 #include <thread>
 
+#include "persistence/journal/verify.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/redo_overlay.hpp"
-#include "persistence/verify.hpp"
-#include "persistence/write_behind.hpp"
+#include "persistence/rocksdb/write_behind.hpp"
+#include "persistence/wal/redo_overlay.hpp"
 #include "tests/persistence/damage.hpp"
 #include "tests/persistence/stores.hpp"
 #include "tests/support/eventually.hpp"

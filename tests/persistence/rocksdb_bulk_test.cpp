@@ -1,10 +1,10 @@
 // A long log while large copies come, and a short one again behind them.
-#include "persistence/rocksdb_bulk.hpp"
+#include "persistence/rocksdb/rocksdb_bulk.hpp"
 
 #include <chrono>
 #include <string>
 
-#include "persistence/rocksdb_database.hpp"
+#include "persistence/rocksdb/rocksdb_database.hpp"
 #include "tests/persistence/faulty_file_system.hpp"
 #include "tests/persistence/stores.hpp"
 #include "tests/support/eventually.hpp"

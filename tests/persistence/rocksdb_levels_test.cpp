@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "persistence/rocksdb_database.hpp"
+#include "persistence/rocksdb/rocksdb_database.hpp"
 #include "tests/persistence/stores.hpp"
 
 namespace usher::rocksdb_levels_test {

@@ -1,5 +1,5 @@
 // A memtable in another order than its tables would hide keys, and spoil the next flush.
-#include "persistence/rocksdb_memtable.hpp"
+#include "persistence/rocksdb/rocksdb_memtable.hpp"
 
 #include <doctest/doctest.h>
 #include <endian.h>

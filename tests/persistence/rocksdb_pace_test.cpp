@@ -1,14 +1,14 @@
 // When compactions and flushes rest. Only what holds on the busiest machine is asked: that a rest
 // is no shorter than it should be, and that there is none.
-#include "persistence/rocksdb_pace.hpp"
+#include "persistence/rocksdb/rocksdb_pace.hpp"
 
 #include <sys/resource.h>
 
 #include <chrono>
 #include <ctime>
 
-#include "persistence/rocksdb_database.hpp"
-#include "persistence/write_behind.hpp"
+#include "persistence/rocksdb/rocksdb_database.hpp"
+#include "persistence/rocksdb/write_behind.hpp"
 #include "tests/persistence/stores.hpp"
 #include "tests/support/eventually.hpp"
 

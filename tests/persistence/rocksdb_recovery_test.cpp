@@ -5,8 +5,8 @@
 #include <iterator>
 #include <map>
 
-#include "persistence/redo.hpp"
-#include "persistence/verify.hpp"
+#include "persistence/journal/verify.hpp"
+#include "persistence/wal/redo.hpp"
 #include "tests/persistence/faulty_file_system.hpp"
 #include "tests/persistence/stores.hpp"
 #include "tests/support/damaged_tables.hpp"

@@ -14,7 +14,7 @@
 
 #include "persistence/journal.hpp"
 #include "persistence/memory_store.hpp"
-#include "persistence/rocksdb_store.hpp"
+#include "persistence/rocksdb/rocksdb_store.hpp"
 
 namespace usher {
 

@@ -1,7 +1,7 @@
 // The first 60,000 tickets of the list were sold, and the shop's first page came 150 times a second
 // instead of 12,000 times, for as long as nobody wrote. And each flush had all rows written again,
 // though nobody listed them.
-#include "persistence/sweeper.hpp"
+#include "persistence/rocksdb/sweeper.hpp"
 
 #include <atomic>
 #include <set>

@@ -2,9 +2,9 @@
 // applied. And directories from before there were such steps.
 #include <algorithm>
 
+#include "persistence/journal/verify.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/redo.hpp"
-#include "persistence/verify.hpp"
+#include "persistence/wal/redo.hpp"
 #include "tests/persistence/damage.hpp"
 #include "tests/persistence/stores.hpp"
 

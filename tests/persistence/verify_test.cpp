@@ -1,10 +1,10 @@
 // Everything that can be wrong with a store is found, and named with its place.
-#include "persistence/verify.hpp"
+#include "persistence/journal/verify.hpp"
 
 #include <stdexcept>
 
+#include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/record_codec.hpp"
 #include "tests/persistence/stores.hpp"
 
 namespace usher::verify_test {

@@ -7,11 +7,11 @@
 #include <string>
 #include <variant>
 
-#include "actors/runtime/journal_actor.hpp"
 #include "actors/runtime/messages.hpp"
-#include "actors/runtime/replica_frames.hpp"
-#include "actors/runtime/replicator.hpp"
-#include "actors/runtime/worker_pool.hpp"
+#include "actors/runtime/replication/journal_actor.hpp"
+#include "actors/runtime/replication/replica_frames.hpp"
+#include "actors/runtime/replication/replicator.hpp"
+#include "actors/runtime/scheduling/worker_pool.hpp"
 #include "consensus/consensus_core.hpp"
 #include "consensus/factory.hpp"
 #include "tests/runtime/counters.hpp"

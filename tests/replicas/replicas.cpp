@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "actors/runtime/members.hpp"
+#include "actors/runtime/placement/members.hpp"
 #include "base/invariant.hpp"
 #include "consensus/factory.hpp"
-#include "persistence/copied_parts.hpp"
+#include "persistence/journal/copied_parts.hpp"
+#include "persistence/journal/record_codec.hpp"
+#include "persistence/journal/verify.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/record_codec.hpp"
-#include "persistence/verify.hpp"
 #include "tests/support/right_members.hpp"
 
 namespace usher::replicas {

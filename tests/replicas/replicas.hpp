@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/runtime/replicator.hpp"
+#include "actors/runtime/replication/replicator.hpp"
 #include "persistence/memory_store.hpp"
 #include "tests/support/dice.hpp"
 

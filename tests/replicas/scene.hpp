@@ -11,11 +11,11 @@
 #include <optional>
 #include <utility>
 
-#include "actors/runtime/replicator.hpp"
+#include "actors/runtime/replication/replicator.hpp"
 #include "consensus/consensus_core.hpp"
 #include "consensus/factory.hpp"
-#include "persistence/after_restore.hpp"
-#include "persistence/copied_parts.hpp"
+#include "persistence/journal/after_restore.hpp"
+#include "persistence/journal/copied_parts.hpp"
 #include "persistence/key_layout.hpp"
 #include "persistence/memory_store.hpp"
 #include "tests/support/counting_store.hpp"

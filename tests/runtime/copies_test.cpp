@@ -1,15 +1,15 @@
 // A copy of a shard brings its records, and at last the rows that no record gives again: how far
 // subscriptions got had to be written again for all, and what was acknowledged meanwhile came
 // again.
-#include "actors/runtime/copies.hpp"
+#include "actors/runtime/replication/copies.hpp"
 
 #include <doctest/doctest.h>
 
-#include "persistence/kept_copies.hpp"
-#include "persistence/kept_rows.hpp"
+#include "persistence/journal/kept_copies.hpp"
+#include "persistence/journal/kept_rows.hpp"
+#include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
 #include "persistence/memory_store.hpp"
-#include "persistence/record_codec.hpp"
 
 namespace copies_test {
 

@@ -1,5 +1,5 @@
 // Copies leave as fast as this node's clients can bear.
-#include "actors/runtime/copy_pace.hpp"
+#include "actors/runtime/replication/copy_pace.hpp"
 
 #include <doctest/doctest.h>
 

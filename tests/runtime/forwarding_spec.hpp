@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "actors/runtime/door.hpp"
-#include "actors/runtime/forwarding.hpp"
+#include "actors/runtime/routing/forwarding.hpp"
 #include "tests/runtime/counters.hpp"
 #include "tests/support/led_by_hand.hpp"
 #include "tests/support/memory_links.hpp"

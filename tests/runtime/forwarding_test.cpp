@@ -1,6 +1,6 @@
 // Any node takes any ask: what is led elsewhere is answered as if it were asked there, once, and
 // never with more than is known.
-#include "actors/runtime/forwarding.hpp"
+#include "actors/runtime/routing/forwarding.hpp"
 
 #include <doctest/doctest.h>
 
@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/runtime/actor_threads.hpp"
-#include "actors/runtime/comparison.hpp"
+#include "actors/runtime/replication/comparison.hpp"
+#include "actors/runtime/scheduling/actor_threads.hpp"
 #include "base/log/kept_lines.hpp"
 #include "base/log/log.hpp"
 #include "tests/runtime/forwarding_spec.hpp"

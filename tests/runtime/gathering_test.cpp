@@ -1,5 +1,5 @@
 // How long appends gather for a leader's next turn.
-#include "actors/runtime/gathering.hpp"
+#include "actors/runtime/replication/gathering.hpp"
 
 #include <doctest/doctest.h>
 

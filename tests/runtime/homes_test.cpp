@@ -1,6 +1,6 @@
-// Who leads which shard when all is well (actors/runtime/homes.hpp), of three nodes that each have
-// a word of the others a second later.
-#include "actors/runtime/homes.hpp"
+// Who leads which shard when all is well (actors/runtime/placement/homes.hpp), of three nodes that
+// each have a word of the others a second later.
+#include "actors/runtime/placement/homes.hpp"
 
 #include <doctest/doctest.h>
 
@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/runtime/lead_offers.hpp"
+#include "actors/runtime/placement/lead_offers.hpp"
 
 namespace homes_test {
 

@@ -1,5 +1,5 @@
 // journal_actor: group commit, its refusals and failures, and the feed behind it.
-#include "actors/runtime/journal_actor.hpp"
+#include "actors/runtime/replication/journal_actor.hpp"
 
 #include <doctest/doctest.h>
 
@@ -12,10 +12,10 @@
 #include <utility>
 #include <vector>
 
-#include "actors/runtime/feed_publisher.hpp"
 #include "actors/runtime/messages.hpp"
-#include "actors/runtime/replicator.hpp"
-#include "actors/runtime/worker_pool.hpp"
+#include "actors/runtime/replication/feed_publisher.hpp"
+#include "actors/runtime/replication/replicator.hpp"
+#include "actors/runtime/scheduling/worker_pool.hpp"
 #include "tests/runtime/counters.hpp"
 #include "tests/support/fickle_core.hpp"
 

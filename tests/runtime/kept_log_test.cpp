@@ -1,9 +1,9 @@
 // What a replica keeps of a log for others.
-#include "actors/runtime/kept_log.hpp"
+#include "actors/runtime/replication/kept_log.hpp"
 
 #include <doctest/doctest.h>
 
-#include "persistence/redo.hpp"
+#include "persistence/wal/redo.hpp"
 
 namespace kept_log_test {
 

@@ -1,5 +1,5 @@
 // members: which change of a shard's members comes next.
-#include "actors/runtime/members.hpp"
+#include "actors/runtime/placement/members.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
 // reminder_actor: what is due fires, never early, until it is cleared; whatever is read meanwhile.
-#include "actors/runtime/reminder_actor.hpp"
+#include "actors/runtime/entities/reminder_actor.hpp"
 
 #include <doctest/doctest.h>
 

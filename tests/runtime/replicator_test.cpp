@@ -1,5 +1,5 @@
 // replicator: a turn through the core of consensus, and what it promises about the journal.
-#include "actors/runtime/replicator.hpp"
+#include "actors/runtime/replication/replicator.hpp"
 
 #include <doctest/doctest.h>
 
@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "consensus/factory.hpp"
+#include "persistence/journal/verify.hpp"
 #include "persistence/memory_store.hpp"
-#include "persistence/verify.hpp"
 #include "tests/support/fickle_core.hpp"
 
 namespace replicator_test {

@@ -1,5 +1,5 @@
 // rounds: what is read is as new as the question, however long the way to the others is.
-#include "actors/runtime/rounds.hpp"
+#include "actors/runtime/replication/rounds.hpp"
 
 #include <doctest/doctest.h>
 

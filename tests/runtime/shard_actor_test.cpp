@@ -1,5 +1,5 @@
 // shard_actor: who is in memory, who waits at the door, and that nobody is forgotten.
-#include "actors/runtime/shard_actor.hpp"
+#include "actors/runtime/entities/shard_actor.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
 // Whom a busy leader spares.
-#include "actors/runtime/thrift.hpp"
+#include "actors/runtime/replication/thrift.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
 // Who notices an old copy of a data directory, and what is left of that.
-#include "actors/runtime/witnesses.hpp"
+#include "actors/runtime/placement/witnesses.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-// Jobs that throw, and jobs that do not come back (actors/runtime/worker_pool.hpp).
+// Jobs that throw, and jobs that do not come back (actors/runtime/scheduling/worker_pool.hpp).
 // Found in use: {"paid":null} from the gateway ended the worker that read it; each retry ended the
 // next one, and after 16 s no payment was made any more, with nothing in the log.
 #include <dlfcn.h>
@@ -14,10 +14,10 @@
 #include <thread>
 #include <vector>
 
-#include "actors/runtime/actor_threads.hpp"
-#include "actors/runtime/fair_line.hpp"
 #include "actors/runtime/messages.hpp"
-#include "actors/runtime/worker_pool.hpp"
+#include "actors/runtime/scheduling/actor_threads.hpp"
+#include "actors/runtime/scheduling/fair_line.hpp"
+#include "actors/runtime/scheduling/worker_pool.hpp"
 #include "tests/support/eventually.hpp"
 
 using namespace usher;

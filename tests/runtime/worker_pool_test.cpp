@@ -1,5 +1,5 @@
 // worker_pool: bounded, in order, and gone when it says so.
-#include "actors/runtime/worker_pool.hpp"
+#include "actors/runtime/scheduling/worker_pool.hpp"
 
 #include <doctest/doctest.h>
 

@@ -5,7 +5,7 @@ add_library(usher_simulation STATIC campaign.cpp clients.cpp cluster_mutations.c
             cluster_simulation.cpp cluster_truth.cpp describe.cpp
             disk_checks.cpp ending.cpp feed_readers.cpp gateway.cpp leftovers.cpp mutations.cpp
             operators.cpp oracle.cpp simulation.cpp standings.cpp taps.cpp weather.cpp
-            ${CMAKE_SOURCE_DIR}/cli/wholeness.cpp)
+            ${CMAKE_SOURCE_DIR}/cli/cluster/wholeness.cpp)
 target_link_libraries(usher_simulation PUBLIC usher_sim_world usher_actors usher_service)
 usher_unity(usher_simulation AT_A_TIME 20)
 # A cluster can only be simulated where its core can be built.

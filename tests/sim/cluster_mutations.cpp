@@ -4,10 +4,10 @@
 #include <variant>
 
 #include "actors/market/hosting.hpp"
-#include "actors/runtime/ask_frames.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
-#include "actors/runtime/replicator.hpp"
+#include "actors/runtime/replication/replicator.hpp"
+#include "actors/runtime/routing/ask_frames.hpp"
 #include "tests/sim/taps.hpp"
 
 namespace usher::sim {

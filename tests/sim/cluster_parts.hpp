@@ -15,15 +15,15 @@
 #include <utility>
 #include <vector>
 
-#include "actors/links/ballot.hpp"
-#include "actors/links/founding.hpp"
-#include "actors/links/greeting.hpp"
+#include "actors/cluster/membership/ballot.hpp"
+#include "actors/cluster/membership/founding.hpp"
+#include "actors/cluster/membership/greeting.hpp"
 #include "actors/market/node.hpp"
 #include "actors/runtime/common_clock.hpp"
-#include "actors/runtime/members.hpp"
 #include "actors/runtime/peers.hpp"
+#include "actors/runtime/placement/members.hpp"
+#include "actors/runtime/placement/witnesses.hpp"
 #include "actors/runtime/roles.hpp"
-#include "actors/runtime/witnesses.hpp"
 #include "persistence/journal.hpp"
 #include "persistence/memory_store.hpp"
 #include "tests/sim/clients.hpp"

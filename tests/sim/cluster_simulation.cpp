@@ -8,7 +8,7 @@
 
 #include "actors/market/live_reservations.hpp"
 #include "actors/market/ticket_shop.hpp"
-#include "actors/runtime/replicator.hpp"
+#include "actors/runtime/replication/replicator.hpp"
 #include "consensus/factory.hpp"
 #include "tests/sim/clients.hpp"
 #include "tests/sim/cluster_mutations.hpp"

@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "actors/market/ticket_shop.hpp"
+#include "persistence/journal/verify.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/verify.hpp"
 
 namespace usher::sim {
 

@@ -1,6 +1,6 @@
 // Clients who follow the feed of a simulated cluster, and ask another node each time. All that they
-// take along is a cursor (service/feed_names.hpp). Who polls, and who goes on with a stream, gets
-// every record once, in the order of its shard.
+// take along is a cursor (service/cluster/feed_names.hpp). Who polls, and who goes on with a
+// stream, gets every record once, in the order of its shard.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "service/feed_names.hpp"
+#include "service/cluster/feed_names.hpp"
 #include "tests/sim/cluster_parts.hpp"
 #include "tests/sim/findings.hpp"
 #include "tests/sim/mutations.hpp"

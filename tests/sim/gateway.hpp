@@ -11,7 +11,7 @@
 #include <set>
 #include <string>
 
-#include "actors/market/workers/payment_gateway.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
 #include "tests/sim/oracle.hpp"
 #include "tests/sim/trace.hpp"
 #include "tests/support/dice.hpp"

@@ -9,7 +9,7 @@
 
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/hosting.hpp"
-#include "actors/market/workers/gateway_actor.hpp"
+#include "actors/market/payments/gateway_actor.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 #include "actors/runtime/shard_map.hpp"

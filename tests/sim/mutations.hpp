@@ -14,7 +14,7 @@
 #include <string_view>
 
 #include "actors/market/options.hpp"
-#include "actors/market/workers/payment_gateway.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
 #include "actors/runtime/messages.hpp"
 #include "base/clock.hpp"
 #include "persistence/journal.hpp"

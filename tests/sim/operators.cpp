@@ -4,9 +4,9 @@
 #include <caf/send.hpp>
 #include <utility>
 
-#include "actors/links/shard_members.hpp"
+#include "actors/cluster/membership/shard_members.hpp"
 #include "actors/runtime/messages.hpp"
-#include "actors/runtime/replicator.hpp"
+#include "actors/runtime/replication/replicator.hpp"
 
 namespace usher::sim {
 namespace {
@@ -110,7 +110,7 @@ WantedHomes Operators::homes(const Member& member) const {
   return homes;
 }
 
-// As its part in the cluster does it (service/cluster.cpp).
+// As its part in the cluster does it (service/cluster/cluster.cpp).
 void Operators::speak_for_itself(Member& member) {
   if (!member.node || member.has_left) return;
   if (!member.ballot) {

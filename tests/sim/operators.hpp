@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/wholeness.hpp"
+#include "cli/cluster/wholeness.hpp"
 #include "tests/sim/cluster_parts.hpp"
 #include "tests/sim/findings.hpp"
 #include "tests/sim/mutations.hpp"

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "actors/links/shard_members.hpp"
+#include "actors/cluster/membership/shard_members.hpp"
 
 namespace usher::sim {
 

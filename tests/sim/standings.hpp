@@ -1,5 +1,5 @@
 // What the nodes of a simulated cluster know of who belongs to it, and what operators may say of
-// that: the product's rules (actors/links), as its switchboard applies them, without sockets.
+// that: the product's rules (actors/cluster), as its switchboard applies them, without sockets.
 #pragma once
 
 #include <functional>
@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/links/ballot.hpp"
+#include "actors/cluster/membership/ballot.hpp"
 #include "tests/sim/cluster_parts.hpp"
 
 namespace usher::sim {

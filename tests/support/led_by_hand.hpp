@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "actors/runtime/messages.hpp"
-#include "actors/runtime/replicator.hpp"
+#include "actors/runtime/replication/replicator.hpp"
 #include "actors/runtime/runtime.hpp"
 #include "base/invariant.hpp"
 

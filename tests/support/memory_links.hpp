@@ -18,8 +18,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/runtime/ask_frames.hpp"
 #include "actors/runtime/peers.hpp"
+#include "actors/runtime/routing/ask_frames.hpp"
 
 namespace usher::testing {
 

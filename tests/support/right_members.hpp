@@ -7,7 +7,7 @@
 #include <memory>
 #include <vector>
 
-#include "actors/runtime/members.hpp"
+#include "actors/runtime/placement/members.hpp"
 #include "persistence/memory_store.hpp"
 
 namespace usher::test {

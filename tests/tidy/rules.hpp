@@ -64,7 +64,7 @@ inline const Layer* layer_of(std::string_view path) {
        {"actors/runtime/codec", "actors/runtime/model", "persistence", "base"},
        {"base/log"}},
       {"actors/runtime", {"actors/runtime", "persistence", "consensus", "base"}, {}},
-      {"actors/links", {"actors/links", "actors/runtime", "persistence", "base"}, {"base/log"}},
+      {"actors/cluster", {"actors/cluster", "actors/runtime", "persistence", "base"}, {"base/log"}},
       {"actors/market/domain",
        {"actors/market/domain", "actors/runtime/model", "base"},
        {"base/log"}},
@@ -95,7 +95,7 @@ inline const Layer* layer_of(std::string_view path) {
       {"http/front", {"http/front", "base"}, {}},
       // What any application's program needs: the runtime and the engine together, no application.
       {"service",
-       {"service", "actors/runtime", "actors/links", "http/front", "consensus", "persistence",
+       {"service", "actors/runtime", "actors/cluster", "http/front", "consensus", "persistence",
         "base"},
        {}},
       {"http/requests",
@@ -107,11 +107,14 @@ inline const Layer* layer_of(std::string_view path) {
       {"http/routes",
        {"http/routes", "http/views", "http/requests", "http/front", "service", "actors", "base"},
        {"actors/runtime"}},
+      {"server",
+       {"server", "http", "service", "actors", "persistence", "consensus", "config", "base"},
+       {}},
       {"cli",
-       {"cli", "http", "service", "actors", "persistence", "consensus", "config", "base"},
+       {"cli", "server", "http", "service", "actors", "persistence", "consensus", "config", "base"},
        {}},
       {"bench",
-       {"bench", "cli", "http", "actors", "persistence", "config", "base", "tests/support",
+       {"bench", "server", "http", "actors", "persistence", "config", "base", "tests/support",
         "tests/integration/linearizability.hpp"},
        {}},
       {"tests/blog",
@@ -120,7 +123,7 @@ inline const Layer* layer_of(std::string_view path) {
        {}},
       {"tests",
        {"tests", "http", "service", "actors", "persistence", "consensus", "config", "base", "cli",
-        "bench"},
+        "server", "bench"},
        {}},
       {"main.cpp", {"cli", "http", "actors", "persistence", "config", "base"}, {}},
   };
@@ -185,16 +188,18 @@ struct LibraryRule {
 
 inline Offences libraries_out_of_place(const File& file) {
   static const std::vector<LibraryRule> rules = {
-      {"caf/", {"actors", "examples", "cli", "main.cpp", "tests", "bench"}},
-      {"rocksdb/", {"persistence", "tests", "bench"}, true, "persistence/rocksdb_"},
+      {"caf/", {"actors", "examples", "cli", "server", "main.cpp", "tests", "bench"}},
+      {"rocksdb/", {"persistence", "tests", "bench"}, true, "persistence/rocksdb/rocksdb_"},
       {"httplib.h", {"actors/market/workers", "cli", "examples/nats", "tests", "bench"}, true},
       {"toml++/", {"config"}, true},
       {"unicode/", {"base"}, true},
       {"jwt.h", {"tests"}, true},
       {"yaml-cpp/", {"http/views"}, true},
-      {"nlohmann/json.hpp", {"http", "actors/market/workers", "examples", "cli", "tests", "bench"}},
-      {"asio", {"http", "service", "examples", "cli", "main.cpp", "tests", "bench"}},
-      {"prometheus/", {"http", "cli", "main.cpp", "tests"}},
+      {"nlohmann/json.hpp",
+       {"http", "actors/market/payments", "actors/market/workers", "examples", "cli", "server",
+        "tests", "bench"}},
+      {"asio", {"http", "service", "examples", "cli", "server", "main.cpp", "tests", "bench"}},
+      {"prometheus/", {"http", "cli", "server", "main.cpp", "tests"}},
       // Everybody else logs through base/log, where a line can't be anything but one.
       {"spdlog/", {"base/log"}, true},
       {"CLI/", {"cli", "service", "main.cpp", "examples", "bench", "tests"}, true},
@@ -351,17 +356,17 @@ inline Offences silent_sleeps(const File& file) {
   return offences;
 }
 
-// What a program of ours prints goes through service/output, which sees whether it could be
+// What a program of ours prints goes through service/process/output, which sees whether it could be
 // written.
 inline Offences unchecked_output(const File& file) {
   static const std::regex prints{R"(\b(printf|puts|putchar)\s*\(|\bcout\b|\bstdout\b)"};
   const bool is_program = !is_below(file.path, "tests") && !is_below(file.path, "bench");
-  if (!file.is_cpp() || !is_program || file.path == "service/output.cpp") return {};
+  if (!file.is_cpp() || !is_program || file.path == "service/process/output.cpp") return {};
   Offences offences;
   const auto lines = file.lines();
   for (std::size_t i = 0; i < lines.size(); ++i)
     if (std::regex_search(lines[i].substr(0, lines[i].find("//")), prints))
-      offences.push_back(at(file, i, "standard output only through service/output.hpp"));
+      offences.push_back(at(file, i, "standard output only through service/process/output.hpp"));
   return offences;
 }
 

@@ -22,11 +22,12 @@ TEST_CASE("standard output is written in one place, logs in another") {
   for (const std::string line :
        {"std::printf(\"x\");", "std::puts(x);", "std::cout << x;", "std::fputs(x, stdout);"})
     CHECK(unchecked_output({"cli/offline.cpp", "\n" + line + "\n"}) ==
-          Offences{"cli/offline.cpp:2: standard output only through service/output.hpp"});
-  CHECK(unchecked_output({"service/output.cpp", "std::fwrite(x, 1, 1, stdout);\n"}).empty());
+          Offences{"cli/offline.cpp:2: standard output only through service/process/output.hpp"});
+  CHECK(
+      unchecked_output({"service/process/output.cpp", "std::fwrite(x, 1, 1, stdout);\n"}).empty());
   CHECK(unchecked_output({"cli/x.cpp", "std::fprintf(stderr, x);  // not stdout\n"}).empty());
   CHECK_FALSE(libraries("http/listener.cpp", "spdlog/spdlog.h").empty());
-  CHECK_FALSE(libraries("cli/serve.cpp", "spdlog/spdlog.h").empty());
+  CHECK_FALSE(libraries("server/serve.cpp", "spdlog/spdlog.h").empty());
   CHECK(libraries("base/log/log.cpp", "spdlog/spdlog.h").empty());
 }
 
@@ -41,24 +42,24 @@ TEST_CASE("the two applications see the runtime, not each other") {
   CHECK(directions("examples/blog/blog.hpp", "actors/runtime/application.hpp").empty());
   CHECK(directions("examples/blog/routes.cpp", "http/front/router.hpp").empty());
   for (const std::string header : {"actors/market/market.hpp", "http/routes/routes.hpp",
-                                   "cli/settings.hpp", "config/config.hpp"})
+                                   "server/settings.hpp", "config/config.hpp"})
     CHECK(directions("examples/blog/blog.hpp", header).size() == 1);
   CHECK(directions("examples/blog/model/blog.hpp", "actors/runtime/messages.hpp").size() == 1);
   CHECK(directions("examples/blog/model/blog.hpp", "persistence/journal.hpp").size() == 1);
   CHECK(impure_domain({"examples/blog/model/blog.cpp", "#include <chrono>\n"}).size() == 1);
   for (const std::string path : {"actors/market/market.hpp", "http/front/router.hpp",
-                                 "cli/serve.cpp", "persistence/journal.hpp"})
+                                 "server/serve.cpp", "persistence/journal.hpp"})
     CHECK(directions(path, "examples/blog/blog.hpp").size() == 1);
 }
 
 TEST_CASE("what both applications' programs need knows neither") {
   for (const std::string path :
-       {"examples/blog/main.cpp", "cli/serve.cpp", "http/routes/users.cpp"})
+       {"examples/blog/main.cpp", "server/serve.cpp", "http/routes/users.cpp"})
     CHECK(directions(path, "service/ask.hpp").empty());
   for (const std::string header : {"actors/runtime/door.hpp", "http/front/front.hpp"})
     CHECK(directions("service/serving.hpp", header).empty());
   for (const std::string header : {"actors/market/market.hpp", "http/requests/auth.hpp",
-                                   "cli/settings.hpp", "examples/blog/blog.hpp"})
+                                   "server/settings.hpp", "examples/blog/blog.hpp"})
     CHECK(directions("service/serving.hpp", header).size() == 1);
   for (const std::string path : {"actors/runtime/door.hpp", "http/front/front.hpp"})
     CHECK(directions(path, "service/ask.hpp").size() == 1);
@@ -83,10 +84,13 @@ TEST_CASE("an include against the arrows is named with its line") {
   CHECK(wrong_directions(file) ==
         Offences{"actors/market/domain/ticket.cpp:2: actors/market/domain may not "
                  "include persistence/journal.hpp"});
-  CHECK_FALSE(directions("persistence/journal.cpp", "actors/market/domain/ids.hpp").empty());
+  CHECK_FALSE(
+      directions("persistence/journal/journal.cpp", "actors/market/domain/ids.hpp").empty());
   CHECK_FALSE(directions("actors/runtime/market.cpp", "http/front/message.hpp").empty());
-  CHECK_FALSE(directions("actors/runtime/shard_actor.hpp", "actors/market/market.hpp").empty());
-  CHECK_FALSE(directions("actors/runtime/shard_actor.hpp", "examples/blog/post.hpp").empty());
+  CHECK_FALSE(
+      directions("actors/runtime/entities/shard_actor.hpp", "actors/market/market.hpp").empty());
+  CHECK_FALSE(
+      directions("actors/runtime/entities/shard_actor.hpp", "examples/blog/post.hpp").empty());
   CHECK_FALSE(directions("actors/market/domain/ticket.hpp", "actors/runtime/messages.hpp").empty());
   CHECK(directions("actors/market/domain/ticket.hpp", "actors/runtime/model/decision.hpp").empty());
   CHECK_FALSE(
@@ -112,14 +116,14 @@ TEST_CASE("an include starts at the root") {
 }
 
 TEST_CASE("each library has its place, heavy ones stay out of headers") {
-  CHECK(libraries("persistence/rocksdb_store.cpp", "rocksdb/db.h").empty());
+  CHECK(libraries("persistence/rocksdb/rocksdb_store.cpp", "rocksdb/db.h").empty());
   CHECK(libraries("persistence/journal.hpp", "rocksdb/db.h").size() == 1);
-  CHECK(libraries("persistence/rocksdb_database.hpp", "rocksdb/db.h").empty());
+  CHECK(libraries("persistence/rocksdb/rocksdb_database.hpp", "rocksdb/db.h").empty());
   CHECK(libraries("http/front/front.cpp", "rocksdb/db.h").size() == 1);
   CHECK(libraries("http/front/front.cpp", "caf/actor.hpp").size() == 1);
   CHECK(libraries("actors/market/domain/ticket.cpp", "caf/actor.hpp").size() == 1);
   CHECK(libraries("actors/runtime/host.hpp", "caf/actor.hpp").empty());
-  CHECK(libraries("http/front/parser.hpp", "httplib.h").size() == 1);
+  CHECK(libraries("http/front/protocol/parser.hpp", "httplib.h").size() == 1);
   CHECK(libraries("tests/integration/client.hpp", "httplib.h").empty());
 }
 
@@ -127,15 +131,15 @@ TEST_CASE("consensus sees nobody, and nobody sees which core runs") {
   const auto cores = [](std::string path, const std::string& header) {
     return cores_out_of_place({std::move(path), "#include \"" + header + "\"\n"});
   };
-  CHECK(directions("actors/runtime/replicator.cpp", "consensus/factory.hpp").empty());
+  CHECK(directions("actors/runtime/replication/replicator.cpp", "consensus/factory.hpp").empty());
   CHECK(directions("consensus/solo.cpp", "base/hex.hpp").empty());
   CHECK_FALSE(directions("consensus/solo.cpp", "persistence/bytes.hpp").empty());
-  CHECK_FALSE(directions("persistence/journal.cpp", "consensus/types.hpp").empty());
+  CHECK_FALSE(directions("persistence/journal/journal.cpp", "consensus/types.hpp").empty());
   CHECK_FALSE(directions("http/views/json_views.cpp", "consensus/types.hpp").empty());
   CHECK(cores("consensus/factory.cpp", "consensus/solo.hpp").empty());
   CHECK(cores("consensus/raft_core.cpp", "consensus/raft/core.h").empty());
   CHECK(cores("consensus/factory.cpp", "consensus/raft/core.h").size() == 1);
-  CHECK(cores("actors/runtime/replicator.cpp", "consensus/raft_core.hpp").size() == 1);
+  CHECK(cores("actors/runtime/replication/replicator.cpp", "consensus/raft_core.hpp").size() == 1);
   CHECK(cores("tests/consensus/solo_test.cpp", "consensus/solo.hpp").size() == 1);
   const auto in_consensus = [](const std::string& header) {
     return libraries_in_consensus({"consensus/solo.cpp", "#include <" + header + ">\n"});

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "tests/support/source_folder.hpp"
+#include "tests/tidy/modules.hpp"
 #include "tests/tidy/rules.hpp"
 
 using namespace usher::tidy;
@@ -45,6 +46,10 @@ TEST_CASE("the walk over the repository finds it") {
 }
 
 TEST_CASE("includes follow the arrows of ARCHITECTURE.md") { check_all(wrong_directions); }
+
+TEST_CASE("includes follow the arrows between the modules of a layer") {
+  check_all(wrong_module_directions);
+}
 
 TEST_CASE("all includes start at the root") {
   check_all(
@@ -89,7 +94,7 @@ TEST_CASE("comments name files that exist") {
 TEST_CASE("every metric is documented, and every documented one is there") {
   std::vector<File> sources;
   for (const File& file : repository())
-    if (file.path == "cli/node_figures.cpp" || file.path == "http/front/metrics.cpp")
+    if (file.path == "server/node_figures.cpp" || file.path == "http/front/metrics.cpp")
       sources.push_back(file);
   REQUIRE(sources.size() == 2);
   check_all([&](const File& file) {

@@ -9,7 +9,7 @@
 #include "actors/market/ticket_shop.hpp"
 #include "actors/runtime/projections/offline.hpp"
 #include "actors/runtime/shard_map.hpp"
-#include "persistence/after_restore.hpp"
+#include "persistence/journal/after_restore.hpp"
 
 namespace usher {
 namespace {

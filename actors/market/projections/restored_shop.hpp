@@ -14,9 +14,9 @@ namespace usher {
 // else will stand in its place. This is what is left of such a position.
 [[nodiscard]] Position within(Position position, const Journal& journal);
 
-// begin_after_restore() of any store (persistence/after_restore.hpp); and no subscription passes
-// over what happens from now on, or has a dead letter that is lost. Changes nothing when it is
-// called again.
+// begin_after_restore() of any store (persistence/journal/after_restore.hpp); and no subscription
+// passes over what happens from now on, or has a dead letter that is lost. Changes nothing when it
+// is called again.
 [[nodiscard]] tl::expected<void, std::string> begin_restored_shop(Store& store);
 
 }  // namespace usher

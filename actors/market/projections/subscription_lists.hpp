@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/subscription_door.hpp"
+#include "actors/market/delivery/subscription_door.hpp"
 #include "persistence/journal.hpp"
 
 namespace usher {

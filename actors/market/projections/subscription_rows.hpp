@@ -7,7 +7,7 @@
 #include "actors/market/domain/service_token.hpp"
 #include "actors/market/domain/subscription.hpp"
 #include "actors/runtime/hosting.hpp"
-#include "persistence/kept_rows.hpp"
+#include "persistence/journal/kept_rows.hpp"
 
 namespace usher {
 

@@ -12,7 +12,7 @@
 
 #include "actors/market/subscriptions/dispatcher.hpp"
 #include "base/hex.hpp"
-#include "persistence/after_restore.hpp"
+#include "persistence/journal/after_restore.hpp"
 #include "persistence/record_mark.hpp"
 
 namespace usher {

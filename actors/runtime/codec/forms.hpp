@@ -175,9 +175,9 @@ tl::expected<T, CodecError> read_all(std::string_view bytes) {
 // ---- schemas
 
 inline constexpr std::uint16_t version_of_one_alone = std::numeric_limits<std::uint16_t>::max();
-// What all nodes of this one's cluster speak (actors/links/founding.hpp), so that each of them
-// reads what is written. A node alone writes for itself. One for the process: nodes that share it
-// are of one cluster.
+// What all nodes of this one's cluster speak (actors/cluster/membership/founding.hpp), so that each
+// of them reads what is written. A node alone writes for itself. One for the process: nodes that
+// share it are of one cluster.
 inline std::atomic<std::uint16_t> cluster_version{version_of_one_alone};
 
 // The forms that something once had, the one of schema 1 first.

@@ -1,7 +1,7 @@
-// What follows from records that a replica has got as a copy (actors/runtime/copies.hpp): rows,
-// reminders and snapshots, as the live hosts have written them where the records were made. One
-// function for all (derivation.hpp), so replicas that got entries and those that got copies are
-// alike.
+// What follows from records that a replica has got as a copy
+// (actors/runtime/replication/copies.hpp): rows, reminders and snapshots, as the live hosts have
+// written them where the records were made. One function for all (derivation.hpp), so replicas that
+// got entries and those that got copies are alike.
 #pragma once
 
 #include <optional>
@@ -16,8 +16,8 @@
 #include "actors/runtime/application.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
+#include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/record_codec.hpp"
 
 namespace usher {
 

@@ -1,7 +1,7 @@
 // Where the shards stand at each place of this node's feed. Each node numbers the feed in the order
 // in which it applies, so a number means nothing to another one; how much somebody has read of each
 // shard means the same everywhere. That is what a cursor of a cluster says
-// (service/feed_names.hpp).
+// (service/cluster/feed_names.hpp).
 #pragma once
 
 #include <cstddef>

@@ -13,11 +13,11 @@
 #include <vector>
 
 #include "actors/runtime/projections/replay.hpp"
-#include "persistence/copied_parts.hpp"
 #include "persistence/journal.hpp"
+#include "persistence/journal/copied_parts.hpp"
+#include "persistence/journal/verify.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/rocksdb_store.hpp"
-#include "persistence/verify.hpp"
+#include "persistence/rocksdb/rocksdb_store.hpp"
 
 namespace usher {
 

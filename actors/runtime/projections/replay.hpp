@@ -23,8 +23,8 @@
 #include "actors/runtime/application.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 #include "actors/runtime/projections/stored_rows.hpp"
+#include "persistence/journal/verify.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/verify.hpp"
 
 namespace usher {
 

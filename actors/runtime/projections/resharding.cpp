@@ -8,10 +8,10 @@
 #include <utility>
 
 #include "actors/runtime/shard_map.hpp"
-#include "persistence/after_restore.hpp"
+#include "persistence/journal/after_restore.hpp"
+#include "persistence/journal/record_codec.hpp"
+#include "persistence/journal/verify.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/record_codec.hpp"
-#include "persistence/verify.hpp"
 
 namespace usher {
 namespace {

@@ -5,7 +5,7 @@
 #include "base/bytes.hpp"
 #include "base/hex.hpp"
 #include "persistence/checksum.hpp"
-#include "persistence/kept_rows.hpp"
+#include "persistence/journal/kept_rows.hpp"
 #include "persistence/key_layout.hpp"
 
 namespace usher {

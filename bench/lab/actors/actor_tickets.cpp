@@ -20,8 +20,8 @@
 #include <typeinfo>
 #include <utility>
 
-#include "actors/runtime/actor_scheduler.hpp"
-#include "actors/runtime/actor_threads.hpp"
+#include "actors/runtime/scheduling/actor_scheduler.hpp"
+#include "actors/runtime/scheduling/actor_threads.hpp"
 #include "base/invariant.hpp"
 #include "base/scheduler_threads.hpp"
 #include "bench/lab/client.hpp"

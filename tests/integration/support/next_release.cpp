@@ -3,7 +3,7 @@
 // the place of two files of the program (CMakeLists.txt), for tests of upgrades.
 #include <tuple>
 
-#include "actors/links/greeting.hpp"
+#include "actors/cluster/membership/greeting.hpp"
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/runtime/codec/forms.hpp"
 

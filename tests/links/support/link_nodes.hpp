@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "actors/links/links.hpp"
-#include "actors/links/membership.hpp"
-#include "actors/runtime/actor_threads.hpp"
+#include "actors/cluster/membership/membership.hpp"
+#include "actors/cluster/transport/links.hpp"
+#include "actors/runtime/scheduling/actor_threads.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/kept_port.hpp"
 

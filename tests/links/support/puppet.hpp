@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/links/frames.hpp"
-#include "actors/links/secure_channel.hpp"
+#include "actors/cluster/transport/frames.hpp"
+#include "actors/cluster/transport/secure_channel.hpp"
 #include "tests/links/support/link_nodes.hpp"
 
 namespace usher::testing {

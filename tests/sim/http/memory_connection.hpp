@@ -11,8 +11,8 @@
 #include <string_view>
 #include <utility>
 
-#include "http/front/exchange.hpp"
-#include "http/front/framing.hpp"
+#include "http/front/net/exchange.hpp"
+#include "http/front/protocol/framing.hpp"
 
 namespace usher::sim {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <utility>
 
-#include "http/front/front_state.hpp"
-#include "http/front/io_thread.hpp"
+#include "http/front/net/front_state.hpp"
+#include "http/front/net/io_thread.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/routes.hpp"
 #include "tests/sim/http/memory_connection.hpp"

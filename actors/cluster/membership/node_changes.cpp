@@ -1,0 +1,348 @@
+#include "actors/cluster/membership/node_changes.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "actors/cluster/membership/greeting.hpp"
+#include "actors/cluster/membership/zones.hpp"
+
+namespace usher {
+namespace {
+
+using Answer = tl::expected<Changed, std::string>;
+
+tl::unexpected<std::string> no(std::string why) { return tl::unexpected(std::move(why)); }
+
+std::string words_for_leaving(NodeNumber node) {
+  return name_of(node) + " is being removed: to have it back, add it when it has gone";
+}
+
+// The role that the zones want for that node; nullopt: the one it has, for now. A vote is given up
+// only when it counts, and while nobody is missing whose place it may have to fill.
+std::optional<Role> wanted_role(const Standing& own, NodeNumber node,
+                                const std::vector<bool>& are_connected) {
+  const auto voters = wanted_voters(own, are_connected);
+  const bool is_wanted = std::binary_search(voters.begin(), voters.end(), node);
+  if (is_wanted && place_at(own, node).role == Role::learner) return Role::member;
+  if (is_wanted || !counts(own, node)) return std::nullopt;
+  for (const NodeNumber voter : voters)
+    if (!counts(own, voter) || !are_connected[voter - 1u]) return std::nullopt;
+  return Role::learner;
+}
+
+// Without what was moved to nodes that have gone.
+WantedHomes homes_of_nodes(const Standing& own) {
+  WantedHomes homes = own.leads.homes;
+  std::erase_if(homes.moved, [&](const auto& one) { return store_at(own, one.second) == 0; });
+  return homes;
+}
+
+class Changer {
+ public:
+  Changer(const Standing& own, const NodesSeen& seen) : own_(own), seen_(seen) {}
+
+  [[nodiscard]] Answer add(const std::string& address) const {
+    const auto found = seen_.newcomers.find(address);
+    for (const NodeNumber node : nodes()) {
+      if (!is_at(node, address)) continue;
+      const bool is_new = found != seen_.newcomers.end() && store_at(own_, node) != found->second;
+      if (!is_new) return once_more(node);
+      if (is_connected(node)) return no(name_of(node) + " has that address, and is there");
+      if (auto why = minority()) return no(*why);
+      Placement word = with_new_disk(node, found->second);
+      word.address = address;
+      return said(std::move(word));
+    }
+    if (found == seen_.newcomers.end()) return no(nobody_at(address));
+    if (auto why = minority()) return no(*why);
+    const NodeNumber node = free_place();
+    if (node == 0)
+      return no("a cluster has at most " + std::to_string(nodes_max) +
+                " nodes, as each keeps all data: remove one before");
+    Placement word{.node = node, .store = found->second, .address = address};
+    return said(as_newcomer(std::move(word)));
+  }
+
+  [[nodiscard]] Answer replace(NodeNumber node) const {
+    if (auto why = nobody(node)) return no(*why);
+    if (is_connected(node) && !is_first_store(node)) return once_more(node);
+    if (is_connected(node))
+      return no(name_of(node) + " is there, with the store that the cluster knows");
+    if (auto why = minority()) return no(*why);
+    StoreId store = seen_.returning[node - 1u];
+    // Who was not there from the first on has no number to knock with.
+    for (const auto& [address, knocking] : seen_.newcomers)
+      if (store == 0 && is_at(node, address)) store = knocking;
+    if (const auto why = refusal_at(address_of(node)); store == 0 && why) return no(*why);
+    if (store == 0)
+      return no(name_of(node) +
+                " does not knock: start it with an empty data directory, and repeat this");
+    if (store_at(own_, node) == store) return once_more(node);
+    return said(with_new_disk(node, store));
+  }
+
+  [[nodiscard]] Answer set_role(NodeNumber node, Role role) const {
+    Placement word = place_at(own_, node);
+    if (word.role == Role::gone && role == Role::leaving) return Changed{node, own_};
+    if (auto why = nobody(node)) return no(*why);
+    if (word.role == role) return Changed{node, own_};
+    if (word.role == Role::leaving) return no(words_for_leaving(node));
+    if (word.is_joining && role == Role::drained)
+      return no(name_of(node) + " is joining, and leads nothing yet");
+    if (word.role == Role::learner && role != Role::leaving)
+      return no(name_of(node) + " is a learner, and leads nothing");
+    if (auto why = minority()) return no(*why);
+    if (role != Role::member)
+      if (auto why = too_few_without(node, role)) return no(*why);
+    word.role = role;
+    word.let_go_by = 0;
+    word.is_joining = false;
+    return Changed{node, with_word(own_, std::move(word))};
+  }
+
+  [[nodiscard]] Answer admit(NodeNumber node) const {
+    Placement word = place_at(own_, node);
+    if (!word.is_joining) return Changed{node, own_};
+    if (auto why = minority()) return no(*why);
+    word.is_joining = false;
+    return Changed{node, with_word(own_, std::move(word))};
+  }
+
+  [[nodiscard]] Answer locate(NodeNumber node, const std::string& zone) const {
+    if (auto why = no_placement()) return no(*why);
+    Placement word = place_at(own_, node);
+    if (word.zone == zone || word.role == Role::leaving || word.role == Role::gone)
+      return Changed{node, own_};
+    word.zone = zone;
+    return Changed{node, with_word(own_, std::move(word))};
+  }
+
+  [[nodiscard]] Answer revote(NodeNumber node) const {
+    if (auto why = no_placement()) return no(*why);
+    const auto role = wanted_role(own_, node, seen_.are_connected);
+    if (!role) return Changed{node, own_};
+    if (role == Role::learner)
+      if (auto why = too_few_without(node, *role)) return no(*why);
+    Placement word = place_at(own_, node);
+    word.role = *role;
+    word.is_joining = role == Role::member;
+    return Changed{node, with_word(own_, std::move(word))};
+  }
+
+  [[nodiscard]] Answer move(ShardNumber shard, NodeNumber node) const {
+    if (auto why = nobody(node)) return no(*why);
+    if (!counts(own_, node) || place_at(own_, node).role != Role::member)
+      return no(name_of(node) + " leads nothing, as `usher cluster status` shows: choose a member");
+    if (!is_connected(node)) return no(name_of(node) + " is not connected");
+    WantedHomes homes = own_.leads.homes;
+    homes.moved[shard] = node;
+    if (homes.moved.size() > WantedHomes::moved_max)
+      return no("at most " + std::to_string(WantedHomes::moved_max) +
+                " shards can be moved: undo another move, or all by `usher cluster balance`");
+    return lead(std::move(homes), node);
+  }
+
+  [[nodiscard]] Answer unmove(ShardNumber shard) const {
+    WantedHomes homes = own_.leads.homes;
+    homes.moved.erase(shard);
+    return lead(std::move(homes));
+  }
+
+  [[nodiscard]] Answer lead(WantedHomes homes, NodeNumber about = 0) const {
+    if (auto why = no_placement()) return no(*why);
+    if (homes == own_.leads.homes) return Changed{about, own_};
+    return Changed{about, with_word(own_, std::move(homes))};
+  }
+
+ private:
+  [[nodiscard]] std::vector<NodeNumber> nodes() const {
+    std::vector<NodeNumber> nodes;
+    for (NodeNumber node = 1; node <= nodes_max; ++node)
+      if (store_at(own_, node) != 0) nodes.push_back(node);
+    return nodes;
+  }
+  [[nodiscard]] bool is_connected(NodeNumber node) const { return seen_.are_connected[node - 1u]; }
+  [[nodiscard]] const std::string& address_of(NodeNumber node) const {
+    return seen_.addresses[node - 1u];
+  }
+
+  [[nodiscard]] bool is_first_store(NodeNumber node) const {
+    return node <= own_.stores.size() && store_at(own_, node) == own_.stores[node - 1u];
+  }
+  // The settings go on naming the machine of a first node whose number another one has by now.
+  [[nodiscard]] bool is_at(NodeNumber node, const std::string& address) const {
+    const bool may_be_another =
+        node <= own_.stores.size() && !is_first_store(node) && !is_connected(node);
+    return address_of(node) == address ||
+           (may_be_another && place_at(own_, node).address == address);
+  }
+
+  // Of a store that has its place already.
+  [[nodiscard]] Answer once_more(NodeNumber node) const {
+    if (place_at(own_, node).role == Role::leaving) return no(words_for_leaving(node));
+    return Changed{node, own_};
+  }
+
+  [[nodiscard]] std::optional<std::string> nobody(NodeNumber node) const {
+    if (node != 0 && node <= nodes_max && store_at(own_, node) != 0) return std::nullopt;
+    std::string all;
+    for (const NodeNumber each : nodes()) all += (all.empty() ? "" : ", ") + std::to_string(each);
+    return "there is no node " + std::to_string(node) + ": they are " + all;
+  }
+
+  [[nodiscard]] std::optional<std::string> minority() const {
+    if (is_majority(own_, seen_.are_connected)) return std::nullopt;
+    return "too few nodes are connected: a majority has to agree, and has what others may have "
+           "lost. If the disks of too many are lost for ever, `usher cluster force` goes on with "
+           "what is left: docs/cluster.md, \"Lose two of three, and recover\"";
+  }
+
+  [[nodiscard]] std::optional<std::string> no_placement() const {
+    if (own_.version >= link_version_of_placement) return minority();
+    return "not all nodes speak version " + std::to_string(link_version_of_placement) +
+           " yet: upgrade them first";
+  }
+
+  // Who stays must be able to go on, and somebody has to lead.
+  [[nodiscard]] std::optional<std::string> too_few_without(NodeNumber node, Role role) const {
+    std::size_t stay = 0, here = 0, lead = 0;
+    for (const NodeNumber other : nodes()) {
+      const Role its = place_at(own_, other).role;
+      if (other == node || !counts(own_, other)) continue;
+      ++stay;
+      here += is_connected(other) ? 1u : 0u;
+      lead += its == Role::member ? 1u : 0u;
+    }
+    if (lead == 0)
+      return "nobody would be left to lead: `usher cluster drain --undo` another node, or add one";
+    if (role == Role::leaving && 2 * here <= stay)
+      return "without " + name_of(node) + " only " + std::to_string(here) + " of " +
+             std::to_string(stay) + " nodes would be there, which is no majority";
+    return std::nullopt;
+  }
+
+  [[nodiscard]] std::optional<std::string> refusal_at(const std::string& address) const {
+    const auto found = seen_.refused.find(address);
+    if (found == seen_.refused.end()) return std::nullopt;
+    return address + " knocks, and is refused: " + found->second;
+  }
+
+  [[nodiscard]] std::string nobody_at(const std::string& address) const {
+    if (auto why = refusal_at(address)) return *std::move(why);
+    std::string others;
+    for (const auto& [where, store] : seen_.newcomers)
+      others += (others.empty() ? "" : ", ") + where;
+    return "nobody knocks from " + address +
+           (others.empty() ? ": start that node with an empty data directory and cluster.join, and "
+                             "repeat this"
+                           : "; who does: " + others);
+  }
+
+  // A number is used again only when there is no other.
+  [[nodiscard]] NodeNumber free_place() const {
+    NodeNumber left = 0;
+    for (NodeNumber node = nodes_max; node > 0; --node) {
+      if (store_at(own_, node) != 0) continue;
+      const bool is_new = place_at(own_, node).store == 0;
+      if (left == 0 || is_new || place_at(own_, left).store != 0) left = node;
+    }
+    return left;
+  }
+
+  [[nodiscard]] Placement with_new_disk(NodeNumber node, StoreId store) const {
+    Placement word = place_at(own_, node);
+    word.store = store;
+    word.let_go_by = 0;
+    if (word.role == Role::leaving) return as_newcomer(std::move(word));
+    if (word.role != Role::learner) word.role = Role::member;
+    return word;
+  }
+
+  // Nobody counts on it yet. Among zones, whether it is to vote shows when it has said where it is.
+  [[nodiscard]] Placement as_newcomer(Placement word) const {
+    word.role = has_zones(own_) ? Role::learner : Role::member;
+    word.is_joining = word.role == Role::member && own_.version >= link_version_of_joining;
+    return word;
+  }
+
+  // Who comes later finds the others by what stands there.
+  [[nodiscard]] Changed said(Placement word) const {
+    const NodeNumber node = word.node;
+    Standing now = with_word(own_, std::move(word));
+    for (const NodeNumber each : nodes())
+      if (!address_of(each).empty()) now = with_address(std::move(now), each, address_of(each));
+    return {node, std::move(now)};
+  }
+
+  const Standing& own_;
+  const NodesSeen& seen_;
+};
+
+}  // namespace
+
+tl::expected<Changed, std::string> change_nodes(const Standing& own, const NodeChange& change,
+                                                const NodesSeen& seen) {
+  const Changer changer{own, seen};
+  switch (change.what) {
+    case NodeChange::What::add:
+      return changer.add(change.address);
+    case NodeChange::What::replace:
+      return changer.replace(change.node);
+    case NodeChange::What::drain:
+      return changer.set_role(change.node, Role::drained);
+    case NodeChange::What::undrain:
+      return changer.set_role(change.node, Role::member);
+    case NodeChange::What::remove:
+      return changer.set_role(change.node, Role::leaving);
+    case NodeChange::What::admit:
+      return changer.admit(change.node);
+    case NodeChange::What::locate:
+      return changer.locate(change.node, change.zone);
+    case NodeChange::What::revote:
+      return changer.revote(change.node);
+    case NodeChange::What::balance:
+      return changer.lead({.are_spread = true, .moved = {}});
+    case NodeChange::What::unbalance:
+      return changer.lead({});
+    case NodeChange::What::move:
+      return changer.move(change.shard, change.node);
+    case NodeChange::What::forget:
+      return changer.lead(homes_of_nodes(own));
+    case NodeChange::What::unmove:
+      return changer.unmove(change.shard);
+  }
+  return no("nobody knows that change");
+}
+
+std::optional<NodeChange> own_change(const Standing& own, const OwnFacts& facts) {
+  using What = NodeChange::What;
+  const Placement place = place_at(own, facts.self);
+  if (place.role == Role::leaving || place.role == Role::gone) return std::nullopt;
+  const bool has_placement = own.version >= link_version_of_placement;
+  if (has_placement && place.zone != facts.zone)
+    return NodeChange{.what = What::locate, .node = facts.self, .zone = facts.zone};
+  if (place.is_joining && facts.votes_in_all) return NodeChange{What::admit, facts.self};
+  if (has_placement && wanted_role(own, facts.self, facts.are_connected))
+    return NodeChange{What::revote, facts.self};
+  // Or a later node of that number would have them.
+  if (homes_of_nodes(own) != own.leads.homes) return NodeChange{What::forget};
+  return std::nullopt;
+}
+
+Standing forced(const Standing& own, NodeNumber self, const std::function<StoreId()>& draw) {
+  Standing alone{.phase = Phase::founded, .stores = {}, .contents = {}, .version = own.version};
+  for (NodeNumber node = 1; node <= nodes_max; ++node) {
+    const Placement was = place_at(own, node);
+    if (was.store == 0) continue;
+    const bool is_leaving = was.role == Role::leaving || was.role == Role::gone;
+    const Role role = node == self ? Role::member : is_leaving ? Role::gone : Role::learner;
+    const StoreId store = draw();
+    alone.places.push_back({node, 1, role, store, was.address, 0, false, was.zone});
+    if (node <= own.stores.size()) alone.stores.push_back(store);
+    if (node == self) alone.store = store;
+  }
+  return alone;
+}
+
+}  // namespace usher

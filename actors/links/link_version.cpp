@@ -1,7 +1,0 @@
-#include "actors/links/greeting.hpp"
-
-namespace usher {
-
-std::uint16_t newest_link_version() { return link_version; }
-
-}  // namespace usher

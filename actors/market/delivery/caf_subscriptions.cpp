@@ -1,0 +1,93 @@
+#include "actors/market/delivery/caf_subscriptions.hpp"
+
+#include <utility>
+
+#include "actors/market/delivery/delivery_codec.hpp"
+#include "actors/market/delivery/delivery_parts.hpp"
+#include "actors/market/delivery/subscription_hosting.hpp"
+#include "actors/market/projections/subscription_lists.hpp"
+
+namespace usher {
+namespace {
+
+constexpr const char* reader_client = "subscriptions";
+
+}  // namespace
+
+std::optional<TokenId> revocation_in(const FeedRecord& fed) {
+  if (fed.record.type != static_cast<std::uint16_t>(SubscriptionRecord::token_revoked))
+    return std::nullopt;
+  return key_of<ServiceToken>(fed.record.stream);
+}
+
+const SubscriptionLimits& CafSubscriptions::limits() const {
+  return delivery_parts(door_.runtime()).limits;
+}
+const WebhookOptions& CafSubscriptions::webhooks() const {
+  return delivery_parts(door_.runtime()).webhooks;
+}
+
+void CafSubscriptions::ask(SubscriptionId id, Subscription::Command command, AskOptions options,
+                           Callback<Seen<Subscription>> done) {
+  door_.ask<Subscription>(std::move(id), std::move(command), options, {}, std::move(done));
+}
+void CafSubscriptions::ask(SubscriptionId id, Delivery::Command command, AskOptions options,
+                           Callback<Seen<Delivery>> done) {
+  door_.ask<Delivery>(std::move(id), std::move(command), options, {}, std::move(done));
+}
+void CafSubscriptions::ask(TokenId id, ServiceToken::Command command, AskOptions options,
+                           Callback<Seen<ServiceToken>> done) {
+  door_.ask<ServiceToken>(id, std::move(command), options, {}, std::move(done));
+}
+void CafSubscriptions::get(SubscriptionId id, TimeMs deadline, Callback<Seen<Subscription>> done) {
+  // One that was deleted is not there, though its name remembers its generations.
+  door_.get<Subscription>(std::move(id), deadline,
+                          [done = std::move(done)](Answered<Seen<Subscription>> answer) {
+                            if (answer && answer->state->is_deleted)
+                              return done(tl::unexpected(Refusal{Rejection::not_found, 0, {}}));
+                            done(std::move(answer));
+                          });
+}
+void CafSubscriptions::get(TokenId id, TimeMs deadline, Callback<Seen<ServiceToken>> done) {
+  door_.get<ServiceToken>(id, deadline, std::move(done));
+}
+
+void CafSubscriptions::subscriptions(std::optional<std::string> service,
+                                     Callback<std::vector<SubscriptionRow>> done) {
+  door_.run(door_.runtime().lists, reader_client, std::move(done),
+            [&journal = door_.runtime().journal, service = std::move(service)] {
+              return list_subscriptions(journal, service);
+            });
+}
+void CafSubscriptions::letters(SubscriptionId id, Callback<std::vector<DeadLetter>> done) {
+  get(std::move(id), door_.runtime().clock.now_ms() + 5'000,
+      [this, done = std::move(done)](Answered<Seen<Subscription>> answer) {
+        if (!answer) return done(tl::unexpected(std::move(answer.error())));
+        door_.run(door_.runtime().lists, reader_client, done,
+                  [&journal = door_.runtime().journal, state = answer->state] {
+                    return read_letters(journal, *state);
+                  });
+      });
+}
+void CafSubscriptions::find_start(BeginAt begin, Callback<Subscription::Start> done) {
+  door_.run(door_.runtime().lists, reader_client, std::move(done),
+            [&journal = door_.runtime().journal, begin = std::move(begin)] {
+              return start_at(journal, begin);
+            });
+}
+void CafSubscriptions::end_of_log(Callback<Places> done) {
+  door_.run(
+      door_.runtime().lists, reader_client, std::move(done),
+      [&journal = door_.runtime().journal]() -> Answered<Places> { return ends_of(journal); });
+}
+std::size_t CafSubscriptions::shards() const { return door_.runtime().shards.count(); }
+
+void CafSubscriptions::tokens(PageRequest page, Callback<Page<TokenRow>> done) {
+  const std::string client = page.client;
+  door_.run(door_.runtime().lists, client, std::move(done),
+            [&journal = door_.runtime().journal, page = std::move(page)] {
+              return list_tokens(journal, page);
+            });
+}
+
+}  // namespace usher

@@ -1,0 +1,233 @@
+// `usher cluster ...`: what an operator sees of a running cluster, and what he changes.
+#include <algorithm>
+#include <chrono>
+#include <functional>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <thread>
+#include <utility>
+
+#include "base/hex.hpp"
+#include "cli/cluster/asking.hpp"
+#include "cli/cluster/goal.hpp"
+#include "cli/commands.hpp"
+#include "service/process/output.hpp"
+
+namespace usher::cli {
+namespace {
+
+using Json = nlohmann::json;
+using Answer = tl::expected<std::string, std::string>;
+
+// ---- answers in words. These throw when it is something else's.
+
+std::string text_of_node(const Json& node, const Json& status) {
+  const std::string state = node.value("state", "member"), zone = node.value("zone", "");
+  std::string text =
+      "node " + node.at("node").dump() + "  " + node.at("address").get<std::string>() + "  " +
+      (zone.empty() ? "" : "zone " + zone + "  ") + (state == "member" ? "" : state + ", ") +
+      (node.at("isConnected").get<bool>() ? "connected" : "NOT CONNECTED") + ", leads " +
+      node.at("leads").dump() + " and votes in " + node.at("votesIn").dump() + " of " +
+      status.at("shards").dump() + " shards";
+  if (node.at("behind") != 0) text += ", " + node.at("behind").dump() + " entries behind";
+  if (const int version = node.value("version", 0); version > status.value("version", 0))
+    text += ", speaks version " + std::to_string(version);
+  text += "\n";
+  const Json others = node.value("otherSettings", Json::object());
+  for (const auto& [name, value] : others.items())
+    text += "        has other settings than the node that was asked: " + name + " = " +
+            value.get<std::string>() + "\n";
+  return text;
+}
+
+bool are_all_votes_told(const Json& status) {
+  const Json& nodes = status.at("nodes");
+  return std::any_of(nodes.begin(), nodes.end(),
+                     [&](const Json& node) { return node.at("votesIn") == status.at("shards"); });
+}
+
+std::string text_of_cluster(const Json& status) {
+  std::string text;
+  for (const auto& node : status.at("nodes")) text += text_of_node(node, status);
+  for (const auto& knocking : status.value("knocking", Json::array())) {
+    const auto from = knocking.get<std::string>();
+    text += from + "  knocks: `usher cluster add " + from + "`\n";
+  }
+  if (status.value("isBalanced", false)) text += "each node is to lead its share\n";
+  for (const auto& moved : status.value("moved", Json::array()))
+    text += "shard " + moved.at("shard").dump() + " was moved to node " + moved.at("node").dump() +
+            "\n";
+  for (const auto& zone : status.value("vitalZones", Json::array()))
+    text += "without zone " + zone.get<std::string>() + " there would be no majority\n";
+  if (const auto missing = status.at("shardsWithoutLeader").dump(); missing != "0")
+    text +=
+        missing + " shards have no leader; only a leader tells votes, so theirs are not counted\n";
+  else if (!are_all_votes_told(status))
+    text += "not all votes are counted yet: leaders tell them once a second\n";
+  if (!status.value("hasMajority", true))
+    text +=
+        "NO MAJORITY: nothing is sold until more nodes are back. If they are lost for good: "
+        "`usher cluster force`\n";
+  return text;
+}
+
+std::string text_of_request(const Json& request) {
+  std::string text;
+  for (const auto& line : request.at("lines")) {
+    auto what = line.at("text").get<std::string>();
+    what.resize(std::min(what.rfind(" id="), what.size()));  // it is known whose it is
+    text += line.at("time").get<std::string>() + "  node " + line.at("node").dump() + "  " +
+            line.at("level").get<std::string>() + "  " + what + "\n";
+  }
+  if (text.empty())
+    text = "no node remembers it: they keep their newest lines, so look for it in their logs\n";
+  for (const auto& node : request.at("silent"))
+    text += "node " + node.dump() + " can't be asked: look for it in its log\n";
+  return text;
+}
+
+std::string node_in(const Json& answer) { return "node " + answer.at("node").dump(); }
+std::string shard_in(const Json& answer) { return "shard " + answer.at("shard").dump(); }
+
+using TextOf = std::function<std::string(const Json&)>;
+
+// As the node has answered it, or in words.
+Answer shown(const Answer& answer, const std::string& node, bool json, const TextOf& text_of) {
+  if (!answer) return answer;
+  if (json) return *answer + "\n";
+  try {
+    return text_of(Json::parse(*answer));
+  } catch (const Json::exception&) {
+    return tl::unexpected(node + " answered what is no cluster");
+  }
+}
+
+int print(const Answer& text) { return text ? print_only(*text) : fail(text.error()); }
+
+// ---- changes
+
+// Says `first`, and then what is left whenever that is something else.
+int follow(const Changing& changing, const std::string& first, Goal goal) {
+  using Clock = std::chrono::steady_clock;
+  const auto deadline = Clock::now() + std::chrono::milliseconds{changing.wait_ms_max};
+  Output out;
+  out.print(first);
+  for (std::string said;;) {
+    (void)out.flush();
+    std::this_thread::sleep_for(std::chrono::seconds{1});  // nodes show themselves so often
+    const auto seen = look_at_cluster(changing.node);
+    const std::string left = seen ? goal.what_is_left(*seen) : seen.error();
+    const std::string line = "  " + (left.empty() ? "done" : left) + "\n";
+    if (!changing.json && std::exchange(said, line) != line) out.print(line);
+    if (left.empty()) return out.finish(0);
+    if (Clock::now() > deadline)
+      return out.finish(fail("it goes on, but is not done in time: " + left));
+  }
+}
+
+// `goal`: what it comes to; nullopt: nothing that could be waited for.
+int report(const Changing& changing, const Answer& answer, std::optional<Goal::Kind> goal,
+           const TextOf& text_of) {
+  const bool waits = goal && changing.wait_ms_max > 0;
+  const char* end = goal && !waits ? "; `usher cluster status` shows how far it is\n" : "\n";
+  const Answer text = shown(answer, changing.node, changing.json,
+                            [&](const Json& changed) { return text_of(changed) + end; });
+  if (!text || !waits) return print(text);
+  const auto changed = Json::parse(*answer, nullptr, /*allow_exceptions=*/false);
+  if (!changed.is_object()) return fail(changing.node + " answered what is no cluster");
+  return follow(changing, *text,
+                Goal{*goal, changed.value("node", 0u), changed.value("shard", 0u)});
+}
+
+Answer post(const Changing& changing, const std::string& path, const Json& body = Json::object()) {
+  return post_to_cluster(changing.node, path,
+                         body.dump(-1, ' ', false, Json::error_handler_t::replace));
+}
+
+std::string path_of(std::uint16_t node) { return "/nodes/" + std::to_string(node); }
+
+}  // namespace
+
+tl::expected<ClusterSeen, std::string> look_at_cluster(const std::string& node) {
+  const auto answer = ask_cluster(node);
+  if (!answer) return tl::unexpected(answer.error());
+  auto seen = cluster_in(*answer);
+  if (!seen) return tl::unexpected(node + " answered what is no cluster");
+  return *std::move(seen);
+}
+
+int cluster_status(const std::string& address, bool json) {
+  return print(shown(ask_cluster(address), address, json, text_of_cluster));
+}
+
+int explain_request(const std::string& address, const std::string& id, bool json) {
+  const Answer lines = ask_cluster(address, "/requests/" + percent_encoded(id));
+  return print(shown(lines, address, json, text_of_request));
+}
+
+int add_node(const Changing& changing, const std::string& added) {
+  return report(changing, post(changing, "/nodes", {{"address", added}}), Goal::Kind::joined,
+                [&](const Json& answer) {
+                  return added + " is " + node_in(answer) + ", and gets the data from the others";
+                });
+}
+
+int replace_node(const Changing& changing, std::uint16_t number) {
+  return report(
+      changing, post(changing, path_of(number) + "/replace"), Goal::Kind::joined,
+      [](const Json& answer) { return node_in(answer) + " gets the data from the others"; });
+}
+
+int drain_node(const Changing& changing, std::uint16_t number) {
+  const std::string path = path_of(number) + "/drain";
+  if (changing.undo)
+    return report(changing, delete_of_cluster(changing.node, path), std::nullopt,
+                  [](const Json& answer) { return node_in(answer) + " leads its share again"; });
+  return report(changing, post(changing, path), Goal::Kind::drained, [](const Json& answer) {
+    return node_in(answer) + " gives what it leads to the others";
+  });
+}
+
+int remove_node(const Changing& changing, std::uint16_t number) {
+  // That it answers no longer may as well be a crash, with its votes still needed.
+  if (changing.wait_ms_max > 0)
+    if (const auto seen = look_at_cluster(changing.node); seen && seen->asked == number)
+      return fail("nothing was changed: node " + std::to_string(number) +
+                  " can't tell when it has gone. With --wait, name another one as --node");
+  return report(changing, delete_of_cluster(changing.node, path_of(number)), Goal::Kind::gone,
+                [](const Json& answer) {
+                  return node_in(answer) + " leaves, and ends when the others can do without it";
+                });
+}
+
+int balance_leads(const Changing& changing) {
+  if (changing.undo)
+    return report(changing, delete_of_cluster(changing.node, "/balance"), std::nullopt,
+                  [](const Json&) { return "the nodes decide again who leads"; });
+  return report(changing, post(changing, "/balance"), Goal::Kind::balanced,
+                [](const Json&) { return "each node leads its share from now on"; });
+}
+
+int move_shard(const Changing& changing, const std::string& shard, std::uint16_t to) {
+  const std::string path = "/shards/" + percent_encoded(shard) + "/move";
+  if (changing.undo)
+    return report(
+        changing, delete_of_cluster(changing.node, path), std::nullopt,
+        [](const Json& answer) { return shard_in(answer) + " is led as the others are"; });
+  return report(changing, post(changing, path, {{"node", to}}), Goal::Kind::moved,
+                [](const Json& answer) {
+                  return node_in(answer) + " leads " + shard_in(answer) + " from now on";
+                });
+}
+
+int force_node(const Changing& changing, bool accepts_loss) {
+  return report(changing, post(changing, "/force", {{"acceptLoss", accepts_loss}}), std::nullopt,
+                [](const Json& answer) {
+                  return answer.at("loss").get<std::string>() +
+                         ".\nIt ends now, and sells alone when it is started again. Then start "
+                         "each other node with an empty data directory, and say `usher cluster "
+                         "replace`; or `usher cluster remove` it";
+                });
+}
+
+}  // namespace usher::cli

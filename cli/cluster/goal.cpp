@@ -1,0 +1,68 @@
+#include "cli/cluster/goal.hpp"
+
+#include <algorithm>
+
+namespace usher::cli {
+namespace {
+
+std::string name_of(std::uint64_t node) { return "node " + std::to_string(node); }
+
+std::string some_of(std::uint64_t some, std::uint64_t all) {
+  return std::to_string(some) + " of " + std::to_string(all);
+}
+
+std::string left_to_balance(const ClusterSeen& seen) {
+  const auto is_member = [](const NodeSeen& node) { return node.state == "member"; };
+  const auto members =
+      static_cast<std::uint64_t>(std::count_if(seen.nodes.begin(), seen.nodes.end(), is_member));
+  std::uint64_t missing = 0;
+  for (const NodeSeen& node : seen.nodes) {
+    if (!is_member(node)) continue;
+    if (!node.is_connected) return name_of(node.number) + " is not connected";
+    missing += seen.shards / members - std::min(node.leads, seen.shards / members);
+  }
+  return missing == 0 ? "" : some_of(missing, seen.shards) + " leads have to move yet";
+}
+
+std::string left_to_drain(const NodeSeen& node, const ClusterSeen& seen) {
+  if (node.leads == 0) return {};
+  const bool has_heir = std::ranges::any_of(seen.nodes, [&](const NodeSeen& other) {
+    return other.number != node.number && other.state == "member" && other.is_connected;
+  });
+  return name_of(node.number) + " leads " + some_of(node.leads, seen.shards) + " shards" +
+         (has_heir ? "" : ", and no member is connected that could lead instead");
+}
+
+}  // namespace
+
+std::string Goal::what_is_left(const ClusterSeen& seen) {
+  if (kind_ == Kind::balanced) return left_to_balance(seen);
+  const auto node = std::find_if(seen.nodes.begin(), seen.nodes.end(),
+                                 [&](const NodeSeen& each) { return each.number == node_; });
+  const std::string name = name_of(node_);
+  if (node == seen.nodes.end()) return kind_ == Kind::gone ? "" : name + " is not shown";
+  if (kind_ == Kind::gone)
+    return node->votes_in > 0
+               ? name + " votes in " + some_of(node->votes_in, seen.shards) + " shards"
+               : "not all nodes have let " + name + " go yet";
+  if (kind_ == Kind::drained) return left_to_drain(*node, seen);
+  if (!node->is_connected) return name + " is not connected";
+  if (kind_ == Kind::joined) return left_to_join(*node, seen);
+  const bool leads = shard_ < seen.leaders.size() && seen.leaders[shard_] == node_;
+  return leads ? "" : name + " does not lead it yet";
+}
+
+std::string Goal::left_to_join(const NodeSeen& node, const ClusterSeen& seen) {
+  if (!entries_) {
+    entries_ = 0;
+    for (const NodeSeen& each : seen.nodes) entries_ = std::max(*entries_, each.applied);
+  }
+  const std::string name = name_of(node_);
+  if (node.applied < *entries_)
+    return name + " has " + some_of(node.applied, *entries_) + " entries of the log";
+  if (node.state == "learner" || (node.state != "joining" && node.votes_in == seen.shards))
+    return {};
+  return name + " is joining, and votes in " + some_of(node.votes_in, seen.shards) + " shards";
+}
+
+}  // namespace usher::cli

@@ -1,0 +1,75 @@
+#include "cli/cluster/wholeness.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "base/host_port.hpp"
+
+namespace usher::cli {
+namespace {
+
+// But for what it lacks of the log.
+std::string not_there(const ClusterSeen& seen) {
+  for (const NodeSeen& node : seen.nodes) {
+    const std::string name = "node " + std::to_string(node.number);
+    if (node.state == "leaving") return name + " is leaving";
+    if (!node.is_connected) return name + " is not connected";
+    if (node.starts == 0) return name + " was not heard yet";
+    if (node.state != "learner" && node.votes_in < seen.shards)
+      return name + " votes in " + std::to_string(node.votes_in) + " of " +
+             std::to_string(seen.shards) + " shards";
+  }
+  if (seen.without_leader > 0)
+    return std::to_string(seen.without_leader) + " shards have no leader";
+  return {};
+}
+
+}  // namespace
+
+std::optional<ClusterSeen> cluster_in(const std::string& json) {
+  try {
+    const auto all = nlohmann::json::parse(json);
+    ClusterSeen seen{all.at("shards"), all.at("shardsWithoutLeader"), {}};
+    for (const auto& node : all.at("nodes"))
+      seen.nodes.push_back({node.at("node"), node.at("address"), node.at("state"),
+                            node.at("isConnected"), node.at("votesIn"), node.at("applied"),
+                            node.at("starts"), node.value("leads", 0u)});
+    seen.asked = all.value("node", 0u);
+    seen.leaders = all.value("leaders", seen.leaders);
+    return seen;
+  } catch (const nlohmann::json::exception&) {
+    return std::nullopt;
+  }
+}
+
+std::uint64_t started_again(const ClusterSeen& before, const ClusterSeen& now,
+                            std::uint64_t expected) {
+  for (const NodeSeen& node : now.nodes)
+    for (const NodeSeen& former : before.nodes)
+      if (node.number == former.number && node.number != expected && node.starts != former.starts)
+        return node.number;
+  return 0;
+}
+
+std::string host_of(const std::string& address) {
+  return host_port(address).value_or(HostPort{address}).host;
+}
+
+std::string Wholeness::missing(const ClusterSeen& seen) {
+  if (auto why = not_there(seen); !why.empty()) {
+    most_applied_.clear();
+    return why;
+  }
+  std::uint64_t most = 0;
+  for (const NodeSeen& node : seen.nodes) most = std::max(most, node.applied);
+  most_applied_.push_back(most);
+  if (most_applied_.size() > looks) most_applied_.pop_front();
+  const std::uint64_t wanted = most_applied_.size() < looks ? most : most_applied_.front();
+  for (const NodeSeen& node : seen.nodes)
+    if (node.applied < wanted)
+      return "node " + std::to_string(node.number) + " lacks " +
+             std::to_string(wanted - node.applied) + " entries of the log";
+  return {};
+}
+
+}  // namespace usher::cli

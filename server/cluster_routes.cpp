@@ -1,0 +1,48 @@
+#include "server/cluster_routes.hpp"
+
+#include <optional>
+#include <utility>
+
+#include "actors/market/domain/ids.hpp"
+#include "http/front/errors.hpp"
+#include "http/requests/auth.hpp"
+#include "http/routes/services.hpp"
+#include "service/cluster_routes.hpp"
+
+namespace usher::cli {
+namespace {
+
+using http::Request;
+using http::Response;
+
+// Of a ticket, or of one of its orders.
+std::optional<Slot> slot_in_id(std::string_view text) {
+  const auto id = TicketId::parse(text);
+  return id ? std::optional{id->slot()} : std::nullopt;
+}
+
+asio::awaitable<Response> if_allowed(http::Context& context, const Request& request,
+                                     const ClusterRoute& route) {
+  if (route.is_operators_alone && !http::is_operator(context.options.auth, request))
+    co_return http::not_authorized();
+  auto asking = http::caller_of(context, request, Scope::cluster);
+  auto caller = co_await std::move(asking);
+  if (!caller) co_return std::move(caller.error());
+  auto answering = route.handler(request);
+  co_return co_await std::move(answering);
+}
+
+}  // namespace
+
+void add_cluster_routes(http::Router& router, const std::shared_ptr<http::Context>& context,
+                        ClusterPart& part, const Runtime& runtime) {
+  http::Routes routes{router, context};
+  const ClusterRouteOptions options{context->options.ask_deadline_ms, slot_in_id,
+                                    "the id of a ticket"};
+  for (const ClusterRoute& route : cluster_routes(part, runtime, options))
+    routes.on(route.method, route.path, [route](http::Context& shared, const Request& request) {
+      return if_allowed(shared, request, route);
+    });
+}
+
+}  // namespace usher::cli

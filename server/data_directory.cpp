@@ -1,0 +1,125 @@
+#include "server/data_directory.hpp"
+
+#include <array>
+#include <fstream>
+#include <string_view>
+#include <utility>
+
+#include "persistence/rocksdb/rocksdb_store.hpp"
+#include "persistence/rocksdb/unfinished_directory.hpp"
+
+namespace usher::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Of a service only the folder of its backups may be writable beside its data.
+std::array<fs::path, 2> marks_of(const fs::path& data) {
+  return {beside(data, ".made"), beside(data, ".backups") / ".made"};
+}
+
+// The one that is there; empty: none.
+fs::path mark_of(const fs::path& data) {
+  std::error_code ignored;
+  for (const auto& mark : marks_of(data))
+    if (fs::exists(mark, ignored)) return mark;
+  return {};
+}
+
+// Also what a first start that was killed has left.
+bool may_be_there(std::string_view name) {
+  return may_precede_a_store(name) || name == "lock" || name == "db";
+}
+
+// The first of the files, by name, that no store is made among; empty: there is none.
+std::string foreign_file_in(const fs::path& data) {
+  std::error_code ignored;
+  std::string first;
+  for (const auto& entry : fs::directory_iterator{data, ignored}) {
+    const auto name = entry.path().filename().string();
+    if (!may_be_there(name) && (first.empty() || name < first)) first = name;
+  }
+  return first;
+}
+
+}  // namespace
+
+fs::path beside(const fs::path& data, const char* ending) {
+  std::error_code ignored;
+  fs::path path = fs::absolute(data, ignored).lexically_normal();
+  if (!path.has_filename()) path = path.parent_path();
+  return path += ending;
+}
+
+bool is_in(const fs::path& inner, const fs::path& outer) {
+  std::error_code ignored;
+  const auto relative =
+      fs::weakly_canonical(inner, ignored).lexically_relative(fs::weakly_canonical(outer, ignored));
+  return !relative.empty() && *relative.begin() != "..";
+}
+
+std::string why_no_backups(const fs::path& backups) {
+  if (auto fault = fault_of_path(backups); !fault.empty()) return fault;
+  std::error_code ignored;
+  if (RocksdbStore::is_there(backups)) return "that is the data of a node, no folder for backups";
+  if (fs::exists(backups, ignored) && !fs::is_directory(backups, ignored)) return "is no folder";
+  return {};
+}
+
+std::string why_not_there(const fs::path& data, const fs::path& backups) {
+  if (is_in(backups, data))
+    return "backups lie beside the data, not inside of it: they would be lost with it";
+  if (is_in(data, backups)) return "the data must not lie inside the folder of its backups";
+  return why_no_backups(backups);
+}
+
+DataDirectory look_at(const fs::path& data, StoreExpected expected, bool has_peers) {
+  std::error_code ignored;
+  if (RocksdbStore::is_there(data)) return {};
+  if (auto fault = fault_of_new_store(data); !fault.empty()) return {true, std::move(fault)};
+  if (const auto foreign = foreign_file_in(data); !foreign.empty())
+    return {true, "there is no store in " + data.string() + ", but something else: " + foreign +
+                      ". A new store is made in an empty directory, or in one that is missing"};
+  const auto mark = mark_of(data);
+  const bool was_served = !mark.empty();
+  if (expected == StoreExpected::no && !was_served) return {};
+  if (expected == StoreExpected::if_served_before && !was_served) return {};
+  const std::string missing =
+      "there is no store in " + data.string() +
+      (was_served ? ", but one was served from there before (" + mark.string() + " remembers it)"
+                  : ", but one is expected");
+  if (expected == StoreExpected::no && has_peers)
+    return {false, missing +
+                       ": it starts empty, as after a lost disk. If the disk is only not "
+                       "mounted, stop it, and mount that"};
+  if (expected == StoreExpected::no)
+    return {false, missing +
+                       ": an empty market starts. If that is not what you want, stop it, and "
+                       "mount the disk or restore a backup with `usher restore`"};
+  const std::string to_go_on =
+      expected == StoreExpected::yes ? "leave out --expect-data" : "delete " + mark.string();
+  if (has_peers)
+    return {true, missing + ". Is the disk mounted? If its data is lost: " + to_go_on +
+                      ", start it again, and tell another node `usher cluster replace`, or "
+                      "`usher cluster add` if this one was removed (docs/cluster.md)"};
+  return {true, missing + ". Is the disk mounted? `usher restore` makes the directory of a " +
+                    "backup; to start an empty market, " + to_go_on};
+}
+
+std::string remember_store(const fs::path& data) {
+  if (!mark_of(data).empty()) return {};
+  const auto marks = marks_of(data);
+  for (const auto& mark : marks) {
+    std::ofstream out{mark};
+    out << "Usher served a store from " << fs::absolute(data).string()
+        << ". When it is gone, the next start says so; without this file it would "
+           "not know.\n";
+    out.close();
+    if (out) return {};
+  }
+  return "cannot write " + marks.front().string() +
+         ": if this store is gone at a later start, that start will not know that there was one. "
+         "Let the node write there, or start it with --expect-data from now on";
+}
+
+}  // namespace usher::cli

@@ -1,0 +1,34 @@
+// What a running node shows of itself in /metrics and on the operator's page.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <optional>
+#include <vector>
+
+#include "actors/cluster/transport/links.hpp"
+#include "actors/market/delivery/subscription_door.hpp"
+#include "actors/market/options.hpp"
+#include "http/front/front.hpp"
+#include "http/front/metrics.hpp"
+#include "server/sales.hpp"
+#include "service/cluster.hpp"
+
+namespace usher::cli {
+
+// What a node depends on, and somebody has to look after.
+struct Surroundings {
+  std::filesystem::path data;           // on its disk
+  std::int64_t certificate_ends_s = 0;  // since 1970; 0: there is none
+  std::int64_t backup_taken_s = 0;      // the newest; likewise
+  ClusterWorries cluster;
+};
+
+// `links`: of a node in a cluster.
+[[nodiscard]] std::vector<http::Figure> node_figures(
+    const Runtime& runtime, const MarketGauges& gauges, const Journal& journal,
+    const Surroundings& around, const http::FrontStats& front, const Sales& sales,
+    const std::vector<SubscriptionRow>& rows,
+    const std::optional<LinkFigures>& links = std::nullopt);
+
+}  // namespace usher::cli

@@ -1,0 +1,214 @@
+#include "server/shop.hpp"
+
+#include <optional>
+#include <random>
+#include <utility>
+
+#include "actors/cluster/membership/small_file.hpp"
+#include "actors/market/delivery/delivery_parts.hpp"
+#include "base/log/log.hpp"
+#include "http/routes/context.hpp"
+#include "http/routes/page.hpp"
+#include "http/routes/services.hpp"
+#include "http/views/delivery_view.hpp"
+#include "server/certificate.hpp"
+#include "server/cluster_routes.hpp"
+#include "server/live_feed.hpp"
+#include "server/node_figures.hpp"
+#include "server/settings.hpp"
+#include "service/serving.hpp"
+
+namespace usher::cli {
+namespace {
+
+// Five looks are a second (wait_until_over).
+constexpr int looks_per_subscriptions = 5, looks_per_sign_ins = 50;
+// Of the time to stop: for the front to answer what is in flight. The rest is for the actors and
+// the store, which then close in order.
+constexpr double front_share = 0.7;
+
+// When the certificate ends that the front loads; 0: there is none.
+std::int64_t look_at_certificate(const Config& config) {
+  constexpr std::int64_t ms_per_s = 1'000, s_per_day = 86'400, days_min = 7;
+  const std::int64_t ends_s = config.tls.is_on() ? end_of_certificate(config.tls.cert) : 0;
+  const std::int64_t left_s = ends_s - WallClock{}.now_ms() / ms_per_s;
+  if (ends_s != 0 && left_s < days_min * s_per_day)
+    log::warn(
+        left_s < 0 ? "the certificate has ended: clients refuse it" : "the certificate ends soon",
+        {{"days_left", left_s / s_per_day}});
+  return ends_s;
+}
+
+// The access line of one request. Without the query: it may hold what is nobody else's business.
+void log_request(const http::RequestSeen& seen) {
+  log::info("request", {{"client", seen.client},
+                        {"method", seen.method},
+                        {"path", seen.target.substr(0, seen.target.find('?'))},
+                        {"status", seen.status},
+                        {"route", seen.pattern},
+                        {"us", seen.duration_us},
+                        {"in", seen.bytes_in},
+                        {"out", seen.bytes_out}});
+}
+
+}  // namespace
+
+Shop::Shop(const ShopParts& parts, std::shared_ptr<const http::StaticFiles> page)
+    : parts_(parts),
+      sign_ins_(parts.data / "sign_ins"),
+      currency_(currency_of(parts.config)),
+      cluster_(parts.place.cluster.get()),
+      certificate_ends_s_(look_at_certificate(parts.config)),
+      node_(parts.place.system(), node_parts()),
+      webhooks_(
+          parts.place.system(), node_.runtime(), webhook_options(parts.config, parts.key),
+          [&currency = currency_, shards = parts.config.journal.shard_count](
+              const LoggedEvent& event) { return http::webhook_body(event, currency, shards); }),
+      backups_(parts.store, node_.runtime(), parts.signals, parts.backups,
+               static_cast<std::size_t>(parts.config.backup.kept_max)) {
+  const Config& config = parts_.config;
+  delivery_parts(node_.runtime()).limits = subscription_limits(config);
+  if (cluster_)
+    names_ = std::make_shared<FeedNames>(node_.runtime(),
+                                         [cluster = cluster_] { return cluster->history(); });
+  streams_ =
+      open_streams(stream_options(config), parts_.journal, node_.market(), currency_, names_.get());
+  http::Router router;
+  context_ = http::add_routes(
+      router, node_.market(),
+      route_options(config, parts_.secrets, parts_.key, parts_.gateway.limits()), route_services());
+  if (cluster_) add_cluster_routes(router, context_, *cluster_, node_.runtime());
+  router.otherwise(http::page_handler(std::move(page), context_));
+  remember_sign_ins();
+  front_ = std::make_unique<http::Front>(front_settings(), std::move(router), streams_);
+}
+
+NodeParts Shop::node_parts() {
+  const Config& config = parts_.config;
+  return {.clock = parts_.clock,
+          .journal = parts_.journal,
+          .gateway = parts_.gateway,
+          .options = runtime_options(config),
+          .scrypt = {config.accounts.scrypt_n, config.accounts.scrypt_r, config.accounts.scrypt_p},
+          .live_per_buyer_max = config.orders.live_per_buyer_max,
+          .id_seed = (std::uint64_t{std::random_device{}()} << 32) | std::random_device{}(),
+          .on_committed = [this](const auto& records) { take_committed(records); },
+          .log = [](const std::string& text) { log::warn(text); },
+          .on_news = [this](const std::string& news) { http::hear_of_guess(*context_, news); },
+          .core = parts_.place.core(),
+          .cluster = parts_.place.members()};
+}
+
+void Shop::take_committed(const std::vector<FeedRecord>& records) {
+  sales_.count(records);
+  for (const auto& record : records) {
+    if (const auto sign_out = sign_out_in(record)) http::hear_of_sign_out(*context_, *sign_out);
+    if (const auto token = revocation_in(record)) http::hear_of_revocation(*context_, *token);
+  }
+  publish(*streams_, records, currency_, names_.get());
+}
+
+http::RouteServices Shop::route_services() {
+  http::RouteServices services;
+  services.collect = [this] { return figures(); };
+  services.not_ready_because = [this] { return not_ready_because(); };
+  services.backup = [this](const Callback<http::BackupTaken>& done) { backups_.make(done); };
+  services.feed_names = names_;
+  services.history = [this, own = parts_.store.identity()] {
+    if (!was_restored(node_.runtime())) return http::History{0};
+    return cluster_ ? cluster_->history() : own;  // alike on all nodes
+  };
+  if (cluster_)
+    services.tell_of_guess = [this](const std::string& news) { node_.tell_others(news); };
+  return services;
+}
+
+std::vector<http::Figure> Shop::figures() const {
+  return node_figures(node_.runtime(), node_.gauges(), parts_.journal,
+                      {parts_.data, certificate_ends_s_.load(), backups_.newest_s(),
+                       cluster_ ? cluster_->worries() : ClusterWorries{}},
+                      front_->stats(), sales_, subscriptions_seen_.rows(),
+                      cluster_ ? std::optional{cluster_->figures()} : std::nullopt);
+}
+
+std::optional<std::string> Shop::not_ready_because() const {
+  if (node_.gauges().journal_failed.load()) return "The journal takes no writes";
+  if (node_.gauges().actor_failed.load()) return "An actor has failed";
+  return cluster_ ? cluster_->not_ready_because(node_.runtime()) : std::nullopt;
+}
+
+http::FrontOptions Shop::front_settings() {
+  http::FrontOptions settings = front_options(parts_.config);
+  settings.stop_time_ms_max = static_cast<std::int64_t>(
+      front_share * static_cast<double>(parts_.config.server.shutdown_time_ms));
+  settings.on_request = [this, logs = parts_.config.log.access](const http::RequestSeen& seen) {
+    constexpr double us_per_second = 1e6;
+    if (seen.pattern == http::pattern_of_refusals)
+      context_->refused_metrics->count(seen.status,
+                                       static_cast<double>(seen.duration_us) / us_per_second);
+    if (logs) log_request(seen);
+  };
+  settings.on_refusal = [this](const http::Request& request, http::Response& response) {
+    http::finish_refusal(*context_, request, response);
+  };
+  return settings;
+}
+
+tl::expected<void, std::string> Shop::start() {
+  start_if_it_can(parts_.place, node_);  // everything that it may call is there
+  return front_->start();
+}
+
+std::string Shop::address() const {
+  return (parts_.config.tls.is_on() ? "https://" : "http://") + front_->addresses().at(0).text();
+}
+
+int Shop::wait_until_over() {
+  return usher::wait_until_over(
+      parts_.signals, parts_.store, node_, parts_.place, [this] { reload_certificate(); },
+      [this] { look_around(); });
+}
+
+void Shop::look_around() {
+  if (looks_ % looks_per_subscriptions == 0)
+    subscriptions_seen_.look(node_.runtime(), node_.market());
+  if (looks_ % looks_per_sign_ins == 0) keep_sign_ins();
+  ++looks_;
+}
+
+// Nothing that a shop has to close for: without them, whoever is guessed at is paused, too.
+void Shop::remember_sign_ins() {
+  const auto kept = read_small_file(sign_ins_);
+  if (!kept) return log::warn("where people sign in from is forgotten", {{"why", kept.error()}});
+  if (*kept) http::remember_sign_ins(*context_, **kept);
+}
+
+void Shop::keep_sign_ins() {
+  const auto all = http::sign_ins_to_keep(*context_);
+  if (!all) return;
+  if (const auto kept = write_small_file(sign_ins_, *all); !kept)
+    log::warn("a restart will forget where people sign in from", {{"why", kept.error()}});
+}
+
+void Shop::reload_certificate() {
+  if (!parts_.config.tls.is_on())
+    return log::info(
+        "nothing to reload: there is no certificate, and settings are read at a start");
+  if (const auto reloaded = front_->reload_tls(); !reloaded)
+    return log::error("the certificate was not reloaded", {{"why", reloaded.error()}});
+  log::info("reloaded the certificate");
+  certificate_ends_s_ = look_at_certificate(parts_.config);
+}
+
+bool Shop::stop() {
+  delivery_parts(node_.runtime()).doorbell.close();  // nobody waits for an event for so long
+  front_->stop();
+  keep_sign_ins();
+  bool finished = node_.stop(parts_.signals.left_ms());
+  finished = webhooks_.stop(parts_.signals.left_ms()) && finished;
+  if (cluster_) cluster_->close();
+  backups_.join();
+  return finished;
+}
+
+}  // namespace usher::cli

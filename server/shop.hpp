@@ -1,0 +1,95 @@
+// A node of the shop with all that stands around it: webhooks, event streams, routes, backups, and
+// the front where clients and operators reach it. Made over an open store, from the inside out;
+// stopped from the outside in.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+#include <tl/expected.hpp>
+#include <vector>
+
+#include "actors/market/delivery/webhooks.hpp"
+#include "actors/market/node.hpp"
+#include "config/config.hpp"
+#include "http/front/front.hpp"
+#include "http/front/static_files.hpp"
+#include "http/routes/routes.hpp"
+#include "persistence/rocksdb/rocksdb_store.hpp"
+#include "server/live_backups.hpp"
+#include "server/sales.hpp"
+#include "server/subscriptions_seen.hpp"
+#include "service/cluster.hpp"
+#include "service/cluster/feed_names.hpp"
+#include "service/process/signals.hpp"
+
+namespace usher::cli {
+
+// All outlive the shop.
+struct ShopParts {
+  const Config& config;  // nothing in it is left open
+  const Secrets& secrets;
+  const std::string& key;  // signs sessions
+  const std::filesystem::path& data;
+  const std::filesystem::path& backups;
+  const Clock& clock;
+  RocksdbStore& store;
+  Journal& journal;
+  PaymentGateway& gateway;
+  const NodePlace& place;
+  Signals& signals;
+};
+
+class Shop {
+ public:
+  // Wires everything and sets nothing going. `page`: null for none.
+  Shop(const ShopParts& parts, std::shared_ptr<const http::StaticFiles> page);
+  Shop(const Shop&) = delete;
+  Shop& operator=(const Shop&) = delete;
+
+  // Serves from now on; a node of a cluster refuses until it has joined. In words, why it can't.
+  [[nodiscard]] tl::expected<void, std::string> start();
+  [[nodiscard]] std::string address() const;  // http://HOST:PORT, of a shop that has started
+
+  // Looks after the node until it is to end: the program's exit status.
+  [[nodiscard]] int wait_until_over();
+
+  [[nodiscard]] bool journal_has_failed() const { return node_.gauges().journal_failed.load(); }
+
+  // Answers what is in flight, within the time that the signals leave; false: something was not
+  // finished, and its actors still use this shop.
+  [[nodiscard]] bool stop();
+
+ private:
+  [[nodiscard]] NodeParts node_parts();
+  [[nodiscard]] http::RouteServices route_services();
+  [[nodiscard]] http::FrontOptions front_settings();
+  [[nodiscard]] std::vector<http::Figure> figures() const;
+  [[nodiscard]] std::optional<std::string> not_ready_because() const;
+  void take_committed(const std::vector<FeedRecord>& records);
+  void reload_certificate();
+  void look_around();  // now and then, by the thread that waits
+  void remember_sign_ins();
+  void keep_sign_ins();
+
+  const ShopParts parts_;
+  const std::filesystem::path sign_ins_;  // the file
+  const Currency& currency_;
+  ClusterPart* const cluster_;  // null on a node that is alone
+  Sales sales_;
+  SubscriptionsSeen subscriptions_seen_;
+  std::atomic<std::int64_t> certificate_ends_s_;  // since 1970; 0: there is none
+  std::shared_ptr<http::EventStreams> streams_;
+  std::shared_ptr<http::Context> context_;
+  std::shared_ptr<FeedNames> names_;  // null on a node that is alone
+  Node node_;                         // calls the above once it has started
+  Webhooks webhooks_;
+  LiveBackups backups_;
+  int looks_ = 0;
+  std::unique_ptr<http::Front> front_;
+};
+
+}  // namespace usher::cli

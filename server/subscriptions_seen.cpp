@@ -1,0 +1,42 @@
+#include "server/subscriptions_seen.hpp"
+
+#include <optional>
+#include <utility>
+
+#include "actors/market/codec/subscription_codec.hpp"
+#include "actors/market/projections/subscription_lists.hpp"
+#include "actors/runtime/runtime.hpp"
+
+namespace usher::cli {
+namespace {
+
+constexpr DurationMs look_ms_max = 1'000;
+
+void keep_awake(Market& market, const SubscriptionId& id) {
+  dynamic_cast<SubscriptionDoor&>(market).ask(
+      id, Delivery::Look{}, {.deadline = market.now() + look_ms_max, .if_version = {}},
+      [](const Answered<Seen<Delivery>>&) {});
+}
+
+}  // namespace
+
+void SubscriptionsSeen::look(const Runtime& runtime, Market& market) {
+  auto rows = list_subscriptions(runtime.journal, std::nullopt);
+  if (!rows) return;
+  const bool is_alone = runtime.cluster.peers == nullptr;
+  for (const auto& row : *rows) {
+    const auto shard = runtime.shards.shard_of(slot_of(row.id));
+    const bool leads = is_alone || runtime.leaders[shard].load() == runtime.cluster.self;
+    const bool sends = !row.state.definition.url.empty() && row.state.stopped.empty();
+    if (leads && sends) keep_awake(market, row.id);
+  }
+  const std::lock_guard lock{mutex_};
+  rows_ = *std::move(rows);
+}
+
+std::vector<SubscriptionRow> SubscriptionsSeen::rows() const {
+  const std::lock_guard lock{mutex_};
+  return rows_;
+}
+
+}  // namespace usher::cli

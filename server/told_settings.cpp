@@ -1,0 +1,64 @@
+#include "server/told_settings.hpp"
+
+#include <openssl/sha.h>
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <string_view>
+
+#include "base/hex.hpp"
+#include "config/settings.hpp"
+#include "config/units.hpp"
+
+namespace usher::cli {
+
+std::vector<Agreement> agreements_of(const Config& config, const Secrets& secrets) {
+  std::vector<Agreement> all = {{"payments.currency", config.payments.currency},
+                                {"payments.gateway", config.payments.gateway},
+                                {"orders.lifetime", duration_text(config.orders.lifetime_ms)}};
+  if (config.payments.gateway == "stripe" && secrets.stripe_key) {
+    const bool is_live = secrets.stripe_key->find("_live_") != std::string::npos;
+    all.push_back({"the kind of STRIPE_KEY", is_live ? "live" : "test"});
+  }
+  return all;
+}
+
+Settings settings_of(const Config& config) {
+  constexpr std::array<std::string_view, 10> sections = {
+      "api",      "auth", "accounts", "tickets",  "orders",
+      "payments", "rate", "readers",  "webhooks", "subscriptions"};
+  // Of sections that are about the machine.
+  constexpr std::array<std::string_view, 7> others = {"limits.request_line_bytes_max",
+                                                      "limits.head_bytes_max",
+                                                      "limits.headers_max",
+                                                      "limits.body_bytes_max",
+                                                      "limits.json_depth_max",
+                                                      "cluster.heartbeat",
+                                                      "cluster.election"};
+  constexpr std::size_t value_bytes_max = 100;  // all of them are in a greeting
+  Settings all;
+  for (const Setting& setting : settings()) {
+    const bool is_in_section =
+        std::find(sections.begin(), sections.end(), setting.section) != sections.end();
+    const bool is_for_machine = setting.name.ends_with("workers") || setting.name == "threads" ||
+                                setting.name.ends_with("queue_max");
+    const std::string key = setting.key();
+    const bool is_other = std::find(others.begin(), others.end(), key) != others.end();
+    if ((!is_in_section || is_for_machine) && !is_other) continue;
+    std::string value = toml_value(setting, config);
+    if (value.starts_with('"')) value = value.substr(1, value.size() - 2);
+    all.push_back({key, value.substr(0, value_bytes_max)});
+  }
+  return all;
+}
+
+std::string digest_of(const Config& config) {
+  const std::string text = render_toml(config);
+  unsigned char hash[SHA256_DIGEST_LENGTH];
+  SHA256(reinterpret_cast<const unsigned char*>(text.data()), text.size(), hash);
+  constexpr std::size_t shown_bytes = 8;
+  return to_hex({reinterpret_cast<const char*>(hash), shown_bytes});
+}
+
+}  // namespace usher::cli

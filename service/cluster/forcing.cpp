@@ -1,0 +1,45 @@
+#include "service/cluster/forcing.hpp"
+
+#include "actors/cluster/membership/membership.hpp"
+#include "actors/cluster/membership/past_file.hpp"
+#include "actors/cluster/membership/shard_members.hpp"
+#include "actors/cluster/membership/small_file.hpp"
+#include "actors/runtime/codec/forms.hpp"
+#include "base/log/log.hpp"
+
+namespace usher {
+namespace {
+
+tl::expected<void, std::string> be_only_member(Store& store, const Membership& forced) {
+  const auto shards = Journal::stored_shard_count(store);
+  if (!shards) return tl::unexpected(shards.error());
+  const consensus::Members alone{{replicas_of(forced.standing)[forced.node - 1u].id}, {}};
+  WriteBatch batch;
+  for (ShardNumber shard = 0; shard < shards->value_or(0); ++shard)
+    put_members(batch, shard, alone, forced.standing.stores.front());
+  if (!store.write(batch)) return tl::unexpected<std::string>("a write failed");
+  return {};
+}
+
+}  // namespace
+
+tl::expected<void, std::string> finish_forcing(const std::filesystem::path& data,
+                                               const RocksdbOptions& options,
+                                               const RocksdbStore::Begin& begin) {
+  const auto forced = read_membership(data, Belonging::forced);
+  if (!forced) return tl::unexpected(forced.error());
+  if (!*forced) return {};
+  const auto store = RocksdbStore::open(data, options);
+  if (!store) return tl::unexpected(store.error());
+  log::warn("this node was forced: it begins a new cluster with what it has, and a new history",
+            {{"node", (*forced)->node}});
+  cluster_version = (*forced)->standing.version;  // older programs may join it
+  // The note goes last, and before anything is said in the new cluster: all else may be done twice.
+  return begin(**store)
+      .and_then([&] { return be_only_member(**store, **forced); })
+      .and_then([&] { return write_past(data, {}); })
+      .and_then([&] { return write_membership(data, **forced); })
+      .and_then([&] { return remove_file(membership_file(data, Belonging::forced)); });
+}
+
+}  // namespace usher
