@@ -90,7 +90,7 @@ std::string instead_of(std::string word, const std::vector<std::string>& names) 
       nearest = name;
     }
   }
-  return nearest.empty() ? "; there are: " + all : "; did you mean '" + nearest + "'?";
+  return nearest.empty() ? "; available: " + all : "; did you mean '" + nearest + "'?";
 }
 
 std::string no_such_command(const CLI::App& app, const std::string& word) {
@@ -107,7 +107,7 @@ std::string wrong_command(const CLI::App& app, const std::vector<std::string>& w
     if (word.starts_with('-') || group->get_require_subcommand_min() == 0) break;
     const auto* const command = find_command(*group, word);
     if (command == nullptr)
-      return no_such_command(*group, word) + "\n`usher " + what + "--help` shows what there is";
+      return no_such_command(*group, word) + "\n`usher " + what + "--help` lists the commands";
     group = command;
     what += word + ' ';
   }
@@ -139,13 +139,13 @@ std::string no_such_option(const CLI::App& app, const std::vector<std::string>& 
 // CLI11 speaks of types where a value is missing or is no number.
 std::string in_words(const CLI::ParseError& error) {
   const std::string text = error.what();
-  if (text == "A subcommand is required") return "which command?";
+  if (text == "A subcommand is required") return "missing command";
   constexpr std::string_view no_number = "Could not convert: ";
   if (text.starts_with(no_number)) {
     const auto last = text.find_last_not_of("0123456789");
     const bool is_whole = last != std::string::npos && last + 1 < text.size() && text[last] == ' ';
     return text.substr(no_number.size()) +
-           (is_whole ? ": there is no such number" : ": must be a whole number");
+           (is_whole ? ": number out of range" : ": must be a whole number");
   }
   if (dynamic_cast<const CLI::ArgumentMismatch*>(&error) != nullptr)
     return text.substr(0, text.find(':')) + ": its value is missing";
@@ -168,7 +168,7 @@ int run(int argc, char** argv) {
   CommandSet commands;
   CLI::App& app = commands.app();
   std::vector<std::string> words(argv + 1, argv + argc);
-  if (words.empty()) return wrong_usage("which command?\n\n" + app.help());
+  if (words.empty()) return wrong_usage("missing command\n\n" + app.help());
   if (words.front() == "complete") return complete(app, {words.begin() + 1, words.end()});
   if (words.front() == "help") {  // `usher help backup list` is `usher backup list --help`
     words.erase(words.begin());
@@ -197,7 +197,7 @@ int run(int argc, char** argv) {
       what += *word + ' ';
     }
     return wrong_usage((unknown.empty() ? in_words(error) : unknown) + "\n`usher " + what +
-                       "--help` shows what it takes");
+                       "--help` shows the usage");
   }
   // Accounts are in what is written: it is its owner's alone. `roll` writes nothing, and what it
   // starts is the operator's.

@@ -68,9 +68,9 @@ void take_path(CLI::App* command, const char* name, std::string& path, const cha
 }
 
 constexpr const char* running_node =
-    "The running node: http://127.0.0.1:3000; USHER_OPERATOR_TOKEN must be set";
+    "Node URL, such as http://127.0.0.1:3000; USHER_OPERATOR_TOKEN must be set";
 constexpr const char* any_node =
-    "Any of its nodes: http://127.0.0.1:3000; USHER_OPERATOR_TOKEN must be set";
+    "URL of any node, such as http://127.0.0.1:3000; USHER_OPERATOR_TOKEN must be set";
 
 void take_node(CLI::App* command, std::string& node, const char* which) {
   command->add_option("--node", node, which)
@@ -90,11 +90,11 @@ struct Flag {
 };
 // The settings that have a flag of their own; every other one is reached by --set KEY=VALUE.
 constexpr Flag flags[] = {
-    {"--listen", "server.listen", "HOST:PORT", "Where to listen; port 0: any that is free"},
-    {"--order-ttl", "orders.lifetime", "DURATION", "How long a reservation holds: 15m, 30s"},
-    {"--tls-cert", "tls.cert", "FILE", "Certificate chain, PEM; with it: HTTPS"},
-    {"--tls-key", "tls.key", "FILE", "Its private key, PEM"},
-    {"--web", "web.folder", "FOLDER", "Folder of the web page; empty: only the API"},
+    {"--listen", "server.listen", "HOST:PORT", "HTTP listen address; port 0 picks a free port"},
+    {"--order-ttl", "orders.lifetime", "DURATION", "Reservation lifetime, such as 15m or 30s"},
+    {"--tls-cert", "tls.cert", "FILE", "Certificate chain (PEM); enables HTTPS"},
+    {"--tls-key", "tls.key", "FILE", "Private key of the certificate (PEM)"},
+    {"--web", "web.folder", "FOLDER", "Web client directory; empty serves the API only"},
 };
 
 // Variables of a script that are not set: the node would serve without TLS, or a shop of its own.
@@ -134,10 +134,10 @@ void add_serve(CommandSet& all) {
   auto [serve, told] = all.add<ToldServe>(&all.app(), "serve", "Run a node", run_serve);
   serve
       ->add_option("--config", told.config_file,
-                   "Settings, TOML; config/usher.toml shows all of them")
+                   "Settings file (TOML); config/usher.toml lists all settings")
       ->check(is_named)
       ->option_text("FILE");
-  serve->add_option("--data", told.data, "Data directory; made when it is missing")
+  serve->add_option("--data", told.data, "Data directory; created if missing")
       ->capture_default_str()
       ->check(is_named)
       ->option_text("FOLDER [data]");
@@ -153,15 +153,13 @@ void add_serve(CommandSet& all) {
     // A certificate whose variable is not set would mean: without TLS.
     if (flag.value == std::string_view{"FILE"}) option->check(is_named);
   }
-  serve
-      ->add_option("--set", told.sets, "A setting, stronger than the file; may stand several times")
+  serve->add_option("--set", told.sets, "Override a setting of the file; repeatable")
       ->option_text("KEY=VALUE")
       ->expected(1)
       ->take_all();
   serve->add_flag("--expect-data", told.expect_data,
-                  "Refuse to start an empty market: the data directory must hold a store");
-  serve->add_flag("--production", told.production,
-                  "Refuse to start with settings made for development");
+                  "Refuse to start unless the data directory already holds a store");
+  serve->add_flag("--production", told.production, "Refuse to start with development settings");
 }
 
 // ---- the data of a stopped one
@@ -174,10 +172,10 @@ void add_verify(CommandSet& all) {
   auto [verify, told] =
       all.add<Told>(&all.app(), "verify", "Check a stopped node's data directory",
                     [](const Told& it) { return cli::verify(it.data, it.against, it.json); });
-  take_path(verify, "data", told.data, "The data directory; it is only read");
+  take_path(verify, "data", told.data, "Data directory (opened read-only)");
   verify
       ->add_option("--against", told.against,
-                   "Another node's directory, stopped: has it the same records?")
+                   "Compare records with another stopped node's data directory")
       ->check(is_named)
       ->option_text("FOLDER");
   verify->add_flag("--json", told.json, "Report as JSON");
@@ -190,7 +188,7 @@ void add_export(CommandSet& all) {
   auto [exports, told] =
       all.add<Told>(&all.app(), "export", "Write every event of a stopped node as a line of JSON",
                     [](const Told& it) { return export_events(it.data); });
-  take_path(exports, "data", told.data, "The data directory; it is only read");
+  take_path(exports, "data", told.data, "Data directory (opened read-only)");
 }
 
 void add_rebuild(CommandSet& all) {
@@ -198,21 +196,21 @@ void add_rebuild(CommandSet& all) {
     std::string data, to;
     std::uint16_t shards = 0;
   };
-  auto [rebuild, told] = all.add<Told>(
-      &all.app(), "rebuild", "Drop and rebuild what is derived from a stopped node's events",
-      [](const Told& it) {
-        return it.shards == 0 ? cli::rebuild(it.data)
-                              : rebuild_in_shards(it.data, it.shards, it.to);
-      });
+  auto [rebuild, told] =
+      all.add<Told>(&all.app(), "rebuild", "Rebuild a stopped node's derived data from its events",
+                    [](const Told& it) {
+                      return it.shards == 0 ? cli::rebuild(it.data)
+                                            : rebuild_in_shards(it.data, it.shards, it.to);
+                    });
   take_path(rebuild, "data", told.data, "The data directory");
   auto* const count =
       rebuild
           ->add_option("--shards", told.shards,
-                       "Leave it as it is, and make a new one with so many shards: --to")
+                       "Copy into a new directory (--to) with this many shards")
           ->option_text("COUNT")
           ->check(CLI::Range(std::int64_t{1}, find_setting("journal.shard_count")->max))
           ->transform(as_decimal);
-  count->needs(rebuild->add_option("--to", told.to, "The directory to make; missing or empty")
+  count->needs(rebuild->add_option("--to", told.to, "Directory to create; must be missing or empty")
                    ->check(is_named)
                    ->option_text("FOLDER")
                    ->needs(count));
@@ -234,18 +232,17 @@ CLI::App* add_backup(CommandSet& all) {
   auto* const stopped =
       backup->add_option("data", told.data, "Data directory of a stopped node [data]")
           ->check(is_named);
-  auto* const to =
-      backup->add_option("--to", told.backups, "Folder of the backups; made when it is missing")
-          ->check(is_named)
-          ->option_text("FOLDER [backups]");
-  auto* const keep = backup->add_option("--keep", told.kept_max, "How many to keep; the oldest go")
-                         ->option_text("COUNT [" + std::to_string(told.kept_max) + "]")
-                         ->check(CLI::Range(1, 10'000))
-                         ->transform(as_decimal);
+  auto* const to = backup->add_option("--to", told.backups, "Backup directory; created if missing")
+                       ->check(is_named)
+                       ->option_text("FOLDER [backups]");
+  auto* const keep =
+      backup->add_option("--keep", told.kept_max, "Backups to retain; the oldest are deleted")
+          ->option_text("COUNT [" + std::to_string(told.kept_max) + "]")
+          ->check(CLI::Range(1, 10'000))
+          ->transform(as_decimal);
   backup
       ->add_option("--node", told.node,
-                   "A running node instead: http://127.0.0.1:3000. It puts the "
-                   "backup where its --backups says and keeps as many as its "
+                   "Back up a running node, such as http://127.0.0.1:3000, using its --backups and "
                    "backup.kept_max; USHER_OPERATOR_TOKEN must be set")
       ->check(is_named)
       ->check(is_node)
@@ -264,7 +261,7 @@ void add_list_backups(CommandSet& all, CLI::App* backup) {
   auto [list, told] =
       all.add<Told>(backup, "list", "List the backups of a folder, oldest first",
                     [](const Told& it) { return list_backups(it.backups, it.json); });
-  take_path(list, "backups", told.backups, "Folder of the backups");
+  take_path(list, "backups", told.backups, "Backup directory");
   list->add_flag("--json", told.json, "As JSON");
 }
 
@@ -274,10 +271,10 @@ void add_remove_backup(CommandSet& all, CLI::App* backup) {
     std::uint32_t number = 0;
   };
   auto [remove, told] =
-      all.add<Told>(backup, "remove", "Remove one backup for good",
+      all.add<Told>(backup, "remove", "Delete a backup permanently",
                     [](const Told& it) { return remove_backup(it.backups, it.number); });
-  take_path(remove, "backups", told.backups, "Folder of the backups");
-  remove->add_option("number", told.number, "Which one; `usher backup list` shows the numbers")
+  take_path(remove, "backups", told.backups, "Backup directory");
+  remove->add_option("number", told.number, "Backup number, from `usher backup list`")
       ->required()
       ->transform(as_decimal);
 }
@@ -288,11 +285,11 @@ void add_restore(CommandSet& all) {
     std::optional<std::uint32_t> number;
   };
   auto [restore, told] =
-      all.add<Told>(&all.app(), "restore", "Make a data directory of a backup",
+      all.add<Told>(&all.app(), "restore", "Restore a backup into a new data directory",
                     [](const Told& it) { return cli::restore(it.backups, it.data, it.number); });
-  take_path(restore, "backups", told.backups, "Folder of the backups");
-  take_path(restore, "data", told.data, "The data directory to make; missing or empty");
-  restore->add_option("--backup", told.number, "Which one; `usher backup list` shows the numbers")
+  take_path(restore, "backups", told.backups, "Backup directory");
+  take_path(restore, "data", told.data, "Data directory to create; must be missing or empty");
+  restore->add_option("--backup", told.number, "Backup number, from `usher backup list`")
       ->option_text("NUMBER [the newest]")
       ->transform(as_decimal);
 }
@@ -304,29 +301,30 @@ void add_payments(CommandSet& all) {
     std::string node;
   };
   auto [payments, told] = all.add<Told>(
-      &all.app(), "payments",
-      "List payments and refunds that have no outcome, the oldest first, as JSON lines",
+      &all.app(), "payments", "List unresolved payments and refunds, oldest first, as JSON lines",
       [](const Told& it) { return list_unsettled(it.node); });
   take_node(payments, told.node, running_node);
 }
 
 void add_settle(CommandSet& all) {
   auto [settle, told] = all.add<Settlement>(
-      &all.app(), "settle", "Say what became of a payment that has no outcome", cli::settle);
+      &all.app(), "settle", "Record the outcome of an unresolved payment", cli::settle);
   take_node(settle, told.node, running_node);
-  settle->add_option("--order", told.order, "Its orderId, as `usher payments` shows it")
+  settle->add_option("--order", told.order, "The orderId from `usher payments`")
       ->option_text("ID")
       ->required();
-  settle->add_option("--payment", told.payment, "Its paymentId")->option_text("ID")->required();
+  settle->add_option("--payment", told.payment, "The paymentId from `usher payments`")
+      ->option_text("ID")
+      ->required();
   settle
       ->add_option("--verdict", told.verdict,
-                   "What the gateway's books say: captured, not_charged or refunded")
+                   "Outcome in the gateway's records: captured, not_charged or refunded")
       ->option_text("VERDICT")
       ->required()
       ->check(CLI::IsMember({"captured", "not_charged", "refunded"}));
-  settle->add_option("--charge", told.charge, "captured: the gateway's name of the charge")
+  settle->add_option("--charge", told.charge, "The gateway's charge ID, for the verdict captured")
       ->option_text("ID");
-  settle->add_option("--note", told.note, "How you know; it is kept in the order's history")
+  settle->add_option("--note", told.note, "Evidence for the verdict; stored in the order's history")
       ->option_text("TEXT")
       ->required();
 }
@@ -344,7 +342,7 @@ int run_create_token(const ToldToken& told) {
   const auto expires_in_ms = parse_duration_ms(told.expires);
   if (!expires_in_ms || *expires_in_ms < second_ms || *expires_in_ms > longest_ms)
     return wrong_usage("--expires " + told.expires +
-                       ": must be such as 12h or 90d, and at most 3650d");
+                       ": must be a duration such as 12h or 90d, and at most 3650d");
   auto request = told.request;
   request.expires_in_ms = *expires_in_ms;
   return create_token(request);
@@ -352,43 +350,44 @@ int run_create_token(const ToldToken& told) {
 
 void add_create_token(CommandSet& all, CLI::App* tokens) {
   auto [create, told] = all.add<ToldToken>(
-      tokens, "create", "Make one; it is printed once, as `token`", run_create_token);
+      tokens, "create", "Create a token; it is printed only once, as `token`", run_create_token);
   take_node(create, told.request.node, running_node);
   create
       ->add_option("--service", told.request.service,
-                   "Whose it is; several tokens of one service share its subscriptions")
+                   "Service name; tokens of one service share its subscriptions")
       ->option_text("NAME")
       ->required();
-  create->add_option("--subjects", told.request.subjects, "Events that it sees: 'ticket:*'")
+  create
+      ->add_option("--subjects", told.request.subjects,
+                   "Event subjects the token may read, such as 'ticket:*'")
       ->option_text("SUBJECT... [*]")
       ->delimiter(',')
       ->transform(without_blanks)
       ->take_all();
-  create->add_option("--scopes", told.request.scopes, "What it is for")
+  create->add_option("--scopes", told.request.scopes, "Scopes to grant")
       ->option_text("SCOPE... [subscriptions]")
       ->delimiter(',')
       ->transform(without_blanks)
       ->take_all();
-  create->add_option("--expires", told.expires, "When it ends")->option_text("DURATION [90d]");
+  create->add_option("--expires", told.expires, "Token lifetime")->option_text("DURATION [90d]");
 }
 
 void add_tokens(CommandSet& all) {
   struct Told {
     std::string node, id;
   };
-  auto* const tokens = all.app().add_subcommand("token", "Tokens by which services read events");
+  auto* const tokens =
+      all.app().add_subcommand("token", "Manage the tokens that services use to read events");
   tokens->require_subcommand(1);
   add_create_token(all, tokens);
-  auto [list, listed] =
-      all.add<Told>(tokens, "list", "List those that were not revoked, as JSON lines",
-                    [](const Told& it) { return list_tokens(it.node); });
+  auto [list, listed] = all.add<Told>(tokens, "list", "List unrevoked tokens as JSON lines",
+                                      [](const Told& it) { return list_tokens(it.node); });
   take_node(list, listed.node, running_node);
   auto [revoke, revoked] =
-      all.add<Told>(tokens, "revoke", "End one, and the streams that it has opened",
+      all.add<Told>(tokens, "revoke", "Revoke a token and close its streams",
                     [](const Told& it) { return revoke_token(it.node, it.id); });
   take_node(revoke, revoked.node, running_node);
-  revoke
-      ->add_option("id", revoked.id, "Its id, as `usher token list` shows it, or the token itself")
+  revoke->add_option("id", revoked.id, "Token ID from `usher token list`, or the token itself")
       ->required()
       ->check(is_named);
 }
@@ -401,7 +400,7 @@ void add_status(CommandSet& all, CLI::App* cluster) {
     bool json = false;
   };
   auto [status, told] =
-      all.add<Told>(cluster, "status", "Show its nodes, who leads, and who lags",
+      all.add<Told>(cluster, "status", "Show nodes, shard leaders and replication lag",
                     [](const Told& it) { return cluster_status(it.node, it.json); });
   take_node(status, told.node, any_node);
   status->add_flag("--json", told.json, "As JSON");
@@ -416,7 +415,7 @@ void add_explain(CommandSet& all, CLI::App* cluster) {
       all.add<Told>(cluster, "explain", "Show what all nodes have logged about one request",
                     [](const Told& it) { return explain_request(it.node, it.request, it.json); });
   take_node(explain, told.node, any_node);
-  explain->add_option("request", told.request, "Its id: X-Request-Id of its answer")
+  explain->add_option("request", told.request, "Request ID, from the X-Request-Id response header")
       ->option_text("ID")
       ->required()
       ->check(is_named);
@@ -429,7 +428,8 @@ CLI::Option* take_wait(CLI::App* command, std::int64_t& wait_ms, const char* wha
         86'400'000;  // far more would be no moment of the clock any more
     const auto ms = parse_duration_ms(text);
     if (!ms || *ms > day_ms)
-      throw CLI::ValidationError{"--wait " + text, "must be such as 90s or 10m, and at most 1d"};
+      throw CLI::ValidationError{"--wait " + text,
+                                 "must be a duration such as 90s or 10m, and at most 1d"};
     wait_ms = *ms;
   };
   return command->add_option_function<std::string>("--wait", read, what_for)
@@ -455,64 +455,64 @@ std::pair<CLI::App*, ToldChange&> add_change(CommandSet& all, CLI::App* cluster,
                                              const char* help, int (*run)(const ToldChange&)) {
   auto [command, told] = all.add<ToldChange>(cluster, name, help, run);
   take_node(command, told.node, any_node);
-  take_wait(command, told.wait_ms_max, "Say how far it is until it is done, at most so long");
+  take_wait(command, told.wait_ms_max, "Wait up to this long, showing progress");
   command->add_flag("--json", told.json, "As JSON");
   return {command, told};
 }
 
 void add_changes_of_nodes(CommandSet& all, CLI::App* cluster) {
   auto [add, added] =
-      add_change(all, cluster, "add", "Take in a further node, which was started with cluster.join",
+      add_change(all, cluster, "add", "Add a node that was started with cluster.join",
                  [](const ToldChange& it) { return add_node(it, it.name); });
-  add->add_option("address", added.name, "Where it knocks from, as its log says")
+  add->add_option("address", added.name, "Peer address of the joining node (see its log)")
       ->option_text("HOST:PORT")
       ->required()
       ->check(is_named);
   auto [drain, drained] =
-      add_change(all, cluster, "drain", "Have other nodes lead all that one leads",
+      add_change(all, cluster, "drain", "Transfer all shard leadership off a node",
                  [](const ToldChange& it) { return drain_node(it, it.number); });
-  take_number(drain, "number", drained.number, "Which one")->required();
-  drain->add_flag("--undo", drained.undo, "Let it lead its share again");
+  take_number(drain, "number", drained.number, "Node number")->required();
+  drain->add_flag("--undo", drained.undo, "Allow the node to lead shards again");
   auto [remove, removed] =
-      add_change(all, cluster, "remove", "Have a node leave for ever, whether it is there or not",
+      add_change(all, cluster, "remove", "Remove a node permanently, even if it is down",
                  [](const ToldChange& it) { return remove_node(it, it.number); });
-  take_number(remove, "number", removed.number, "Which one")->required();
-  auto [replace, replaced] =
-      add_change(all, cluster, "replace",
-                 "Give a node whose disk is lost its place again, with the empty one it has now",
-                 [](const ToldChange& it) { return replace_node(it, it.number); });
-  take_number(replace, "number", replaced.number, "Which one: its place in cluster.first_nodes")
+  take_number(remove, "number", removed.number, "Node number")->required();
+  auto [replace, replaced] = add_change(
+      all, cluster, "replace", "Readmit a node that lost its disk and restarted with an empty one",
+      [](const ToldChange& it) { return replace_node(it, it.number); });
+  take_number(replace, "number", replaced.number,
+              "Node number (its position in cluster.first_nodes)")
       ->required();
 }
 
 int run_move(const ToldChange& told) {
-  if (told.number == 0 && !told.undo) return wrong_usage("say where to: --to NUMBER; or --undo");
+  if (told.number == 0 && !told.undo) return wrong_usage("specify --to NUMBER or --undo");
   return move_shard(told, told.name, told.number);
 }
 
 void add_changes_of_leads(CommandSet& all, CLI::App* cluster) {
-  auto [balance, balanced] = add_change(
-      all, cluster, "balance", "Have each node lead its share of the shards, and undo all moves",
-      [](const ToldChange& it) { return balance_leads(it); });
-  balance->add_flag("--undo", balanced.undo, "Let one node lead all again, until it is busy");
+  auto [balance, balanced] =
+      add_change(all, cluster, "balance", "Spread shard leadership evenly and undo all moves",
+                 [](const ToldChange& it) { return balance_leads(it); });
+  balance->add_flag("--undo", balanced.undo, "Let one node lead all shards again until it is busy");
   auto [move, moved] =
-      add_change(all, cluster, "move", "Have a certain node lead one shard", run_move);
-  move->add_option("shard", moved.name, "Its number, from 0 on; or the id of a ticket in it")
+      add_change(all, cluster, "move", "Set the preferred leader of a shard", run_move);
+  move->add_option("shard", moved.name, "Shard number (from 0), or the ID of a ticket in the shard")
       ->option_text("SHARD")
       ->required()
       ->check(is_named);
-  take_number(move, "--to", moved.number, "The node that is to lead it, whenever it can")
-      ->excludes(move->add_flag("--undo", moved.undo, "Let it be led as the others are"));
+  take_number(move, "--to", moved.number, "Number of the preferred leader node")
+      ->excludes(move->add_flag("--undo", moved.undo, "Return the shard to automatic placement"));
 }
 
 void add_force(CommandSet& all, CLI::App* cluster) {
   auto [force, told] = all.add<ToldChange>(
-      cluster, "force", "Have one node go on alone, when most others are lost for good",
+      cluster, "force", "Force a single-node cluster after permanent loss of quorum",
       [](const ToldChange& it) { return force_node(it, it.accepts_loss); });
   take_node(force, told.node,
-            "The node that is left: http://127.0.0.1:3000; USHER_OPERATOR_TOKEN must be set");
+            "Surviving node, such as http://127.0.0.1:3000; USHER_OPERATOR_TOKEN must be set");
   force->add_flag("--accept-loss", told.accepts_loss,
-                  "Do it; without this it only says what may be lost");
+                  "Proceed; without this flag, only report what may be lost");
   force->add_flag("--json", told.json, "As JSON");
 }
 
@@ -523,26 +523,25 @@ int run_roll(const Rolling& rolling) {
   const auto& command = rolling.command;
   if (std::none_of(command.begin(), command.end(), names_node))
     return wrong_usage(
-        "the command has neither {host} nor {node}: it would restart one node alone");
+        "the command has neither {host} nor {node}: it would always restart the same node");
   return roll(rolling);
 }
 
 void add_roll(CommandSet& all, CLI::App* cluster) {
   auto [roll, told] = all.add<Rolling>(
-      cluster, "roll", "Restart or upgrade all nodes, one after the other, while the others serve",
-      run_roll);
+      cluster, "roll", "Restart or upgrade all nodes, one at a time, without downtime", run_roll);
   take_node(roll, told.node, any_node);
   roll->add_option("command", told.command,
-                   "Restarts one: ssh {host} systemctl restart usher; {node} is its number")
+                   "Restart command: ssh {host} systemctl restart usher; {node} is the node number")
       ->transform([](const std::string& word) { return word.substr(0, word.find(verbatim_mark)); })
       ->option_text("-- COMMAND...")
       ->required()
       ->take_all();
-  take_number(roll, "--from", told.from, "Begin with this one, as after a roll that has stopped")
+  take_number(roll, "--from", told.from, "First node to restart, to resume an interrupted roll")
       ->option_text("NUMBER [1]");
-  take_wait(roll, told.wait_ms_max, "How long each may take until it is back and has all data")
+  take_wait(roll, told.wait_ms_max, "Time allowed for each node to restart and catch up")
       ->option_text("DURATION [10m]");
-  roll->add_flag("--json", told.json, "Report as JSON; all else goes to standard error");
+  roll->add_flag("--json", told.json, "Report as JSON; other output goes to standard error");
 }
 
 void add_verify_nodes(CommandSet& all, CLI::App* cluster) {
@@ -550,12 +549,12 @@ void add_verify_nodes(CommandSet& all, CLI::App* cluster) {
     std::vector<std::string> nodes;
     bool json = false;
   };
-  auto [verify, told] = all.add<Told>(
-      cluster, "verify", "Compare the records that its nodes hold, while they run and take more",
-      [](const Told& it) { return verify_nodes(it.nodes, it.json); });
+  auto [verify, told] =
+      all.add<Told>(cluster, "verify", "Compare records across nodes while the cluster is running",
+                    [](const Told& it) { return verify_nodes(it.nodes, it.json); });
   verify
       ->add_option("--node", told.nodes,
-                   "One, if each has a machine of its own and the same port; else all of them")
+                   "All node URLs; one is enough if the nodes use one port on separate hosts")
       ->option_text("URL,...")
       ->required()
       ->delimiter(',')
@@ -566,7 +565,7 @@ void add_verify_nodes(CommandSet& all, CLI::App* cluster) {
 
 void add_cluster(CommandSet& all) {
   auto* const cluster =
-      all.app().add_subcommand("cluster", "Look at a running cluster, or change its nodes");
+      all.app().add_subcommand("cluster", "Inspect a running cluster or change its membership");
   cluster->require_subcommand(1);
   add_status(all, cluster);
   add_explain(all, cluster);
@@ -580,13 +579,13 @@ void add_cluster(CommandSet& all) {
 }  // namespace
 
 CommandSet::CommandSet()
-    : app_(std::make_unique<CLI::App>("Usher: a ticket marketplace of actors")) {
+    : app_(std::make_unique<CLI::App>("Usher: an actor-based ticket marketplace")) {
   app_->name("usher");
   app_->require_subcommand(1);
   app_->option_defaults()->multi_option_policy(CLI::MultiOptionPolicy::TakeLast);
   app_->set_version_flag("-V,--version", version_text, "Print the version and exit");
   app_->set_help_flag("-h,--help", "Print this help and exit");
-  app_->footer("`usher COMMAND --help` says what a command takes. More: man usher.");
+  app_->footer("Run `usher COMMAND --help` for a command's options. See also: man usher.");
   add_serve(*this);
   add_verify(*this);
   add_export(*this);

@@ -94,7 +94,7 @@ std::optional<Refused> refuse_before_parsing(std::string_view toml) {
   constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
   constexpr std::size_t dots_max = 16;  // of one line, outside of texts; a key has one
   if (toml.starts_with("\xff\xfe") || toml.starts_with("\xfe\xff"))
-    return Refused{1, "the file is in UTF-16, as some editors of Windows write: save it as UTF-8"};
+    return Refused{1, "the file is encoded in UTF-16: save it as UTF-8"};
   if (toml.starts_with(byte_order_mark)) toml.remove_prefix(byte_order_mark.size());
   const bool has_long_texts =
       toml.find("\"\"\"") != std::string_view::npos || toml.find("'''") != std::string_view::npos;
@@ -104,8 +104,8 @@ std::optional<Refused> refuse_before_parsing(std::string_view toml) {
     const char c = toml[i];
     const bool is_ascii = static_cast<unsigned char>(c) < 0x80;
     if (!is_ascii && (inside == 0 || has_long_texts) && inside != '#')
-      return Refused{
-          line, "characters other than ASCII may stand in comments and in texts of one line only"};
+      return Refused{line,
+                     "non-ASCII characters are allowed only in comments and single-line strings"};
     dots += c == '.' && (inside == 0 || has_long_texts) ? 1 : 0;
     if (dots > dots_max) return Refused{line, "a setting is section.name: too many dots"};
     if (c == '\n') {
@@ -137,8 +137,8 @@ std::string hint_of_quotes(std::string_view toml, std::size_t line) {
     return lower_ascii(c) >= 'a' && lower_ascii(c) <= 'z';
   });
   if (!is_word || value.find_first_of("\"'[{") != std::string_view::npos) return {};
-  return "; texts and durations stand in quotes: " + std::string{key} + " = \"" +
-         std::string{value} + '"';
+  return "; strings and durations need quotes: " + std::string{key} + " = \"" + std::string{value} +
+         '"';
 }
 
 void require(Errors& errors, bool holds, std::string key, std::string value, std::string allowed) {
@@ -198,7 +198,7 @@ Errors faults_of_stripe_key(const Config& config, std::string_view key, bool pro
     refuse("must be the secret key, sk_... or rk_...; this is the publishable one");
   else if (!mode.empty() && !page_mode.empty() && mode != page_mode)
     refuse("is a " + std::string{mode} + " key, and payments.stripe_publishable_key a " +
-           std::string{page_mode} + " key: both must be of one kind");
+           std::string{page_mode} + " key: both must be live keys or both test keys");
   else if (production && mode == "test")
     refuse("must not be a test key: it takes no money");
   return errors;
@@ -276,18 +276,18 @@ Errors check(const Config& config) {
     require(errors, holds, std::string{key}, value_of(config, key), std::move(allowed));
   };
   must(config.tls.cert.empty() == config.tls.key.empty(), "tls.cert",
-       "tls.cert and tls.key are given both, or neither");
+       "tls.cert and tls.key must be set together");
   // Browsers drop such a cookie without a word, and nobody could sign in.
   const std::string_view cookie = config.auth.cookie_name;
   must(config.auth.cookie_secure ||
            !(cookie.starts_with("__Host-") || cookie.starts_with("__Secure-")),
-       "auth.cookie_name", "__Host- and __Secure- are for auth.cookie_secure = true");
+       "auth.cookie_name", "the prefixes __Host- and __Secure- require auth.cookie_secure = true");
   must(config.accounts.password_length_min <= config.accounts.password_length_max,
        "accounts.password_length_min", "at most accounts.password_length_max");
   const std::size_t n = config.accounts.scrypt_n;
   must((n & (n - 1)) == 0, "accounts.scrypt_n", "a power of two, such as 16384");
   must(n * config.accounts.scrypt_r <= scrypt_bytes_max / 128, "accounts.scrypt_n",
-       "128 * scrypt_n * scrypt_r may be 1GiB at most: so much memory takes each password");
+       "128 * scrypt_n * scrypt_r, the memory per password hash, may be 1GiB at most");
   // RFC 7914: n < 2^(16 r).
   must(config.accounts.scrypt_r > 1 || n < 65'536, "accounts.scrypt_n",
        "less than 65536 while accounts.scrypt_r is 1");
@@ -297,8 +297,8 @@ Errors check(const Config& config) {
            stripe_attempts_max * config.payments.stripe_timeout_ms + pauses_ms <=
                config.actors.job_time_ms_max,
        "payments.stripe_timeout",
-       "so short that " + std::to_string(stripe_attempts_max) +
-           " attempts, and a second for the pauses, fit into actors.job_time_max");
+       "must be short enough that " + std::to_string(stripe_attempts_max) +
+           " attempts plus 1s of backoff fit into actors.job_time_max");
   must(config.payments.settle_retry_ms_min <= config.payments.settle_retry_ms_max,
        "payments.settle_retry_min", "at most payments.settle_retry_max");
   must(config.readers.page_limit_default <= config.readers.page_limit_max,
@@ -308,12 +308,13 @@ Errors check(const Config& config) {
   const auto& cluster = config.cluster;
   const std::set<std::string> places{cluster.first_nodes.begin(), cluster.first_nodes.end()};
   must(cluster.first_nodes.size() <= cluster_nodes_max, "cluster.first_nodes",
-       "at most " + std::to_string(cluster_nodes_max) + " nodes; none: this one is alone");
+       "at most " + std::to_string(cluster_nodes_max) + " nodes; empty for a standalone node");
   must(places.size() == cluster.first_nodes.size(), "cluster.first_nodes", "each node once");
-  must(cluster.first_nodes.empty() || cluster.join.empty(), "cluster.join",
-       "empty where cluster.first_nodes is set: a node founds a cluster, or joins one");
+  must(
+      cluster.first_nodes.empty() || cluster.join.empty(), "cluster.join",
+      "must be empty when cluster.first_nodes is set: a node either bootstraps or joins a cluster");
   must(!cluster.is_on() || cluster.node <= cluster.first_nodes.size(), "cluster.node",
-       "a place in cluster.first_nodes, or 0");
+       "must be a position in cluster.first_nodes, or 0");
   // Or it would be a shop of its own, and take the sessions of the cluster's.
   const char* const part_of_none = "unset without cluster.first_nodes or cluster.join";
   must(cluster.is_on() || cluster.node == 0, "cluster.node", part_of_none);
@@ -322,9 +323,9 @@ Errors check(const Config& config) {
   must(cluster.heartbeat_ms % cluster_tick_ms == 0, "cluster.heartbeat", "a multiple of 50ms");
   must(cluster.election_ms % cluster_tick_ms == 0, "cluster.election", "a multiple of 50ms");
   must(cluster.election_ms >= 2 * cluster.heartbeat_ms, "cluster.election",
-       "at least twice cluster.heartbeat, or every word that is late costs an election");
+       "at least twice cluster.heartbeat, or one late heartbeat triggers an election");
   must(cluster.leader_wait_ms >= cluster.election_ms, "cluster.leader_wait",
-       "at least cluster.election, or every election costs requests");
+       "at least cluster.election, or requests fail during every election");
   return errors;
 }
 
@@ -340,7 +341,7 @@ tl::expected<Secrets, Errors> secrets_from(const std::function<const char*(const
     const auto file = read(variable + "_FILE");
     if (!file) return value;
     auto found = secret_in(*file);
-    if (value) found = tl::unexpected("must not be set beside " + variable);
+    if (value) found = tl::unexpected("must not be set together with " + variable);
     if (!found) errors.push_back({"environment", variable + "_FILE", *file, found.error()});
     return found ? std::optional{*found} : std::nullopt;
   };
@@ -356,7 +357,7 @@ tl::expected<Secrets, Errors> secrets_from(const std::function<const char*(const
   Secrets secrets{find("JWT_KEY"), find_word("STRIPE_KEY"), find_word("USHER_OPERATOR_TOKEN")};
   if (secrets.jwt_key && trimmed(*secrets.jwt_key, blanks_and_line_ends).empty())
     errors.push_back(
-        {"environment", "JWT_KEY", "", "must be more than blanks: anybody could sign"});
+        {"environment", "JWT_KEY", "", "must not be blank: anyone could forge a session"});
   if (!errors.empty()) return tl::unexpected(std::move(errors));
   return secrets;
 }
@@ -378,8 +379,8 @@ Errors check_secrets(const Config& config, const Secrets& secrets, bool producti
   variable(config.payments.gateway != "stripe" || secrets.stripe_key, "STRIPE_KEY",
            "must be set: payments.gateway is stripe");
   variable(!config.cluster.is_on() || secrets.jwt_key, "JWT_KEY",
-           "must be set, and the same on all nodes of a cluster: sessions hold on each, and nodes "
-           "know each other by it");
+           "must be set, and the same on all nodes of a cluster: it signs sessions and "
+           "authenticates peers");
   if (config.payments.gateway == "stripe" && secrets.stripe_key)
     for (auto& fault : faults_of_stripe_key(config, *secrets.stripe_key, production))
       errors.push_back(std::move(fault));
@@ -396,7 +397,7 @@ Errors check_secrets(const Config& config, const Secrets& secrets, bool producti
   setting(config.auth.cookie_secure, "auth.cookie_secure",
           "must be true: sessions would cross the network in the clear");
   setting(config.auth.token_ttl_ms > 0, "auth.token_ttl",
-          "must not be none: a stolen session would last for ever");
+          "must not be none: a stolen session would never expire");
   setting(config.payments.gateway != "sandbox", "payments.gateway",
           "must not be sandbox: it takes no money");
   setting(config.payments.gateway == "sandbox" ||

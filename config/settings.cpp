@@ -79,151 +79,160 @@ Setting list(Named n, bool (*is_valid)(std::string_view), std::string_view form,
 std::vector<Setting> all_settings() {
   return {
       text(SETTING(server, listen), is_host_port, "HOST:PORT, such as 127.0.0.1:3000 or [::1]:3000",
-           "Where to listen. Port 0 takes any free one and prints it."),
-      count(
-          SETTING(server, io_threads), 0, 256,
-          "Threads that own the sockets; 0: one for each core that a container's limit leaves. No "
-          "request ever blocks one."),
+           "HTTP listen address. Port 0 picks a free port and prints it."),
+      count(SETTING(server, io_threads), 0, 256,
+            "Network I/O threads; requests never block them. 0: one per core, within the "
+            "container's CPU limit."),
       list(SETTING(server, trusted_proxies), is_address_or_network,
            "addresses or networks, such as \"10.0.0.0/8\"",
-           "Proxies whose X-Forwarded-For and X-Forwarded-Proto are believed."),
+           "Proxies whose X-Forwarded-For and X-Forwarded-Proto headers are trusted."),
       duration(SETTING(server, shutdown_time_ms), 0, 10 * minute,
                "After SIGTERM, how long requests in flight have to finish."),
 
       text(SETTING(tls, cert), is_one_line, "the path of a PEM file, or empty",
-           "Certificate chain; empty: plain HTTP. SIGHUP reads it again."),
+           "Certificate chain, reloaded on SIGHUP. Empty: plain HTTP."),
       text(SETTING(tls, key), is_one_line, "the path of a PEM file, or empty",
            "Private key of the certificate."),
 
       count(SETTING(limits, connections_max), 1, 1'000'000,
-            "Open connections, event streams included. Fewer where the process may not open so "
-            "many files: a start says so. Further ones are closed."),
+            "Maximum open connections, including event streams; further ones are closed. Lowered "
+            "at startup, with a log message, if the open file limit is too small."),
       count(SETTING(limits, connections_per_client_max), 1, 1'000'000,
-            "Open connections of one address, so that one client leaves room for others. Behind a "
-            "trusted proxy: its event streams."),
+            "Maximum open connections per client address. For clients behind a trusted proxy, "
+            "limits event streams instead."),
       count(SETTING(limits, requests_in_flight_max), 1, 1'000'000,
-            "Requests being answered. Past it: 503 with Retry-After at once."),
-      count(SETTING(limits, requests_in_flight_per_client_max), 1, 1'000'000,
-            "The same for one address. Past it: 429 with Retry-After."),
+            "Maximum concurrent requests. Over the limit: 503 with Retry-After."),
+      count(
+          SETTING(limits, requests_in_flight_per_client_max), 1, 1'000'000,
+          "Maximum concurrent requests per client address. Over the limit: 429 with Retry-After."),
       count(SETTING(limits, streams_max), 0, 1'000'000,
-            "Open event streams. Past it: 503 with Retry-After."),
+            "Maximum open event streams. Over the limit: 503 with Retry-After."),
       bytes(SETTING(limits, stream_buffer_bytes_max), 4 * kib, 64 * mib,
-            "Unsent bytes of one stream; a slower reader is closed and resumes where it was."),
+            "Send buffer per event stream. A client that overflows it is disconnected and can "
+            "resume from its last event."),
       bytes(SETTING(limits, held_bytes_max), 0, 1'024 * gib,
-            "Memory for what all slow clients together have not sent yet, or not read; one address "
-            "gets half of it at most. Past it: 503 with Retry-After. 0: a sixteenth of the memory, "
-            "at most 1GiB."),
-      duration(SETTING(limits, head_time_ms_max), 100, 10 * minute,
-               "From a request's first byte to the end of its head (slow senders). Then: 408."),
+            "Total memory for partly received requests and unsent responses; one client address "
+            "may use half. Over the limit: 503 with Retry-After. 0: 1/16 of memory, at most 1GiB."),
+      duration(
+          SETTING(limits, head_time_ms_max), 100, 10 * minute,
+          "Time allowed from a request's first byte to the end of its headers. On timeout: 408."),
       duration(SETTING(limits, body_time_ms_max), 100, hour,
-               "From the end of the head to the end of the body. Then: 408."),
+               "Time allowed from the end of the headers to the end of the body. On timeout: 408."),
       duration(SETTING(limits, idle_time_ms_max), 100, day,
-               "Between two requests on one connection; then it is closed."),
+               "Close a connection that is idle for this long between requests."),
       duration(SETTING(limits, write_stall_time_ms_max), 100, hour,
-               "Without the client taking a byte of its answer; then the connection is closed."),
+               "Close a connection whose client reads none of its response for this long."),
       duration(SETTING(limits, handshake_time_ms_max), 100, 10 * minute,
-               "For a TLS handshake; then the connection is closed."),
+               "Close a connection whose TLS handshake takes longer than this."),
       count(SETTING(limits, handshakes_max), 1, 100'000,
-            "TLS handshakes at the same time: the most expensive thing a stranger can ask "
-            "for. More wait."),
+            "Maximum concurrent TLS handshakes, which are CPU-intensive. Further handshakes are "
+            "queued."),
       duration(SETTING(limits, handshake_wait_time_ms_max), 100, 10 * minute,
-               "Longest such wait; then the connection is closed."),
+               "Close a connection that waits this long in the TLS handshake queue."),
       bytes(SETTING(limits, request_line_bytes_max), 256, 64 * kib,
-            "Method, path and query. Past it: 414."),
+            "Maximum size of the request line (method, path and query). Over the limit: 414."),
       bytes(SETTING(limits, head_bytes_max), kib, mib,
-            "Request line and headers together. Past it: 431."),
+            "Maximum size of the request line plus headers. Over the limit: 431."),
       count(SETTING(limits, headers_max), 8, 10'000,
-            "Headers of one request; browsers send some 20. Past it: 431."),
-      bytes(SETTING(limits, body_bytes_max), kib, 64 * mib, "Body of one request. Past it: 413."),
+            "Maximum headers per request; browsers send about 20. Over the limit: 431."),
+      bytes(SETTING(limits, body_bytes_max), kib, 64 * mib,
+            "Maximum size of a request body. Over the limit: 413."),
       count(SETTING(limits, json_depth_max), 2, 1'000,
-            "Arrays and objects inside each other. Past it: 400."),
+            "Maximum nesting depth of JSON arrays and objects. Over the limit: 400."),
 
       flag(SETTING(api, strict),
-           "Errors have a `code`, an unknown method is 405, and a body that is not JSON, or is "
-           "compressed, is 415. Off, for clients of the course's services: no code, 404, and such "
-           "a body counts as {}."),
-      flag(
-          SETTING(api, metrics_public),
-          "GET /metrics answers everybody who reaches this node. Off: the operator alone, where no "
-          "proxy keeps strangers from it."),
+           "true: errors include a `code`, an unknown method gets 405, and a non-JSON or "
+           "compressed body gets 415. false (for the course's clients): no code, 404, and such a "
+           "body is treated as {}."),
+      flag(SETTING(api, metrics_public),
+           "Serve GET /metrics without authentication. false: require the operator token; use this "
+           "when no proxy restricts access."),
 
       text(SETTING(auth, cookie_name), is_cookie_name, "1 to 64 visible characters except =;,\"",
-           "The session cookie. Existing web clients expect this name."),
+           "Name of the session cookie. Existing web clients expect the default."),
       flag(SETTING(auth, cookie_secure), "Send the cookie over HTTPS only."),
       choice(SETTING(auth, cookie_samesite), {"lax", "strict", "off"},
-             "Keeps other sites from using the session; off leaves the attribute out."),
+             "SameSite attribute of the session cookie, which stops other sites from using the "
+             "session. off: omit the attribute."),
       row(SETTING(auth, token_ttl_ms), Unit::duration_or_none, minute, 3'650 * day,
-          "How long a sign-in lasts; none: for ever."),
+          "Session lifetime. none: sessions never expire."),
       row(SETTING(auth, sign_out_delay_ms_max), Unit::duration_or_none, 100, 5'000,
-          "How soon every node notices that an account has signed out, which ends its "
-          "tokens; none: nobody checks, and tokens are valid until they expire."),
+          "Maximum delay until every node rejects the tokens of an account that signed out. none: "
+          "no revocation check; tokens stay valid until they expire."),
       flag(SETTING(auth, check_origin),
-           "Refuse changes that come from pages of other sites: 403. Programs send no "
-           "Origin."),
+           "Reject cross-origin browser writes with 403. Non-browser clients send no Origin header "
+           "and are not affected."),
       list(SETTING(auth, origins), is_origin,
            "origins as browsers send them, such as \"https://shop.example\"",
-           "Other origins whose pages may use the API for whoever is signed in here (CORS). They "
-           "are "
-           "other ports or subdomains: browsers keep the cookie from pages of other sites."),
+           "Additional origins allowed to call the API with the user's session (CORS). Use other "
+           "ports or subdomains: browsers do not send the cookie from other sites."),
 
       count(SETTING(accounts, password_length_min), 1, 128, "Shortest password, in characters."),
       count(SETTING(accounts, password_length_max), 1, 1'024, "Longest password, in characters."),
       count(SETTING(accounts, scrypt_n), 1'024, 1'048'576,
-            "Cost of a password hash, a power of two. Takes 128 * n * r bytes while it is made."),
+            "Cost of a password hash, a power of two. Each hash uses 128 * n * r bytes of memory."),
       count(SETTING(accounts, scrypt_r), 1, 32, "Block size of a password hash."),
       count(SETTING(accounts, scrypt_p), 1, 16, "Parallelism of a password hash."),
       count(SETTING(accounts, password_workers), 1, 256,
-            "Threads that hash passwords. Fewer than cores, so that sign-ins stall nobody else."),
+            "Password hashing threads. Keep below the core count so that sign-ins do not stall "
+            "other requests."),
       count(SETTING(accounts, password_queue_max), 1, 100'000,
-            "Sign-ins and sign-ups that wait for one. Past it: 503 with Retry-After."),
+            "Maximum sign-ins and sign-ups queued for hashing. Over the limit: 503 with "
+            "Retry-After."),
       duration(SETTING(accounts, password_wait_ms_max), 100, 10 * minute,
-               "Longest such wait, estimated from the last ones. If the queue takes longer: "
-               "503 at once, with a Retry-After by which it is done."),
+               "Maximum wait in the hashing queue, estimated from recent jobs. Over the limit: an "
+               "immediate 503, with Retry-After set to the queue's drain time."),
 
-      count(SETTING(tickets, title_length_max), 1, 10'000, "Characters of a title. Past it: 400."),
+      count(SETTING(tickets, title_length_max), 1, 10'000,
+            "Maximum title length, in characters. Over the limit: 400."),
       choice(SETTING(tickets, titles), {"readable", "any"},
-             "readable: a title has something visible, no control characters and none that reorder "
-             "the text around them; any: everything that is not empty."),
+             "readable: a title needs a visible character and must not contain control or "
+             "bidirectional override characters. any: accept every non-empty title."),
       count(SETTING(tickets, price_minor_max), 1, 9'007'199'254'740'991,
-            "Highest price, in the currency's smallest unit (cents): a JSON number carries it "
-            "exactly."),
+            "Maximum price, in the currency's smallest unit (cents). The range is what a JSON "
+            "number represents exactly."),
 
       duration(SETTING(orders, lifetime_ms), 100, 30 * day,
-               "How long a reserved ticket waits to be paid."),
+               "Time to pay before a reservation expires."),
 
       count(SETTING(orders, live_per_buyer_max), 0, 1'000'000,
-            "Reservations that one buyer may hold at once. Past it: 400. 0: no such limit."),
+            "Maximum active reservations per buyer. Over the limit: 400. 0: unlimited."),
 
       choice(SETTING(payments, gateway), {"sandbox", "stripe"},
-             "sandbox takes the well-known test tokens and no money; stripe needs STRIPE_KEY."),
+             "Payment gateway. sandbox accepts the standard test tokens and moves no money; stripe "
+             "requires STRIPE_KEY."),
       text(SETTING(payments, currency), is_currency,
            "the lower-case ISO 4217 code of a currency with 0, 2 or 3 decimals, such as usd",
-           "Of every price. Fixed when a data directory is created; another one is refused."),
+           "Currency of all prices. Fixed when the data directory is created; a different value is "
+           "rejected."),
       text(SETTING(payments, stripe_base_url), is_base_url,
            "http:// or https://, a host and an optional port, without a path",
-           "Where the charges API is. A test server can stand in."),
+           "Base URL of the Stripe API. May point to a test server."),
       text(SETTING(payments, stripe_publishable_key), is_publishable_key,
            "empty, or pk_ and up to 252 letters, digits and _",
-           "Lets the page show Stripe's card form; empty: cards are taken by the API only."),
+           "Enables Stripe's card form in the web client. Empty: card payments are available "
+           "through the API only."),
       duration(SETTING(payments, stripe_timeout_ms), 100, 5 * minute,
-               "Longest wait for one answer of the gateway; then the outcome is unknown, and "
-               "asked for again."),
-      count(
-          SETTING(payments, workers), 1, 256,
-          "Charges that the gateway is asked for at the same time, by a thread each. With answers "
-          "after half a second, 32 make 64 a second."),
+               "Timeout of one gateway request. After a timeout the outcome is unknown and the "
+               "request is retried."),
+      count(SETTING(payments, workers), 1, 256,
+            "Maximum concurrent charge requests, one thread each. At 500ms per request, 32 workers "
+            "make 64 charges per second."),
       count(SETTING(payments, queue_max), 1, 1'000'000,
-            "Charges that wait for one, in the order in which they came; as many refunds and "
-            "look-ups. Past it they are tried again later."),
+            "Maximum charges queued for a worker (FIFO); the same limit applies to refunds and "
+            "lookups. Jobs over the limit are retried later."),
       duration(SETTING(payments, settle_retry_ms_min), 10, hour,
-               "Wait before an unknown outcome is asked for again; it doubles each time."),
-      duration(SETTING(payments, settle_retry_ms_max), 10, day, "Longest such wait."),
+               "Initial delay before retrying a payment whose outcome is unknown. Doubles with "
+               "each retry."),
+      duration(SETTING(payments, settle_retry_ms_max), 10, day,
+               "Maximum delay between retries of a payment whose outcome is unknown."),
       duration(SETTING(payments, wait_ms), 100, 10 * minute,
-               "How long POST /api/payments waits for the outcome. Then: 503, the order goes on."),
+               "How long POST /api/payments waits for the outcome. On timeout it returns 503 and "
+               "the payment continues in the background."),
       count(SETTING(payments, waiting_max), 1, 1'000'000,
-            "Requests that wait so. Further payments begin as well, but their 503 comes at once. "
-            "Keep it well below limits.requests_in_flight_max, or a slow gateway leaves no room "
-            "for other requests."),
+            "Maximum requests waiting for a payment outcome. Further payments still start, but get "
+            "503 immediately. Keep this well below limits.requests_in_flight_max so that a slow "
+            "gateway cannot starve other requests."),
       duration(SETTING(payments, look_up_after_ms), 0, day,
                "After this long without an outcome, a payment is looked up at the gateway "
                "before it is repeated."),
@@ -231,201 +240,200 @@ std::vector<Setting> all_settings() {
                "How long a charge may take to show up in the gateway's search. If nothing is "
                "found this long after the last attempt, nothing was charged."),
       duration(SETTING(payments, let_go_after_ms), 10, 365 * day,
-               "After this long without an outcome, a payment releases its ticket: at once if "
-               "the gateway answers and says neither yes nor no, otherwise at the order's "
-               "deadline. Money that shows up later is refunded."),
+               "After this long without an outcome, a payment releases its ticket: immediately if "
+               "the gateway responds inconclusively, otherwise when the order expires. A charge "
+               "found later is refunded."),
       duration(SETTING(payments, gateway_key_life_ms), 10, 365 * day,
-               "How long the gateway remembers an idempotency key, less a margin for clocks. "
-               "After that a payment is never repeated, only looked up or settled by hand."),
+               "How long the gateway retains an idempotency key, minus a margin for clock skew. "
+               "Older payments are never retried, only looked up or settled manually."),
       choice(SETTING(payments, amounts), {"checked", "any"},
-             "checked: a price that the gateway could not charge is refused when it is offered; "
-             "any: the gateway says so, when it is paid."),
-      count(
-          SETTING(payments, amount_minor_min), 0, 9'007'199'254'740'991,
-          "Lowest price that is taken where amounts are checked, in the currency's smallest unit; "
-          "0: what the gateway documents for its currency."),
+             "checked: reject a ticket price that the gateway cannot charge. any: accept the price "
+             "and let the gateway reject the payment."),
+      count(SETTING(payments, amount_minor_min), 0, 9'007'199'254'740'991,
+            "Minimum price when payments.amounts is checked, in the currency's smallest unit. 0: "
+            "the gateway's documented minimum for the currency."),
 
       count(SETTING(journal, shard_count), 1, 4'096,
-            "Fixed when a data directory is created; another one is refused. `usher rebuild "
-            "--shards` makes a new directory with another one."),
+            "Number of shards. Fixed when the data directory is created; a different value is "
+            "rejected. `usher rebuild --shards` reshards into a new directory."),
       count(SETTING(journal, group_commit_appends_max), 1, 65'536,
-            "Appends that share one batch and one fsync."),
+            "Maximum appends per group commit (one write batch and one fsync)."),
       bytes(SETTING(journal, block_cache_bytes), 0, 1'024 * gib,
-            "Memory for what is read from disk. 0: by the memory that there is, a container's "
-            "limit included: a sixteenth, at most 256MiB."),
+            "RocksDB block cache size. 0: 1/16 of memory (or of the container's limit), at most "
+            "256MiB."),
       bytes(SETTING(journal, write_buffer_bytes), mib, 16 * gib,
-            "Memory for what is not yet sorted to disk, per column family."),
+            "RocksDB memtable size per column family."),
       bytes(SETTING(journal, write_buffers_bytes), 0, 1'024 * gib,
-            "The same for all families together. 0: a sixteenth of the memory, at most 256MiB."),
+            "Total memtable size across all column families. 0: 1/16 of memory, at most 256MiB."),
       bytes(SETTING(journal, wal_bytes_max), 0, 1'024 * gib,
-            "Size of the write-ahead log that forces a flush: bounds a start after a crash. 0: a "
-            "sixteenth of the memory, at most 128MiB, and 16MiB in a cluster. There each node "
-            "takes up to a quarter less, so that they flush at different moments; and one that "
-            "gets more than this as copies, half of write_buffers_bytes meanwhile."),
+            "Write-ahead log size that forces a flush; bounds crash recovery time. 0: 1/16 of "
+            "memory, at most 128MiB (16MiB in a cluster). Cluster nodes use up to 25% less to "
+            "stagger their flushes. A node receiving snapshot transfers larger than this "
+            "temporarily uses half of write_buffers_bytes."),
       duration(SETTING(journal, acked_sync_ms), 10, minute,
-               "How often the bound of what was acknowledged is written beside the log."),
+               "How often the highest acknowledged position is saved outside the log, to detect "
+               "lost writes."),
 
       count(SETTING(actors, scheduler_threads), 0, 1'024,
-            "Threads that run actors; 0: one for every two cores, as the front has the others."),
+            "Actor scheduler threads. 0: half the cores, leaving the rest to the HTTP server."),
       count(SETTING(actors, active_aggregates_max), 0, 100'000'000,
-            "Aggregates in memory, all shards together. About 2 KiB each. Past it the longest idle "
-            "ones go. 0: what fits into an eighth of the memory, at most 400000."),
+            "Maximum aggregates in memory across all shards, about 2 KiB each. The least recently "
+            "used are passivated first. 0: as many as fit in 1/8 of memory, at most 400000."),
       duration(SETTING(actors, passivate_idle_ms), 10, day,
-               "An aggregate that nobody asks for this long leaves memory."),
-      count(
-          SETTING(actors, asks_in_flight_max), 1, 10'000'000,
-          "Commands, reads, lists and passwords together that wait for their answers. Past it: 503 "
-          "with Retry-After."),
+               "Passivate (unload) an aggregate that has been idle for this long."),
+      count(SETTING(actors, asks_in_flight_max), 1, 10'000'000,
+            "Maximum pending commands, reads, listings and password hashes combined. Over the "
+            "limit: 503 with Retry-After."),
       count(SETTING(actors, mailbox_max), 1, 1'000'000,
-            "Commands that wait for one aggregate. Past it: 503 with Retry-After."),
-      duration(
-          SETTING(actors, ask_deadline_ms), 10, 5 * minute,
-          "A command not looked at by then is dropped, never executed late: 503. So is a list or a "
-          "history that would wait three times as long, estimated from the last ones."),
+            "Maximum commands queued per aggregate. Over the limit: 503 with Retry-After."),
+      duration(SETTING(actors, ask_deadline_ms), 10, 5 * minute,
+               "A command still queued after this long gets 503 and is never executed. A listing "
+               "or history request gets 503 if its estimated wait exceeds three times this value."),
       duration(SETTING(actors, reminder_window_ms), 100, hour,
                "Reminders due this soon are kept in memory; the others on disk."),
       duration(SETTING(actors, job_time_ms_max), 10, day,
-               "A job of a worker (reading, hashing, asking the gateway) that does not come back "
-               "for so long is given up, and another worker takes its place."),
+               "Timeout of a worker job (disk read, password hash or gateway request). On timeout "
+               "the job is abandoned and its worker is replaced."),
 
       count(SETTING(readers, threads), 1, 256, "Threads that read lists and histories from disk."),
       count(SETTING(readers, queue_max), 1, 1'000'000,
-            "Lists, histories and pages of the feed that wait for one. Past it: 503 with "
-            "Retry-After."),
-      count(SETTING(readers, page_limit_default), 1, 10'000, "Rows of a page without ?limit=."),
+            "Maximum listing, history and feed requests queued for a reader thread. Over the "
+            "limit: 503 with Retry-After."),
+      count(SETTING(readers, page_limit_default), 1, 10'000, "Page size when ?limit= is omitted."),
       count(SETTING(readers, page_limit_max), 1, 10'000,
-            "Largest ?limit=. The web page asks for 100."),
+            "Maximum value of ?limit=. The web client requests 100."),
       count(SETTING(readers, unpaged_limit), 1, 10'000'000,
-            "Rows of a list that is asked for without paging parameters."),
+            "Maximum rows returned by a listing without paging parameters."),
       count(SETTING(readers, search_scan_rows_max), 1, 100'000'000,
-            "Rows that one search looks at; then it answers with a cursor to go on from. A long "
-            "title that is not ASCII counts as several."),
+            "Maximum rows scanned per search request before it returns a continuation cursor. A "
+            "long non-ASCII title counts as several rows."),
 
       count(SETTING(feed, ring_events), 16, 10'000'000,
             "Newest events kept formatted in memory, for streams that resume."),
-      duration(SETTING(feed, heartbeat_ms), 100, hour,
-               "A comment on silent streams, so that proxies keep them and the dead are noticed: "
-               "the web page gives up a stream that has been silent for a minute."),
+      duration(
+          SETTING(feed, heartbeat_ms), 100, hour,
+          "Interval of keep-alive comments on idle event streams. They keep proxy connections open "
+          "and detect dead clients. The web client reconnects after a minute of silence."),
       count(SETTING(feed, replay_page), 1, 100'000,
             "Events read from disk at once for a stream that is behind."),
 
       count(SETTING(subscriptions, count_max), 0, 10'000,
-            "Subscriptions of all services together."),
+            "Maximum subscriptions across all services."),
       count(SETTING(subscriptions, members_max), 1, 10'000,
-            "Members of one subscription that may wait for events at once. Past it: 503 with "
-            "Retry-After: for one that has waited for five seconds, else for the new one."),
-      count(SETTING(subscriptions, in_flight_max), 1, 10'000,
-            "Events that the members of one subscription may work on at once; a "
-            "subscription may ask for less."),
-      count(SETTING(subscriptions, events_max), 1, 10'000, "Events of one answer."),
+            "Maximum consumers waiting for events per subscription. Over the limit, a consumer "
+            "that has waited five seconds gets 503 with Retry-After; if there is none, the new "
+            "consumer does."),
+      count(
+          SETTING(subscriptions, in_flight_max), 1, 10'000,
+          "Maximum unacknowledged events per subscription. A subscription may set a lower limit."),
+      count(SETTING(subscriptions, events_max), 1, 10'000, "Maximum events per response."),
       duration(SETTING(subscriptions, wait_ms_max), 0, 5 * minute,
-               "How long a member may wait for an event in one request."),
+               "Maximum time a consumer may wait for events in one request (long polling)."),
       duration(SETTING(subscriptions, ack_wait_ms), 100, hour,
-               "An event that is not acknowledged by then is delivered again, unless its "
-               "subscription says otherwise."),
+               "Redeliver an event that is not acknowledged within this time. A subscription may "
+               "override it."),
       count(SETTING(subscriptions, deliveries_max), 1, 1'000'000,
-            "After so many failed deliveries an event is a dead letter, unless its "
-            "subscription says otherwise."),
+            "Failed deliveries before an event becomes a dead letter. A subscription may override "
+            "it."),
       duration(SETTING(subscriptions, lease_ms_max), second, day,
-               "How long a member may have one event, however often it asks for more time."),
+               "Maximum time a consumer may hold an event, including lease extensions."),
 
       flag(SETTING(webhooks, http), "Allow webhooks whose address begins with http://."),
       flag(SETTING(webhooks, private_addresses),
-           "Allow webhooks to this machine and to private networks: whoever may create a "
-           "webhook can then reach them."),
+           "Allow webhooks to loopback and private addresses. Anyone allowed to create a webhook "
+           "can then send requests to them."),
       duration(SETTING(webhooks, timeout_ms), 100, 5 * minute,
-               "For one attempt, its answer included."),
+               "Timeout of one delivery attempt, including the response."),
       count(SETTING(webhooks, at_once), 1, 1'000,
-            "Attempts of one webhook at a time, if its server answers within 2 seconds; else one."),
+            "Concurrent deliveries per webhook. An endpoint that takes over 2 seconds to respond "
+            "gets one at a time."),
       count(SETTING(webhooks, workers), 1, 1'000,
-            "Attempts of all at a time. With fewer than subscriptions.count_max, slow servers can "
-            "keep the others waiting."),
+            "Concurrent deliveries across all webhooks. If this is below subscriptions.count_max, "
+            "slow endpoints can delay other webhooks."),
 
       text(SETTING(web, folder), is_one_line, "a path, or empty",
-           "The built web client; empty: only the API. The default may be missing, another folder "
-           "may "
-           "not."),
+           "Directory of the built web client. Empty: serve the API only. A directory other than "
+           "the default must exist."),
 
       choice(SETTING(log, level), {"trace", "debug", "info", "warn", "error", "off"},
-             "The least important line that is written. Secrets are in none."),
+             "Minimum log level. Secrets are never logged."),
       flag(SETTING(log, access), "One line per request, with its request id."),
       choice(SETTING(log, format), {"text", "json"}, "json: one object per line, for collectors."),
 
       count(SETTING(backup, kept_max), 1, 10'000,
-            "Backups to keep of each shop in their folder; its oldest beyond it go, but none that "
-            "holds more than every newer one."),
+            "Backups to retain per shop in the backup directory. The oldest are deleted first, "
+            "unless they hold more data than every newer backup."),
 
-      count(SETTING(rate, requests_per_second_per_client), 0, 1'000'000,
-            "Past it: 429 with Retry-After, and the page without what is for sale. Files of the "
-            "page are not counted. 0: no such limit."),
-      count(SETTING(rate, signins_per_minute_per_client), 0, 1'000'000,
-            "Slows the guessing of passwords: 429 with Retry-After. 0: no such limit."),
-      count(SETTING(rate, signups_per_minute_per_client), 0, 1'000'000,
-            "Slows the making of accounts: 429 with Retry-After. 0: no such limit."),
-      count(SETTING(rate, signin_failures_free), 0, 1'000'000,
-            "Wrong passwords for one account (of one address: four times as many) before pauses "
-            "begin, from 1s on, doubling: 429. Never where somebody signed in to it before. 0: no "
-            "pauses."),
-      duration(SETTING(rate, signin_pause_ms_max), 1'000, day, "Longest such pause."),
-
-      text(SETTING(cluster, name), is_cluster_name, "1 to 64 small letters, digits and -",
-           "Tells one cluster from another: nodes of another name are refused."),
-      list(
-          SETTING(cluster, first_nodes), is_peer_address, "HOST:PORT, such as \"10.0.0.1:4100\"",
-          "Where each node listens for the others: the same list in the same order on all. Three "
-          "nodes go on without one, five without two; one alone is a cluster that others can join. "
-          "It stays as it was when the cluster was founded. Empty: this node is alone, or joins a "
-          "cluster."),
-      count(SETTING(cluster, node), 0, 9,
-            "This node's place in the list, from 1 on; 0: the one that is an address of this "
-            "machine."),
-      list(SETTING(cluster, join), is_peer_address, "HOST:PORT, such as \"10.0.0.1:4100\"",
-           "Instead of first_nodes, for a further node of a cluster that runs: where one or more "
-           "of its nodes listen for each other. Then `usher cluster add` takes it in."),
-      text(SETTING(cluster, listen), is_peer_address_or_empty, "HOST:PORT, or empty",
-           "Where to listen for the others, if not where the list says: 0.0.0.0:4100 behind a "
-           "name that leads here. A node that joins must say it."),
-      text(SETTING(cluster, advertise), is_peer_address_or_empty, "HOST:PORT, or empty",
-           "Where the others find this node, if that is neither what first_nodes nor what listen "
-           "says."),
-      text(SETTING(cluster, zone), is_one_line, "a name such as \"eu-west-1a\", or empty",
-           "What this node may be lost with: its rack, its room, its provider's zone. When all "
-           "nodes say it, and there are three zones or more, votes are given so that the shop goes "
-           "on without any one of them."),
-      count(SETTING(cluster, version_max), 0, 65'535,
-            "The newest version that this node speaks to the others, as `usher cluster status` "
-            "shows it. While one node has it, all can go back to the program that spoke no newer "
-            "one. 0: the newest that it knows."),
-      duration(SETTING(cluster, heartbeat_ms), 50, 10 * second,
-               "How often the leader of a shard reports to the others. A multiple of 50ms."),
-      duration(SETTING(cluster, election_ms), 100, minute,
-               "After one to two times this long without word from its leader, a shard elects "
-               "another: it stands still for so long when a machine is lost (a process that ends "
-               "is noticed at once). If this is too short, a busy machine is taken for a dead one. "
-               "A multiple of 50ms."),
-      duration(SETTING(cluster, leader_wait_ms), 100, 5 * minute,
-               "How long a request waits for a shard that elects a leader. Then: 503, and "
-               "nothing has happened. At least cluster.election. A node that has lost its majority "
-               "waits for two elections at most."),
-      duration(SETTING(cluster, compare_every_ms), 0, day,
-               "How often a node compares some of the records that it leads (256KiB) with "
-               "those of the others, and the snapshots and rows of 64 records with these, round "
-               "and round. Differences are counted and logged. 0s: never."),
-      duration(SETTING(cluster, stream_time_ms), 0, day,
-               "An event stream is ended after half of this to all of it, and its client goes on "
-               "at any node: so one that was restarted gets its share again. 0s: never."),
-      count(SETTING(cluster, peer_asks_max), 1, 10'000'000,
-            "Requests that this node may have waiting at each other node, and each of them "
-            "at this one. Past it: 503."),
-      bytes(
-          SETTING(cluster, log_bytes_max), 0, 1'024 * gib,
-          "Memory for the newest writes, from which a node that was away for a moment gets what it "
-          "missed; up to twice as much while one copies whole shards, as it missed more. What all "
-          "nodes have is not kept. 0: a sixteenth of the memory, at most 64MiB."),
       count(
-          SETTING(cluster, spread_leads_at), 0, 100,
-          "One node leads all shards, which costs the least, until it uses this percentage of its "
-          "processors. Then each leads its share. 0: always."),
+          SETTING(rate, requests_per_second_per_client), 0, 1'000'000,
+          "Request rate limit per client address; static files are exempt. Over the limit, the API "
+          "returns 429 with Retry-After and pages omit the preloaded ticket list. 0: unlimited."),
+      count(SETTING(rate, signins_per_minute_per_client), 0, 1'000'000,
+            "Sign-in rate limit per client address. Over the limit: 429 with Retry-After. 0: "
+            "unlimited."),
+      count(SETTING(rate, signups_per_minute_per_client), 0, 1'000'000,
+            "Sign-up rate limit per client address. Over the limit: 429 with Retry-After. 0: "
+            "unlimited."),
+      count(SETTING(rate, signin_failures_free), 0, 1'000'000,
+            "Failed sign-ins allowed per account (four times as many per address) before backoff "
+            "starts: 429 for 1s, doubling each time. The account's backoff spares clients that "
+            "have signed in to it before. 0: no backoff."),
+      duration(SETTING(rate, signin_pause_ms_max), 1'000, day,
+               "Maximum backoff after failed sign-ins."),
+
+      text(SETTING(cluster, name), is_cluster_name, "1 to 64 lower-case letters, digits and -",
+           "Cluster name. Peers with a different name are rejected."),
+      list(SETTING(cluster, first_nodes), is_peer_address, "HOST:PORT, such as \"10.0.0.1:4100\"",
+           "Peer addresses of the initial members, in the same order on every node. Three nodes "
+           "tolerate one failure, five tolerate two; a single entry starts a cluster that others "
+           "can join. Do not change it after bootstrap. Empty: run standalone, or use "
+           "cluster.join."),
+      count(SETTING(cluster, node), 0, 9,
+            "This node's position in first_nodes, starting at 1. 0: use the entry that matches a "
+            "local address."),
+      list(SETTING(cluster, join), is_peer_address, "HOST:PORT, such as \"10.0.0.1:4100\"",
+           "Peer addresses of one or more members of a running cluster. Set this instead of "
+           "first_nodes on a new node, then admit the node with `usher cluster add`."),
+      text(SETTING(cluster, listen), is_peer_address_or_empty, "HOST:PORT, or empty",
+           "Peer listen address, if different from this node's entry in first_nodes (for example "
+           "0.0.0.0:4100 behind a DNS name). Required with cluster.join."),
+      text(SETTING(cluster, advertise), is_peer_address_or_empty, "HOST:PORT, or empty",
+           "Address that peers use to reach this node, if different from first_nodes and listen."),
+      text(SETTING(cluster, zone), is_one_line, "a name such as \"eu-west-1a\", or empty",
+           "Failure domain of this node: rack, room or availability zone. If all nodes set it and "
+           "there are at least three zones, voters are placed so that the cluster survives the "
+           "loss of any one zone."),
+      count(SETTING(cluster, version_max), 0, 65'535,
+            "Highest cluster protocol version this node uses (see `usher cluster status`). While "
+            "any node pins a version, all nodes can be rolled back to the release with that "
+            "version. 0: the newest supported."),
+      duration(SETTING(cluster, heartbeat_ms), 50, 10 * second,
+               "Interval between a shard leader's heartbeats. A multiple of 50ms."),
+      duration(SETTING(cluster, election_ms), 100, minute,
+               "Election timeout. Followers start an election after 1-2 times this long without a "
+               "heartbeat, so a shard is unavailable that long after a machine failure (a process "
+               "exit is detected immediately). Too low a value causes needless elections under "
+               "load. A multiple of 50ms."),
+      duration(SETTING(cluster, leader_wait_ms), 100, 5 * minute,
+               "How long a request waits for its shard to elect a leader. On timeout it gets 503 "
+               "and has no effect. At least cluster.election. A node without quorum waits at most "
+               "two election timeouts."),
+      duration(SETTING(cluster, compare_every_ms), 0, day,
+               "Scrub interval. Each step compares 256KiB of the records this node leads with the "
+               "other replicas, and checks the snapshots and rows of 64 records, cycling through "
+               "all data. Mismatches are counted and logged. 0s: disabled."),
+      duration(SETTING(cluster, stream_time_ms), 0, day,
+               "Event streams close after 50-100% of this duration. Clients resume on any node, "
+               "which rebalances streams after a restart. 0s: disabled."),
+      count(SETTING(cluster, peer_asks_max), 1, 10'000'000,
+            "Maximum pending forwarded requests per peer, in each direction. Over the limit: 503."),
+      bytes(SETTING(cluster, log_bytes_max), 0, 1'024 * gib,
+            "Memory for recent log entries, used to catch up followers after a short outage. May "
+            "double during a snapshot transfer. Entries that all nodes have are dropped. 0: 1/16 "
+            "of memory, at most 64MiB."),
+      count(SETTING(cluster, spread_leads_at), 0, 100,
+            "CPU usage, in percent, at which shard leadership is spread across the nodes. Until "
+            "then one node leads all shards, which is cheapest. 0: always spread."),
   };
 }
 #undef SETTING

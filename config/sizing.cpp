@@ -65,8 +65,8 @@ void size_memory(Sized& sized, const Machine& machine) {
   if (aggregates == 0)
     aggregates = static_cast<std::size_t>(std::clamp<std::uint64_t>(
         memory / share_of_aggregates / aggregate_bytes, 1'024, aggregates_max));
-  const std::string where = machine.is_memory_limited ? "the limit of this process's memory is "
-                                                      : "this machine's memory is ";
+  const std::string where =
+      machine.is_memory_limited ? "the process memory limit is " : "this machine's memory is ";
   const std::uint64_t taken = journal.block_cache_bytes + journal.write_buffers_bytes +
                               2 * journal.wal_bytes_max + aggregates * aggregate_bytes +
                               2 * cluster.log_bytes_max;
@@ -74,13 +74,12 @@ void size_memory(Sized& sized, const Machine& machine) {
     sized.remarks.push_back(
         where + size_text(static_cast<std::int64_t>(memory / mib * mib)) + ": " +
         size_text(static_cast<std::int64_t>(journal.block_cache_bytes / mib * mib)) +
-        " of it for what is read from disk, " +
+        " for the block cache, " +
         size_text(static_cast<std::int64_t>(journal.write_buffers_bytes / mib * mib)) +
-        " for what is not yet sorted to disk, and at most " + std::to_string(aggregates) +
-        " aggregates in memory");
+        " for write buffers, and at most " + std::to_string(aggregates) + " aggregates in memory");
   if (taken > memory / 4 * 3 || memory < memory_wanted_min)
     sized.remarks.push_back(where + size_text(static_cast<std::int64_t>(memory / mib * mib)) +
-                            ", which may not be enough for [journal] and [actors] as they are set");
+                            ", which may not be enough for the [journal] and [actors] settings");
 }
 
 // Threads beyond the processors that a container may use take its time from each other, and when it
@@ -117,7 +116,7 @@ tl::expected<void, std::string> size_files(Sized& sized, const Machine& machine)
   sized.remarks.push_back("the limit of open files is " + std::to_string(most) + ": at most " +
                           std::to_string(limits.connections_max) + " connections instead of " +
                           std::to_string(wanted) +
-                          " (limits.connections_max), the store needs the others");
+                          " (limits.connections_max); the rest is reserved for the store");
   return {};
 }
 

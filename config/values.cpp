@@ -181,34 +181,34 @@ std::string nearest_key(std::string_view wrong) {
 
 std::string render_toml(const Config& config) {
   static const std::map<std::string_view, std::string_view> about = {
-      {"server", "The process."},
-      {"tls", "Both, or neither."},
-      {"limits", "What clients may take. Past each: a clear answer, never a stall."},
-      {"api", "Answers."},
+      {"server", "HTTP server."},
+      {"tls", "HTTPS. Set both cert and key, or neither."},
+      {"limits", "Resource limits for clients."},
+      {"api", "API behaviour."},
       {"auth", "Sessions. The signing key comes from the environment: JWT_KEY."},
       {"accounts", "Passwords."},
-      {"tickets", "What may be offered."},
-      {"orders", "What may be held."},
-      {"payments", "Who takes the money. Its key comes from the environment: STRIPE_KEY."},
-      {"journal", "The data directory."},
+      {"tickets", "Ticket validation."},
+      {"orders", "Reservations."},
+      {"payments", "Payment gateway. The secret key comes from the environment: STRIPE_KEY."},
+      {"journal", "Storage."},
       {"actors", "Aggregates and their shards."},
       {"readers", "Lists, histories and searches."},
       {"feed", "The events of GET /api/events."},
-      {"subscriptions",
-       "Durable subscriptions: events for services, until they say that they are done."},
+      {"subscriptions", "Durable subscriptions: events are redelivered until acknowledged."},
       {"webhooks", "Subscriptions whose events Usher sends to a URL."},
-      {"web", "The page."},
-      {"log", "What the node says about itself, on standard error."},
+      {"web", "Web client."},
+      {"log", "Logging, to standard error."},
       {"backup", "Backups of the running node (`usher backup --node`)."},
-      {"rate", "How often one client address may ask."},
-      {"cluster", "Several nodes with the same data. JWT_KEY must be the same on all."},
+      {"rate", "Rate limits."},
+      {"cluster", "Replication. JWT_KEY must be the same on all nodes."},
   };
   std::string out =
       "# Usher's settings, each with its default. Leave out what you don't change.\n"
-      "# Flags of `usher serve` are stronger than this file. Secrets are no settings: JWT_KEY,\n"
-      "# STRIPE_KEY and USHER_OPERATOR_TOKEN come from the environment only.\n"
+      "# Flags of `usher serve` override this file. The secrets JWT_KEY, STRIPE_KEY and\n"
+      "# USHER_OPERATOR_TOKEN come from the environment only.\n"
       "# Durations: 500ms, 10s, 15m, 1h, 30d. Sizes: 512B, 64KiB, 1MiB, 2GiB.\n"
-      "# Written from config/settings.cpp; a test compares the two (CONTRIBUTING.md: a setting).\n";
+      "# Generated from config/settings.cpp; a test compares the two (CONTRIBUTING.md: a "
+      "setting).\n";
   std::string_view section;
   for (const Setting& setting : settings()) {
     if (setting.section != section) {

@@ -111,13 +111,13 @@ void add_process(Figures& figures) {
   memory >> virtual_pages >> resident_pages;
   const auto page = static_cast<double>(sysconf(_SC_PAGESIZE));
   figures
-      .counter("process_cpu_seconds_total", "Processor time, of user and system together",
+      .counter("process_cpu_seconds_total", "Total user and system CPU time",
                processor_time().count())
       .gauge("process_open_fds", "Open file descriptors", open_files())
-      .gauge("process_max_fds", "Most of them that are allowed", files.rlim_cur)
+      .gauge("process_max_fds", "Maximum open file descriptors", files.rlim_cur)
       .gauge("process_virtual_memory_bytes", "Virtual memory", virtual_pages * page)
       .gauge("process_resident_memory_bytes", "Resident memory", resident_pages * page)
-      .gauge("process_start_time_seconds", "When it was started, since 1970", start_time());
+      .gauge("process_start_time_seconds", "Process start time (Unix time)", start_time());
 }
 
 void add_sales(Figures& figures, const Sales& sales) {
@@ -128,21 +128,20 @@ void add_sales(Figures& figures, const Sales& sales) {
       .counter("usher_orders_paid_total", "Sales", sales.orders_paid.load())
       .counter("usher_orders_expired_total", "Reservations that were not paid in time",
                sales.orders_expired.load())
-      .counter("usher_orders_cancelled_total", "Reservations given back by their buyers",
+      .counter("usher_orders_cancelled_total", "Reservations cancelled by their buyers",
                sales.orders_cancelled.load())
       .counter("usher_payments_declined_total", "Charges that the gateway refused",
                sales.payments_declined.load())
-      .counter("usher_payments_refunded_total", "Charges given back",
-               sales.payments_refunded.load())
+      .counter("usher_payments_refunded_total", "Charges refunded", sales.payments_refunded.load())
       .counter("usher_accounts_created_total", "Sign-ups", sales.accounts.load());
 }
 
 void add_subscriptions(Figures& figures, const DeliveryParts& delivery,
                        const std::vector<SubscriptionRow>& rows, TimeMs now) {
   figures
-      .counter("usher_deliveries_total", "Events handed out to members of subscriptions",
+      .counter("usher_deliveries_total", "Events delivered to subscription consumers",
                delivery.handed_out.load())
-      .counter("usher_redeliveries_total", "Of these: not for the first time",
+      .counter("usher_redeliveries_total", "Events redelivered to subscription consumers",
                delivery.handed_out_again.load());
   const auto of_each = [&](const char* name, const char* help, auto value_of) {
     for (const auto& row : rows)
@@ -151,17 +150,18 @@ void add_subscriptions(Figures& figures, const DeliveryParts& delivery,
           .with_label("subscription", row.id.name);
   };
   of_each("usher_subscription_unsettled",
-          "Tickets and orders with an event that is with a member, or to be handed out",
+          "Tickets and orders with an event awaiting delivery or acknowledgement",
           [](const SubscriptionRow& row) { return row.unsettled; });
-  of_each("usher_subscription_behind", "Records of the log that it has not looked at yet",
+  of_each("usher_subscription_behind", "Log records the subscription has not read yet",
           [](const SubscriptionRow& row) { return row.behind; });
   of_each("usher_subscription_oldest_seconds",
-          "Age of its oldest unsettled event; 0: there is none", [now](const SubscriptionRow& row) {
+          "Age of the subscription's oldest unacknowledged event; 0 if none",
+          [now](const SubscriptionRow& row) {
             return row.oldest_at == 0
                        ? 0
                        : static_cast<double>(std::max<TimeMs>(now - row.oldest_at, 0)) / 1'000;
           });
-  of_each("usher_subscription_letters", "Its dead letters",
+  of_each("usher_subscription_letters", "Dead letters of the subscription",
           [](const SubscriptionRow& row) { return row.state.letters.size(); });
 }
 
@@ -169,28 +169,27 @@ void add_links(Figures& figures, const LinkFigures& links) {
   static constexpr std::array<const char*, SendQueue::kinds> kinds = {"raft", "answer", "ask"};
   for (const auto& peer : links.peers) {
     const auto with_node = [&] { figures.with_label("node", std::to_string(peer.node)); };
-    figures.gauge("usher_link_up", "1: there is a session with that node",
-                  peer.has_session ? 1 : 0);
+    figures.gauge("usher_link_up", "1 if the peer is connected", peer.has_session ? 1 : 0);
     with_node();
-    figures.counter("usher_link_sessions_total", "Sessions with that node", peer.sessions);
+    figures.counter("usher_link_sessions_total", "Sessions established with the peer",
+                    peer.sessions);
     with_node();
-    figures.counter("usher_link_sent_bytes_total", "Frames sent to that node", peer.sent_bytes);
+    figures.counter("usher_link_sent_bytes_total", "Bytes sent to the peer", peer.sent_bytes);
     with_node();
-    figures.counter("usher_link_received_bytes_total", "Frames that came from that node",
+    figures.counter("usher_link_received_bytes_total", "Bytes received from the peer",
                     peer.received_bytes);
     with_node();
-    figures.gauge("usher_link_ping_seconds", "There and back, the last time", peer.ping_s);
+    figures.gauge("usher_link_ping_seconds", "Last round-trip time to the peer", peer.ping_s);
     with_node();
     for (std::size_t kind = 0; kind < kinds.size(); ++kind) {
       figures.counter("usher_link_dropped_frames_total",
-                      "Frames that were not sent, as too much waited for that node",
-                      peer.dropped[kind]);
+                      "Frames dropped because the peer's send queue was full", peer.dropped[kind]);
       with_node();
       figures.with_label("kind", kinds[kind]);
     }
   }
   figures.counter("usher_link_strangers_total",
-                  "Connections to the cluster's port that did not prove its key", links.strangers);
+                  "Connections to the peer port that failed to authenticate", links.strangers);
 }
 
 void add_replicas(Figures& figures, const Runtime& runtime, const Gauges& g,
@@ -200,31 +199,31 @@ void add_replicas(Figures& figures, const Runtime& runtime, const Gauges& g,
   const auto ahead_us = WallClock{}.now_us() - runtime.clock.now_us();
   figures.gauge("usher_node", "The number of this node in its cluster", runtime.cluster.self)
       .gauge("usher_shards_led", "Shards that this node leads", g.shards_led.load())
-      .gauge("usher_shards_led_for_others", "Of those: shards that another node should lead",
+      .gauge("usher_shards_led_for_others",
+             "Shards led by this node whose preferred leader is another node",
              g.shards_led_for_others.load())
-      .counter("usher_shard_elections_total", "Leads that this node has won, and was not handed",
-               g.elections.load())
-      .gauge("usher_shards_without_leader", "As far as this node knows", leaderless)
-      .gauge("usher_shards_without_own_vote", "Where this node is to vote, and does not yet",
-             worries.votes_missing)
-      .gauge("usher_replicated_entries_behind", "Applied by another node, and not yet by this one",
-             worries.entries_behind)
-      .counter("usher_shards_deposed_total", "Leads that were lost, or given to another node",
+      .counter("usher_shard_elections_total",
+               "Elections won by this node, excluding leadership transfers", g.elections.load())
+      .gauge("usher_shards_without_leader", "Shards with no leader known to this node", leaderless)
+      .gauge("usher_shards_without_own_vote",
+             "Shards in which this node should be a voter but is not yet", worries.votes_missing)
+      .gauge("usher_replicated_entries_behind",
+             "Log entries applied by another node but not yet by this one", worries.entries_behind)
+      .counter("usher_shards_deposed_total", "Times this node lost or transferred shard leadership",
                g.shards_deposed.load())
-      .counter("usher_shard_copies_total", "Times that records came as a copy from another node",
-               g.copies_taken.load())
-      .gauge("usher_replicated_log_bytes", "Of the log, kept in memory for other nodes",
+      .counter("usher_shard_copies_total", "Snapshot transfers received", g.copies_taken.load())
+      .gauge("usher_replicated_log_bytes", "Size of the log entries cached in memory for followers",
              g.replicated_log_bytes.load())
-      .counter(
-          "usher_records_unlike_total",
-          "Times that another node held other records, that this one could not read its own, or "
-          "that a snapshot or a row did not follow from them",
-          worries.records_unlike)
-      .gauge("usher_vital_zones", "Zones without which the cluster would have no majority",
+      .counter("usher_records_unlike_total",
+               "Scrub failures: records that differ between replicas or are unreadable, and "
+               "snapshots or rows that do not match the records",
+               worries.records_unlike)
+      .gauge("usher_vital_zones", "Zones whose failure would cause loss of quorum",
              worries.vital_zones)
-      .gauge("usher_vital_nodes", "Nodes without which it would have none, as things stand",
+      .gauge("usher_vital_nodes", "Nodes whose failure would currently cause loss of quorum",
              worries.vital_nodes)
-      .gauge("usher_clock_ahead_seconds", "This machine's clock, before that of most nodes",
+      .gauge("usher_clock_ahead_seconds",
+             "Offset of the local clock from cluster time; positive if ahead",
              static_cast<double>(ahead_us) / 1e6);
 }
 
@@ -232,13 +231,13 @@ void add_commits(Figures& figures, const Gauges& g) {
   std::array<double, Gauges::commit_bounds_us.size()> seconds{};
   for (std::size_t i = 0; i < seconds.size(); ++i)
     seconds[i] = static_cast<double>(Gauges::commit_bounds_us[i]) / 1e6;
-  figures.histogram("usher_commit_seconds", "Time of a group commit: write and sync",
+  figures.histogram("usher_commit_seconds", "Group commit duration (write and sync)",
                     static_cast<double>(g.commit_us.load()) / 1e6, seconds, g.commit_times);
   // Bucket i of the gauge holds 2^i to 2^(i+1) - 1 events.
   std::array<double, Gauges::commit_size_buckets - 1> events{};
   for (std::size_t i = 0; i < events.size(); ++i)
     events[i] = static_cast<double>((std::uint64_t{2} << i) - 1);
-  figures.histogram("usher_commit_events", "Events of a group commit",
+  figures.histogram("usher_commit_events", "Events per group commit",
                     static_cast<double>(g.committed_records.load()), events, g.commit_sizes);
 }
 
@@ -252,24 +251,25 @@ std::vector<http::Figure> node_figures(const Runtime& runtime, const MarketGauge
   Figures figures;
   std::error_code unknown;
   const auto disk = std::filesystem::space(around.data, unknown);
-  figures.gauge("usher_build_info", "1; which version runs", 1)
+  figures.gauge("usher_build_info", "Always 1; the label gives the running version", 1)
       .with_label("version", USHER_VERSION);
   for (std::size_t i = 0; i < Gauges::failure_kinds; ++i)
     figures
-        .counter("usher_asks_failed_total", "Asks that got no decision (rejections are decisions)",
+        .counter("usher_asks_failed_total",
+                 "Actor requests that failed, excluding business rule rejections",
                  g.asks_failed[i].load())
         .with_label("reason", std::string{name_of(static_cast<Failure>(i))});
   figures.gauge("usher_active_aggregates", "Aggregates in memory", g.active_aggregates.load())
-      .gauge("usher_asks_in_flight", "Asks that wait for their answer (mailboxes together)",
+      .gauge("usher_asks_in_flight", "Actor requests awaiting a reply, across all mailboxes",
              g.asks_in_flight.load())
-      .counter("usher_asks_total", "Asks to the market", g.asks.load())
-      .counter("usher_asks_forwarded_total", "Asks that went to another node, each try",
-               g.asks_forwarded.load())
-      .counter("usher_asks_of_peers_total", "Asks that came from another node",
+      .counter("usher_asks_total", "Actor requests", g.asks.load())
+      .counter("usher_asks_forwarded_total",
+               "Actor requests forwarded to a peer, including retries", g.asks_forwarded.load())
+      .counter("usher_asks_of_peers_total", "Actor requests received from peers",
                g.asks_of_peers.load())
-      .gauge("usher_asks_held", "Asks that wait for their shard's leader", g.asks_held.load())
-      .counter("usher_activations_total", "Aggregates brought into memory", g.activations.load())
-      .counter("usher_passivations_total", "Aggregates sent out of memory", g.passivations.load())
+      .gauge("usher_asks_held", "Actor requests waiting for a shard leader", g.asks_held.load())
+      .counter("usher_activations_total", "Aggregates loaded into memory", g.activations.load())
+      .counter("usher_passivations_total", "Aggregates evicted from memory", g.passivations.load())
       .counter("usher_commits_total", "Group commits: one sync each", g.commits.load())
       .counter("usher_committed_appends_total", "Appends that became durable",
                g.committed_appends.load())
@@ -281,58 +281,62 @@ std::vector<http::Figure> node_figures(const Runtime& runtime, const MarketGauge
       .counter("usher_appends_refused_total", "Appends with an old version or epoch",
                g.appends_refused.load())
       .gauge("usher_reminders_near", "Reminders held in memory", g.reminders_near.load())
-      .gauge("usher_reminders_overdue", "Of these: due for two seconds or more, and not yet done",
+      .gauge("usher_reminders_overdue", "Pending reminders that are at least two seconds overdue",
              g.reminders_overdue.load())
       .counter("usher_reminders_fired_total", "Reminders that became due", g.reminders_fired.load())
       .counter("usher_gateway_asked_total",
-               "Requests for the payment gateway, with repeats of those that wait",
+               "Payment gateway requests, including duplicates of queued ones",
                g.gateway_asked.load())
-      .counter("usher_gateway_unknown_total", "Answers of the gateway that say neither yes nor no",
+      .counter("usher_gateway_unknown_total", "Gateway requests with an unknown outcome",
                g.gateway_unknown.load())
       .counter("usher_gateway_misconfigured_total",
-               "Answers by which the gateway refuses us, not the card: no payment can be taken",
+               "Gateway rejections caused by the shop's configuration; these block all payments",
                g.gateway_misconfigured.load())
       .gauge("usher_oldest_unsettled_payment_seconds",
-             "Age of the oldest payment or refund without an outcome; 0: there is none",
+             "Age of the oldest unresolved payment or refund; 0 if none",
              oldest_unsettled_s(runtime))
-      .counter("usher_jobs_failed_total", "Jobs of workers that ended by an exception",
+      .counter("usher_jobs_failed_total", "Worker jobs that threw an exception",
                g.jobs_failed.load())
-      .counter("usher_jobs_given_up_total", "Jobs of workers that did not come back in time",
+      .counter("usher_jobs_given_up_total", "Worker jobs abandoned after a timeout",
                g.jobs_given_up.load())
-      .counter("usher_failures_total", "Exceptions that left an actor or a callback",
+      .counter("usher_failures_total", "Uncaught exceptions in actors and callbacks",
                g.failures.load())
-      .gauge("usher_actor_failed", "1: an actor is gone that nothing goes on without, restart",
+      .gauge("usher_actor_failed", "1 if an essential actor has terminated; restart the node",
              g.actor_failed.load() ? 1 : 0)
-      .gauge("usher_reader_queue", "Reads from disk that wait or run", g.reader_queue.load())
-      .gauge("usher_password_queue", "Password hashes that wait or run", g.password_queue.load())
-      .gauge("usher_gateway_queue", "Gateway requests that wait or run", g.gateway_queue.load())
+      .gauge("usher_reader_queue", "Disk reads queued or running", g.reader_queue.load())
+      .gauge("usher_password_queue", "Password hashes queued or running", g.password_queue.load())
+      .gauge("usher_gateway_queue", "Gateway requests queued or running", g.gateway_queue.load())
       .gauge("usher_shards", "Shards of this data directory", runtime.shards.count())
-      .gauge("usher_journal_failed", "1: no more writes, restart the node",
+      .gauge("usher_journal_failed",
+             "1 if the journal has failed and rejects writes; restart the node",
              g.journal_failed.load() ? 1 : 0)
-      .counter("usher_disk_reads_failed_total", "Reads that found damage, or that the disk refused",
+      .counter("usher_disk_reads_failed_total",
+               "Disk reads that failed with corruption or an I/O error",
                journal.store().failed_reads().count)
       .gauge("usher_journal_bytes", "Size of the store", journal.store().approximate_bytes())
-      .gauge("usher_disk_free_bytes", "Left for it on its disk", unknown ? 0 : disk.available)
-      .gauge("usher_disk_bytes", "Size of that disk", unknown ? 0 : disk.capacity)
-      .gauge("usher_changes_waiting", "Durable changes that are not in the tables yet",
+      .gauge("usher_disk_free_bytes", "Available space on the data directory's file system",
+             unknown ? 0 : disk.available)
+      .gauge("usher_disk_bytes", "Capacity of the data directory's file system",
+             unknown ? 0 : disk.capacity)
+      .gauge("usher_changes_waiting", "Durable changes not yet applied to the tables",
              journal.store().changes_waiting())
       .gauge("usher_feed_end", "Sequence number of the last event", journal.feed_end())
       .gauge("usher_connections", "Open connections", front.connections)
       .gauge("usher_streams", "Open event streams", front.streams)
-      .gauge("usher_held_bytes", "Memory for what slow clients have not sent or read yet",
+      .gauge("usher_held_bytes", "Memory held by partly received requests and unsent responses",
              front.held_bytes)
       .counter("usher_connections_refused_total", "Connections closed by a limit",
                front.connections_refused)
-      .counter("usher_requests_refused_total", "Requests refused by a limit of the front",
+      .counter("usher_requests_refused_total", "Requests rejected by an HTTP server limit",
                front.requests_refused)
-      .counter("usher_requests_timed_out_total", "Requests that came too slowly", front.timed_out)
-      .counter("usher_streams_overflowed_total", "Streams closed because they read too slowly",
-               front.streams_overflowed)
-      .gauge("usher_certificate_ends_seconds", "When it ends, since 1970; 0: there is none",
+      .counter("usher_requests_timed_out_total", "Requests that timed out while being received",
+               front.timed_out)
+      .counter("usher_streams_overflowed_total",
+               "Event streams closed because the client read too slowly", front.streams_overflowed)
+      .gauge("usher_certificate_ends_seconds", "TLS certificate expiry (Unix time); 0 if none",
              around.certificate_ends_s)
       .gauge("usher_backup_taken_seconds",
-             "When the newest backup of this node was taken, since 1970; 0: there is none",
-             around.backup_taken_s);
+             "Time of this node's latest backup (Unix time); 0 if none", around.backup_taken_s);
   add_subscriptions(figures, delivery_parts(runtime), rows, runtime.clock.now_ms());
   add_commits(figures, g);
   add_sales(figures, sales);

@@ -56,7 +56,7 @@ int verify_directory(const std::filesystem::path& data, const std::filesystem::p
                      Text text) {
   std::error_code ignored;
   if (!against.empty() && std::filesystem::equivalent(data, against, ignored))
-    return fail("--against names the same directory: it takes another node's to compare with");
+    return fail("--against names the same directory: specify another node's data directory");
   const auto store = open_to_look<App>(data);
   if (!store) return 1;
   const auto other = against.empty() ? nullptr : open_to_look<App>(against);
@@ -66,7 +66,7 @@ int verify_directory(const std::filesystem::path& data, const std::filesystem::p
   auto report = verify_all(*store, replay,
                            [&](std::uint64_t done, std::uint64_t all) { progress.at(done, all); });
   if (const auto damage = store->damage())
-    report.findings.push_back({{}, {}, "a table can't be read whole: " + *damage});
+    report.findings.push_back({{}, {}, "a table is damaged: " + *damage});
   if (other) {
     report.replicas = compare_replicas(*store, *other);
     for (const auto& finding : report.replicas->findings) report.findings.push_back(finding);
@@ -101,14 +101,14 @@ int forget_directory(const std::filesystem::path& data) {
   const auto store = open_to_change<App>(data);
   if (!store) return 1;
   if (const auto why = why_not_derivable(*store))
-    return fail("nothing was thrown away, as " + *why);
+    return fail("nothing was deleted, because " + *why);
   WriteBatch batch;
   for (const auto family : {Family::views, Family::snapshots}) {
     const auto entry = store->scan(family, {});
     for (; entry->valid(); entry->next()) batch.erase(family, std::string{entry->key()});
     // Half of it would stay, and count for all that there is.
     if (entry->error())
-      return fail("a read failed: nothing was thrown away; `rebuild` makes it anew");
+      return fail("a read failed: nothing was deleted; run `rebuild` to recreate the derived data");
   }
   const std::size_t entries = batch.puts.size();
   const auto shards = Journal::stored_shard_count(*store);
@@ -116,7 +116,7 @@ int forget_directory(const std::filesystem::path& data) {
   for (ShardNumber shard = 0; shard < shards->value_or(0); ++shard)
     batch.put(Family::meta, keys::underived(shard), "");
   if (!store->write(batch)) return fail("a write failed");
-  return print_only("threw away " + std::to_string(entries) + " entries\n");
+  return print_only("deleted " + std::to_string(entries) + " entries\n");
 }
 
 }  // namespace usher

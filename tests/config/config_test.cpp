@@ -264,13 +264,13 @@ TEST_CASE("a wrong flag is an error that names the flag, and changes nothing") {
 }
 
 TEST_CASE("rules over two settings hold for the file and the flags together") {
-  CHECK(complaint("[tls]\ncert = \"a.pem\"").find("both, or neither") != std::string::npos);
+  CHECK(complaint("[tls]\ncert = \"a.pem\"").find("must be set together") != std::string::npos);
   CHECK(complaint("[tls]\ncert = \"a.pem\"", {{"--tls-key", "tls.key", "b.pem"}}) == "accepted");
   CHECK(complaint("[accounts]\npassword_length_min = 21") ==
         "settings: accounts.password_length_min = 21: at most accounts.password_length_max");
   CHECK(complaint("[accounts]\npassword_length_min = 20") == "accepted");
   CHECK(complaint("[auth]\ncookie_name = \"__Host-usher\"") ==
-        "settings: auth.cookie_name = \"__Host-usher\": __Host- and __Secure- are for "
+        "settings: auth.cookie_name = \"__Host-usher\": the prefixes __Host- and __Secure- require "
         "auth.cookie_secure = true");
   CHECK(complaint("[auth]\ncookie_name = \"__Host-usher\"\ncookie_secure = true") == "accepted");
   CHECK(complaint("[accounts]\nscrypt_n = 16383") != "accepted");
@@ -281,9 +281,8 @@ TEST_CASE("rules over two settings hold for the file and the flags together") {
   CHECK(complaint("[payments]\nsettle_retry_min = \"2m\"") != "accepted");
   CHECK(complaint("[payments]\ngateway = \"stripe\"\nstripe_timeout = \"99s\"") == "accepted");
   CHECK(complaint("[payments]\ngateway = \"stripe\"\nstripe_timeout = \"100s\"") ==
-        "settings: payments.stripe_timeout = \"100s\": so short that 3 attempts, and a second for "
-        "the "
-        "pauses, fit into actors.job_time_max");
+        "settings: payments.stripe_timeout = \"100s\": must be short enough that 3 attempts plus "
+        "1s of backoff fit into actors.job_time_max");
   CHECK(complaint("[payments]\nstripe_timeout = \"100s\"") == "accepted");  // not asked
   CHECK(complaint("[readers]\npage_limit_default = 201") != "accepted");
   CHECK(complaint("[limits]\nhead_bytes_max = \"4KiB\"") != "accepted");
@@ -313,8 +312,8 @@ TEST_CASE("a list of first nodes makes a cluster, and what can't be one is refus
   CHECK(complaint("[cluster]\nheartbeat = \"200ms\"\nelection = \"400ms\"") == "accepted");
   CHECK(complaint("[cluster]\nelection = \"2s\"\nleader_wait = \"2s\"") == "accepted");
   CHECK(complaint("[cluster]\nelection = \"2s\"\nleader_wait = \"1999ms\"") ==
-        "settings: cluster.leader_wait = \"1999ms\": at least cluster.election, or every election "
-        "costs requests");
+        "settings: cluster.leader_wait = \"1999ms\": at least cluster.election, or requests fail "
+        "during every election");
   CHECK(complaint("[cluster]\npeer_asks_max = 0") != "accepted");
   // Who had forgotten `join` got a second shop, which was ready.
   for (const std::string half : {"node = 2", "listen = \"a:1\"", "advertise = \"a:1\""})
@@ -381,7 +380,7 @@ TEST_CASE("a file that holds no secret is refused by its name, without what is i
         starts("/dev/zero: must hold the secret on one line, and nothing else"));
   const SecretFile file{"hush"};
   CHECK(refusal({{"JWT_KEY_FILE", file.path()}, {"JWT_KEY", "hush"}}) ==
-        starts(file.path() + ": must not be set beside JWT_KEY"));
+        starts(file.path() + ": must not be set together with JWT_KEY"));
 }
 
 TEST_CASE("development needs no secret, the stripe gateway needs its key") {
@@ -408,7 +407,8 @@ TEST_CASE("a key of Stripe's that can't take money is refused at the start") {
   CHECK(refusal("sk_test_1", false).empty());
   config.payments.stripe_publishable_key = "pk_live_1";
   CHECK(refusal("sk_live_1", true).empty());
-  CHECK(refusal("sk_test_live_1", false).find("both must be of one kind") != std::string::npos);
+  CHECK(refusal("sk_test_live_1", false).find("both must be live keys or both test keys") !=
+        std::string::npos);
 }
 
 TEST_CASE("--production refuses to start without a JWT_KEY, or with a short one") {
@@ -446,7 +446,7 @@ TEST_CASE("--production refuses what only suits a laptop") {
 TEST_CASE(
     "characters other than ASCII stand in comments and texts only: toml++ 3.3 trips on them") {
   const std::string refusal =
-      "characters other than ASCII may stand in comments and in texts of one line only";
+      "non-ASCII characters are allowed only in comments and single-line strings";
   for (const std::string text :
        {"[log]\nlevel = \"info\" \u00a7", "[log]\n\u00e9 = 1", "[log]\nlevel = 1.\u054d",
         "[web]\nfolder = \"\"\"\\\n\u00a7\"\"\"", "# ok\n[web]\u00a7",

@@ -91,7 +91,7 @@ TEST_CASE("the defaults stay within half of a limit, and the log says what was d
     CHECK(small.config.journal.write_buffer_bytes <= small.config.journal.write_buffers_bytes);
     CHECK(small.config.limits.held_bytes_max == memory / 16);
     REQUIRE(small.remarks.size() == 1);
-    CHECK(small.remarks[0].find("the limit of this process's memory") != std::string::npos);
+    CHECK(small.remarks[0].find("the process memory limit") != std::string::npos);
   }
 }
 

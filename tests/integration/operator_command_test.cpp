@@ -348,14 +348,14 @@ TEST_CASE("a command line that is wrong says what is wrong, with status 2") {
   };
   wrong({"nonsense"}, {"no command 'nonsense'", "serve, verify, export"});
   wrong({"exprot", folder / "data"}, {"no command 'exprot'", "did you mean 'export'?"});
-  wrong({}, {"which command?", "serve"});
+  wrong({}, {"missing command", "serve"});
   wrong({"verify"}, {"data"});
   wrong({"verify", "a", "b"}, {"b"});
   wrong({"serve", "--nonsense"}, {"no option '--nonsense'", "--listen"});
   wrong({"serve", "--port", "3000"}, {"no option '--port'", "--listen"});
   wrong({"serve", "--lisen=x"}, {"did you mean '--listen'?"});
   wrong({"backup", "list", "--jsn", "x"}, {"did you mean '--json'?"});
-  wrong({"cluster"}, {"which command?", "`usher cluster --help`"});
+  wrong({"cluster"}, {"missing command", "`usher cluster --help`"});
   wrong({"cluster", "status"}, {"--node is required", "`usher cluster status --help`"});
   wrong({"VERFIY", "x"}, {"did you mean 'verify'?"});
   wrong({"cluster", "stauts"},
@@ -373,7 +373,7 @@ TEST_CASE("a command line that is wrong says what is wrong, with status 2") {
         {"--wait 200000d", "at most 1d"});
   wrong({"backup", "remove", "backups", "0x10"}, {"0x10", "must be a whole number"});
   wrong({"backup", "remove", "backups", ""}, {"number", "must be a whole number"});
-  wrong({"backup", "remove", "backups", "99999999999"}, {"99999999999: there is no such number"});
+  wrong({"backup", "remove", "backups", "99999999999"}, {"99999999999: number out of range"});
   wrong({"serve", "--data"}, {"--data: its value is missing"});
   CHECK_FALSE(fs::exists(folder / "data"));
 }
