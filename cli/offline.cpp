@@ -139,7 +139,7 @@ int export_events(const std::filesystem::path& data) {
   const auto label = Journal::stored_label(*store);
   if (!label) return fail(label.error());
   const Currency* currency = currency_of_label(*label);
-  if (!currency) return fail("this was written in a currency that this program does not know");
+  if (!currency) return fail("the data uses a currency that this version does not support");
   constexpr std::size_t page_records = 1'000;
   Output out;
   for (FeedSeq after = 0;;) {
@@ -162,10 +162,12 @@ int rebuild(const std::filesystem::path& data) { return rebuild_directory<Ticket
 
 int rebuild_in_shards(const std::filesystem::path& data, std::uint16_t shards,
                       const std::filesystem::path& to) {
-  if (is_in(to, data)) return fail("--to " + to.string() + ": must not lie inside of the data");
+  if (is_in(to, data))
+    return fail("--to " + to.string() + ": must not be inside the data directory");
   if (why_not_alone(data))
-    return fail(data.string() +
-                " belongs to a cluster, whose nodes must all change: docs/cluster.md says how");
+    return fail(
+        data.string() +
+        " belongs to a cluster; all nodes must be resharded together (see docs/cluster.md)");
   const auto store = open_to_change<TicketShop>(data);  // so that no node starts on it meanwhile
   if (!store) return 1;
   JournalOptions of_shards;
@@ -184,7 +186,7 @@ int rebuild_in_shards(const std::filesystem::path& data, std::uint16_t shards,
   const auto place = PlaceAside::make(to, bytes_of_tables(data));
   if (!place) return fail(place.error());
   const auto made = make_in_shards(**journal, shards, (*place)->path());
-  if (!made) return fail(made.error() + ". " + data.string() + " is as it was");
+  if (!made) return fail(made.error() + ". " + data.string() + " is unchanged");
   // Who has JWT_KEY needs no such file. Without it a start makes a new key: everybody is signed
   // out, and no webhook's secret can be read.
   const auto key = data / "jwt_key";
@@ -214,19 +216,21 @@ int backup(const std::filesystem::path& data, const std::filesystem::path& backu
                      text_of(done->backup) + "\n";
   if (why_not_alone(data))
     text +=
-        "this is one node of a cluster: what the others acknowledged after it had stopped, or "
-        "while it lagged, is missing. `usher backup --node` of a running one has all\n";
+        "this is one node of a cluster: the backup lacks writes acknowledged while the node was "
+        "stopped or lagging. For a complete backup, use `usher backup --node` on a running node\n";
   for (const auto& table : done->renewed)
-    text += table + " of the earlier backups was damaged, and is copied anew: look at that disk\n";
+    text +=
+        table +
+        " of the earlier backups was damaged and has been copied again: check the backup disk\n";
   if (std::error_code ignored; std::filesystem::exists(data / "jwt_key", ignored))
-    text += "no secret is in a backup: keep " + (data / "jwt_key").string() +
-            ", too, or a restore signs everybody out\n";
+    text += "backups contain no secrets: save " + (data / "jwt_key").string() +
+            " separately, or a restore invalidates all sessions\n";
   for (const auto number : done->removed)
     text += "removed backup " + std::to_string(number) + ": " + std::to_string(kept_max) +
             " newer ones are kept\n";
   for (const auto& spared : done->spared)
     text += "kept " + text_of(spared) +
-            ": no newer one holds as much. `usher backup remove` removes it\n";
+            ": it holds more events than any newer backup. Delete it with `usher backup remove`\n";
   return print_only(text);
 }
 
@@ -256,7 +260,7 @@ int list_backups(const std::filesystem::path& backups, bool json) {
                     utc(info.taken_s).c_str(), shop_of(info).c_str(), grouped(info.records).c_str(),
                     grouped(info.bytes).c_str());
     else
-      std::snprintf(line, sizeof line, "%6u  damaged: a file of it is missing or cut short\n",
+      std::snprintf(line, sizeof line, "%6u  damaged: a file is missing or truncated\n",
                     info.number);
     text += line;
   }
@@ -269,7 +273,7 @@ int remove_backup(const std::filesystem::path& backups, std::uint32_t number) {
   if (std::none_of(found->begin(), found->end(),
                    [number](const BackupInfo& info) { return info.number == number; }))
     return fail("there is no backup " + std::to_string(number) + " in " + backups.string() +
-                "; `usher backup list` shows those that there are");
+                "; `usher backup list` shows the available backups");
   const auto removed = RocksdbStore::remove_backup(backups, number);
   if (!removed) return fail(removed.error());
   return print_only("removed backup " + std::to_string(number) + " of " + backups.string() + "\n");
@@ -290,7 +294,7 @@ int restore(const std::filesystem::path& backups, const std::filesystem::path& d
   const auto all = RocksdbStore::backups_in(backups);
   for (const auto& each : all.value_or(std::vector<BackupInfo>{}))
     if (each.origin == done->origin && each.records > done->records)
-      text += text_of(each) + ", holds more: --backup " + std::to_string(each.number) +
+      text += text_of(each) + ", holds more events: --backup " + std::to_string(each.number) +
               " restores that one\n";
   return print_only(text);
 }

@@ -42,7 +42,7 @@ struct Asker {
 
 tl::expected<Asker, std::string> asker_of(const std::string& node) {
   const auto address = base_url(completed_url(node));
-  if (!address) return tl::unexpected(node + " is no address of a node");
+  if (!address) return tl::unexpected(node + " is not a valid node address");
   // The others are the node's own, in files that may be closed to whoever asks it.
   const auto secrets = secrets_from([](const char* variable) -> const char* {
     const bool is_ours = std::string_view{variable}.starts_with("USHER_OPERATOR_TOKEN");
@@ -50,9 +50,10 @@ tl::expected<Asker, std::string> asker_of(const std::string& node) {
   });
   if (!secrets) return tl::unexpected(to_text(secrets.error()));
   const auto& token = secrets->operator_token;
-  if (!token) return tl::unexpected<std::string>("set USHER_OPERATOR_TOKEN to ask a running node");
+  if (!token)
+    return tl::unexpected<std::string>("set USHER_OPERATOR_TOKEN to access a running node");
   auto client = client_at(*address);
-  if (!client->is_valid()) return tl::unexpected(node + " is no address of a node");
+  if (!client->is_valid()) return tl::unexpected(node + " is not a valid node address");
   client->set_connection_timeout(patience);
   client->set_read_timeout(patience);
   return Asker{std::move(client), {{"Authorization", "Bearer " + *token}}};
@@ -67,17 +68,16 @@ int ask(const std::string& node,
 std::string words_for(httplib::Error error) {
   switch (error) {
     case httplib::Error::Connection:
-      return "nothing can be reached there; does it run, and is that its port?";
+      return "connection failed; check that the node is running and that the port is correct";
     case httplib::Error::SSLConnection:
-      return "it does not speak HTTPS; try http://";
+      return "TLS handshake failed; try http://";
     case httplib::Error::SSLServerVerification:
-      return "its certificate is not trusted here (SSL_CERT_FILE can name a file of those that "
-             "are), or is for another name than that";
+      return "its certificate is not trusted (set SSL_CERT_FILE to a CA bundle) or does not match "
+             "the host name";
     case httplib::Error::Read:
-      return "it has ended meanwhile, has not answered in time, or does not speak HTTP; try "
-             "https://";
+      return "the node exited, timed out or does not serve plain HTTP; try https://";
     case httplib::Error::Write:
-      return "it ends the connection at once; is there a node behind it?";
+      return "the connection closed while sending the request; check that this is a node's address";
     default:
       return httplib::to_string(error);
   }
@@ -99,8 +99,8 @@ std::string words_in(const std::string& body) {
 std::string hint_on_token() {
   const char* token = std::getenv("USHER_OPERATOR_TOKEN");
   return token && std::string_view{token}.starts_with(http::token_prefix)
-             ? "; this USHER_OPERATOR_TOKEN is a service's: it has ended, or the operator's own is "
-               "needed"
+             ? "; USHER_OPERATOR_TOKEN holds a service token: it has expired or was revoked, or "
+               "this command requires the operator token"
              : "; was it started with this USHER_OPERATOR_TOKEN?";
 }
 
@@ -147,7 +147,7 @@ static std::string for_each_row(Client& client, const httplib::Headers& headers,
     }
     if (auto why = complaint(answer, node); !why.empty()) return why;
     const auto rows = Json::parse(answer->body, nullptr, /*allow_exceptions=*/false);
-    if (!rows.is_array()) return node + " answered what is no list";
+    if (!rows.is_array()) return node + " did not return a JSON array";
     for (const auto& row : rows)
       if (!visit(row)) return {};
     page = next_page(*answer);
@@ -201,10 +201,11 @@ static std::string words_for_webhooks(Client& client, const httplib::Headers& he
           text += "  " + text_in(row, "name") + " to " + url + "\n";
         return true;
       });
-  if (!why.empty()) return "the webhooks of " + service + " go on, if it has any: " + why + "\n";
+  if (!why.empty())
+    return "the webhooks of " + service + " remain active, if it has any: " + why + "\n";
   if (text.empty()) return {};
-  return "the webhooks of " + service + " go on:\n" + text +
-         "DELETE /api/subscriptions/NAME?service=" + service + " ends one\n";
+  return "the webhooks of " + service + " remain active:\n" + text +
+         "DELETE /api/subscriptions/NAME?service=" + service + " deletes one\n";
 }
 
 // Whoever has found a token where it should not be has no id of it. The token itself is not sent: a
@@ -248,7 +249,8 @@ static tl::expected<std::string, std::string> answer_of_cluster(const std::strin
     answer = send(*asker->client, target.c_str(), asker->headers);
   }
   if (answer && answer->status == not_found)
-    return tl::unexpected("the node at " + node + " is in no cluster, or older than this command");
+    return tl::unexpected("the node at " + node +
+                          " is not in a cluster, or is too old to support this command");
   if (auto why = complaint(answer, node); !why.empty()) return tl::unexpected(std::move(why));
   return answer->body;
 }

@@ -376,8 +376,8 @@ std::vector<Setting> all_settings() {
             "unlimited."),
       count(SETTING(rate, signin_failures_free), 0, 1'000'000,
             "Failed sign-ins allowed per account (four times as many per address) before backoff "
-            "starts: 429 for 1s, doubling each time. The account's backoff spares clients that "
-            "have signed in to it before. 0: no backoff."),
+            "starts: 429 for 1s, doubling each time. An address that has signed in to the account "
+            "before is exempt. 0: no backoff."),
       duration(SETTING(rate, signin_pause_ms_max), 1'000, day,
                "Maximum backoff after failed sign-ins."),
 

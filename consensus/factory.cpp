@@ -12,12 +12,12 @@ namespace {
 constexpr const char* library_name = "libusher_raft.so";
 
 const char* what_is_wrong(const CoreConfig& config) {
-  if (config.heartbeat_ticks == 0) return "no tick between heartbeats";
+  if (config.heartbeat_ticks == 0) return "heartbeat_ticks must be positive";
   if (config.election_ticks <= config.heartbeat_ticks)
-    return "an election time-out that is not longer than the time between heartbeats";
+    return "the election timeout must exceed the heartbeat interval";
   if (config.message_entries == 0 || config.message_entries > message_entries_max)
-    return "messages of no entry, or of too many";
-  if (config.messages_in_flight == 0) return "no message in flight";
+    return "the number of entries per message is out of range";
+  if (config.messages_in_flight == 0) return "messages_in_flight must be positive";
   return nullptr;
 }
 
@@ -37,14 +37,14 @@ std::filesystem::path raft_library() {
 tl::expected<std::unique_ptr<ConsensusCore>, std::string> make_core(
     CoreKind kind, CoreConfig config, const std::filesystem::path& library) {
   if (const char* wrong = what_is_wrong(config))
-    return tl::unexpected("the consensus core can't have " + std::string{wrong});
+    return tl::unexpected("invalid consensus configuration: " + std::string{wrong});
   if (kind == CoreKind::alone)
     return std::unique_ptr<ConsensusCore>{new Solo{std::move(config.on_failure)}};
   const auto path = library.empty() ? raft_library() : library;
   if (path.empty())
-    return tl::unexpected(std::string{library_name} +
-                          " is neither beside the program nor in ../lib/usher: a node with peers "
-                          "needs it");
+    return tl::unexpected(
+        std::string{library_name} +
+        " was not found next to the executable or in ../lib/usher: cluster mode requires it");
   return Raft::make(config, path);
 }
 

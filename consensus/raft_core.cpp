@@ -84,7 +84,7 @@ tl::expected<std::unique_ptr<ConsensusCore>, std::string> Raft::make(
   if (!look_up(handle, "core_new", functions.make) ||
       !look_up(handle, "core_free", functions.free) ||
       !look_up(handle, "core_turn", functions.turn))
-    return tl::unexpected(library.string() + " is no consensus library");
+    return tl::unexpected(library.string() + " is not a consensus library");
 
   std::string bytes;
   put(bytes, config.seed);
@@ -94,7 +94,8 @@ tl::expected<std::unique_ptr<ConsensusCore>, std::string> Raft::make(
   put(bytes, config.messages_in_flight);
   char reason[reason_bytes_max] = "";
   const std::int64_t core = functions.make(bytes.data(), bytes.size(), reason, sizeof reason);
-  if (core == 0) return tl::unexpected("the consensus library refuses: " + std::string{reason});
+  if (core == 0)
+    return tl::unexpected("the consensus library failed to initialize: " + std::string{reason});
   return std::unique_ptr<ConsensusCore>{
       new Raft{std::make_shared<const Functions>(functions), core, config.on_failure}};
 }

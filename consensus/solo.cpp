@@ -142,7 +142,7 @@ void Solo::open(GroupNr nr, ByteReader& in) {
   if (!in.ok() || (!opening.log.empty() && opening.log.first != opening.base.index + 1))
     fail(name + ": a log that does not begin behind its base");
   if (opening.commit < opening.base.index) fail(name + ": stored commit is below the log's base");
-  if (!is_alone(opening)) fail(name + ": has other members than this replica, which is alone");
+  if (!is_alone(opening)) fail(name + ": has other members, but this replica is standalone");
   if (groups_.size() <= nr) groups_.resize(nr + std::size_t{1});
   const Index last = opening.last();
   groups_[nr].reset(new Group{.nr = nr,

@@ -8,15 +8,15 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
-          action: "Look at the end of its log. A full disk ends it, and a start that is refused says why: operations.md has both."
+          summary: "{{ $labels.instance }} is not responding"
+          action: "Check the end of its log for a full disk or a startup error: operations.md covers both."
       - alert: UsherDiskFills
         expr: usher_disk_free_bytes / usher_disk_bytes < 0.1
         for: 10m
         labels: {severity: page}
         annotations:
           summary: "The disk of {{ $labels.instance }} has {{ $value | humanizePercentage }} left"
-          action: "Make space before it is full, as the node ends then: old backups lie in DATA.backups."
+          action: "Free some space: the node exits when the disk is full. Old backups are in DATA.backups."
       - alert: UsherDataUnreadable
         expr: usher_disk_reads_failed_total > 0
         labels: {severity: page}
@@ -27,15 +27,15 @@ groups:
         expr: usher_certificate_ends_seconds > 0 and usher_certificate_ends_seconds - time() < 7 * 86400
         labels: {severity: page}
         annotations:
-          summary: "The certificate of {{ $labels.instance }} ends within a week, or has ended"
-          action: "Put the new one in its place, and send SIGHUP."
-      # Of a cluster one node's backup is enough. Who makes none has other means.
+          summary: "The certificate of {{ $labels.instance }} expires within a week, or has expired"
+          action: "Replace the certificate files and send SIGHUP."
+      # One node's backup covers a cluster. Does not fire if no backup was ever taken.
       - alert: UsherBackupOld
         expr: max by (job) (usher_backup_taken_seconds) > 0 and time() - max by (job) (usher_backup_taken_seconds) > 2 * 86400
         labels: {severity: ticket}
         annotations:
           summary: "The newest backup is older than two days"
-          action: "Look at what runs `usher backup`, and at the log of the node that it asks."
+          action: "Check the job that runs `usher backup` and the log of the node it targets."
       - alert: UsherRestarts
         expr: changes(process_start_time_seconds{job="usher"}[15m]) > 2
         labels: {severity: page}
@@ -47,37 +47,37 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "{{ $value | humanize }} asks a second fail on {{ $labels.instance }}: {{ $labels.reason }}"
+          summary: "{{ $value | humanize }} actor requests per second fail on {{ $labels.instance }}: {{ $labels.reason }}"
           action: "overloaded: look for the queue that is full. timed_out, unknown: the disk is slow. unavailable: /readyz says why."
       - alert: UsherServerErrors
         expr: sum by (instance) (rate(usher_http_requests_total{status=~"5.."}[5m])) / sum by (instance) (rate(usher_http_requests_total[5m])) > 0.02
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the answers of {{ $labels.instance }} are 5xx"
+          summary: "{{ $value | humanizePercentage }} of the responses of {{ $labels.instance }} are 5xx"
           action: "500 is a bug, with its request's id in the log; 503 is a limit or the disk."
       - alert: UsherRemindersOverdue
         expr: usher_reminders_overdue > 0
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: "{{ $value }} deadlines of {{ $labels.instance }} passed without what had to follow"
+          summary: "{{ $value }} reminders on {{ $labels.instance }} are overdue"
           action: "usher_gateway_queue above 0: the payment gateway does not answer. Else look at commits and queues."
       - alert: UsherCommitsSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(usher_commit_seconds_bucket[5m]))) > 0.25
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "One commit in a hundred takes {{ $value | humanizeDuration }} on {{ $labels.instance }}"
+          summary: "p99 commit latency is {{ $value | humanizeDuration }} on {{ $labels.instance }}"
           action: "The disk is slow or shared: every command waits for it."
       - alert: UsherMostPaymentsDeclined
         expr: sum by (instance) (increase(usher_payments_declined_total[30m])) > 10 and sum by (instance) (increase(usher_payments_declined_total[30m])) > 3 * sum by (instance) (increase(usher_orders_paid_total[30m]))
         labels: {severity: ticket}
         annotations:
           summary: "Most payments on {{ $labels.instance }} are declined"
-          action: "Somebody tries stolen cards, or the gateway's account has a problem: look at its dashboard."
+          action: "Check the gateway's dashboard for card testing or an account problem."
       - alert: UsherSubscriptionWaits
-        # The last: nobody has looked at anything for an hour, as when a webhook pauses in a small shop.
+        # The last clause detects an hour without progress, such as a paused webhook in a small shop.
         expr: >-
           usher_subscription_oldest_seconds > 600 or usher_subscription_behind > 10000
           or (usher_subscription_behind offset 1h > 0 and min_over_time(usher_subscription_behind[1h]) > 0
@@ -85,38 +85,38 @@ groups:
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "Nobody deals with the events of the subscription {{ $labels.subscription }} of {{ $labels.service }}"
-          action: "Does that service run? Its events are kept for it. If it is gone for good, delete the subscription."
+          summary: "No consumer is keeping up with the subscription {{ $labels.subscription }} of {{ $labels.service }}"
+          action: "Check that the service is running; its events are retained. If it has been retired, delete the subscription."
       - alert: UsherDeadLetters
         expr: usher_subscription_letters > 0
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $value }} events of the subscription {{ $labels.subscription }} of {{ $labels.service }} were handed out in vain"
-          action: "Mend the service, then send them again: the control room has a button, docs/events.md the requests."
+          summary: "{{ $value }} events of the subscription {{ $labels.subscription }} of {{ $labels.service }} are dead letters"
+          action: "Fix the service, then redeliver them from the control room or through the API (docs/events.md)."
       - alert: UsherPaymentUnsettled
         expr: usher_oldest_unsettled_payment_seconds > 3600
         labels: {severity: page}
         annotations:
           summary: "A payment on {{ $labels.instance }} has had no outcome for {{ $value | humanizeDuration }}"
-          action: "`usher payments` lists it. Look it up in the gateway's dashboard and say what you see: `usher settle` (docs/operations.md)."
+          action: "`usher payments` lists it. Look it up in the gateway's dashboard and record the outcome with `usher settle` (docs/operations.md)."
       - alert: UsherGatewayMisconfigured
         expr: increase(usher_gateway_misconfigured_total[10m]) > 0
         labels: {severity: page}
         annotations:
-          summary: "The gateway refuses {{ $labels.instance }}, not its cards: no payment can be taken"
+          summary: "The gateway rejects the configuration of {{ $labels.instance }}: no payment can be taken"
           action: "The log says why (NO PAYMENT CAN BE TAKEN): the secret key, the account, or its currency."
       - alert: UsherExceptions
         expr: increase(usher_jobs_failed_total[15m]) + increase(usher_jobs_given_up_total[15m]) + increase(usher_failures_total[15m]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "Something threw or hung on {{ $labels.instance }}"
-          action: "The log names the worker or the actor. What failed is answered as failed; please report it."
+          summary: "An actor or worker job threw an exception or timed out on {{ $labels.instance }}"
+          action: "The log names the worker or the actor. Affected requests received an error. Please report this as a bug."
       - alert: UsherFilesRunOut
         expr: process_open_fds{job="usher"} / process_max_fds{job="usher"} > 0.8
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has opened {{ $value | humanizePercentage }} of the files it may"
+          summary: "{{ $labels.instance }} is using {{ $value | humanizePercentage }} of its open file limit"
           action: "Raise LimitNOFILE of the service, or lower limits.connections_max."
       - alert: UsherLimitsRefuse
         expr: rate(usher_connections_refused_total[5m]) + rate(usher_requests_refused_total[5m]) > 1
@@ -124,28 +124,28 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} refuses {{ $value | humanize }} connections and requests a second"
-          action: "One client: it is slowed down, as it should be. Many: find the limit in config/usher.toml that is met."
+          action: "If one client is being throttled, no action is needed. Otherwise find which limit in config/usher.toml is reached."
       # In a cluster (docs/cluster.md).
       - alert: UsherLinkDown
         expr: usher_link_up == 0
         for: 2m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has no session with node {{ $labels.node }}"
-          action: "Start that node, or look at the way to it: the log says why."
-      # One or two nodes never have one to spare.
+          summary: "{{ $labels.instance }} is not connected to node {{ $labels.node }}"
+          action: "Start that node, or check the network path to it. The log gives the cause."
+      # Clusters of one or two nodes never tolerate a failure, so they are excluded.
       - alert: UsherQuorumAtRisk
         expr: usher_vital_nodes > 0 and on (job, instance) count by (job, instance) (usher_link_up) >= 2
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: "One more node lost, and the cluster of {{ $labels.instance }} sells nothing"
-          action: "`usher cluster status` shows who is missing, or has no votes yet. Restart no other."
+          summary: "The cluster of {{ $labels.instance }} can lose quorum if one more node fails"
+          action: "`usher cluster status` shows which node is down or not yet a voter. Do not restart any other node."
       - alert: UsherNodesDiffer
         expr: increase(usher_records_unlike_total[1d]) > 0
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} has found records that two nodes hold differently, that can't be read any more, or that its lists do not follow from"
+          summary: "{{ $labels.instance }} has found records that differ between replicas, are unreadable, or do not match its derived data"
           action: "Its log names the shard and the nodes: cluster.md, When nodes differ."
       - alert: UsherNoLeader
         expr: usher_shards_without_leader > 0
@@ -153,70 +153,70 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $value }} shards have no leader, as {{ $labels.instance }} sees it: their tickets can't be sold"
-          action: "Too few nodes are there or connected: /readyz of each says who is missing. If all are there, look at their disks."
+          action: "Quorum may be lost: /readyz on each node lists the missing peers. If all are connected, check their disks."
       - alert: UsherVotesMissing
         expr: usher_shards_without_own_vote > 0
         for: 30m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} has had no vote in {{ $value }} shards for half an hour"
-          action: "If it replaces a node, no other may be lost yet. `usher cluster status` shows whether it gets on; its log says why not."
+          summary: "{{ $labels.instance }} has been waiting to become a voter in {{ $value }} shards for half an hour"
+          action: "If it replaces a node, keep all other nodes up. Check its progress with `usher cluster status` and its log for errors."
       - alert: UsherNodeLags
         expr: usher_replicated_entries_behind > 50000 and usher_shards_without_own_vote == 0
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} is {{ $value | humanize }} entries of the log behind"
-          action: "Its disk, its processors or the way to it are too slow. Its lists wait, and so would all writes if another node were lost."
+          summary: "{{ $labels.instance }} is {{ $value | humanize }} log entries behind"
+          action: "Its disk, CPU or network is too slow. Its listings are delayed, and all writes would be too if another node failed."
       - alert: UsherZoneIsVital
         expr: usher_vital_zones > 0
         for: 1h
         labels: {severity: ticket}
         annotations:
-          summary: "The cluster of {{ $labels.instance }} would have no majority without one of its zones"
-          action: "`usher cluster status` names it. It takes nodes in three zones: cluster.md, Zones."
+          summary: "The cluster of {{ $labels.instance }} would lose quorum without one of its zones"
+          action: "`usher cluster status` names the zone. Spread the nodes over three zones: cluster.md, Zones."
       - alert: UsherLeadsMove
         expr: increase(usher_shards_deposed_total[15m]) > 3 * usher_shards
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has lost {{ $value | humanize }} leads in 15 minutes"
-          action: "Nobody restarts nodes? Then a disk or a processor stands still for longer than cluster.election."
+          summary: "{{ $labels.instance }} has lost shard leadership {{ $value | humanize }} times in 15 minutes"
+          action: "Unless nodes are being restarted, a disk or CPU is stalling for longer than cluster.election."
       - alert: UsherElections
         expr: sum by (job) (increase(usher_shard_elections_total[1h])) > 3 * max by (job) (usher_shards)
         labels: {severity: ticket}
         annotations:
-          summary: "Shards have elected {{ $value | humanize }} leaders in an hour, and sold nothing meanwhile"
-          action: "Nodes crash, or lose each other: their logs say which."
+          summary: "Shards have elected {{ $value | humanize }} leaders in an hour, and were unavailable during each election"
+          action: "Check the nodes' logs for crashes or lost peer connections."
       - alert: UsherUnbalanced
         expr: usher_shards_led_for_others > 0
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} leads {{ $value }} shards that another node should"
-          action: "That one lags or does not take them: `usher cluster status`. If this one is drained, no member is there."
+          summary: "{{ $labels.instance }} leads {{ $value }} shards whose preferred leader is another node"
+          action: "The preferred leader lags or rejects transfers: see `usher cluster status`. If this node is drained, no other member is available."
       - alert: UsherClockWrong
         expr: abs(usher_clock_ahead_seconds) > 5
         for: 10m
         labels: {severity: ticket}
         annotations:
           summary: "The clock of {{ $labels.instance }} is {{ $value | humanizeDuration }} ahead of the other nodes'"
-          action: "Have it set by NTP. Deadlines go by most clocks, so nothing is lost yet."
+          action: "Synchronize it with NTP. Deadlines follow the majority of clocks, so they are not affected yet."
       - alert: UsherLinkUnsteady
         expr: increase(usher_link_sessions_total[15m]) > 5
         labels: {severity: ticket}
         annotations:
-          summary: "The sessions of {{ $labels.instance }} with node {{ $labels.node }} end again and again"
-          action: "A network that loses connections, or a machine that stands still for a second at a time."
+          summary: "{{ $labels.instance }} keeps reconnecting to node {{ $labels.node }}"
+          action: "Check for dropped network connections or a machine that stalls for a second or more."
       - alert: UsherLinkOverfull
         expr: sum by (instance, node) (increase(usher_link_dropped_frames_total[5m])) > 0
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has more to send to node {{ $labels.node }} than it takes"
+          summary: "{{ $labels.instance }} is dropping frames for node {{ $labels.node }}: the send queue is full"
           action: "That node is too slow, or the network between them."
       - alert: UsherStrangersKnock
         expr: increase(usher_link_strangers_total[15m]) > 20
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $value | humanize }} connections to the cluster's port of {{ $labels.instance }} did not prove its key"
-          action: "A node with another JWT_KEY, or somebody who should not reach that port: close it to all but the nodes."
+          summary: "{{ $value | humanize }} connections to the peer port of {{ $labels.instance }} failed to authenticate"
+          action: "Check for a node with a different JWT_KEY, and restrict the port to cluster members."

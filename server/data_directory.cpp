@@ -61,15 +61,16 @@ bool is_in(const fs::path& inner, const fs::path& outer) {
 std::string why_no_backups(const fs::path& backups) {
   if (auto fault = fault_of_path(backups); !fault.empty()) return fault;
   std::error_code ignored;
-  if (RocksdbStore::is_there(backups)) return "that is the data of a node, no folder for backups";
-  if (fs::exists(backups, ignored) && !fs::is_directory(backups, ignored)) return "is no folder";
+  if (RocksdbStore::is_there(backups)) return "is a node's data directory, not a backup directory";
+  if (fs::exists(backups, ignored) && !fs::is_directory(backups, ignored))
+    return "is not a directory";
   return {};
 }
 
 std::string why_not_there(const fs::path& data, const fs::path& backups) {
   if (is_in(backups, data))
-    return "backups lie beside the data, not inside of it: they would be lost with it";
-  if (is_in(data, backups)) return "the data must not lie inside the folder of its backups";
+    return "backups must not be inside the data directory: they would be lost with it";
+  if (is_in(data, backups)) return "the data directory must not be inside the backup directory";
   return why_no_backups(backups);
 }
 
@@ -78,31 +79,31 @@ DataDirectory look_at(const fs::path& data, StoreExpected expected, bool has_pee
   if (RocksdbStore::is_there(data)) return {};
   if (auto fault = fault_of_new_store(data); !fault.empty()) return {true, std::move(fault)};
   if (const auto foreign = foreign_file_in(data); !foreign.empty())
-    return {true, "there is no store in " + data.string() + ", but something else: " + foreign +
-                      ". A new store is made in an empty directory, or in one that is missing"};
+    return {true, "there is no store in " + data.string() + ", but it contains other files: " +
+                      foreign + ". A new store requires a missing or empty directory"};
   const auto mark = mark_of(data);
   const bool was_served = !mark.empty();
   if (expected == StoreExpected::no && !was_served) return {};
   if (expected == StoreExpected::if_served_before && !was_served) return {};
   const std::string missing =
       "there is no store in " + data.string() +
-      (was_served ? ", but one was served from there before (" + mark.string() + " remembers it)"
+      (was_served ? ", but one was served from there before (" + mark.string() + " records this)"
                   : ", but one is expected");
   if (expected == StoreExpected::no && has_peers)
     return {false, missing +
-                       ": it starts empty, as after a lost disk. If the disk is only not "
-                       "mounted, stop it, and mount that"};
+                       ": starting empty, as after a lost disk. If the disk is just not mounted, "
+                       "stop the node and mount it"};
   if (expected == StoreExpected::no)
     return {false, missing +
-                       ": an empty market starts. If that is not what you want, stop it, and "
+                       ": starting an empty market. If this is unintended, stop the node, then "
                        "mount the disk or restore a backup with `usher restore`"};
   const std::string to_go_on =
       expected == StoreExpected::yes ? "leave out --expect-data" : "delete " + mark.string();
   if (has_peers)
     return {true, missing + ". Is the disk mounted? If its data is lost: " + to_go_on +
-                      ", start it again, and tell another node `usher cluster replace`, or "
-                      "`usher cluster add` if this one was removed (docs/cluster.md)"};
-  return {true, missing + ". Is the disk mounted? `usher restore` makes the directory of a " +
+                      ", restart the node, and run `usher cluster replace` against another node, "
+                      "or `usher cluster add` if this one was removed (docs/cluster.md)"};
+  return {true, missing + ". Is the disk mounted? `usher restore` recreates the directory from a " +
                     "backup; to start an empty market, " + to_go_on};
 }
 
@@ -112,14 +113,13 @@ std::string remember_store(const fs::path& data) {
   for (const auto& mark : marks) {
     std::ofstream out{mark};
     out << "Usher served a store from " << fs::absolute(data).string()
-        << ". When it is gone, the next start says so; without this file it would "
-           "not know.\n";
+        << ". This file lets the next start detect that the store is missing.\n";
     out.close();
     if (out) return {};
   }
   return "cannot write " + marks.front().string() +
-         ": if this store is gone at a later start, that start will not know that there was one. "
-         "Let the node write there, or start it with --expect-data from now on";
+         ": a later start will not detect a missing store. Give the node write access there, or "
+         "start it with --expect-data from now on";
 }
 
 }  // namespace usher::cli

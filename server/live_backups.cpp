@@ -22,9 +22,10 @@ void log_made(const BackupMade& made, const std::filesystem::path& folder) {
                           {"events", made.backup.records},
                           {"removed", made.removed.size()}});
   for (const auto& table : made.renewed)
-    log::warn("a table of the earlier backups was damaged, and is copied anew", {{"table", table}});
+    log::warn("a table of the earlier backups was damaged and has been copied again",
+              {{"table", table}});
   for (const auto& spared : made.spared)
-    log::warn("an old backup is kept: no newer one holds as much",
+    log::warn("keeping an old backup that holds more events than any newer one",
               {{"backup", spared.number}, {"events", spared.records}});
 }
 
@@ -45,7 +46,7 @@ void LiveBackups::look_for_newest() {
   try {
     if (const auto newest = store_.newest_backup_in(folder_)) newest_s_ = newest->taken_s;
   } catch (const std::exception& error) {
-    log::warn("the backups can't be looked at", {{"why", error.what()}});
+    log::warn("failed to list backups", {{"why", error.what()}});
   }
 }
 
@@ -55,15 +56,15 @@ void LiveBackups::make(const Callback<http::BackupTaken>& done) {
   const auto begin = [this, turn, done](bool has_all) {
     if (has_all) return asio::post(worker_, [this, turn, done] { back_up(done); });
     refuse(done,
-           "too few nodes of the cluster answer, so this one may lack what they have acknowledged. "
-           "To back up what it has, stop it, and name its data directory");
+           "no quorum, so this node may lack acknowledged writes. To back up its local data, stop "
+           "it and run `usher backup` on its data directory");
   };
   runtime_.fence ? runtime_.fence(begin) : begin(true);
 }
 
 void LiveBackups::back_up(const Callback<http::BackupTaken>& done) {
   // It has waited behind another one: the node would end only when all are made.
-  if (signals_.stop_requested()) return refuse(done, "the node stops");
+  if (signals_.stop_requested()) return refuse(done, "the node is shutting down");
   // An exception that leaves this thread would end the process.
   try {
     const auto made = store_.backup(folder_, static_cast<unsigned>(kept_max_));

@@ -55,15 +55,16 @@ tl::expected<std::string, std::string> signing_key(const Secrets& secrets,
   }
   // Another one in its place would sign everybody out.
   if (std::error_code ignored; !in.is_open() && std::filesystem::exists(file, ignored))
-    return tl::unexpected{"can't read " + file.string() + ", and it signs all sessions"};
+    return tl::unexpected{"can't read " + file.string() + ", the session signing key"};
   unsigned char random[32];
-  if (RAND_bytes(random, sizeof random) != 1) return tl::unexpected{std::string{"no randomness"}};
+  if (RAND_bytes(random, sizeof random) != 1)
+    return tl::unexpected{std::string{"the random number generator failed"}};
   key = to_hex({reinterpret_cast<const char*>(random), sizeof random});
   unfinished.add(file);
   // Before anybody is signed in by it: without it all would be signed out after a power cut.
   if (const auto written = replace_file(file, key); !written)
     return tl::unexpected{written.error()};
-  log::warn("JWT_KEY is not set: a development key was made", {{"file", file.string()}});
+  log::warn("JWT_KEY is not set: generated a development key", {{"file", file.string()}});
   return key;
 }
 
@@ -82,16 +83,15 @@ void let_each_other_finish() {
   try {
     if (const auto error = std::current_exception()) std::rethrow_exception(error);
   } catch (const std::system_error& error) {
-    why =
-        error.code().value() == EAGAIN  // asio has a category of its own
-            ? "no further thread can be started: raise the limit (ulimit -u, TasksMax of systemd, "
-              "pids of a container)"
-            : error.what();
+    why = error.code().value() == EAGAIN  // asio has a category of its own
+              ? "can't start a thread: raise the limit (ulimit -u, systemd's TasksMax or the "
+                "container's pids limit)"
+              : error.what();
   } catch (const std::exception& error) {
     why = error.what();
   } catch (...) {
   }
-  log::error("an exception that nobody caught ends the node", {{"why", why}});
+  log::error("exiting after an uncaught exception", {{"why", why}});
   log::stop();
   std::abort();
 }
@@ -99,7 +99,7 @@ void let_each_other_finish() {
 void greet(const std::string& address) {
   // Nothing that a shop has to close for, or to wait for.
   if (!print_if_room("Usher serves " + address + "\n\nTry:  curl -s " + address + "/api/tickets\n"))
-    log::warn("standard output takes nothing", {{"address", address}});
+    log::warn("can't write to standard output", {{"address", address}});
 }
 
 // Why there is no start, and the program's exit status.
@@ -203,8 +203,10 @@ void look_at_clock(const Clock& clock, const Journal& journal) {
   constexpr std::int64_t us_per_minute = 60'000'000;
   const auto minutes = (journal.newest_stamp() - clock.now_us()) / us_per_minute;
   if (minutes > 0)
-    log::warn("this machine's clock is behind the newest event: it is wrong now, or it was then",
-              {{"minutes", minutes}});
+    log::warn(
+        "this machine's clock is behind the newest event: it is wrong now, or was when the event "
+        "was written",
+        {{"minutes", minutes}});
 }
 
 void log_stop(int status, const Shop& shop, const NodePlace& place, const RocksdbStore& store,
@@ -212,17 +214,15 @@ void log_stop(int status, const Shop& shop, const NodePlace& place, const Rocksd
   if (status != exit_needs_restart)
     return log::info("stopping", {{"time_ms", config.server.shutdown_time_ms}});
   if (place.cluster && place.cluster->is_forced())
-    return log::warn("stopping, so that a restart goes on without the others");
+    return log::warn(
+        "stopping after `usher cluster force`; restart to run as a single-node cluster");
   if (place.cluster && place.cluster->needs_restart() && !store.failure())
     return log::error(
-        "stopping, as this node can't go on in its cluster: the lines before say why");
+        "stopping: this node can't continue in its cluster; see the preceding log lines");
   if (shop.journal_has_failed())
-    return log::error(
-        "the journal failed: stopping, so that a restart finds out what is on the disk",
-        {{"why", why_failed(store)}});
-  log::error(
-      "an actor failed that nothing goes on without: stopping, so that a restart begins "
-      "from the journal");
+    return log::error("the journal failed: stopping; restart to recover from disk",
+                      {{"why", why_failed(store)}});
+  log::error("an essential actor failed: stopping; restart to recover from the journal");
 }
 
 }  // namespace
@@ -315,7 +315,7 @@ int serve(const ServeArguments& arguments) {
   tell_stopping(config.server.shutdown_time_ms);
   log_stop(status, shop, *place, *open->store, config);
   const bool finished = shop.stop();
-  if (!finished) log::warn("not everything in flight was finished");
+  if (!finished) log::warn("some in-flight work did not finish before shutdown");
   log::info("stopped", {{"status", status}});
   log::stop(signals.left_ms());
   if (!finished) std::_Exit(status);  // actors still use what would be freed now

@@ -137,8 +137,8 @@ std::optional<std::string> fault_of_prices(const Config& config, const AmountLim
   const auto first = (prices.price_minor_min + prices.price_minor_step - 1) /
                      prices.price_minor_step * prices.price_minor_step;
   if (first <= prices.price_minor_max) return std::nullopt;
-  return "nothing could be offered: the lowest price that can be charged is " +
-         std::to_string(first) + ", and the highest is " + std::to_string(prices.price_minor_max) +
+  return "no ticket price is valid: the lowest chargeable price is " + std::to_string(first) +
+         ", and the highest is " + std::to_string(prices.price_minor_max) +
          " (tickets.price_minor_max, payments.amount_minor_min, payments.amounts)";
 }
 

@@ -29,7 +29,7 @@ tl::expected<void, std::string> check_listen(const std::string& listen) {
   if (!error) acceptor.set_option(asio::socket_base::reuse_address(true), error);
   if (!error) acceptor.bind(endpoint, error);
   if (!error || error == asio::error::address_in_use) return {};
-  return tl::unexpected("can't be listened on here: " + error.message());
+  return tl::unexpected("can't listen on this address: " + error.message());
 }
 
 }  // namespace
@@ -50,12 +50,12 @@ std::vector<ConfigError> check_here(const Config& config, const fs::path& data,
   if (const auto listens = check_listen(config.server.listen); !is_inherited && !listens)
     wrong("server.listen", config.server.listen, listens.error());
   if (const auto proxies = http::Networks::parse(config.server.trusted_proxies); !proxies)
-    wrong("server.trusted_proxies", proxies.error(), "is no address and no network");
+    wrong("server.trusted_proxies", proxies.error(), "is not an IP address or network");
   if (config.tls.is_on())
     if (const auto loaded = http::TlsContext{{config.tls.cert, config.tls.key}}.load(); !loaded)
       wrong("tls.cert", config.tls.cert, loaded.error());
   if (const httplib::Client client{config.payments.stripe_base_url}; !client.is_valid())
-    wrong("payments.stripe_base_url", config.payments.stripe_base_url, "can't be called");
+    wrong("payments.stripe_base_url", config.payments.stripe_base_url, "is not a valid base URL");
   if (const auto why = why_not_there(data, backups); !why.empty())
     wrong("--backups", backups.string(), why);
   // The default may be missing: then there is the API alone.
@@ -63,7 +63,7 @@ std::vector<ConfigError> check_here(const Config& config, const fs::path& data,
   const std::string& page = config.web.folder;
   if (page != WebSettings{}.folder && !page.empty() &&
       !fs::exists(fs::path{page} / "index.html", ignored))
-    wrong("web.folder", page, "there is no page in it: index.html is missing");
+    wrong("web.folder", page, "is not a built web client: index.html is missing");
   return errors;
 }
 

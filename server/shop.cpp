@@ -33,9 +33,9 @@ std::int64_t look_at_certificate(const Config& config) {
   const std::int64_t ends_s = config.tls.is_on() ? end_of_certificate(config.tls.cert) : 0;
   const std::int64_t left_s = ends_s - WallClock{}.now_ms() / ms_per_s;
   if (ends_s != 0 && left_s < days_min * s_per_day)
-    log::warn(
-        left_s < 0 ? "the certificate has ended: clients refuse it" : "the certificate ends soon",
-        {{"days_left", left_s / s_per_day}});
+    log::warn(left_s < 0 ? "the certificate has expired: clients will reject it"
+                         : "the certificate expires soon",
+              {{"days_left", left_s / s_per_day}});
   return ends_s;
 }
 
@@ -132,7 +132,7 @@ std::vector<http::Figure> Shop::figures() const {
 }
 
 std::optional<std::string> Shop::not_ready_because() const {
-  if (node_.gauges().journal_failed.load()) return "The journal takes no writes";
+  if (node_.gauges().journal_failed.load()) return "The journal is not accepting writes";
   if (node_.gauges().actor_failed.load()) return "An actor has failed";
   return cluster_ ? cluster_->not_ready_because(node_.runtime()) : std::nullopt;
 }
@@ -179,7 +179,7 @@ void Shop::look_around() {
 // Nothing that a shop has to close for: without them, whoever is guessed at is paused, too.
 void Shop::remember_sign_ins() {
   const auto kept = read_small_file(sign_ins_);
-  if (!kept) return log::warn("where people sign in from is forgotten", {{"why", kept.error()}});
+  if (!kept) return log::warn("failed to load known sign-in addresses", {{"why", kept.error()}});
   if (*kept) http::remember_sign_ins(*context_, **kept);
 }
 
@@ -187,13 +187,12 @@ void Shop::keep_sign_ins() {
   const auto all = http::sign_ins_to_keep(*context_);
   if (!all) return;
   if (const auto kept = write_small_file(sign_ins_, *all); !kept)
-    log::warn("a restart will forget where people sign in from", {{"why", kept.error()}});
+    log::warn("failed to save known sign-in addresses", {{"why", kept.error()}});
 }
 
 void Shop::reload_certificate() {
   if (!parts_.config.tls.is_on())
-    return log::info(
-        "nothing to reload: there is no certificate, and settings are read at a start");
+    return log::info("nothing to reload: TLS is off, and settings are read only at startup");
   if (const auto reloaded = front_->reload_tls(); !reloaded)
     return log::error("the certificate was not reloaded", {{"why", reloaded.error()}});
   log::info("reloaded the certificate");

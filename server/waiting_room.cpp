@@ -17,7 +17,7 @@ asio::awaitable<http::Response> get_health(const http::Request&) {
 
 asio::awaitable<http::Response> turn_away(const http::Request&) {
   auto response = http::error_response(503, http::code::not_ready,
-                                       "This node waits to be added to its cluster");
+                                       "This node is waiting to be added to its cluster");
   response.header("Retry-After", "5");
   response.header("Cache-Control", "no-store");
   co_return response;
@@ -32,7 +32,7 @@ std::unique_ptr<http::Front> open_waiting_room(const Config& config) {
   router.on("GET", "/healthz", get_health).otherwise(turn_away);
   auto front = std::make_unique<http::Front>(std::move(options), std::move(router), nullptr);
   if (const auto started = front->start(); !started) {
-    log::warn("nobody can ask whether this node is alive", {{"why", started.error()}});
+    log::warn("failed to start the health check listener", {{"why", started.error()}});
     return nullptr;
   }
   return front;

@@ -23,7 +23,7 @@ constexpr ErrorAnswer a_bug{500, code::internal_error, "Something went wrong"};
 ErrorAnswer answer_to(Failure failure) {
   switch (failure) {
     case Failure::timed_out:
-      return {503, code::timed_out, "The service did not get to it in time, try again",
+      return {503, code::timed_out, "The request timed out before it was processed, try again",
               busy_retry_s};
     case Failure::overloaded:
       return {503, code::overloaded, "The service is busy, try again", busy_retry_s};
@@ -40,7 +40,7 @@ ErrorAnswer answer_to(Failure failure) {
 ErrorAnswer answer_to_runtimes(Rejection rejection, std::string_view name) {
   if (rejection == rejections::not_found) return {404, code::not_found, "Not Found"};
   if (rejection == rejections::stale_version)
-    return {412, code::stale_version, "It was changed meanwhile"};
+    return {412, code::stale_version, "The resource was changed by another request"};
   if (rejection == rejections::already_exists)
     return {503, code::no_free_id, "No free id was found, try again", busy_retry_s};
   if (rejection == rejections::key_reused)

@@ -28,7 +28,7 @@ class Watchdog {
     const std::uint64_t ticks = gauges_.core_ticks;
     still_looks_ = ticks != 0 && std::exchange(ticks_, ticks) == ticks ? still_looks_ + 1 : 0;
     if (still_looks_ > still_looks_max && !gauges_.journal_failed.exchange(true))
-      log::error("the journal stands still, as on a disk that hangs");
+      log::error("the journal is stalled; the disk may be unresponsive");
     return has_failed(gauges_) && ++failed_looks_ > failed_looks_max;
   }
 
@@ -42,7 +42,7 @@ class Watchdog {
 
 std::string why_failed(const Store& store) {
   const FailedReads reads = store.failed_reads();
-  return store.failure().value_or(reads.count > 0 ? reads.first : "the lines before say");
+  return store.failure().value_or(reads.count > 0 ? reads.first : "see the preceding log lines");
 }
 
 int wait_until_over(Signals& signals, const RocksdbStore& store, Gauges& gauges,
@@ -56,7 +56,7 @@ int wait_until_over(Signals& signals, const RocksdbStore& store, Gauges& gauges,
     const bool is_over = has_failed(gauges);
     if (const auto reads = store.failed_reads();
         reads.count > 0 && !std::exchange(has_told_of_read, true))
-      log::error("a part of the data can't be read: `usher verify` says how much it is",
+      log::error("some data can't be read: run `usher verify` to assess the damage",
                  {{"why", reads.first}});
     const bool goes_on = look() && !has_store_failed;
     if (!goes_on) gauges.journal_failed.store(true);

@@ -58,7 +58,7 @@ tl::expected<OpenData, std::string> open_data(const std::filesystem::path& data,
     if (auto rebuilt = rebuild_all(**store, replay); !rebuilt)
       return tl::unexpected(std::move(rebuilt.error()));
     if (!replay.findings().empty())
-      return tl::unexpected("what was thrown away can't be made again: " +
+      return tl::unexpected("failed to rebuild derived data: " +
                             text_of(replay.findings().front()));
   }
   JournalOptions options;
@@ -117,7 +117,7 @@ int serve_to_the_end(Signals& signals, const OpenData& data, const NodePlace& pl
     log::error("the start failed", {{"why", started.error()}});
   }
   if (status == exit_needs_restart)
-    log::error("the journal or an actor has failed: only a restart helps",
+    log::error("the journal or an actor has failed: restart required",
                {{"why", why_failed(*data.store)}});
   signals.begin_stop(status);
   front.stop();

@@ -23,7 +23,7 @@ inline void count_failure(Gauges& gauges, const Refusal& refusal) {
   gauges.asks_failed[static_cast<std::size_t>(*failure)].fetch_add(1, std::memory_order_relaxed);
   // An overload is no time for a line more for each request.
   const auto tell = *failure == Failure::unknown ? log::info : log::debug;
-  tell("an ask has failed", {{"why", name_of(*failure)}});
+  tell("an actor request failed", {{"why", name_of(*failure)}});
 }
 
 template <class T>

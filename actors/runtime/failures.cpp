@@ -8,7 +8,7 @@ const char* words_of(const std::exception_ptr& error) noexcept {
   } catch (const std::exception& known) {
     return known.what();  // the exception lives as long as `error`
   } catch (...) {
-    return "something that is no std::exception";
+    return "an exception not derived from std::exception";
   }
 }
 
@@ -32,8 +32,8 @@ void note_unreadable(const Runtime& runtime, ShardNumber shard) {
   runtime.gauges.failures.fetch_add(1, std::memory_order_relaxed);
   if (!runtime.log) return;
   runtime.log("an aggregate of shard " + std::to_string(shard) +
-              " refuses all requests: its events are damaged, or of a newer program; "
-              "`usher verify` names them");
+              " refuses all requests: its events are damaged or were written by a newer version; "
+              "`usher verify` lists them");
 }
 
 }  // namespace usher

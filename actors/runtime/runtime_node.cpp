@@ -37,7 +37,7 @@ RuntimeNode::RuntimeNode(caf::actor_system& system, RuntimeParts parts, Hosting 
   // Each aggregate in memory may be recovered once at a time, and each shard and the feed read one
   // page: their line is never full.
   runtime_.duty =
-      pool("the reader on duty", 1, options.active_aggregates_max + options.shard_count + 1,
+      pool("the internal reader", 1, options.active_aggregates_max + options.shard_count + 1,
            &runtime_.gauges.reader_queue);
   list_readers_ = pool("list readers", options.reader_threads, options.reader_threads, nullptr);
   // Longer than for a command: a crowd that comes at once gets what it asks for. But whoever has
@@ -45,7 +45,7 @@ RuntimeNode::RuntimeNode(caf::actor_system& system, RuntimeParts parts, Hosting 
   const DurationMs list_wait_ms_max = 3 * options.stalled_append_ms;
   runtime_.lists = spawn_fair_line(
       system, list_readers_,
-      {.name = "the line of readers",
+      {.name = "the reader queue",
        .limits = {options.reader_threads, options.reader_queue_max, list_wait_ms_max},
        .simulated = options.simulated},
       {&runtime_.gauges.reader_queue, &runtime_.gauges.failures, &runtime_.gauges.actor_failed},
@@ -85,7 +85,7 @@ void RuntimeNode::start() {
 
 void RuntimeNode::hear(NodeNumber from, FrameKind kind, std::string frame) {
   if (!runtime_.forwarding) return;
-  contained(runtime_, "a frame of another node", [&] {
+  contained(runtime_, "handling a peer frame", [&] {
     switch (kind) {
       case FrameKind::raft:
         return caf::anon_send(runtime_.journal_actor, PeerFrame{from, std::move(frame)});

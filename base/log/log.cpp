@@ -243,7 +243,7 @@ std::atomic<bool> is_started{false};
 
 void GatheringSink::tell_dropped() {
   const Tracing nobody{no_trace};
-  const std::string text = render(the_log().format, "lines of the log were dropped",
+  const std::string text = render(the_log().format, "log lines were dropped",
                                   {{"lines", std::exchange(gathered_->dropped, 0)}});
   append(spdlog::details::log_msg{"usher", spdlog::level::warn, text});
 }

@@ -73,8 +73,8 @@ Response internal_error() { return error_response(500, "Something went wrong"); 
 Response given_up() {
   constexpr const char* retry_after_s = "5";  // a restart
   auto response = error_response(503, code::outcome_unknown,
-                                 "The server is restarting, and what became of this is not known "
-                                 "yet. Look again in a moment");
+                                 "The server is restarting, and the outcome of this request is not "
+                                 "known yet. Look again in a moment");
   response.header("Retry-After", retry_after_s);
   return response;
 }

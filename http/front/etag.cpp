@@ -80,7 +80,7 @@ void apply_preconditions(const Request& request, Response& response) {
   });
   if (!failed) return;
   response.header("Cache-Control", "no-store");  // or a cache would give it to everybody
-  auto error = error_response(412, "It is not in a version that If-Match names");
+  auto error = error_response(412, "The current version does not match If-Match");
   response.errors = std::move(error.errors);
   for (auto& [name, value] : error.headers.entries) response.header(name, value);
 }

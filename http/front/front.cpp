@@ -95,7 +95,7 @@ tl::expected<void, std::string> Front::open_listeners() {
     if (!listener) return tl::unexpected(listener.error());
     listeners_.push_back(std::move(*listener));
     if (socket >= 0)
-      log::info("the service manager says where to listen, and no setting does",
+      log::info("using the service manager's socket; the listen setting is ignored",
                 {{"address", listeners_.back()->address().text()}});
   }
   return {};

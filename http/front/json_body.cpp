@@ -225,7 +225,7 @@ tl::expected<JsonBody, BodyError> parse_body(const Request& request, const BodyR
   if (!type.is_utf8)
     return tl::unexpected{
         BodyError{rules.json_only ? 415 : 400,
-                  {code::unsupported_charset, "Only the charset UTF-8 is understood"}}};
+                  {code::unsupported_charset, "Only the charset UTF-8 is supported"}}};
   FieldReader reader{rules};
   // The parser takes a NUL for the end of its input; in JSON text there is no such byte.
   if (request.body.find('\0') != std::string::npos) return tl::unexpected{reader.error()};

@@ -8,7 +8,7 @@ namespace usher::http {
 
 struct GivenUp final : std::exception {
   [[nodiscard]] const char* what() const noexcept override {
-    return "the answer was not waited for any longer";
+    return "the wait for the response was cancelled";
   }
 };
 

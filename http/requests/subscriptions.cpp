@@ -76,7 +76,7 @@ tl::expected<nlohmann::json, BodyError> parse_object(const Request& request,
   if (body.is_object()) return body;
   // As {} it would mean something else than was asked for: a replay from the start.
   return tl::unexpected{BodyError{
-      400, {code::malformed_json, "The body must be a JSON object, with numbers of 64 bits"}}};
+      400, {code::malformed_json, "The body must be a JSON object whose numbers fit in 64 bits"}}};
 }
 
 std::optional<Complaint> fault_of_fields(const nlohmann::json& body,
@@ -86,7 +86,7 @@ std::optional<Complaint> fault_of_fields(const nlohmann::json& body,
   for (const auto name : known) names.append(names.empty() ? "" : ", ").append(name);
   for (const auto& [field, value] : body.items())
     if (std::find(known.begin(), known.end(), field) == known.end())
-      return complain("There is no field " + field + ", only " + names, field, code);
+      return complain("Unknown field " + field + "; allowed: " + names, field, code);
   return std::nullopt;
 }
 
@@ -143,7 +143,7 @@ Validated<ServiceToken::Grant> read_grant(const nlohmann::json& body, TimeMs now
     for (const auto& [scope, known] : scope_names)
       if (known == name && !is_there(scope)) grant.scopes.push_back(scope);
   if (!names || names->empty() || grant.scopes.size() != names->size())
-    complaints.push_back(complain("Scopes must be a list of them: subscriptions, events, cluster",
+    complaints.push_back(complain("Scopes must be a list of: subscriptions, events, cluster",
                                   "scopes", code::invalid_grant));
   auto expires = read_number(body, "expiresInMs", second, expires_in_ms_max, expires_in_ms);
   if (!expires) expires.error().front().code = code::invalid_grant;
@@ -165,7 +165,7 @@ Validated<Subscription::Definition> read_definition(const nlohmann::json& body,
     definition.subjects = *subjects;
     for (const auto& subject : *subjects)
       if (!covers(granted, subject))
-        complaints.push_back(complain("The token does not reach " + subject, "subjects"));
+        complaints.push_back(complain("The token does not grant access to " + subject, "subjects"));
   }
   const auto number = [&](std::string_view name, std::int64_t min, std::int64_t max,
                           std::int64_t fallback) {
@@ -238,9 +238,10 @@ Validated<std::vector<LeaseId>> read_leases(const nlohmann::json& body,
   if (texts && !texts->empty() && texts->size() <= limits.events_max &&
       leases.size() == texts->size())
     return leases;
-  return tl::unexpected{Complaints{complain(
-      "Leases must be 1 to " + std::to_string(limits.events_max) + " leases, as events have them",
-      "leases")}};
+  return tl::unexpected{
+      Complaints{complain("Leases must be 1 to " + std::to_string(limits.events_max) +
+                              " lease IDs from delivered events",
+                          "leases")}};
 }
 
 Validated<std::string> read_event_id(const nlohmann::json& body, std::size_t shards) {
@@ -262,7 +263,7 @@ Validated<std::string> read_event_id(const nlohmann::json& body, std::size_t sha
       return text;
   }
   return tl::unexpected{Complaints{
-      complain("Event must be the id of one, such as " + place_name(shards, 12, 345), "event")}};
+      complain("Event must be an event ID, such as " + place_name(shards, 12, 345), "event")}};
 }
 
 }  // namespace usher::http

@@ -47,8 +47,9 @@ bool reaches(const std::vector<std::string>& granted, const Subscription::State&
 }
 
 Response beyond_reach() {
-  return error_response(403, code::scope_missing,
-                        "The service token does not reach all subjects of the subscription");
+  return error_response(
+      403, code::scope_missing,
+      "The service token does not grant access to all subjects of the subscription");
 }
 
 asio::awaitable<tl::expected<Meant, Response>> meant_by(Context& context, const Request& request,

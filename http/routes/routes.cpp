@@ -61,7 +61,7 @@ std::optional<Response> refused_conditions(const Request& request) {
   for (const std::string_view name : {"If-Match", "If-None-Match", "If-Unmodified-Since"})
     if (request.headers.find(name))
       return error_response(400, code::invalid_precondition,
-                            std::string{name} + " is not understood by this request");
+                            std::string{name} + " is not supported for this request");
   return std::nullopt;
 }
 
@@ -94,11 +94,11 @@ asio::awaitable<Response> served(Context& context, RouteMetrics& metrics, const 
                                 : std::nullopt) {
     response = std::move(*refused);
   } else if (writes_a_part(request)) {
-    response = error_response(400, "Content-Range is not understood: send the whole");
+    response = error_response(400, "Content-Range is not supported: send the complete body");
   } else {
     try {
       if (is_foreign(context.options.origins, request)) {
-        response = error_response(403, "Requests of other sites' pages are not accepted");
+        response = error_response(403, "Requests from this origin are not allowed");
       } else {
         std::optional<Response> refusal;
         if (const auto acts_for = request.headers.find(acts_for_header)) {

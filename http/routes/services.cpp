@@ -54,7 +54,7 @@ asio::awaitable<tl::expected<std::optional<Caller>, Response>> service_of(Contex
     co_return tl::unexpected{not_authorized()};
   if (!token->state->is_for(scope))
     co_return tl::unexpected{
-        error_response(403, code::scope_missing, "The service token is not for this")};
+        error_response(403, code::scope_missing, "The service token lacks the required scope")};
   co_return std::optional{Caller{false, token->state->grant, id}};
 }
 

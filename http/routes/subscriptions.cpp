@@ -103,7 +103,8 @@ asio::awaitable<tl::expected<Subscription::Start, Response>> find_start(Context&
                                                                         BeginAt begin) {
   const auto gone = [] {
     return tl::unexpected{error_response(
-        410, code::history_gone, "The place is of another history: take another one, or start")};
+        410, code::history_gone,
+        "The position belongs to a different event history: use another position, or start")};
   };
   if (begin.from.find('.') != std::string::npos) {
     const auto& names = context.services.feed_names;
@@ -206,7 +207,7 @@ asio::awaitable<std::optional<Response>> refuse_one_more(Context& context, const
   if (making.count_others(*rows) < door_of(context)->limits().subscriptions_max)
     co_return std::nullopt;
   co_return error_response(409, code::too_many_subscriptions,
-                           "There can be no more subscriptions: delete one first");
+                           "The subscription limit is reached: delete one first");
 }
 
 // PUT /api/subscriptions/:id {subjects, url?, from?, ackWaitMs?, inFlightMax?, deliveriesMax?,
@@ -256,8 +257,8 @@ asio::awaitable<Response> put_subscription(Context& context, const Request& requ
   const auto put = co_await std::move(putting);
   if (!put && is(put.error(), Rejection::already_exists))
     co_return error_response(409, code::subscription_differs,
-                             "The subscription is there, and began elsewhere, or its subjects were "
-                             "changed too often: delete it first, or replay it");
+                             "The subscription already exists with a different start position, or "
+                             "its subjects were changed too often: delete it first, or replay it");
   if (!put) co_return problem(put.error());
   auto drawing = draw_first_secret(context, meant->id, *put);
   auto secret = co_await std::move(drawing);

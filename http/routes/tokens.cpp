@@ -66,7 +66,8 @@ asio::awaitable<Response> post_token(Context& context, const Request& request) {
   auto grant = read_grant(*body, context.market.now());
   if (!grant) co_return problem(grant.error());
   if (!is_read_by_all_nodes(*grant))
-    co_return error_response(409, "Not all nodes know the scope cluster yet: upgrade them first");
+    co_return error_response(409,
+                             "Not all nodes support the scope cluster yet: upgrade them first");
   const auto secret = draw_secret(token_prefix);
   if (secret.empty()) co_return internal_error();
   const TokenId id = id_of_token(secret);

@@ -71,7 +71,7 @@ tl::expected<WriteConditions, Complaint> conditions_of(const Request& request, H
     return tl::unexpected{Complaint{code::invalid_precondition, std::move(message)}};
   };
   if (request.headers.find("If-Unmodified-Since"))
-    return complain("If-Unmodified-Since is not understood here: use If-Match");
+    return complain("If-Unmodified-Since is not supported here: use If-Match");
   for (const std::string name : {"If-Match", "If-None-Match"})
     if (const auto list = request.headers.joined(name); list && !is_etag_list(*list))
       return complain(name + " must be * or name versions, such as \"3\"");

@@ -39,7 +39,7 @@ ErrorAnswer answer_to(Rejection rejection) {
       return {400, code::too_many_payments, "Too many payments for this order were declined"};
     case Rejection::too_many_reservations:
       return {400, code::too_many_reservations,
-              "You hold as many reservations as one buyer may: pay or cancel one first"};
+              "You have reached the limit of reservations: pay or cancel one first"};
     case Rejection::payment_settled:
       return {400, code::payment_settled, "The payment has already been settled differently"};
     case Rejection::email_in_use:
@@ -71,7 +71,7 @@ Response problem(const Refusal& refusal) {
 }
 
 Response exists_already(Version version) {
-  auto response = error_response(412, "It exists in a version that If-None-Match rules out");
+  auto response = error_response(412, "The current version matches If-None-Match");
   name_version(response, version);
   return response;
 }

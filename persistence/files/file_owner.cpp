@@ -65,7 +65,7 @@ std::string closed_file_in(const fs::path& folder) {
     if (::access(path.c_str(), R_OK | W_OK) == 0 || errno != EACCES) continue;
     struct stat found {};
     const bool is_known = ::lstat(path.c_str(), &found) == 0;
-    return path.string() + " is closed to this user" +
+    return path.string() + " is not accessible to this user" +
            (is_known ? ": it belongs to user " + std::to_string(found.st_uid) : "");
   }
   return {};

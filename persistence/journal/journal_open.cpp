@@ -51,10 +51,10 @@ tl::expected<std::unique_ptr<Journal>, std::string> Journal::open(Store& store,
     return journal;
   }
   const auto format = keys::read_format_value(**stored);
-  if (!format) return failure("the entry with the format is damaged");
+  if (!format) return failure("the format record is damaged");
   if (!keys::knows_format(format->version))
     return tl::unexpected("this is format " + std::to_string(format->version) +
-                          "; this program knows format " + std::to_string(keys::format_version));
+                          "; this version supports format " + std::to_string(keys::format_version));
   const auto ours = check_application(store, journal->options_.application);
   if (!ours) return tl::unexpected(ours.error());
   if (format->shard_count != journal->shard_count())
@@ -94,7 +94,7 @@ tl::expected<void, std::string> Journal::check_application(const Store& store,
   if (!stored) return failure(unreadable("the application's name", stored.error()));
   if (*stored ? **stored == application.name : application.takes_unnamed) return {};
   return tl::unexpected(
-      "this directory is of " +
+      "this directory belongs to " +
       (*stored ? "the application '" + **stored + "'" : "an unnamed application") +
       "; this program is '" + application.name + "'");
 }
@@ -158,10 +158,10 @@ tl::expected<void, std::string> Journal::recover() {
 tl::expected<void, std::string> Journal::recover_shard(ShardNumber shard) {
   const std::string name = "shard " + std::to_string(shard);
   const auto stored = store_.get(Family::meta, keys::tail(shard));
-  if (!stored) return failure(unreadable("the end of " + name, stored.error()));
+  if (!stored) return failure(unreadable("the tail of " + name, stored.error()));
   if (*stored) {
     const auto tail = keys::read_tail_value(**stored);
-    if (!tail) return failure("the entry with the end of " + name + " is damaged");
+    if (!tail) return failure("the tail entry of " + name + " is damaged");
     tails_[shard] = *tail;
   }
   const keys::ShardTail& tail = tails_[shard];
@@ -189,9 +189,9 @@ tl::expected<void, std::string> Journal::check_ends() const {
     if (!behind) return failure(unreadable(place_name(shard, end), behind.error()));
     if (!*behind) continue;
     const auto part = copied_part(store_, shard);
-    if (!part) return failure(unreadable("what came of a copy", part.error()));
+    if (!part) return failure(unreadable("the partial snapshot transfer", part.error()));
     if (part->next <= end)
-      return failure("a record stands behind the end: " + place_name(shard, end));
+      return failure("a record exists past the shard's tail: " + place_name(shard, end));
   }
   return {};
 }

@@ -328,10 +328,10 @@ tl::expected<void, std::string> Journal::recover_waiting() {
   waiting_->promised.clear();
   for (ShardNumber shard = 0; shard < options_.shard_count; ++shard) {
     const auto stored = store_.get(Family::meta, keys::promise(shard));
-    if (!stored) return tl::unexpected<std::string>("a promise to consensus can't be read");
+    if (!stored) return tl::unexpected<std::string>("the Raft hard state can't be read");
     if (!*stored) continue;
     const auto promise = keys::read_promise_value(shard, **stored);
-    if (!promise) return tl::unexpected<std::string>("a promise to consensus is damaged");
+    if (!promise) return tl::unexpected<std::string>("the Raft hard state is damaged");
     waiting_->promises[shard] = *promise;
   }
   return {};

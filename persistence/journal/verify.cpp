@@ -112,19 +112,19 @@ void Verification::read_tails() {
   for (ShardNumber shard = 0; shard < report_.shard_count; ++shard) {
     const auto stored = store_.get(Family::meta, keys::tail(shard));
     if (!stored) {
-      find(shard, {}, "the shard's end " + unreadable(stored.error()));
+      find(shard, {}, "the shard's tail " + unreadable(stored.error()));
     } else if (*stored) {
       if (const auto tail = keys::read_tail_value(**stored))
         tails_[shard] = *tail;
       else
-        find(shard, {}, "the shard's end is damaged");
+        find(shard, {}, "the shard's tail is damaged");
     }
     records_expected_ += tails_[shard].next;
     const auto promise = store_.get(Family::meta, keys::promise(shard));
     if (!promise)
-      find(shard, {}, "the promise to consensus " + unreadable(promise.error()));
+      find(shard, {}, "the Raft hard state " + unreadable(promise.error()));
     else if (*promise && !keys::read_promise_value(shard, **promise))
-      find(shard, {}, "the promise to consensus is damaged");
+      find(shard, {}, "the Raft hard state is damaged");
     else if (*promise)
       was_alone_ = false;
   }
@@ -133,9 +133,9 @@ void Verification::read_tails() {
 // Then there is more than its end says, and nothing to compare that with.
 bool Verification::is_half_copied(ShardNumber shard) {
   const auto part = copied_part(store_, shard);
-  if (!part) find(shard, {}, "what came of a copy " + unreadable(part.error()));
+  if (!part) find(shard, {}, "the partial snapshot transfer " + unreadable(part.error()));
   if (!part || part->next <= tails_[shard].next) return false;
-  find(shard, {}, "half of a copy from another node: the rest comes when this node is started");
+  find(shard, {}, "incomplete snapshot transfer: start this node to complete it");
   return true;
 }
 
@@ -151,18 +151,18 @@ void Verification::walk_records(ShardNumber shard) {
     (void)key.u16();
     const Offset offset = key.u64();
     if (!key.done()) {
-      miss(shard, next, "a key that is no offset");
+      miss(shard, next, "a record key is not a valid offset");
       --next;
       continue;
     }
     if (offset != next) {
-      miss(shard, next, "missing: the next record there is has offset " + std::to_string(offset));
+      miss(shard, next, "missing: the next record has offset " + std::to_string(offset));
       next = offset;
       chained = false;
     }
     const auto record = decode_record(cursor->value(), shard, offset);
     if (!record) {
-      miss(shard, offset, "damaged: the checksum or the form is wrong");
+      miss(shard, offset, "damaged: bad checksum or encoding");
       chained = false;
       continue;
     }
@@ -182,7 +182,7 @@ void Verification::check_record(const Record& record, bool chained) {
     wrong("the chain is broken: it doesn't carry the hash of the record before it");
   if (record.epoch < walk_.epoch) wrong("its epoch is older than that of the record before it");
   if (record.epoch > tails_[record.shard].epoch)
-    find(record.shard, record.offset, "its epoch has never begun");
+    find(record.shard, record.offset, "its epoch is newer than the shard's epoch");
   if (record.time < walk_.time) wrong("its time is before that of the record before it");
   check_in_streams(record);
   walk_.epoch = record.epoch;
@@ -205,13 +205,14 @@ void Verification::check_in_streams(const Record& record) {
 void Verification::check_tail(ShardNumber shard, Offset end) {
   const keys::ShardTail& tail = tails_[shard];
   if (tail.next > end)
-    miss(shard, end, "the records end here, but the shard's end is " + std::to_string(tail.next));
+    miss(shard, end, "the records end here, but the shard's tail is " + std::to_string(tail.next));
   else if (tail.next != end)
     find(shard, end,
-         "the records end here, but the shard's end is " + std::to_string(tail.next) +
-             (was_alone_ ? "" : "; if this node was killed and starts again, that is no damage"));
+         "the records end here, but the shard's tail is " + std::to_string(tail.next) +
+             (was_alone_ ? ""
+                         : "; this is harmless if the node was killed and restarts successfully"));
   else if (tail.last_hash != walk_.hash || tail.stamp != walk_.time)
-    find(shard, end, "the shard's end doesn't carry the hash and time of the last record");
+    find(shard, end, "the shard's tail doesn't match the hash and time of the last record");
 }
 
 void Verification::walk_streams(ShardNumber shard) {
@@ -230,7 +231,7 @@ void Verification::walk_streams(ShardNumber shard) {
     const bool same = stream == key->stream;
     if (key->version != (same ? version + 1 : 1))
       find(shard, *at, "the versions of its stream have a gap before it");
-    if (same && *at <= offset) find(shard, *at, "it stands before an older version of its stream");
+    if (same && *at <= offset) find(shard, *at, "it precedes an older version of its stream");
     if (!same) stream = key->stream;
     version = key->version;
     offset = *at;
@@ -278,7 +279,7 @@ void Verification::walk_rows() {
     if (!key)
       find({}, {}, "a row's key is damaged");
     else if (key->shard >= report_.shard_count)
-      find(key->shard, {}, "there is a row of it, but it doesn't exist");
+      find(key->shard, {}, "a row refers to this shard, which doesn't exist");
   }
   if (cursor->error()) find({}, {}, "views " + unreadable(*cursor->error()));
 }
@@ -304,13 +305,13 @@ void Verification::walk_feed() {
     const auto entry = keys::read_feed_entry(cursor->key(), cursor->value());
     const auto is_known = [&](const keys::FeedRun& run) { return run.shard < report_.shard_count; };
     if (!entry || !std::all_of(entry->runs.begin(), entry->runs.end(), is_known)) {
-      find({}, {}, "the feed's entry behind " + std::to_string(next - 1) + " is damaged");
+      find({}, {}, "the feed's entry after " + std::to_string(next - 1) + " is damaged");
       next = keys::read_feed_key(cursor->key()).value_or(next - 1) + 1;
       continue;
     }
     if (entry->first != next)
       find({}, {},
-           "the feed goes on with " + std::to_string(entry->first) + " behind " +
+           "the feed continues with " + std::to_string(entry->first) + " after " +
                std::to_string(next - 1));
     FeedSeq seq = entry->first;
     for (const keys::FeedRun& run : entry->runs)
@@ -379,7 +380,8 @@ ReplicaComparison compare_replicas(const Store& here, const Store& there) {
   const auto shards_here = Journal::stored_shard_count(here);
   const auto shards_there = Journal::stored_shard_count(there);
   if (!shards_here || !shards_there || *shards_here != *shards_there || !*shards_here) {
-    result.findings.push_back({std::nullopt, std::nullopt, "no two stores with the same shards"});
+    result.findings.push_back({std::nullopt, std::nullopt,
+                               "the two stores are unreadable or have different shard counts"});
     return result;
   }
   for (ShardNumber shard = 0; shard < **shards_here; ++shard) {
@@ -397,7 +399,8 @@ ReplicaComparison compare_replicas(const Store& here, const Store& there) {
     for (; one->valid(); one->next()) ++result.only_here;
     for (; other->valid(); other->next()) ++result.only_there;
     if (one->error() || other->error())
-      result.findings.push_back({shard, offset, "one of the two can't be read to its end"});
+      result.findings.push_back(
+          {shard, offset, "one of the two replicas can't be read completely"});
   }
   return result;
 }

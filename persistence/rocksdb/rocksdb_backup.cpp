@@ -73,7 +73,7 @@ std::string fault_of_contents(const fs::path& folder) {
   for (const char* name : {"private", "shared", "shared_checksum"})
     if (fs::exists(folder / name, none) && !fs::is_empty(folder / name, none))
       return (folder / name).string() +
-             " is no backup's, and would be removed with one: choose an empty folder";
+             " is not part of a backup and would be deleted with one: choose an empty folder";
   return {};
 }
 
@@ -190,7 +190,7 @@ void choose(std::vector<BackupInfo> backups, std::size_t kept_max, BackupMade& m
 // earlier backups keep what they have until a whole one is there. True: it is renewed.
 tl::expected<bool, std::string> renew(const fs::path& shared, const fs::path& own) {
   const auto failure = [&](const std::string& why) {
-    return tl::unexpected(shared.string() + " is damaged, and can't be copied anew: " + why);
+    return tl::unexpected(shared.string() + " is damaged and can't be copied again: " + why);
   };
   rocksdb::SstFileReader table{rocksdb::Options{}};
   auto status = table.Open(own);
@@ -284,15 +284,15 @@ tl::expected<BackupInfo, std::string> chosen_of(const std::vector<BackupInfo>& a
                           "; `usher backup list` shows those that can be restored");
   if (!found->is_whole)
     return tl::unexpected("backup " + std::to_string(found->number) + " in " + folder.string() +
-                          " is damaged: a file of it is missing or cut short. If the folder is a "
-                          "copy, make it again; --backup chooses another backup");
+                          " is damaged: a file is missing or truncated. If the folder is a copy, "
+                          "copy it again; or select another backup with --backup");
   const bool are_of_one = std::all_of(all.begin(), all.end(), [&](const BackupInfo& each) {
     return each.origin == 0 || each.origin == found->origin;
   });
   if (!number && !are_of_one)
-    return tl::unexpected("the backups in " + folder.string() +
-                          " are of several shops: `usher backup list` shows which is whose, and "
-                          "--backup chooses one");
+    return tl::unexpected(
+        "the backups in " + folder.string() +
+        " belong to several shops: run `usher backup list` and select one with --backup");
   return *found;
 }
 
@@ -311,14 +311,14 @@ tl::expected<void, std::string> begin_anew(const fs::path& data_dir, const Acked
 
 tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
                                                            unsigned kept_max) const {
-  if (!acked_) return tl::unexpected<std::string>("a store that is opened to read has no backup");
+  if (!acked_) return tl::unexpected<std::string>("can't back up a store that is opened read-only");
   const std::lock_guard lock{backup_mutex_};
   if (!check_is_there(dest))
     for (const std::string& fault : {fault_of_disk(dest), fault_of_contents(dest)})
       if (!fault.empty()) return tl::unexpected(fault);
   std::error_code failed;
   fs::create_directories(dest, failed);
-  if (failed) return tl::unexpected("can't make " + dest.string() + ": " + failed.message());
+  if (failed) return tl::unexpected("can't create " + dest.string() + ": " + failed.message());
   const auto locked = lock_to_change(dest);
   if (!locked) return tl::unexpected(locked.error());
   const auto next = prepare_next(*database_->db, dest, *locked);
@@ -341,9 +341,10 @@ tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
   if (!copied.ok()) return tl::unexpected("the backup failed: " + copied.ToString());
   if (const auto damage = damage_brought_by(engine, number, dest)) {
     const bool is_gone = engine.DeleteBackup(number).ok();
-    return tl::unexpected("the backup failed, as a table is damaged: " + *damage +
-                          (is_gone ? "" : ". Remove backup " + std::to_string(number)) +
-                          ". The earlier backups stay; `usher verify` says whether it is the data");
+    return tl::unexpected(
+        "the backup failed because a table is damaged: " + *damage +
+        (is_gone ? "" : ". Remove backup " + std::to_string(number)) +
+        ". Earlier backups are kept; check the data directory with `usher verify`");
   }
 
   const auto infos = infos_of(engine);
@@ -354,7 +355,7 @@ tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
   choose(infos, std::max(kept_max, 1U), made);
   for (const auto old : made.removed)
     if (const auto removed = engine.DeleteBackup(old); !removed.ok())
-      return tl::unexpected("the backup is made, but backup " + std::to_string(old) +
+      return tl::unexpected("the backup succeeded, but backup " + std::to_string(old) +
                             " can't be removed: " + removed.ToString());
   return made;
 }
@@ -401,7 +402,7 @@ tl::expected<BackupInfo, std::string> RocksdbStore::restore(const fs::path& back
   if (const auto found = (*backups)->GetBackupInfo(chosen->number, &stored); !found.ok())
     return tl::unexpected(name + " can't be read: " + found.ToString());
   const auto bound = decode_slot(stored.app_metadata);
-  if (!bound) return tl::unexpected(name + " doesn't say where it ends");
+  if (!bound) return tl::unexpected(name + " has no valid end position in its metadata");
   const auto intact = (*backups)->VerifyBackup(chosen->number, /*verify_with_checksum=*/true);
   if (!intact.ok()) return tl::unexpected(name + " is damaged: " + intact.ToString());
 

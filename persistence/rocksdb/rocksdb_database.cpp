@@ -346,8 +346,9 @@ tl::expected<std::shared_ptr<RocksdbDatabase>, std::string> open_rocksdb(
   }
   if (opened.IsInvalidArgument() &&
       opened.ToString().find("olumn family not found") != std::string::npos)
-    return tl::unexpected(opened.ToString() +
-                          ": the directory was made by an older version, of another format");
+    return tl::unexpected(
+        opened.ToString() +
+        ": the directory was created by an older version with a different format");
   if (!opened.ok()) return tl::unexpected(opened.ToString());
   return database;
 }

@@ -43,11 +43,12 @@ std::string name_of(const NewestRecord& record) {
 // one that costs nothing.
 std::string way_out(const fs::path& data_dir) {
   if (const auto closed = closed_file_in(data_dir); !closed.empty())
-    return ". But " + closed + ". Give it to the one who runs the node (chown), and start again";
+    return ". Also, " + closed +
+           ". Change its owner to the user that runs the node (chown) and restart";
   return ". Nothing was changed in " + data_dir.string() +
-         ". If the system could not read it, mend that and start again. Else put the damaged "
-         "files back if you have them, or make a new data directory of a backup with "
-         "`usher restore`; one node of several begins anew as after a lost disk";
+         ". If this was an I/O error, fix it and restart. Otherwise put back intact copies of the "
+         "damaged files, or restore a backup into a new data directory with `usher restore`. For a "
+         "cluster node, follow the procedure for a lost disk";
 }
 
 // What a start finds in the redo log.
@@ -69,7 +70,7 @@ RecoveredRedo read_redo(const RocksdbDatabase& database) {
   const auto applied = decode_redo_end(mark);
   if (marked.ok() && applied) redo.applied = redo.end = *applied;
   if (!marked.IsNotFound() && !(marked.ok() && applied)) {
-    redo.damage = "the mark of the redo log is damaged";
+    redo.damage = "the redo log's applied marker is damaged";
     return redo;
   }
   redo.last = std::max(redo.last, redo.end.number);
@@ -114,8 +115,7 @@ tl::expected<RedoStart, std::string> start_of(const RocksdbDatabase& database,
                             if (!read.ok() && !read.IsNotFound()) failed = read;
                             return read.ok() ? std::optional{std::move(value)} : std::nullopt;
                           });
-  if (!failed.ok())
-    return tl::unexpected("where the shards end can't be read: " + failed.ToString());
+  if (!failed.ok()) return tl::unexpected("can't read the shard tails: " + failed.ToString());
   return start;
 }
 
@@ -125,8 +125,7 @@ AckedBound bound_of(const RedoEnd& end) { return {end.number, end.newest}; }
 // whether anybody had been promised what it dropped.
 tl::expected<void, std::string> check_nothing_is_lost(const AckedBound& recovered,
                                                       const AckedBound& bound) {
-  const std::string end =
-      recovered.newest ? name_of(*recovered.newest) : std::string{"nothing at all"};
+  const std::string end = recovered.newest ? name_of(*recovered.newest) : std::string{"no record"};
   const std::uint64_t seq = recovered.newest ? recovered.newest->seq : 0;
   if (bound.newest && bound.newest->seq > seq)
     return tl::unexpected(
@@ -136,14 +135,14 @@ tl::expected<void, std::string> check_nothing_is_lost(const AckedBound& recovere
     // In a cluster a record has its number when it is applied, so these may be records, too.
     return tl::unexpected(
         "acknowledged writes are missing: the intact part of the log ends with write " +
-        std::to_string(recovered.writes) + " of " + std::to_string(bound.writes) + ", behind " +
+        std::to_string(recovered.writes) + " of " + std::to_string(bound.writes) + ", after " +
         end);
   return {};
 }
 
 std::string unusable(const fs::path& data_dir, const std::string& why) {
   return "the file " + acked_path(data_dir).string() + " " + why +
-         ": without it nobody can tell whether acknowledged records are missing";
+         ": it is required to detect whether acknowledged records are missing";
 }
 
 // Goes to the first key of the range, as it is with what the overlay (or null) has.
@@ -219,17 +218,17 @@ tl::expected<void, std::string> check_is_data_directory(const fs::path& data_dir
   if (status.type() == fs::file_type::not_found)
     return tl::unexpected("there is no data directory " + data_dir.string());
   if (failed)
-    return tl::unexpected("can't look at the data directory " + data_dir.string() + ": " +
+    return tl::unexpected("can't access the data directory " + data_dir.string() + ": " +
                           failed.message());
   if (status.type() != fs::file_type::directory)
-    return tl::unexpected(data_dir.string() + " is no directory");
+    return tl::unexpected(data_dir.string() + " is not a directory");
   const bool has_database = fs::exists(database_folder(data_dir) / "CURRENT", failed);
   if (failed)
-    return tl::unexpected("can't look into the data directory " + data_dir.string() + ": " +
+    return tl::unexpected("can't read the data directory " + data_dir.string() + ": " +
                           failed.message());
   if (!has_database && !fs::exists(acked_path(data_dir), failed))
     return tl::unexpected(data_dir.string() +
-                          " is no data directory of usher: there is no database in it");
+                          " is not an usher data directory: it contains no database");
   return {};
 }
 
@@ -241,7 +240,7 @@ tl::expected<rocksdb::FileLock*, std::string> lock_directory(rocksdb::Env& env,
   std::error_code failed;
   fs::create_directories(database_folder(data_dir), failed);
   if (failed)
-    return tl::unexpected("can't make the data directory " + data_dir.string() + ": " +
+    return tl::unexpected("can't create the data directory " + data_dir.string() + ": " +
                           failed.message());
   rocksdb::FileLock* lock = nullptr;
   const rocksdb::Status locked = env.LockFile(data_dir / "lock", &lock);
@@ -291,7 +290,7 @@ RocksdbStore::~RocksdbStore() = default;
 tl::expected<std::unique_ptr<RocksdbStore>, std::string> RocksdbStore::open(
     const fs::path& data_dir, const RocksdbOptions& options) {
   // A variable of a script that is not set; the store would be made in the working directory.
-  if (data_dir.empty()) return tl::unexpected<std::string>("the data directory has no name");
+  if (data_dir.empty()) return tl::unexpected<std::string>("the data directory path is empty");
   // A file that may not grow (ulimit -f) is a write that fails, not a process that is gone.
   std::signal(SIGXFSZ, SIG_IGN);
   std::unique_ptr<RocksdbStore> store{new RocksdbStore};
@@ -325,7 +324,7 @@ tl::expected<void, std::string> RocksdbStore::open_to_read(const fs::path& data_
     loss_ = start.error();
   if (!committed.empty()) overlay_ = std::make_shared<const RedoOverlay>(std::move(committed));
   if (!bound) loss_ = unusable(data_dir, bound.error());
-  first_failure_->set("opened to read only");
+  first_failure_->set("opened read-only");
   return {};
 }
 
@@ -346,7 +345,7 @@ tl::expected<void, std::string> RocksdbStore::open_to_write(const fs::path& data
   if (!checked) return tl::unexpected(checked.error());
   if (checked->mode == OpenMode::create && !options.create_if_missing)
     return tl::unexpected("nothing was ever written to " + data_dir.string() +
-                          ": its first start was cut short");
+                          ": its first start was interrupted");
   const auto make_acked = [&](const AckedBound& bound) -> tl::expected<void, std::string> {
     auto acked = AckedFile::create(acked_path(data_dir), bound, options.acked_sync_interval);
     if (!acked) return tl::unexpected(acked.error());
@@ -428,14 +427,14 @@ void RocksdbStore::check_place() const {
 tl::expected<void, std::string> RocksdbStore::pass_damage(RedoEnd end, RedoNumber last) {
   behind_.reset();  // writes them
   if (const auto failure = first_failure_->get())
-    return tl::unexpected("the damage can't be passed: " + *failure);
+    return tl::unexpected("can't recover past the damage: " + *failure);
   end.number = last;
   rocksdb::WriteOptions synced;
   synced.sync = true;
   rocksdb::Status status = database_->flush();
   if (status.ok())
     status = database_->db->Put(synced, database_->redo, redo_key(0), encode_redo_end(end));
-  if (!status.ok()) return tl::unexpected("the damage can't be passed: " + status.ToString());
+  if (!status.ok()) return tl::unexpected("can't recover past the damage: " + status.ToString());
   return {};
 }
 

@@ -84,17 +84,15 @@ std::string fault_of_path(fs::path path) {
   if (fs::exists(path, ignored)) return {};
   const std::string text = path.string();
   if (text.starts_with("~/"))
-    return text +
-           " begins with ~, which a shell replaces only where a word begins: write the "
-           "whole path";
+    return text + " begins with ~, which the shell did not expand: use the full path";
   // "s3://backups", "nas:/backups"
   if (const auto slash = text.find('/');
       slash != std::string::npos && slash > 0 && text[slash - 1] == ':')
-    return text + " is a place elsewhere, and usher writes to folders of this machine alone";
+    return text + " is a remote location; usher writes only to local directories";
   for (; path.has_relative_path(); path = path.parent_path())
     if (fs::is_symlink(path, ignored) && !fs::exists(path, ignored))
       return path.string() + " is a link to " + fs::read_symlink(path, ignored).string() +
-             ", which is not there. Is the disk mounted?";
+             ", which does not exist. Is the disk mounted?";
   return {};
 }
 
@@ -104,8 +102,8 @@ std::string fault_of_disk(const fs::path& path) {
   const auto wanted = mount_point_above(whole, "/etc/fstab");
   const auto mounted = mount_point_above(whole, "/proc/self/mounts");
   if (mounted.empty() || wanted.size() <= mounted.size()) return {};
-  return "no disk is mounted at " + wanted + ", where /etc/fstab wants one, and " + path.string() +
-         " would be on another. Mount it; if none belongs there, take its line out of /etc/fstab";
+  return "no disk is mounted at " + wanted + ", which /etc/fstab lists, so " + path.string() +
+         " would be on the wrong disk. Mount it, or remove the entry from /etc/fstab";
 }
 
 std::string fault_of_room(const fs::path& folder, std::uint64_t bytes) {
@@ -113,9 +111,9 @@ std::string fault_of_room(const fs::path& folder, std::uint64_t bytes) {
   std::error_code failed;
   const std::uint64_t free = fs::space(folder, failed).available;
   if (failed || bytes <= free - std::min(left_min, free / 2)) return {};
-  return "it takes " + std::to_string(bytes / mib + 1) + " MiB, and " + std::to_string(free / mib) +
+  return "it needs " + std::to_string(bytes / mib + 1) + " MiB, and " + std::to_string(free / mib) +
          " MiB are free in " + folder.string() +
-         ". With a full disk every node that writes there would end: make room first";
+         ". A full disk would stop every node that writes to it: free some space first";
 }
 
 std::string fault_of_new_store(const fs::path& data_dir) {
@@ -145,7 +143,7 @@ tl::expected<void, std::string> PlaceAside::lock() {
                           std::strerror(errno));
   // Some file systems of a network lock no directories.
   if (::flock(lock_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
-    return tl::unexpected("another command is making a store in " + data_dir_.string());
+    return tl::unexpected("another command is creating a store in " + data_dir_.string());
   return {};
 }
 
@@ -157,7 +155,7 @@ tl::expected<std::unique_ptr<PlaceAside>, std::string> PlaceAside::make(const fs
   std::error_code failed;
   fs::create_directories(data_dir, failed);
   if (failed)
-    return tl::unexpected("can't make the data directory " + data_dir.string() + ": " +
+    return tl::unexpected("can't create the data directory " + data_dir.string() + ": " +
                           failed.message());
   if (auto locked = place->lock(); !locked) return tl::unexpected(std::move(locked.error()));
   if (is_left_over(data_dir, place->path_))
@@ -170,10 +168,10 @@ tl::expected<std::unique_ptr<PlaceAside>, std::string> PlaceAside::make(const fs
   place->unfinished_->add(place->path_);
   place->unfinished_->remove_unless_completed();
   if (auto fault = fault_of_room(data_dir, bytes); !fault.empty())
-    return tl::unexpected("a store in " + data_dir.string() + ": " + fault);
+    return tl::unexpected("can't create a store in " + data_dir.string() + ": " + fault);
   fs::create_directory(place->path_, failed);
   if (failed)
-    return tl::unexpected("can't make " + place->path_.string() + ": " + failed.message());
+    return tl::unexpected("can't create " + place->path_.string() + ": " + failed.message());
   return place;
 }
 
@@ -188,7 +186,7 @@ tl::expected<void, std::string> PlaceAside::move_up() {
   // Last: what is cut short has no bound and can't be opened.
   if (!failed) fs::rename(acked_path(path_), acked_path(data_dir_), failed);
   if (failed)
-    return tl::unexpected("can't move the store up from " + path_.string() + ": " +
+    return tl::unexpected("can't move the store into place from " + path_.string() + ": " +
                           failed.message());
   if (::fsync(lock_) != 0)
     return tl::unexpected("can't sync " + data_dir_.string() + ": " + std::strerror(errno));

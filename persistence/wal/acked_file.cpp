@@ -63,11 +63,11 @@ tl::expected<std::unique_ptr<AckedFile>, std::string> AckedFile::create(
     const std::filesystem::path& path, const AckedBound& bound,
     std::chrono::milliseconds sync_interval) {
   const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644);
-  if (file < 0) return failed_call("can't open the file of the acknowledged bound");
+  if (file < 0) return failed_call("can't open the acknowledged position file");
   std::unique_ptr<AckedFile> acked{new AckedFile(file, FilePlace{path}, bound)};
   // All its blocks at once: a full disk can't stop it later.
   if ((errno = ::posix_fallocate(file, 0, slot_count * slot_distance)) != 0)
-    return failed_call("can't allocate the file of the acknowledged bound");
+    return failed_call("can't allocate the acknowledged position file");
   const auto written = acked->write_both_and_sync();
   if (!written) return tl::unexpected(written.error());
   const int directory = ::open(path.parent_path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -96,7 +96,7 @@ tl::expected<void, std::string> AckedFile::record(const AckedBound& bound) {
   const std::lock_guard lock{mutex_};
   bound_ = bound;
   dirty_ = true;
-  if (sync_failed_) return tl::unexpected<std::string>("can't sync the acknowledged bound");
+  if (sync_failed_) return tl::unexpected<std::string>("can't sync the acknowledged position file");
   return {};
 }
 
@@ -110,7 +110,7 @@ tl::expected<void, std::string> AckedFile::write_slot(std::uint64_t generation,
   const std::string slot = encode_slot(generation, bound);
   const auto at = static_cast<off_t>(generation % slot_count * slot_distance);
   if (::pwrite(file_, slot.data(), slot.size(), at) != static_cast<ssize_t>(slot.size()))
-    return failed_call("can't write the acknowledged bound");
+    return failed_call("can't write the acknowledged position file");
   return {};
 }
 
@@ -121,7 +121,7 @@ tl::expected<void, std::string> AckedFile::write_both_and_sync() {
     if (!written) return written;
     ++generation_;
   }
-  if (::fdatasync(file_) != 0) return failed_call("can't sync the acknowledged bound");
+  if (::fdatasync(file_) != 0) return failed_call("can't sync the acknowledged position file");
   return {};
 }
 

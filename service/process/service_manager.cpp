@@ -27,7 +27,7 @@ void tell_service_manager(std::string_view news) {
   const int socket = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
   if (::sendto(socket, news.data(), news.size(), MSG_NOSIGNAL,
                reinterpret_cast<const sockaddr*>(&to), size) < 0)
-    log::warn("the service manager does not hear how this node is",
+    log::warn("failed to notify the service manager",
               {{"socket", path}, {"why", std::strerror(errno)}});
   if (socket >= 0) ::close(socket);
 }

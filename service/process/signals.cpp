@@ -34,8 +34,7 @@ constexpr std::int64_t reserve_ms_max = 250, reserve_part = 10;
 }
 
 [[noreturn]] void end_over_time(int status) {
-  log::warn(
-      "the time to stop is over: what still runs is cut off; nothing that was answered is lost");
+  log::warn("shutdown timed out: aborting remaining work; no acknowledged write is lost");
   log::stop(last_words_ms_max);
   _exit(status);
 }

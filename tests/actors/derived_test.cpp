@@ -260,7 +260,7 @@ TEST_CASE("given a node that has only the first parts of copies") {
     Replay replay;
     const auto rebuilt = rebuild_all(store, replay);
     REQUIRE_FALSE(rebuilt.has_value());
-    CHECK(rebuilt.error().find("half of a copy") != std::string::npos);
+    CHECK(rebuilt.error().find("incomplete snapshot transfer") != std::string::npos);
   }
   SUBCASE("when it is rebuilt in other shards, likewise") {
     TestNode node{{}, in_shards(disk, TestNode{}.journal().shard_count())};

@@ -25,11 +25,11 @@ TEST_CASE("a core that is alone needs nothing but a configuration that could be"
 
 TEST_CASE("a configuration that can't be is refused, by whichever core") {
   for (const CoreKind kind : {CoreKind::alone, CoreKind::cluster}) {
-    CHECK(is_refused(kind, {.heartbeat_ticks = 0}, "heartbeats"));
+    CHECK(is_refused(kind, {.heartbeat_ticks = 0}, "heartbeat_ticks"));
     CHECK(is_refused(kind, {.election_ticks = 3, .heartbeat_ticks = 3}, "election"));
-    CHECK(is_refused(kind, {.message_entries = 0}, "entry"));
-    CHECK(is_refused(kind, {.message_entries = message_entries_max + 1}, "too many"));
-    CHECK(is_refused(kind, {.messages_in_flight = 0}, "in flight"));
+    CHECK(is_refused(kind, {.message_entries = 0}, "entries per message"));
+    CHECK(is_refused(kind, {.message_entries = message_entries_max + 1}, "entries per message"));
+    CHECK(is_refused(kind, {.messages_in_flight = 0}, "messages_in_flight"));
   }
 }
 
@@ -46,5 +46,5 @@ TEST_CASE("a library that is not there, or is none, is an error that names it") 
 TEST_CASE("a library that is something else is an error") {
   const auto core = make_core(CoreKind::cluster, {}, "libm.so.6");
   REQUIRE_FALSE(core);
-  CHECK(core.error() == "libm.so.6 is no consensus library");
+  CHECK(core.error() == "libm.so.6 is not a consensus library");
 }

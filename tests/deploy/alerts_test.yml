@@ -51,7 +51,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
-              summary: "a has found records that two nodes hold differently, that can't be read any more, or that its lists do not follow from"
+              summary: "a has found records that differ between replicas, are unreadable, or do not match its derived data"
               action: "Its log names the shard and the nodes: cluster.md, When nodes differ."
       - eval_time: 6m
         alertname: UsherDataUnreadable
@@ -66,83 +66,83 @@ tests:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
               summary: "64 shards have no leader, as a sees it: their tickets can't be sold"
-              action: "Too few nodes are there or connected: /readyz of each says who is missing. If all are there, look at their disks."
+              action: "Quorum may be lost: /readyz on each node lists the missing peers. If all are connected, check their disks."
       - eval_time: 20m
         alertname: UsherDiskFills
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
               summary: "The disk of a has 5% left"
-              action: "Make space before it is full, as the node ends then: old backups lie in DATA.backups."
+              action: "Free some space: the node exits when the disk is full. Old backups are in DATA.backups."
       - eval_time: 20m
         alertname: UsherCertificateEnds
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
-              summary: "The certificate of a ends within a week, or has ended"
-              action: "Put the new one in its place, and send SIGHUP."
+              summary: "The certificate of a expires within a week, or has expired"
+              action: "Replace the certificate files and send SIGHUP."
       - eval_time: 20m
         alertname: UsherSubscriptionWaits
         exp_alerts:
           - exp_labels: {instance: a, service: orders, subscription: replica, severity: ticket}
             exp_annotations:
-              summary: "Nobody deals with the events of the subscription replica of orders"
-              action: "Does that service run? Its events are kept for it. If it is gone for good, delete the subscription."
+              summary: "No consumer is keeping up with the subscription replica of orders"
+              action: "Check that the service is running; its events are retained. If it has been retired, delete the subscription."
       - eval_time: 20m
         alertname: UsherDeadLetters
         exp_alerts:
           - exp_labels: {instance: a, service: orders, subscription: replica, severity: ticket}
             exp_annotations:
-              summary: "2 events of the subscription replica of orders were handed out in vain"
-              action: "Mend the service, then send them again: the control room has a button, docs/events.md the requests."
+              summary: "2 events of the subscription replica of orders are dead letters"
+              action: "Fix the service, then redeliver them from the control room or through the API (docs/events.md)."
       - eval_time: 20m
         alertname: UsherLinkDown
         exp_alerts:
           - exp_labels: {instance: a, node: "2", severity: ticket}
             exp_annotations:
-              summary: "a has no session with node 2"
-              action: "Start that node, or look at the way to it: the log says why."
+              summary: "a is not connected to node 2"
+              action: "Start that node, or check the network path to it. The log gives the cause."
       - eval_time: 20m
         alertname: UsherDown
         exp_alerts:
           - exp_labels: {job: usher, instance: a, severity: page}
             exp_annotations:
-              summary: "a does not answer"
-              action: "Look at the end of its log. A full disk ends it, and a start that is refused says why: operations.md has both."
+              summary: "a is not responding"
+              action: "Check the end of its log for a full disk or a startup error: operations.md covers both."
       - eval_time: 20m
         alertname: UsherRemindersOverdue
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
-              summary: "3 deadlines of a passed without what had to follow"
+              summary: "3 reminders on a are overdue"
               action: "usher_gateway_queue above 0: the payment gateway does not answer. Else look at commits and queues."
       - eval_time: 20m
         alertname: UsherAsksFail
         exp_alerts:
           - exp_labels: {instance: a, reason: overloaded, severity: page}
             exp_annotations:
-              summary: "2 asks a second fail on a: overloaded"
+              summary: "2 actor requests per second fail on a: overloaded"
               action: "overloaded: look for the queue that is full. timed_out, unknown: the disk is slow. unavailable: /readyz says why."
       - eval_time: 20m
         alertname: UsherServerErrors
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
-              summary: "9.091% of the answers of a are 5xx"
+              summary: "9.091% of the responses of a are 5xx"
               action: "500 is a bug, with its request's id in the log; 503 is a limit or the disk."
       - eval_time: 20m
         alertname: UsherFilesRunOut
         exp_alerts:
           - exp_labels: {job: usher, instance: a, severity: ticket}
             exp_annotations:
-              summary: "a has opened 90% of the files it may"
+              summary: "a is using 90% of its open file limit"
               action: "Raise LimitNOFILE of the service, or lower limits.connections_max."
       - eval_time: 20m
         alertname: UsherCommitsSlow
         exp_alerts:
           - exp_labels: {instance: a, severity: ticket}
             exp_annotations:
-              summary: "One commit in a hundred takes 497.2ms on a"
+              summary: "p99 commit latency is 497.2ms on a"
               action: "The disk is slow or shared: every command waits for it."
 
   - interval: 1h
@@ -157,7 +157,7 @@ tests:
           - exp_labels: {job: usher, severity: ticket}
             exp_annotations:
               summary: "The newest backup is older than two days"
-              action: "Look at what runs `usher backup`, and at the log of the node that it asks."
+              action: "Check the job that runs `usher backup` and the log of the node it targets."
 
   - interval: 1m
     input_series:
@@ -169,8 +169,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: usher, instance: a, severity: ticket}
             exp_annotations:
-              summary: "The cluster of a would have no majority without one of its zones"
-              action: "`usher cluster status` names it. It takes nodes in three zones: cluster.md, Zones."
+              summary: "The cluster of a would lose quorum without one of its zones"
+              action: "`usher cluster status` names the zone. Spread the nodes over three zones: cluster.md, Zones."
 
   # One of three is away, one of five, and none of two.
   - interval: 1m
@@ -189,8 +189,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: usher, instance: a, severity: page}
             exp_annotations:
-              summary: "One more node lost, and the cluster of a sells nothing"
-              action: "`usher cluster status` shows who is missing, or has no votes yet. Restart no other."
+              summary: "The cluster of a can lose quorum if one more node fails"
+              action: "`usher cluster status` shows which node is down or not yet a voter. Do not restart any other node."
 
   # A node that joins lags, and then votes; one is stuck; one has its votes, and falls behind.
   - interval: 1m
@@ -206,15 +206,15 @@ tests:
         exp_alerts:
           - exp_labels: {job: usher, instance: b, severity: page}
             exp_annotations:
-              summary: "b has had no vote in 5 shards for half an hour"
-              action: "If it replaces a node, no other may be lost yet. `usher cluster status` shows whether it gets on; its log says why not."
+              summary: "b has been waiting to become a voter in 5 shards for half an hour"
+              action: "If it replaces a node, keep all other nodes up. Check its progress with `usher cluster status` and its log for errors."
       - eval_time: 15m
         alertname: UsherNodeLags
         exp_alerts:
           - exp_labels: {job: usher, instance: c, severity: ticket}
             exp_annotations:
-              summary: "c is 60k entries of the log behind"
-              action: "Its disk, its processors or the way to it are too slow. Its lists wait, and so would all writes if another node were lost."
+              summary: "c is 60k log entries behind"
+              action: "Its disk, CPU or network is too slow. Its listings are delayed, and all writes would be too if another node failed."
 
   # One node leads what another does not take; the other has handed over in the end.
   - interval: 1m
@@ -227,8 +227,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: usher, instance: a, severity: ticket}
             exp_annotations:
-              summary: "a leads 21 shards that another node should"
-              action: "That one lags or does not take them: `usher cluster status`. If this one is drained, no member is there."
+              summary: "a leads 21 shards whose preferred leader is another node"
+              action: "The preferred leader lags or rejects transfers: see `usher cluster status`. If this node is drained, no other member is available."
 
   # The leader is killed once, and later again and again.
   - interval: 1m
@@ -242,8 +242,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: usher, severity: ticket}
             exp_annotations:
-              summary: "Shards have elected 600 leaders in an hour, and sold nothing meanwhile"
-              action: "Nodes crash, or lose each other: their logs say which."
+              summary: "Shards have elected 600 leaders in an hour, and were unavailable during each election"
+              action: "Check the nodes' logs for crashes or lost peer connections."
 
   # In a small shop: one subscription is never looked at, the other now and then.
   - interval: 1m
@@ -256,5 +256,5 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, service: mail, subscription: paused, severity: ticket}
             exp_annotations:
-              summary: "Nobody deals with the events of the subscription paused of mail"
-              action: "Does that service run? Its events are kept for it. If it is gone for good, delete the subscription."
+              summary: "No consumer is keeping up with the subscription paused of mail"
+              action: "Check that the service is running; its events are retained. If it has been retired, delete the subscription."

@@ -262,7 +262,7 @@ TEST_CASE(
   const auto refused = ask("127.0.0.5").read_response();
   CHECK(refused.status == 503);
   CHECK(refused.header("retry-after") == "1");
-  CHECK(refused.body.find("ask for less at once") != std::string::npos);
+  CHECK(refused.body.find("request less data at once") != std::string::npos);
   ask("127.0.0.6");
   is_held(60'000'000);
   ask("127.0.0.7");

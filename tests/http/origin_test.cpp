@@ -96,7 +96,7 @@ TEST_CASE("a foreign page changes nothing, neither signs anybody in nor out") {
   const auto refused = [&](const Answer& answer) {
     CHECK(answer.status == 403);
     CHECK(answer.header("Set-Cookie").empty());
-    CHECK(answer.errors() == Errors{"Requests of other sites' pages are not accepted"});
+    CHECK(answer.errors() == Errors{"Requests from this origin are not allowed"});
   };
   refused(api.post("/api/users/signin", ada, {host, foreign}));
   refused(api.post("/api/users/signout", Json::object(), {host, foreign, api.as("bob")}));

@@ -196,7 +196,7 @@ TEST_CASE("a token reaches its subjects, until it is revoked") {
   Shop shop;
   const auto token = shop.token({{"service", "mailer"}, {"subjects", {"ticket:*"}}});
   CHECK(shop.call("PUT", path, {{"subjects", {"order:created"}}}, token).errors() ==
-        Errors{"The token does not reach order:created (subjects)"});
+        Errors{"The token does not grant access to order:created (subjects)"});
   CHECK(shop.call("PUT", path, definition, token).status == 201);
   const auto listed = shop.get("/api/admin/tokens", shop.of_operator);
   REQUIRE(listed.json().size() == 1);

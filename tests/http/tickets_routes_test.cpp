@@ -174,7 +174,7 @@ TEST_CASE("If-Match: a change based on an old version is refused with the curren
   CHECK(stale.status == 412);
   CHECK(stale.header("ETag") == "\"1\"");
   CHECK(stale.json().at("version") == 1);
-  CHECK(stale.errors() == Errors{"It was changed meanwhile"});
+  CHECK(stale.errors() == Errors{"The resource was changed by another request"});
   CHECK(with("W/\"1\"").status == 200);
   CHECK(with("*").status == 200);
   CHECK(with("\"elsewhere\"").status == 412);

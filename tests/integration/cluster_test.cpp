@@ -147,8 +147,7 @@ TEST_CASE("what one node acknowledges, all show; alone none of them starts any m
   for (const int node : {2, 3}) CHECK(shop[node].wait() == 0);
   const auto backup = run_usher({"backup", "--node", shop[1].address()}, test_secrets());
   CHECK(backup.status == 1);
-  CHECK_MESSAGE(backup.err.find("may lack what they have acknowledged") != std::string::npos,
-                backup.err);
+  CHECK_MESSAGE(backup.err.find("may lack acknowledged writes") != std::string::npos, backup.err);
   shop[1].terminate();
   CHECK(shop[1].wait() == 0);
   const auto alone = refused_start(shop.data(1), {});
@@ -332,14 +331,14 @@ TEST_CASE("a request is explained by the lines of all nodes that had to do with 
     REQUIRE(offered.status == 201);
     CHECK(offered.header("x-request-id") == request);
     ticket = offered.json().at("id");
-    leader = who_wrote(request, "asked by another node what=Ticket shard=");
+    leader = who_wrote(request, "handled a forwarded request what=Ticket shard=");
   }
   CHECK(leader > 1);
   CHECK(
       eventually([&] { return who_wrote(request, "request client=127.0.0.1 method=POST") == 1; }));
   const auto words = ask_cluster(shop[3], {"explain", request}).out;
   const auto led =
-      words.find("  node " + std::to_string(leader) + "  debug  asked by another node");
+      words.find("  node " + std::to_string(leader) + "  debug  handled a forwarded request");
   CHECK(led < words.find("  node 1  info  request client="));
 
   // What is done for it later, and by others, belongs to it, too.

@@ -213,7 +213,7 @@ TEST_CASE("nodes are upgraded to the next release and back, and no customer noti
   shop[1].terminate();
   CHECK(shop[1].wait() == 0);
   const auto verified = run_usher({"verify", shop.data(1)});
-  CHECK_MESSAGE(verified.out.find("a newer one wrote it") != std::string::npos, verified.out,
+  CHECK_MESSAGE(verified.out.find("written by a newer version") != std::string::npos, verified.out,
                 verified.err);
   const auto refused = refused_start(shop.data(1), shop.part_of(1));
   CHECK(refused.status == 1);

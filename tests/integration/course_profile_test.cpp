@@ -37,7 +37,7 @@ TEST_CASE("the course profile: no code, no 405, no 415") {
               {"Title is required (title)", "Price must be greater than 0 (price)"});
   check_plain(ada.call("POST", "/api/tickets", {as_json}, "{"), 400, {"Malformed JSON"});
   check_plain(ada.put(path, {{"title", "B"}, {"price", 5}}, {{"If-Match", "\"7\""}}), 412,
-              {"It was changed meanwhile"});
+              {"The resource was changed by another request"});
 
   for (const std::string method : {"PATCH", "DELETE", "PROPFIND", "BREW", "TRACE"}) {
     CAPTURE(method);

@@ -109,7 +109,7 @@ TEST_CASE("a backup that would fill the disk is refused, and the node sells on")
   const auto free = fs::space(folder / "disk").available;
   const auto refused = run_usher({"backup", "--node", server.address()});
   CHECK(refused.status == 1);
-  CHECK_MESSAGE(refused.err.find("make room") != std::string::npos, refused.err);
+  CHECK_MESSAGE(refused.err.find("free some space") != std::string::npos, refused.err);
   CHECK(fs::space(folder / "disk").available + 100'000 > free);
   CHECK_FALSE(seller.offer().empty());
   fs::remove(disk.filler());
@@ -135,7 +135,7 @@ TEST_CASE("a store that would fill the disk is not begun") {
   for (const auto& command : commands) {
     const auto refused = run_usher(command);
     CHECK(refused.status == 1);
-    CHECK_MESSAGE(refused.err.find("make room") != std::string::npos, refused.err);
+    CHECK_MESSAGE(refused.err.find("free some space") != std::string::npos, refused.err);
     CHECK_FALSE(fs::exists(to));
   }
   fs::remove(disk.filler());

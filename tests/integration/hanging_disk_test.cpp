@@ -56,9 +56,9 @@ TEST_CASE("backups that wait for another one are given up when the node ends") {
   server.terminate();
   CHECK(server.wait() == 0);
   const auto log = server.log();
-  const auto first = log.find("the node stops");
+  const auto first = log.find("the node is shutting down");
   REQUIRE(first != std::string::npos);
-  CHECK(log.find("the node stops", first + 1) != std::string::npos);
+  CHECK(log.find("the node is shutting down", first + 1) != std::string::npos);
 }
 
 TEST_CASE("nor one that is still starting") {

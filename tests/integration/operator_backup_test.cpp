@@ -111,8 +111,9 @@ TEST_CASE("backups are not put where they would be lost with the data") {
   // The words named the other argument.
   const auto swapped = run_usher({"restore", data, folder / "new"});
   CHECK(swapped.status == 1);
-  CHECK_MESSAGE(swapped.err.find(data.string() + ": that is the data") != std::string::npos,
-                swapped.err);
+  CHECK_MESSAGE(
+      swapped.err.find(data.string() + ": is a node's data directory") != std::string::npos,
+      swapped.err);
 }
 
 TEST_CASE("a directory of something else is left as it is") {
@@ -162,7 +163,7 @@ TEST_CASE("two shops may back up into one folder") {
   CHECK(list[1].at("shop") != list[2].at("shop"));
   const auto either = run_usher({"restore", backups, folder / "restored"});
   CHECK(either.status == 1);
-  CHECK_MESSAGE(either.err.find("of several shops") != std::string::npos, either.err);
+  CHECK_MESSAGE(either.err.find("belong to several shops") != std::string::npos, either.err);
   REQUIRE(run_usher({"restore", backups, folder / "restored", "--backup", "5"}).status == 0);
   CHECK(exported(folder / "restored") == exported(large));
 }
@@ -366,7 +367,8 @@ TEST_CASE("only one command at a time makes a store in a folder") {
                               Arguments{"rebuild", data, "--shards", "7", "--to", made}}) {
     const auto refused = run_usher(command);
     CHECK(refused.status == 1);
-    CHECK_MESSAGE(refused.err.find("another command is making") != std::string::npos, refused.err);
+    CHECK_MESSAGE(refused.err.find("another command is creating") != std::string::npos,
+                  refused.err);
     CHECK(fs::exists(made / "unfinished" / "db"));
   }
   ::close(another);
@@ -435,7 +437,7 @@ TEST_CASE("a table that was damaged among the backups is copied anew by the next
   }
   REQUIRE(run_usher({"restore", backups, folder / "not"}).status == 1);
   const auto next = run_usher({"backup", data, "--to", backups});
-  CHECK_MESSAGE(next.out.find("is copied anew") != std::string::npos, next.out, next.err);
+  CHECK_MESSAGE(next.out.find("has been copied again") != std::string::npos, next.out, next.err);
   REQUIRE(run_usher({"restore", backups, folder / "made"}).status == 0);
   CHECK(exported(folder / "made") == exported(data));
   CHECK(run_usher({"restore", backups, folder / "earlier", "--backup", "2"}).status == 0);
@@ -510,7 +512,7 @@ TEST_CASE("who restores the newest backup hears when an older one holds more") {
   REQUIRE(run_usher({"backup", behind, "--to", backups}).status == 0);
   const auto newest = run_usher({"restore", backups, folder / "newest"});
   CHECK(newest.status == 0);
-  CHECK_MESSAGE(newest.out.find("holds more: --backup 1") != std::string::npos, newest.out);
+  CHECK_MESSAGE(newest.out.find("holds more events: --backup 1") != std::string::npos, newest.out);
 }
 
 // They were removed before anybody looked whether the folder was empty.

@@ -108,7 +108,7 @@ wait $node
                               "' '" + folder.path().string() + "'";
   CHECK(std::system(command.c_str()) == 0);
   CHECK(content_of(folder / "answer").find("ok") != std::string::npos);
-  CHECK(content_of(log).find("standard output takes nothing") != std::string::npos);
+  CHECK(content_of(log).find("can't write to standard output") != std::string::npos);
 }
 
 // With its standard output closed a command wrote what it said into the first file that it opened.
@@ -181,7 +181,7 @@ TEST_CASE("whoever answers instead of a node is not taken for one, and ends no c
   for (const Arguments& of_cluster : {Arguments{"status"}, Arguments{"add", "10.0.0.4:4100"}}) {
     Arguments all{"cluster", "--node", alone.address()};
     all.insert(all.begin() + 1, of_cluster.begin(), of_cluster.end());
-    CHECK(run_usher(all).err.find("in no cluster") != std::string::npos);  // "404: Not Found"
+    CHECK(run_usher(all).err.find("not in a cluster") != std::string::npos);  // "404: Not Found"
   }
 }
 

@@ -661,7 +661,7 @@ TEST_CASE("a store is its application's, and one without a name belongs to whoev
   const auto refused = open(named.store(), {"tickets", true});
   REQUIRE_FALSE(refused.has_value());
   CHECK(refused.error() ==
-        "this directory is of the application 'blog'; this program is 'tickets'");
+        "this directory belongs to the application 'blog'; this program is 'tickets'");
   CHECK(open(named.store(), {"blog"}).has_value());
   CHECK(Journal::check_application(named.store(), {"blog"}).has_value());
   CHECK_FALSE(Journal::check_application(named.store(), {"tickets", true}).has_value());

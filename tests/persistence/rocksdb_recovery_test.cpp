@@ -209,7 +209,7 @@ TEST_CASE(
   fs::remove(acked);
   fs::create_directory(acked);
   CHECK(mentions(image.refusal(), "can't be read (Is a directory)"));
-  CHECK(mentions(image.refusal(), "start again"));
+  CHECK(mentions(image.refusal(), "and restart"));
   fs::remove(acked);
   write_file(acked, intact);
   CHECK(image.records() == 11);
@@ -226,7 +226,7 @@ TEST_CASE("given a database that the system does not read, then likewise") {
     const auto env = faulty_env(disk);
     RocksdbOptions options;
     options.env = env.get();
-    CHECK(mentions(image.refusal(options), "start again"));
+    CHECK(mentions(image.refusal(options), "and restart"));
     CHECK(image.records() == 11);
   }
 }
@@ -368,7 +368,7 @@ TEST_CASE("a start that can't read where a shard ends does not guess") {
   REQUIRE(shop.journal.place.store().log(proposal, std::nullopt).has_value());
   CrashImage image{shop.journal.place.dir};
   REQUIRE(testing::flip_tables_of(image.dir, "meta") > 0);
-  CHECK(mentions(image.refusal(), "where the shards end can't be read"));
+  CHECK(mentions(image.refusal(), "can't read the shard tails"));
 }
 
 // `usher verify` called a directory clean whose filter for single keys was damaged, and the next

@@ -118,7 +118,8 @@ TEST_CASE("times and epochs that go back are found, and epochs that never began"
   CHECK(mentions(sample.findings(), "is out of the order of time, shard and offset"));
   Sample epochs;
   epochs.forge(1, 1, [](Record& record) { record.epoch = 7; });
-  CHECK(mentions(epochs.findings(), "shard 1, offset 1: its epoch has never begun"));
+  CHECK(
+      mentions(epochs.findings(), "shard 1, offset 1: its epoch is newer than the shard's epoch"));
   CHECK(mentions(epochs.findings(), "shard 1, offset 2: its epoch is older"));
 }
 
@@ -158,7 +159,7 @@ TEST_CASE("a feed that misses, repeats or invents records is found") {
   CHECK(sound.findings().empty());
   Sample missing;
   missing.put(Family::feed, keys::feed(5), std::nullopt);
-  CHECK(mentions(missing.findings(), "the feed goes on with 6 behind 3"));
+  CHECK(mentions(missing.findings(), "the feed continues with 6 after 3"));
   Sample repeated;
   put(repeated, 7, {{1, 4, 2}});
   CHECK(mentions(repeated.findings(), "shard 1, offset 5: the feed's record 7 isn't there"));
@@ -171,13 +172,13 @@ TEST_CASE("a feed that misses, repeats or invents records is found") {
   CHECK(mentions(invented.findings(), "shard 3, offset 0: the feed's record 8 isn't there"));
   Sample overlapping;
   put(overlapping, 7, {{1, 4, 1}, {2, 0, 2}});
-  CHECK(mentions(overlapping.findings(), "the feed goes on with 5 behind 5"));
+  CHECK(mentions(overlapping.findings(), "the feed continues with 5 after 5"));
   Sample damaged;
   damaged.put(Family::feed, keys::feed(7), "damaged");
-  CHECK(mentions(damaged.findings(), "the feed's entry behind 5 is damaged"));
+  CHECK(mentions(damaged.findings(), "the feed's entry after 5 is damaged"));
   Sample endless;
   put(endless, 7, {{1, 4, 1ULL << 60}});
-  CHECK(mentions(endless.findings(), "the feed's entry behind 5 is damaged"));
+  CHECK(mentions(endless.findings(), "the feed's entry after 5 is damaged"));
   Sample cut;
   cut.put(Family::feed, keys::feed(7), std::nullopt);
   CHECK(mentions(cut.findings(), "shard 2, offset 1: it was acknowledged as 7"));
@@ -186,7 +187,7 @@ TEST_CASE("a feed that misses, repeats or invents records is found") {
 TEST_CASE("a damaged end, format, snapshot or reminder is found") {
   Sample end;
   end.put(Family::meta, keys::tail(1), std::string(44, 'x'));
-  CHECK(mentions(end.findings(), "shard 1: the shard's end is damaged"));
+  CHECK(mentions(end.findings(), "shard 1: the shard's tail is damaged"));
   Sample format;
   format.put(Family::meta, keys::format(), "x");
   CHECK(mentions(format.findings(), "the format is damaged"));
@@ -209,7 +210,7 @@ TEST_CASE("a damaged end, format, snapshot or reminder is found") {
   CHECK(mentions(shard.findings(), "reminders has entries of a shard that doesn't exist"));
   Sample row;
   row.put(Family::views, keys::row(1, "k", 9), "v");
-  CHECK(mentions(row.findings(), "shard 9: there is a row of it, but it doesn't exist"));
+  CHECK(mentions(row.findings(), "shard 9: a row refers to this shard, which doesn't exist"));
   row.put(Family::views, "\1k", "v");
   CHECK(mentions(row.findings(), "a row's key is damaged"));
 }
@@ -238,7 +239,7 @@ TEST_CASE("a journal doesn't open on a store whose ends are wrong") {
   CHECK(mentions(refusal(missing), "missing: shard 2, offset 1"));
   Sample behind;
   behind.put(Family::journal, keys::journal(2, 2), "x");
-  CHECK(mentions(refusal(behind), "behind the end: shard 2, offset 2"));
+  CHECK(mentions(refusal(behind), "past the shard's tail: shard 2, offset 2"));
   Sample damaged;
   damaged.put(Family::journal, keys::journal(2, 1), "x");
   CHECK(mentions(refusal(damaged), "damaged: shard 2, offset 1"));

@@ -172,7 +172,7 @@ TEST_CASE("what a newer program wrote is refused, in words, and left as it is") 
   CHECK_FALSE(read_history<Counter>(*newer.journal, 0, id, 0, 100).has_value());
 
   const std::string words{words_of(CodecError::unknown_schema)};
-  CHECK(words.find("a newer one wrote it") != std::string::npos);
+  CHECK(words.find("written by a newer version") != std::string::npos);
   CHECK(newer.verify().front() == words);
   // Half a rebuild would take away what the newer program still needs.
   CHECK(newer.rebuild() ==

@@ -440,7 +440,7 @@ TEST_CASE("the log of whoever leads an aggregate says for whose request it was a
     CAPTURE(request);
     const auto lines = log::lines_of(request);
     REQUIRE(lines.size() == 1);
-    CHECK(lines[0].text.starts_with("asked by another node what=Counter shard=0 us="));
+    CHECK(lines[0].text.starts_with("handled a forwarded request what=Counter shard=0 us="));
     CHECK(lines[0].text.ends_with(" outcome=done id=" + request));
   }
   const auto& at_home = spec.ask_for("at-home", 3, spec.add(1));

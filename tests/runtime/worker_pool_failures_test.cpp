@@ -114,13 +114,13 @@ TEST_CASE("a job that does not come back is given up, and another worker takes i
         return 1;
       },
       [&abandoned] { ++abandoned; });
-  CHECK(outcome.find("did not come back") != std::string::npos);
+  CHECK(outcome.find("timed out") != std::string::npos);
   // On a busy machine an honest job may take as long, and is given up like it.
   CHECK(testing::eventually([&] { return pool.run([] { return 42; }) == "42"; }));
   CHECK(pool.given_up >= 1);
   CHECK(abandoned == 1);
   CHECK(pool.queued == 0);
-  CHECK(pool.log().find("gateway workers: a job did not come back") != std::string::npos);
+  CHECK(pool.log().find("gateway workers: a job timed out") != std::string::npos);
   // It still uses what its owner would free: Stop waits for it.
   CHECK_FALSE(pool.stop(std::chrono::milliseconds{100}));
   release.set_value();
@@ -147,10 +147,11 @@ TEST_CASE("what hangs every time does not take threads without end, and gives th
       }});
     // The worker and its 16 replacements.
     CHECK(testing::eventually([&] { return pool.given_up - before == 17; }));
-    CHECK(testing::eventually([&] { return times_in_log("before these come back") >= round; }));
+    CHECK(testing::eventually([&] { return times_in_log("too many hung workers") >= round; }));
     release.set_value();
-    CHECK(testing::eventually(
-        [&] { return pool.queued == 0 && times_in_log("has come back") == pool.given_up; }));
+    CHECK(testing::eventually([&] {
+      return pool.queued == 0 && times_in_log("abandoned job has finished") == pool.given_up;
+    }));
     before = pool.given_up;
   }
   CHECK(pool.stop(patience));
@@ -163,7 +164,7 @@ TEST_CASE("where no further thread can be started, the workers that are there do
   no_more_threads = true;
   CHECK(pool.run([] { return 1; }).find("there is no worker") != std::string::npos);
   CHECK(pool.queued == 0);
-  CHECK(pool.log().find("readers: no further thread can be started") != std::string::npos);
+  CHECK(pool.log().find("readers: can't start a thread") != std::string::npos);
   no_more_threads = false;
   CHECK(pool.run([] { return 2; }) == "2");
 
@@ -247,5 +248,5 @@ TEST_CASE("what throws in the line in front of a pool costs that job alone") {
   for (const auto& each : {line, pool})
     self->request(each, caf::infinite, Stop{}).receive([](Stopped) {}, [](const caf::error&) {});
   const std::lock_guard lock{mutex};
-  CHECK(log.find("the line: a job in line failed: nobody listens") != std::string::npos);
+  CHECK(log.find("the line: a queued job failed: nobody listens") != std::string::npos);
 }

@@ -47,8 +47,8 @@ void WebhookCalls::redefine(std::shared_ptr<const Subscription::State> subscript
   can_sign_ = unseal(parts().webhooks.key, subscription_->secret).has_value();
   if (!can_sign_ && !subscription_->secret.empty() && runtime_.log)
     runtime_.log("the webhook " + id_.service + "/" + id_.name +
-                 " is sent nothing: its secret was sealed under another JWT_KEY. POST " +
-                 "/api/subscriptions/" + id_.name + "/rotate makes a new one");
+                 " is not being delivered: its secret was encrypted with another JWT_KEY. POST " +
+                 "/api/subscriptions/" + id_.name + "/rotate creates a new secret");
 }
 
 void WebhookCalls::forget() {

@@ -23,7 +23,7 @@ Webhooks::Webhooks(caf::actor_system& system, const Runtime& runtime, WebhookOpt
       system, runtime.options, runtime.gauges,
       {.name = "webhook workers", .workers = workers, .queue_max = workers}, nullptr, runtime.log);
   line_ = spawn_fair_line(system, workers_,
-                          {.name = "the line of webhook workers",
+                          {.name = "the webhook queue",
                            .limits = {workers, waiting_max, 0},
                            .simulated = runtime.options.simulated},
                           {nullptr, &runtime.gauges.failures, &runtime.gauges.actor_failed},

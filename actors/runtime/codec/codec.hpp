@@ -25,9 +25,9 @@ enum class CodecError { unknown_type, unknown_schema, malformed };
 [[nodiscard]] constexpr std::string_view words_of(CodecError error) {
   switch (error) {
     case CodecError::unknown_type:
-      return "an event of a type that this program does not know: a newer one wrote it";
+      return "unknown event type, written by a newer version";
     case CodecError::unknown_schema:
-      return "an event of a schema that this program does not know: a newer one wrote it";
+      return "unknown event schema, written by a newer version";
     case CodecError::malformed:
       break;
   }

@@ -52,7 +52,7 @@ inline tl::expected<std::vector<ShardNumber>, std::string> underived_shards(cons
   std::vector<ShardNumber> shards;
   for (ShardNumber shard = 0; shard < count->value_or(0); ++shard) {
     const auto note = store.get(Family::meta, keys::underived(shard));
-    if (!note) return tl::unexpected<std::string>("what is to be rebuilt can't be read");
+    if (!note) return tl::unexpected<std::string>("can't read the pending rebuild markers");
     if (*note) shards.push_back(shard);
   }
   return shards;
@@ -62,7 +62,8 @@ inline tl::expected<std::vector<ShardNumber>, std::string> underived_shards(cons
 // Gives all that are underived. Before a journal is opened.
 inline tl::expected<std::vector<ShardNumber>, std::string> note_half_copies(Store& store) {
   const auto halves = half_copied(store);
-  if (!halves) return tl::unexpected<std::string>("what came of copies can't be read");
+  if (!halves)
+    return tl::unexpected<std::string>("can't read the state of partial snapshot transfers");
   WriteBatch notes;
   for (const ShardNumber shard : *halves) notes.put(Family::meta, keys::underived(shard), "");
   if (!halves->empty() && !store.write(notes)) return tl::unexpected<std::string>("a write failed");
@@ -76,8 +77,8 @@ template <class App>
 tl::expected<void, std::string> drop_half_copy(Store& store, const Journal& journal,
                                                ShardNumber shard) {
   constexpr std::size_t page_records = 1'000;
-  const tl::unexpected failed{"what came of a copy of shard " + std::to_string(shard) +
-                              " can't be taken back"};
+  const tl::unexpected failed{"the partial snapshot transfer of shard " + std::to_string(shard) +
+                              " can't be rolled back"};
   const Offset end = journal.shard_end(shard);
   ReplayOf<App> replay;
   for (Offset next = 0; next < end;) {
@@ -117,11 +118,11 @@ VerifyReport verify_all(
 // changed. Why the store must be left as it is; nullopt: it need not.
 inline std::optional<std::string> why_not_derivable(const Store& store) {
   const auto halves = half_copied(store);
-  if (!halves) return "where the shards end can't be read: see `usher verify`";
+  if (!halves) return "the shard tails can't be read: see `usher verify`";
   if (halves->empty()) return std::nullopt;
   return "shard " + std::to_string(halves->front()) +
-         " has half of a copy or of an entry: start this node, and let it catch up first. If it "
-         "does not start, replace it";
+         " has an incomplete snapshot transfer or log entry: start this node and let it catch up "
+         "first. If it does not start, replace it";
 }
 
 // Gives the number of records. What kept a shard from being rebuilt is in replay.findings(): a
@@ -132,12 +133,11 @@ tl::expected<std::uint64_t, std::string> rebuild_all(
     OfflineProgress progress = [](std::uint64_t, std::uint64_t) {}) {
   // What can't be read can't be thrown away either, and would stay beside what is made.
   if (const auto damage = store.damage())
-    return tl::unexpected(
-        "nothing was rebuilt, as a table is damaged: " + *damage +
-        ". If the events are whole, `usher rebuild DATA --shards N --to NEW` makes "
-        "a new directory of them; if not, restore a backup");
+    return tl::unexpected("nothing was rebuilt, because a table is damaged: " + *damage +
+                          ". If the events are intact, `usher rebuild DATA --shards N --to NEW` "
+                          "copies them to a new directory; if not, restore a backup");
   if (const auto why = why_not_derivable(store))
-    return tl::unexpected("nothing was rebuilt, as " + *why);
+    return tl::unexpected("nothing was rebuilt, because " + *why);
   bool written = true;
   VerifyOptions options;
   options.visit = [&](const Record& record) { replay.see(record); };
@@ -149,7 +149,7 @@ tl::expected<std::uint64_t, std::string> rebuild_all(
   const auto report = verify(store, options);
   if (!written)
     return tl::unexpected(
-        std::string{"a write failed; what is derived may be incomplete: run it again"});
+        std::string{"a write failed; derived data may be incomplete: run the command again"});
   return report.records;
 }
 

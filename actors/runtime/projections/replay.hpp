@@ -79,7 +79,7 @@ class ReplayOf {
         [&]<class A>(std::type_identity<A>) { apply<A>(record, shard(record.shard)); });
     if (is_known) return;
     shard(record.shard).is_readable = false;
-    report(record.shard, record.offset, "a stream of no known kind of aggregate");
+    report(record.shard, record.offset, "a stream has an unknown aggregate type");
   }
 
   // Some of the shard's records are missing or damaged: what the others come to is not what was.

@@ -171,7 +171,7 @@ tl::expected<void, std::string> reshard(const Journal& from, Store& into,
       return failure(text_of({shard, offset, why}));
     };
     const auto slot = wanted.slot_in(record->stream);
-    if (!slot) return fail("a stream of no known kind of aggregate");
+    if (!slot) return fail("a stream has an unknown aggregate type");
     const ShardNumber shard = map.shard_of(*slot);
     if (!batch.empty() && (record->time != time || shard < batch.back().shard))
       if (auto written = write(); !written) return written;

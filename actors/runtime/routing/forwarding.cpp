@@ -261,7 +261,8 @@ Forwarding::ErrandPtr Forwarding::take(std::uint64_t number, NodeNumber from) {
 
 void Forwarding::on_ask(NodeNumber from, const std::string& bytes) {
   const std::uint64_t number = number_of_ask(bytes);
-  if (from >= asked_by_.size() || number == 0) return note("an ask that is none");
+  if (from >= asked_by_.size() || number == 0)
+    return note("a request with an invalid sender or ID");
   // Whoever waits for one that no link takes asks again, or hears that nobody knows.
   const auto send_back = [this, from, number](Answered<Told> told) {
     static_cast<void>(runtime_.cluster.peers->send(from, FrameKind::answer,
@@ -274,7 +275,7 @@ void Forwarding::on_ask(NodeNumber from, const std::string& bytes) {
   };
   const auto frame = parse_ask(bytes);
   if (!frame) {
-    note("an ask that can't be read");
+    note("a malformed request");
     return answer(refused(Failure::unavailable));
   }
   auto& waiting = (frame->until ? waits_by_ : asked_by_)[from];
@@ -322,7 +323,7 @@ void Forwarding::answer_here(const AskFrame& frame, TimeMs deadline, Callback<To
 
 void Forwarding::on_answer(NodeNumber from, const std::string& bytes) {
   auto frame = parse_answer(bytes);
-  if (!frame) return note("an answer that can't be read");
+  if (!frame) return note("a malformed response");
   if (const auto errand = take(frame->number, from)) errand->hear(*this, std::move(frame->answer));
 }
 
@@ -358,12 +359,12 @@ Callback<Told> noted(std::string_view what, ShardNumber shard, Callback<Told> do
     const Tracing tracing{trace};
     const auto took = std::chrono::duration_cast<std::chrono::microseconds>(Steady::now() - began);
     const auto* failure = told ? nullptr : std::get_if<Failure>(&told.error().why);
-    log::debug("asked by another node", {{"what", what},
-                                         {"shard", shard},
-                                         {"us", took.count()},
-                                         {"outcome", told      ? "done"
-                                                     : failure ? name_of(*failure)
-                                                               : "rejected"}});
+    log::debug("handled a forwarded request", {{"what", what},
+                                               {"shard", shard},
+                                               {"us", took.count()},
+                                               {"outcome", told      ? "done"
+                                                           : failure ? name_of(*failure)
+                                                                     : "rejected"}});
     done(std::move(told));
   };
 }
@@ -454,7 +455,7 @@ struct Farewells {
 };
 
 caf::behavior forwarding_actor(caf::stateful_actor<Farewells>* self, const Runtime* runtime) {
-  needs_a_restart(self, *runtime, "the forwarding of asks");
+  needs_a_restart(self, *runtime, "request forwarding");
   Forwarding& forwarding = *runtime->forwarding;
   const auto end_if_done = [self, &forwarding] {
     auto& [stopped, until_ms] = self->state;

@@ -36,7 +36,7 @@ class FairLine {
     line.pool_ = std::move(pool);
     line.queue_ = FairQueue<Waiting>{options.limits};
     line.options_ = std::move(options);
-    line.who_ = line.options_.name + ": a job in line";
+    line.who_ = line.options_.name + ": a queued job";
     line.counts_ = counts;
     line.log_ = std::move(log);
     self->set_exception_handler([&line](caf::scheduled_actor*, std::exception_ptr& error) {

@@ -73,7 +73,7 @@ caf::behavior work(caf::event_based_actor* self, const caf::actor& dispatcher) {
         } catch (const std::exception& error) {
           done.failure.note(error.what());
         } catch (...) {
-          done.failure.note("something that is no std::exception");
+          done.failure.note("an exception not derived from std::exception");
         }
         job.run = nullptr;  // what it holds goes before the next one comes
         self->send(dispatcher, std::move(done));
@@ -95,7 +95,7 @@ class Pool {
     pool.log_ = std::move(log);
     self->set_exception_handler([&pool](caf::scheduled_actor*, std::exception_ptr&) {
       if (pool.counts_.ended) pool.counts_.ended->store(true);
-      pool.log("has ended by an exception: restart the node");
+      pool.log("terminated by an exception: restart the node");
       return caf::error{caf::exit_reason::unhandled_exception};
     });
     self->set_down_handler([&pool](const caf::down_msg& down) { pool.on_down(down); });
@@ -137,8 +137,9 @@ class Pool {
     if (options_.simulated) return self_->spawn(work, me);
     const bool was_short = std::exchange(is_short_, !can_start_thread());
     if (is_short_ && !was_short)
-      log("no further thread can be started, so " + std::to_string(hired_) +
-          " do the work: raise the limit (ulimit -u, TasksMax of systemd, pids of a container)");
+      log("can't start a thread, continuing with " + std::to_string(hired_) +
+          " workers: raise the limit (ulimit -u, systemd's TasksMax or the container's pids "
+          "limit)");
     if (is_short_) return {};
     return self_->spawn<caf::monitored + caf::detached>(work, me);
   }
@@ -192,7 +193,7 @@ class Pool {
       log(std::string{"a job failed: "} + done.failure.words);
     }
     if (ended.given_up) {
-      log("a job that was given up has come back");
+      log("an abandoned job has finished");
       return take_back(std::move(ended.worker));
     }
     queued(-1);
@@ -222,10 +223,10 @@ class Pool {
     Running ended = std::move(found->second);
     running_.erase(found);
     count(counts_.failed);
-    log("a worker has ended; another one takes its place");
+    log("a worker exited; starting a replacement");
     if (ended.given_up) return finish_if_idle();
     queued(-1);
-    abandon(ended, "the worker has ended");
+    abandon(ended, "the worker exited");
     if (auto another = hire()) return employ(std::move(another));
     if (--hired_ == 0) refuse_waiting("there is no worker");  // the next job tries again
     finish_if_idle();
@@ -244,9 +245,8 @@ class Pool {
       job.given_up = true;
       queued(-1);
       count(counts_.given_up);
-      log("a job did not come back within " + std::to_string(options_.job_ms_max) +
-          " ms and is given up");
-      abandon(job, "the job did not come back");
+      log("a job timed out after " + std::to_string(options_.job_ms_max) + " ms and was abandoned");
+      abandon(job, "the job timed out");
       ++replacements;
     }
     for (; replacements > 0 && !stopping_; --replacements) replace();
@@ -261,7 +261,7 @@ class Pool {
       ++replaced_;
       return employ(std::move(another));
     }
-    log("no more workers take the place of those that hang, before these come back");
+    log("too many hung workers; no more are replaced until they finish");
   }
 
   // Another one has its place, unless there were too many that needed one.

@@ -111,7 +111,7 @@ void spawn(IoThread& thread, std::shared_ptr<Connection<Socket>> connection) {
   auto running = connection->run(connection);
   // An exception here is a bug in one connection, or memory has run out; the others go on.
   asio::co_spawn(thread.context(), std::move(running), [](const std::exception_ptr& error) {
-    if (error) log::error("a connection ended by an exception", {{"why", text_of(error)}});
+    if (error) log::error("a connection was closed after an exception", {{"why", text_of(error)}});
   });
 }
 

@@ -47,7 +47,7 @@ asio::awaitable<void> Exchange::answer(FramedRequest framed, const Asker& asker)
     }
     refusal = "Too many event streams";
   } else if (!head_only && !has_room_for_answer()) {
-    refusal = "Too many large answers are still being read: ask for less at once";
+    refusal = "Too many large responses are in progress: request less data at once";
   }
   if (!refusal.empty()) {
     ++state.requests_refused;

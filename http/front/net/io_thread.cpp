@@ -62,7 +62,7 @@ void IoThread::schedule_sweep() {
     try {
       sweep();
     } catch (const std::exception& failure) {
-      log::error("the connections were not looked at", {{"why", failure.what()}});
+      log::error("failed to check connection timeouts", {{"why", failure.what()}});
     }
     schedule_sweep();
   });

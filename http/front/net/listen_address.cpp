@@ -30,8 +30,8 @@ tl::expected<ListenAddress, std::string> listen_address(const std::string& text)
   addrinfo* found = nullptr;
   const int failed = getaddrinfo(place->host.c_str(), nullptr, &hints, &found);
   if (failed != 0)
-    return tl::unexpected(place->host + " is no address, and no name that can be looked up here: " +
-                          gai_strerror(failed));
+    return tl::unexpected(
+        place->host + " is not an IP address or a resolvable host name: " + gai_strerror(failed));
   const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> all{found, freeaddrinfo};
   const addrinfo* best = found;
   for (const addrinfo* each = found; each != nullptr; each = each->ai_next)

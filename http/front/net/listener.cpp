@@ -153,7 +153,7 @@ void Listener::on_accept(asio::error_code error, tcp::socket socket, IoThread& t
 
 // Without a descriptor the connection stays in the kernel's queue: trying again at once would spin.
 void Listener::pause() {
-  log::warn("no file descriptor or memory left: accepting pauses");
+  log::warn("out of file descriptors or memory: pausing new connections");
   pause_timer_.expires_after(std::chrono::milliseconds(state_.limits.accept_pause_ms));
   pause_timer_.async_wait([this](asio::error_code error) {
     if (!error && acceptor_.is_open()) accept();
@@ -184,7 +184,7 @@ void raise_file_limit() {
   if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur == limit.rlim_max) return;
   limit.rlim_cur = limit.rlim_max;
   if (setrlimit(RLIMIT_NOFILE, &limit) != 0)
-    log::warn("the limit of open files stays below the hard limit");
+    log::warn("failed to raise the open file limit to the hard limit");
 }
 
 }  // namespace usher::http

@@ -180,7 +180,7 @@ Framing::LineLimit Framing::line_limit() const {
     default:
       return stricter({limits_->chunk_line_bytes_max, {400, "A chunk's size line is too long"}},
                       {left(limits_->chunk_overhead_bytes_max, overhead_bytes_),
-                       {400, "Chunks are too small for their body"}});
+                       {400, "Chunked encoding overhead is too large"}});
   }
 }
 
@@ -271,7 +271,7 @@ void Framing::on_header(std::string_view line) {
   } else if (is_single(header->name)) {
     const auto first = request_.headers.find(header->name);
     if (first && *first != header->value)
-      return refuse(400, "A header that has one value is there with two");
+      return refuse(400, "A single-value header has conflicting values");
   }
   request_.headers.add(std::string(header->name), std::string(header->value));
 }

@@ -213,7 +213,7 @@ export class FakeServer {
     const ticket = this.tickets.find((other) => other.id === id);
     if (!ticket) return refused(404, 'Not Found');
     if (request.headers.get('If-Match') !== `"${ticket.version}"`) {
-      return { status: 412, body: { errors: [{ message: 'It was changed meanwhile' }], version: ticket.version } };
+      return { status: 412, body: { errors: [{ message: 'The resource was changed by another request' }], version: ticket.version } };
     }
     return { status: 200, body: this.change(ticket, { title, price: Number(price) }, 'edited') };
   }
@@ -229,7 +229,7 @@ export class FakeServer {
     const order = this.orders.find((other) => other.id === id);
     if (!order) return refused(404, 'Not Found');
     if (ifMatch !== null && ifMatch !== `"${order.version}"`) {
-      return { status: 412, body: { errors: [{ message: 'It was changed meanwhile' }], version: order.version } };
+      return { status: 412, body: { errors: [{ message: 'The resource was changed by another request' }], version: order.version } };
     }
     this.settle(order, 'cancelled', 'cancelled', 'by_buyer');
     return { status: 204 };

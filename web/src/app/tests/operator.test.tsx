@@ -100,8 +100,8 @@ test('zones are shown, who has no vote, and which zone must not be lost', async 
   const learner = { node: 4, address: '10.0.0.4:4100', zone: 'west', state: 'learner', isConnected: true, leads: 0, votesIn: 0, behind: 0 };
   await enter(token, [], { node: 1, shards: 64, shardsWithoutLeader: 0, nodes: [learner], vitalZones: ['east'] });
   const table = within(await screen.findByRole('region', { name: 'Nodes' }));
-  expect(table.getByRole('row', { name: /^4 10.0.0.4:4100 in west Up, without a vote/ })).toBeInTheDocument();
-  expect(screen.getByText('Without zone east there would be no majority.')).toBeInTheDocument();
+  expect(table.getByRole('row', { name: /^4 10.0.0.4:4100 in west Up, non-voting/ })).toBeInTheDocument();
+  expect(screen.getByText('Quorum is lost if zone east fails.')).toBeInTheDocument();
 });
 
 test('a dead letter is sent again, and dismissed', async () => {
@@ -129,11 +129,11 @@ test("a dead letter of the operator's own subscription is of no service", async 
 });
 
 test.each([
-  ['usher_vital_nodes', 2, 0, /^No node can be spared/],
+  ['usher_vital_nodes', 2, 0, /^Quorum is at risk/],
   ['usher_records_unlike_total', 1, 0, /records that differ/],
-  ['usher_shards_led_for_others', 21, 0, /in the place of another: 21$/],
+  ['usher_shards_led_for_others', 21, 0, /preferred leader is another node: 21$/],
   ['usher_clock_ahead_seconds', -90, 4, /is 90 s behind the others/],
-  ['usher_certificate_ends_seconds', 7200, 8 * 86_400, /certificate ends within 2 h/],
+  ['usher_certificate_ends_seconds', 7200, 8 * 86_400, /certificate expires within 2 h/],
 ])('%s of %d is said in words, and not of %d', async (name, worrying, fine, words) => {
   const gauges = { [name]: worrying };
   await enter(token, [], undefined, gauges);
