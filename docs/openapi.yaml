@@ -10,26 +10,25 @@ info:
     errors have no `code`.)
 
     **Errors** always have the shape `{"errors":[{"message","field"?,"code"}]}`: `message` is for
-    people and may change, `code` is for programs and stays (schema ErrorCode). `field` stands on
+    people and may change, `code` is for programs and stays (schema ErrorCode). `field` appears on
     validation errors only, one entry for each failed rule. The order of checks: malformed JSON 400,
     session 401, body validation 400, look-up 404, state 400, ownership 401 (orders: 404, 401;
     payments: 404, 401, then state 400). Every operation may also answer 413 (body too large),
-    429 (too many requests) and 503 (try again), the latter two with `Retry-After`; and what its
-    headers ask for: 304 and 412 (conditions), 400 (those that it does not support), 401
-    (`Usher-Acts-For`), 403 (a page of another site wants to change something). A method that a path
-    does not know is 405 with `Allow`.
+    429 (too many requests) and 503 (try again), the latter two with `Retry-After`; and, depending on request headers: 304 and 412 (conditions), 400 (unsupported conditions), 401
+    (`Usher-Acts-For`), 403 (a cross-origin write). A method that a path
+    does not support is 405 with `Allow`.
 
     **Ids** are 24 hex digits. **Versions** start at 0 and grow by one with every change.
 
     **Session**: a cookie (`express:sess` by default; `session` is read too) that holds the base64 of
     `{"jwt":"<token>"}`, or `Authorization: Bearer <token>`. The token is a JWT, HS256. A token that
-    cannot be verified means signed out, never an error. A client that shows people as whom they are
-    signed in may send `Usher-Acts-For: <user id, percent-encoded>` with what it asks for in their
-    name: 401 when the session is another's, or nobody's, by then.
+    cannot be verified means signed out, never an error. A client that displays the signed-in
+    user may send `Usher-Acts-For: <user id, percent-encoded>` with its requests. The response is
+    401 if the session has ended or now belongs to another user.
 
     **Pages of other origins**, such as a development server on another port, may use the API when
-    the setting `auth.origins` names them, with `fetch(..., {credentials: 'include'})`. Browsers keep
-    the cookie from pages of other sites, and to them `localhost` and `127.0.0.1` are two.
+    the setting `auth.origins` names them, with `fetch(..., {credentials: 'include'})`. Browsers do not
+    send the cookie across sites, and treat `localhost` and `127.0.0.1` as different sites.
 
     **Conditional requests**: every GET carries an `ETag` and honours `If-None-Match` (304). A
     ticket's or an order's ETag is its version in quotes, so it can be sent as `If-Match` to PUT and
@@ -39,8 +38,8 @@ info:
     on while the version stays; If-Match ignores the weakness.
     PUT and DELETE honour `If-None-Match` as well (412). A change under a
     condition that its operation does not support (`If-Unmodified-Since`, or any condition on a POST)
-    is 400, never made regardless. So is one with `Content-Range`. Nothing here has a date of its
-    last change, so reads ignore conditions by date.
+    is 400, and is not applied. So is one with `Content-Range`. Resources have no modification
+    date, so reads ignore date conditions.
 
     **Idempotency**: POST of tickets, orders and payments, PUT of tickets and signing up take an
     `Idempotency-Key`. A repeat that asks for the same, in whatever spelling of its JSON, gets the
@@ -48,11 +47,11 @@ info:
     A request that was refused may be repeated under its key. Only a declined payment stays declined:
     another try with the same card is another request, with a key of its own.
 
-    **Paging**: lists are arrays; when there may be more, `Link: <url>; rel="next"` leads on. Cursors
+    **Paging**: lists are arrays; when there may be more, `Link: <url>; rel="next"` gives the next page. Cursors
     are opaque, and valid only for the same list, order and search; any other is 400. So is an unknown
     or repeated parameter; names that begin with `_` are ignored. A cursor from before a backup was
-    restored is 410. The `after` of a history is a version and no cursor: it goes on in the
-    restored one.
+    restored is 410. The `after` of a history is a version rather than a cursor, so it remains
+    valid after a restore.
 
     **Following a request**: each answer has an `X-Request-Id`, which is also in the node's log. You
     may send your own (up to 64 letters, digits, `.`, `_`, `-`), and a W3C `traceparent`; a malformed
@@ -73,7 +72,7 @@ tags:
   - {name: tickets, description: What is for sale}
   - {name: orders, description: Reservations and purchases of the signed-in user}
   - {name: payments, description: Paying for a reservation}
-  - {name: events, description: The feed of what happened}
+  - {name: events, description: The event feed}
   - {name: subscriptions, description: "Events for services, delivered until they are acknowledged"}
   - {name: operations, description: "Health, metrics and the operator's view"}
 
@@ -181,7 +180,7 @@ paths:
       summary: The tickets that are for sale.
       description: |
         Neither reserved nor sold, in order of creation unless `sort` says otherwise. With neither
-        `limit` nor `after`: all, up to a configured number; past that number `Link` leads on.
+        `limit` nor `after`: all, up to a configured number; beyond that, `Link` gives the next page.
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
@@ -229,7 +228,7 @@ paths:
     get:
       tags: [tickets]
       operationId: listMyTickets
-      summary: What the signed-in user sells or sold, in order of creation.
+      summary: The signed-in user's tickets, including sold ones, in order of creation.
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/Limit'}
@@ -297,14 +296,14 @@ paths:
     get:
       tags: [tickets]
       operationId: getTicketHistory
-      summary: What happened to the ticket, by version.
+      summary: The ticket's events, by version.
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/AfterVersion'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
       responses:
         '200':
-          description: The events behind the version `after`.
+          description: The events with a version greater than `after`.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Link: {$ref: '#/components/headers/Link'}
@@ -508,33 +507,32 @@ paths:
     get:
       tags: [events]
       operationId: getEvents
-      summary: What happened, live, replayed, or polled.
+      summary: Stream, replay or poll events.
       description: |
         Ticket events are public; order and payment events go to their buyer, to the
         operator, and to services whose token has the scope `events`.
 
         Server-Sent Events by default: each has `id: <cursor>`, `event: <subject>` and
-        `data: <json>`. `Last-Event-ID` or `after` replays what came behind that cursor; without
-        either only what happens from now on; such a stream begins with the `id` of that place, so that
-        whoever comes back misses nothing. A cursor is opaque and belongs to one history; a plain
-        `seq` is taken as well. When it is of another history (an older backup was restored), the
-        stream begins with `event: reset`, whose id is where it goes on: nothing that was seen
-        before counts any more. A stream ends when the token that opened it does.
+        `data: <json>`. `Last-Event-ID` or `after` replays the events after that cursor. Without
+        either, the stream carries only new events and begins with the `id` of the current position,
+        so a client that reconnects misses nothing. A cursor is opaque and belongs to one history; a
+        plain `seq` is also accepted. If it belongs to another history (an older backup was restored),
+        the stream begins with `event: reset`, whose id is the new position: discard all earlier
+        events. A stream closes when its token expires or is revoked.
 
-        Among several nodes the ids of a stream and the cursors of `Link` hold on each of them; a plain
-        `seq` is a number of the node that told it. Each node tells the feed in the order in which it
-        came there. So a stream that goes on at another node may begin with events that it has had,
-        and knows them by `id` and `version`; whoever polls gets each event once.
+        In a cluster, stream ids and `Link` cursors are valid on every node; a plain `seq` is local to
+        one node. Each node orders the feed by local arrival, so a stream resumed on another node may
+        repeat events: deduplicate by `id` and `version`. Polling returns each event once.
 
-        With `Accept: application/json` (and not `text/event-stream`): an array of what came behind
+        With `Accept: application/json` (and not `text/event-stream`): an array of the events following
         `after` (0, or without it: from the beginning), at most `limit`. `Link: <...>; rel="next"`
-        always leads to the place up to which the answer has looked, which may be behind its last
+        always points to the last position scanned, which may be past the last returned
         event. A cursor of another history is 410. Unknown parameters are 400.
       security: [{}, {session: []}, {bearer: []}, {operator: []}, {service: []}]
       parameters:
         - name: after
           in: query
-          description: Only what came behind this cursor; 0 from the beginning.
+          description: Only events after this cursor; 0 starts at the beginning.
           schema: {type: string, pattern: '^([0-9]{1,16}(-[0-9a-f]{8})?|[0-9a-f]{8}[.][0-9A-Za-z_-]+)$'}
         - name: subject
           in: query
@@ -599,11 +597,11 @@ paths:
     get:
       tags: [subscriptions]
       operationId: getSubscription
-      summary: A subscription, and how far it is.
+      summary: A subscription and its progress.
       security: [{operator: []}, {service: []}]
       responses:
         '200':
-          description: As it is.
+          description: The subscription.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Subscription'}
@@ -620,7 +618,8 @@ paths:
       description: |
         Its members share it: each event goes to one of them, and is delivered again if it is not acknowledged within `ackWaitMs`. The next event of a ticket or order comes once the previous one is acknowledged.
 
-        `from` says where it begins: `start`, `now`, or a cursor of `GET /api/events`: an event's `id`, or the one of its `Link`. An existing subscription keeps its place; a different `from` is 409, unless a replay has moved it since. New `subjects` apply to what happens from now on. A field that is none of these is 400, also one that only answers have.
+        `from` says where it begins: `start`, `now`, or a cursor of `GET /api/events`: an event's `id`, or the one of its `Link`. An existing subscription keeps its position; a different `from` is 409, unless a replay has moved it since. New `subjects` apply to what happens from now on. Unknown and
+        response-only fields are 400.
       security: [{operator: []}, {service: []}]
       requestBody:
         required: true
@@ -629,12 +628,12 @@ paths:
             schema: {$ref: '#/components/schemas/SubscriptionDefinition', unevaluatedProperties: false}
       responses:
         '200':
-          description: Changed, or so already.
+          description: Updated, or already as requested.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Subscription'}
         '201':
-          description: Made.
+          description: Created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Subscription'}
@@ -653,7 +652,7 @@ paths:
       security: [{operator: []}, {service: []}]
       responses:
         '204':
-          description: Gone.
+          description: Deleted.
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/WrongScope'}
@@ -667,14 +666,16 @@ paths:
     get:
       tags: [subscriptions]
       operationId: streamEvents
-      summary: Take events as a stream.
+      summary: Receive events as a stream.
       description: |
         Server-sent events with `id: <lease>`, `event: <subject>` and `data: <json>`. After a reconnect, what was not acknowledged is delivered again; `Last-Event-ID` is ignored.
       security: [{operator: []}, {service: []}]
       parameters:
         - name: limit
           in: query
-          description: Events that you have at a time. The next one comes when you have acknowledged one, or given it back, or it was yours for `ackWaitMs`.
+          description: >-
+            Maximum events leased at a time. The next is sent after an ack, a nack, or the expiry of
+            `ackWaitMs`.
           schema: {type: integer, minimum: 1, maximum: 500, default: 1}
       responses:
         '200':
@@ -691,9 +692,10 @@ paths:
     post:
       tags: [subscriptions]
       operationId: nextEvents
-      summary: Take events.
-      description: |
-        Answers as soon as there is one, or when `waitMs` is over. For `ackWaitMs` an event belongs to this member alone, counted from before you asked.
+      summary: Receive events by long polling.
+      description: >-
+        Returns as soon as an event is available, or after `waitMs`. Each event is leased to this
+        consumer for `ackWaitMs`; measure that from before you sent the request.
       security: [{operator: []}, {service: []}]
       requestBody:
         required: false
@@ -720,8 +722,9 @@ paths:
       tags: [subscriptions]
       operationId: acknowledgeEvents
       summary: Acknowledge events.
-      description: |
-        The answer means that this is durable: they never come again. 409 names each lease that has ended; the others are acknowledged.
+      description: >-
+        A successful response means the acknowledgements are durable and the events are not
+        redelivered. 409 lists each lease that has ended; the others are acknowledged.
       security: [{operator: []}, {service: []}]
       requestBody:
         required: true
@@ -748,7 +751,7 @@ paths:
     post:
       tags: [subscriptions]
       operationId: refuseEvents
-      summary: Give events back.
+      summary: Return events for redelivery.
       description: |
         They are delivered again after the pause. After `deliveriesMax` failed deliveries an event is a dead letter.
       security: [{operator: []}, {service: []}]
@@ -777,9 +780,9 @@ paths:
     post:
       tags: [subscriptions]
       operationId: extendLeases
-      summary: Ask for more time, another `ackWaitMs` from now on.
-      description: |
-        Less where an event would be held for longer than it may be: the answer says how long.
+      summary: Extend leases by `ackWaitMs` from now.
+      description: >-
+        The extension is capped by the maximum lease time. The response gives the time granted.
       security: [{operator: []}, {service: []}]
       requestBody:
         required: true
@@ -806,9 +809,10 @@ paths:
     post:
       tags: [subscriptions]
       operationId: replayEvents
-      summary: Start over from another place.
-      description: |
-        Events that members are working on are delivered again once their leases have ended. Who waits for events is answered with none.
+      summary: Replay from another position.
+      description: >-
+        Leased events are redelivered once their leases end. Waiting consumers get an empty
+        response.
       security: [{operator: []}, {service: []}]
       requestBody:
         required: false
@@ -817,7 +821,7 @@ paths:
             schema: {$ref: '#/components/schemas/ReplayFrom', unevaluatedProperties: false}
       responses:
         '204':
-          description: It begins anew.
+          description: The replay has started.
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/WrongScope'}
@@ -878,8 +882,8 @@ paths:
     post:
       tags: [subscriptions]
       operationId: rotateSecret
-      summary: A new secret for a webhook.
-      description: Until the overlap is over its events are signed with the former one, too.
+      summary: Rotate a webhook's secret.
+      description: During the overlap, events are also signed with the previous secret.
       security: [{operator: []}, {service: []}]
       requestBody:
         required: false
@@ -891,7 +895,7 @@ paths:
               properties: {overlapMs: {type: integer, minimum: 0, maximum: 604800000, default: 86400000}}
       responses:
         '200':
-          description: Only this answer has it.
+          description: The new secret. It is returned only once.
           content:
             application/json:
               schema: {type: object, required: [secret], properties: {secret: {type: string}}}
@@ -908,11 +912,11 @@ paths:
     get:
       tags: [subscriptions]
       operationId: listAttempts
-      summary: What became of the last attempts of a webhook.
+      summary: Results of a webhook's recent delivery attempts.
       security: [{operator: []}, {service: []}]
       responses:
         '200':
-          description: The newest last; since its node has it in memory.
+          description: Oldest first. Covers only the time since the node loaded the subscription into memory.
           content:
             application/json:
               schema:
@@ -948,7 +952,9 @@ paths:
             schema: {type: object, required: [event], properties: {event: {$ref: '#/components/schemas/EventId'}}, unevaluatedProperties: false}
       responses:
         '204':
-          description: To whoever asks next, or to the webhook. It stays a dead letter until a moment after it is acknowledged.
+          description: >-
+            Queued for the next consumer or the webhook. The event remains a dead letter until
+            shortly after it is acknowledged.
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/WrongScope'}
@@ -980,8 +986,8 @@ paths:
       tags: [subscriptions]
       operationId: createServiceToken
       summary: Create a token for a service.
-      description: |
-        Only this answer has it.
+      description: >-
+        The token is returned only once.
       security: [{operator: []}]
       requestBody:
         required: true
@@ -990,7 +996,7 @@ paths:
             schema: {$ref: '#/components/schemas/ServiceTokenRequest', unevaluatedProperties: false}
       responses:
         '201':
-          description: Made.
+          description: Created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ServiceToken'}
@@ -1009,11 +1015,11 @@ paths:
     delete:
       tags: [subscriptions]
       operationId: revokeServiceToken
-      summary: End a token, and the streams that it has opened.
+      summary: Revoke a token and close its streams.
       security: [{operator: []}]
       responses:
         '204':
-          description: It has ended.
+          description: Revoked.
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '404': {$ref: '#/components/responses/NotFound'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -1022,7 +1028,7 @@ paths:
     get:
       tags: [operations]
       operationId: getConfig
-      summary: What a web client has to know.
+      summary: Settings for web clients.
       responses:
         '200':
           description: Public settings.
@@ -1037,11 +1043,11 @@ paths:
     get:
       tags: [operations]
       operationId: getStats
-      summary: The node's figures, for the operator's page.
+      summary: The node's metrics, for the control room.
       security: [{operator: []}]
       responses:
         '200':
-          description: Figures of this node since it started.
+          description: Metrics of this node since it started.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Stats'}
@@ -1107,12 +1113,14 @@ paths:
     get:
       tags: [operations]
       operationId: getCluster
-      summary: The nodes of the cluster, who leads, and who lags.
-      description: All of `/api/admin/cluster` is 404 on a node that is alone. A service token needs the scope `cluster`, and a majority.
+      summary: Cluster nodes, shard leaders and replication lag.
+      description: >-
+        A standalone node returns 404 for all of `/api/admin/cluster`. A service token needs the
+        scope `cluster` and works only while there is a quorum.
       security: [{operator: []}, {service: []}]
       responses:
         '200':
-          description: As the node that is asked sees them.
+          description: The responding node's view of the cluster.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Cluster'}
@@ -1130,11 +1138,11 @@ paths:
         - name: id
           in: path
           required: true
-          description: The `X-Request-Id` of its answer.
+          description: The `X-Request-Id` of the response.
           schema: {type: string, minLength: 1, maxLength: 64}
       responses:
         '200':
-          description: The newest 1,000 lines of each node; none when nobody remembers it.
+          description: The newest 1,000 lines from each node; empty if no node has any.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RequestLines'}
@@ -1149,15 +1157,15 @@ paths:
       security: [{operator: []}, {service: []}]
       responses:
         '200':
-          description: Those of a shard are numbered from 0 on, the same on all nodes.
+          description: Record counts. A shard's records are numbered from 0, identically on all nodes.
           content:
             application/json:
               schema:
                 type: object
                 required: [node, records]
                 properties:
-                  node: {type: integer, description: Who answers.}
-                  history: {type: integer, description: 'The same on all nodes of a cluster, and on none of another; 0 until it is founded.'}
+                  node: {type: integer, description: The responding node.}
+                  history: {type: integer, description: Identifies the cluster and is the same on all its nodes; 0 before bootstrap.}
                   records: {type: array, items: {type: integer}}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -1170,18 +1178,18 @@ paths:
     get:
       tags: [operations]
       operationId: hashRecords
-      summary: What tells these records of this node from others, as `usher cluster verify` compares them.
+      summary: Hash of a range of records, as used by `usher cluster verify`.
       security: [{operator: []}, {service: []}]
       responses:
         '200':
-          description: Of all from the first number up to, and without, the last; or of some MiB of them.
+          description: Covers `from` (inclusive) to `until` (exclusive), or the first few MiB of that range.
           content:
             application/json:
               schema:
                 type: object
                 required: [until, hash]
                 properties:
-                  until: {type: integer, description: The one behind those that were hashed.}
+                  until: {type: integer, description: The first record that was not hashed.}
                   hash: {type: string}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -1191,7 +1199,7 @@ paths:
     post:
       tags: [operations]
       operationId: addNode
-      summary: Take in the node that knocks from this address.
+      summary: Add the joining node that has this peer address.
       security: [{operator: []}, {service: []}]
       requestBody:
         required: true
@@ -1216,7 +1224,7 @@ paths:
     delete:
       tags: [operations]
       operationId: removeNode
-      summary: Have a node leave for ever, whether it is there or not.
+      summary: Remove a node permanently, even if it is down.
       security: [{operator: []}, {service: []}]
       responses:
         '200': {$ref: '#/components/responses/NodeChanged'}
@@ -1232,7 +1240,7 @@ paths:
     post:
       tags: [operations]
       operationId: drainNode
-      summary: Have other nodes lead all that this one leads.
+      summary: Transfer all shard leadership off a node.
       security: [{operator: []}, {service: []}]
       responses:
         '200': {$ref: '#/components/responses/NodeChanged'}
@@ -1245,7 +1253,7 @@ paths:
     delete:
       tags: [operations]
       operationId: undrainNode
-      summary: Let it lead its share again.
+      summary: Allow the node to lead shards again.
       security: [{operator: []}, {service: []}]
       responses:
         '200': {$ref: '#/components/responses/NodeChanged'}
@@ -1261,7 +1269,7 @@ paths:
     post:
       tags: [operations]
       operationId: replaceNode
-      summary: Give a node whose disk is lost its place again, with the empty one it has now.
+      summary: Readmit a node that lost its disk and restarted with an empty one.
       security: [{operator: []}, {service: []}]
       responses:
         '200': {$ref: '#/components/responses/NodeChanged'}
@@ -1275,7 +1283,7 @@ paths:
     post:
       tags: [operations]
       operationId: balanceLeads
-      summary: Have each node lead its share of the shards, and undo all moves.
+      summary: Spread shard leadership evenly and undo all moves.
       security: [{operator: []}, {service: []}]
       responses:
         '200': {$ref: '#/components/responses/LeadsChanged'}
@@ -1288,7 +1296,7 @@ paths:
     delete:
       tags: [operations]
       operationId: unbalanceLeads
-      summary: Let one node lead all until it is busy, and undo all moves.
+      summary: Let one node lead all shards until it is busy, and undo all moves.
       security: [{operator: []}, {service: []}]
       responses:
         '200': {$ref: '#/components/responses/LeadsChanged'}
@@ -1303,12 +1311,12 @@ paths:
       - name: shard
         in: path
         required: true
-        description: Its number, from 0 on; or the id of a ticket or an order in it.
+        description: Shard number (from 0), or the id of a ticket or order in the shard.
         schema: {type: string}
     post:
       tags: [operations]
       operationId: moveShard
-      summary: Have a certain node lead this shard, whenever it can.
+      summary: Set the preferred leader of a shard.
       security: [{operator: []}, {service: []}]
       requestBody:
         required: true
@@ -1330,7 +1338,7 @@ paths:
     delete:
       tags: [operations]
       operationId: unmoveShard
-      summary: Let it be led as the others are.
+      summary: Return the shard to automatic placement.
       security: [{operator: []}, {service: []}]
       responses:
         '200': {$ref: '#/components/responses/LeadsChanged'}
@@ -1344,7 +1352,7 @@ paths:
     post:
       tags: [operations]
       operationId: forceNode
-      summary: Have this node go on alone, as most others are lost for good.
+      summary: Force a single-node cluster after permanent loss of quorum.
       security: [{operator: []}]
       requestBody:
         required: true
@@ -1371,7 +1379,7 @@ paths:
       security: [{operator: []}]
       responses:
         '201':
-          description: Made.
+          description: Created.
           content:
             application/json:
               schema:
@@ -1383,7 +1391,9 @@ paths:
                   shardEnds:
                     type: array
                     items: {type: integer}
-                    description: Its position. Of each shard it holds so many events at least, without a gap; they are the same on all nodes.
+                    description: >-
+                      For each shard, the backup holds at least this many events, without gaps.
+                      Positions are the same on all nodes.
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -1408,7 +1418,7 @@ paths:
     get:
       tags: [operations]
       operationId: getDocs
-      summary: This description as a page for people.
+      summary: This description as an HTML page.
       responses:
         '200':
           description: A page without scripts.
@@ -1439,7 +1449,7 @@ paths:
     get:
       tags: [operations]
       operationId: getReadiness
-      summary: The node takes reads and writes.
+      summary: The node accepts reads and writes.
       responses:
         '200':
           description: Ready.
@@ -1485,7 +1495,7 @@ components:
       name: node
       in: path
       required: true
-      description: Its number in the cluster.
+      description: Node number.
       schema: {type: integer, minimum: 1, maximum: 9}
     Id:
       name: id
@@ -1497,26 +1507,28 @@ components:
       name: id
       in: path
       required: true
-      description: Its name; each service has its own.
+      description: Subscription name, unique within a service.
       schema: {$ref: '#/components/schemas/Name'}
     Service:
       name: service
       in: query
-      description: "For the operator: whose subscription is meant. Without it, the operator's own."
+      description: >-
+        For the operator: the service that owns the subscription. Defaults to the operator's own
+        subscriptions.
       schema: {$ref: '#/components/schemas/Name'}
     Consistency:
       name: consistency
       in: query
       description: >-
-        `stale`: what the node has that is asked, at once, and also while it can't reach the others.
-        `Age` says how old that may be.
+        `stale`: read the node's local replica immediately, even without a quorum. `Age` gives the
+        maximum staleness.
       schema: {type: string, enum: [linearizable, stale], default: linearizable}
     Limit:
       name: limit
       in: query
       description: >-
-        Rows in a page. Without it a list is told whole, up to a configured number; behind a cursor,
-        and of a history, 20 rows.
+        Page size. If omitted, the whole list is returned up to a configured limit; with a cursor,
+        and for histories, the default is 20.
       schema: {type: integer, minimum: 1, maximum: 200}
     After:
       name: after
@@ -1532,8 +1544,8 @@ components:
       name: Idempotency-Key
       in: header
       description: >-
-        Drawn by the client for each thing it wants once; visible ASCII characters. Each user has keys
-        of their own, but whoever signs up is nobody yet: those are everybody's, so draw at random.
+        A unique key of visible ASCII characters, chosen by the client for each operation. Keys are
+        scoped to the user, but sign-up keys share one namespace, so use random values.
       schema: {type: string, minLength: 1, maxLength: 255}
     IfMatch:
       name: If-Match
@@ -1553,7 +1565,9 @@ components:
         `; samesite=lax`; cleared: empty, expired in 1970.
       schema: {type: string}
     Age:
-      description: With `consistency=stale`. Nothing is missing that was answered so many seconds ago.
+      description: >-
+        With `consistency=stale`. The response includes every write acknowledged at least this many
+        seconds ago.
       schema: {type: integer, minimum: 0}
     ETag:
       schema: {type: string}
@@ -1625,19 +1639,19 @@ components:
           schema: {$ref: '#/components/schemas/Errors'}
           example: {errors: [{message: Your card was declined., code: payment_declined}]}
     NotFound:
-      description: There is no such thing.
+      description: The resource does not exist.
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Errors'}
           example: {errors: [{message: Not Found, code: not_found}]}
     WrongScope:
-      description: The service token is for something else, or a page of another site asks.
+      description: The service token lacks the required scope, or the request's origin is not allowed.
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Errors'}
           example: {errors: [{message: The service token is not for this, code: scope_missing}]}
     NodeChanged:
-      description: Most nodes know of it, now or from before; how far it is shows getCluster.
+      description: A quorum has accepted the change, now or earlier. getCluster shows its progress.
       content:
         application/json:
           schema:
@@ -1645,16 +1659,16 @@ components:
             required: [node]
             properties: {node: {type: integer, minimum: 1, maximum: 9}}
     LeadsChanged:
-      description: Most nodes know of it, now or from before; how far it is shows getCluster.
+      description: A quorum has accepted the change, now or earlier. getCluster shows its progress.
       content:
         application/json:
           schema:
             type: object
             properties:
-              shard: {type: integer, description: That it was about.}
-              node: {type: integer, description: That is to lead it.}
+              shard: {type: integer, description: The affected shard.}
+              node: {type: integer, description: The preferred leader.}
     NodeForced:
-      description: The node ends, and is a new cluster when it is started again.
+      description: The node exits and forms a new cluster at its next start.
       content:
         application/json:
           schema:
@@ -1662,21 +1676,21 @@ components:
             required: [node, loss]
             properties:
               node: {type: integer}
-              loss: {type: string, description: 'What it has, and so what may be lost; for people.'}
+              loss: {type: string, description: Human-readable summary of the node's data and what may be lost.}
     NodeUnchanged:
-      description: It would be wrong now; the message says why.
+      description: The change is not allowed in the cluster's current state; the message says why.
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Errors'}
           example: {errors: [{message: 'without node 2 only 1 of 2 nodes would be there, which is no majority', code: bad_request}]}
     Conflict:
-      description: It is otherwise by now. Nothing that is named has changed.
+      description: The request conflicts with the current state. The items named in the errors are unchanged.
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Errors'}
           example: {errors: [{message: The lease has ended, field: 'leases[0]', code: lease_ended}]}
     Gone:
-      description: The cursor is of another history; start over without it.
+      description: The cursor belongs to a different event history; start over without it.
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Errors'}
@@ -1687,7 +1701,7 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/StaleErrors'}
-          example: {errors: [{message: It was changed meanwhile, code: stale_version}], version: 4}
+          example: {errors: [{message: The resource was changed by another request, code: stale_version}], version: 4}
     KeyReused:
       description: The Idempotency-Key was used for another request.
       content:
@@ -1702,8 +1716,8 @@ components:
           schema: {$ref: '#/components/schemas/Errors'}
           example: {errors: [{message: Too many requests, code: too_many_requests}]}
     Refused:
-      description: |
-        Refused for a reason that any request may meet: 413, 415, 429, 503 and those of its headers.
+      description: >-
+        Errors common to all operations: 413, 415, 429, 503 and those caused by request headers.
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Errors'}
@@ -1723,11 +1737,11 @@ components:
       type: object
       required: [node, shards, shardsWithoutLeader, nodes, knocking]
       properties:
-        node: {type: integer, description: Who answers.}
-        version: {type: integer, description: 'That all nodes speak, and write.'}
+        node: {type: integer, description: The responding node.}
+        version: {type: integer, description: The protocol and record version in use on all nodes.}
         shards: {type: integer}
         shardsWithoutLeader: {type: integer}
-        hasMajority: {type: boolean, description: 'Once it is founded. False: too few nodes are connected to sell.'}
+        hasMajority: {type: boolean, description: "Present after bootstrap. False: too few nodes are connected for a quorum."}
         nodes:
           type: array
           items:
@@ -1739,36 +1753,36 @@ components:
               zone: {type: string, description: 'Its `cluster.zone`, if it has one.'}
               state: {type: string, enum: [founding, joining, member, drained, learner, leaving]}
               isConnected: {type: boolean}
-              leads: {type: integer, description: Shards.}
-              votesIn: {type: integer, description: Shards.}
-              applied: {type: integer, description: 'Entries of the log that it has, a moment ago.'}
-              behind: {type: integer, description: Those that it lacks.}
-              starts: {type: integer, description: How often a node was started on its data.}
-              version: {type: integer, description: 'That it speaks; 0: it was not there yet.'}
+              leads: {type: integer, description: Number of shards the node leads.}
+              votesIn: {type: integer, description: Number of shards the node leads.}
+              applied: {type: integer, description: "Log entries the node has applied, as last reported."}
+              behind: {type: integer, description: Log entries the node has yet to apply.}
+              starts: {type: integer, description: Number of starts with this data directory.}
+              version: {type: integer, description: The node's protocol version; 0 if it has not connected yet.}
               otherSettings:
                 type: object
                 additionalProperties: {type: string}
-                description: Those that answers depend on, where the node that answers has another value.
+                description: Settings that affect responses and differ from those of the responding node.
         knocking:
           type: array
           items: {type: string}
-          description: Addresses of nodes that could be added.
+          description: Peer addresses of nodes waiting to join.
         leaders:
           type: array
           items: {type: integer}
           description: 'By shard: the node that leads it; 0: none.'
-        isBalanced: {type: boolean, description: Each node is to lead its share.}
+        isBalanced: {type: boolean, description: Whether shard leadership is spread across the nodes.}
         moved:
           type: array
           items:
             type: object
             required: [shard, node]
             properties: {shard: {type: integer}, node: {type: integer}}
-          description: Shards that a certain node is to lead.
+          description: Shards with a manually set preferred leader.
         vitalZones:
           type: array
           items: {type: string}
-          description: Those without which there would be no majority.
+          description: Zones whose failure would cause loss of quorum.
     RequestLines:
       type: object
       required: [lines, silent]
@@ -1786,7 +1800,7 @@ components:
         silent:
           type: array
           items: {type: integer}
-          description: Nodes that could not be asked.
+          description: Nodes that did not respond.
     Id:
       type: string
       pattern: '^[0-9a-fA-F]{24}$'
@@ -1811,8 +1825,8 @@ components:
             type: object
             required: [message]
             properties:
-              message: {type: string, description: For people; may change.}
-              field: {type: string, description: 'Of the body or the query, where one is at fault.'}
+              message: {type: string, description: Human-readable; may change.}
+              field: {type: string, description: "The invalid body field or query parameter, if any."}
               code: {$ref: '#/components/schemas/ErrorCode'}
     ErrorCode:
       type: string
@@ -1821,11 +1835,11 @@ components:
 
         - `bad_request`: The request is malformed, or not possible now; the message says why.
         - `not_authorized`: Not signed in, or not the owner.
-        - `forbidden`: A page of another site may not do this.
-        - `not_found`: There is no such thing.
-        - `method_not_allowed`: The path does not know this method; `Allow` names those that it does.
+        - `forbidden`: The request's origin is not allowed.
+        - `not_found`: The resource does not exist.
+        - `method_not_allowed`: The path does not support this method; `Allow` names those that it does.
         - `request_timeout`: The request took too long to arrive.
-        - `precondition_failed`: If-Match or If-None-Match says no.
+        - `precondition_failed`: If-Match or If-None-Match failed.
         - `body_too_large`: The body is larger than the limit.
         - `target_too_long`: The request line is longer than the limit.
         - `unsupported_media_type`: The body is not `application/json`.
@@ -1836,7 +1850,7 @@ components:
         - `headers_too_large`: The headers are more or longer than the limit.
         - `internal_error`: A bug. It is in the log, with the `X-Request-Id`.
         - `not_implemented`: A `Transfer-Encoding` that is not supported.
-        - `unavailable`: The node does not take it now; try again.
+        - `unavailable`: The node is temporarily unavailable; try again.
         - `http_version_not_supported`: Not HTTP/1.1 or 1.0.
         - `malformed_json`: The body is not a JSON object, or is nested too deeply.
         - `number_out_of_range`: A number is too large.
@@ -1851,11 +1865,11 @@ components:
         - `invalid_price`: No price, or not above 0, or with more decimals than the currency has, or no multiple of the smallest step that can be charged.
         - `price_too_high`: Above the highest price, or above what can be charged.
         - `price_too_low`: Below the lowest price that can be charged.
-        - `ticket_id_required`: No ticket, or no id of one.
+        - `ticket_id_required`: The ticket id is missing or malformed.
         - `order_id_required`: No order, or no id of one.
         - `token_required`: No card token, or the number of a card in its place.
         - `token_too_long`: Longer than any card token.
-        - `invalid_idempotency_key`: Empty, too long, there twice, or not visible ASCII.
+        - `invalid_idempotency_key`: Empty, too long, repeated, or not visible ASCII.
         - `invalid_precondition`: A condition is empty, or not supported by this operation.
         - `invalid_parameter`: A query parameter has an invalid value.
         - `unknown_parameter`: There is no such query parameter.
@@ -1863,12 +1877,12 @@ components:
         - `history_gone`: A cursor of another history: start over.
         - `invalid_subscription`: A field of a request about a subscription is missing or wrong.
         - `invalid_grant`: A field of the new service token is missing or wrong.
-        - `scope_missing`: The service token is not for this.
-        - `too_many_subscriptions`: There are as many as there may be.
-        - `subscription_differs`: The subscription is there, and began elsewhere; or its subjects were changed too often.
+        - `scope_missing`: The service token lacks the required scope or subjects.
+        - `too_many_subscriptions`: The subscription limit is reached.
+        - `subscription_differs`: The subscription exists with a different start position, or its subjects were changed too often.
         - `lease_ended`: Another member has the event by now, or it is acknowledged. Nothing has changed.
-        - `stale_version`: It was changed meanwhile; the current version is in the answer.
-        - `no_free_id`: No free id was drawn; try again.
+        - `stale_version`: The resource has changed; the response has the current version.
+        - `no_free_id`: No unused id was found; try again.
         - `ticket_reserved`: Somebody holds the ticket, or has bought it.
         - `ticket_locked`: A ticket that is held can't be edited.
         - `order_complete`: The order is paid.
@@ -1893,13 +1907,13 @@ components:
         - `payment_settled`: The payment has already been settled, with another outcome than the operator says.
         - `invalid_settlement`: A field of the operator's settlement is missing or wrong.
         - `too_many_payments`: Too many payments for this order were declined.
-        - `too_many_reservations`: As many reservations as one buyer may hold.
+        - `too_many_reservations`: The buyer's reservation limit is reached.
         - `email_in_use`: There is an account for this address.
         - `idempotency_key_reused`: The key was used for another request.
-        - `timed_out`: The service did not get to it in time; nothing was done.
+        - `timed_out`: The request timed out before it was processed; nothing was done.
         - `overloaded`: The service is busy; nothing was done.
-        - `outcome_unknown`: It may have been done; look again, or repeat it under the same key.
-        - `not_ready`: The node does not take reads and writes yet, or any more.
+        - `outcome_unknown`: The request may have taken effect; check, or retry with the same Idempotency-Key.
+        - `not_ready`: The node is not accepting reads and writes.
       examples: [ticket_reserved]
     StaleErrors:
       allOf:
@@ -2033,10 +2047,10 @@ components:
         subjects: {type: array, minItems: 1, maxItems: 16, items: {$ref: '#/components/schemas/SubjectPattern'}}
         from: {type: string, default: start, description: "`start`, `now`, or a cursor of GET /api/events: an event's `id`, or the one of its `Link`."}
         url: {type: string, format: uri, description: "A webhook: events are sent there, signed, one after the other for each ticket or order. Only https, and only to the internet."}
-        ackWaitMs: {type: integer, minimum: 1000, maximum: 600000, default: 5000, description: An event that is not acknowledged by then is delivered again. A webhook has a time of its own.}
+        ackWaitMs: {type: integer, minimum: 1000, maximum: 600000, default: 5000, description: An event not acknowledged within this time is redelivered. Webhooks have their own timeout.}
         inFlightMax: {type: integer, minimum: 1, maximum: 1000, default: 1000, description: How many events its members may work on at once.}
-        deliveriesMax: {type: integer, minimum: 1, maximum: 1000000, default: 10, description: After so many deliveries an event is a dead letter.}
-        behindLetters: {type: string, enum: [pass, wait], default: pass, description: What later events of the same ticket or order do.}
+        deliveriesMax: {type: integer, minimum: 1, maximum: 1000000, default: 10, description: Failed deliveries before an event becomes a dead letter.}
+        behindLetters: {type: string, enum: [pass, wait], default: pass, description: Whether later events of the same ticket or order pass a dead letter or wait for it.}
     Subscription:
       allOf:
         - {$ref: '#/components/schemas/SubscriptionDefinition'}
@@ -2044,10 +2058,10 @@ components:
           required: [name, service, createdAt, unsettled, behind, oldestAt, letters]
           properties:
             name: {$ref: '#/components/schemas/Name'}
-            service: {type: string, description: "Whose it is; empty for the operator's."}
+            service: {type: string, description: The owning service; empty for the operator.}
             createdAt: {type: string, format: date-time}
-            unsettled: {type: integer, description: 'Tickets and orders with an event that is delivered and not acknowledged, or waits for that.'}
-            behind: {type: integer, description: 'Records of the log that it has not looked at, wanted or not.'}
+            unsettled: {type: integer, description: Tickets and orders with an event awaiting delivery or acknowledgement.}
+            behind: {type: integer, description: "Log records not read yet, whether or not they match the subjects."}
             oldestAt: {type: [string, 'null'], format: date-time, description: When the oldest unsettled event happened.}
             letters: {type: integer}
             stopped: {type: string, description: Why its webhook is stopped; another PUT starts it again.}
@@ -2112,8 +2126,8 @@ components:
       required: [service]
       properties:
         service: {$ref: '#/components/schemas/Name'}
-        subjects: {type: array, minItems: 1, maxItems: 16, items: {$ref: '#/components/schemas/SubjectPattern'}, description: What it sees; all without it.}
-        scopes: {type: array, minItems: 1, uniqueItems: true, items: {type: string, enum: [subscriptions, events, cluster]}, description: 'What it is for: subscriptions; to read `GET /api/events` with all orders and payments; to look at the cluster and change it. Subscriptions without it.'}
+        subjects: {type: array, minItems: 1, maxItems: 16, items: {$ref: '#/components/schemas/SubjectPattern'}, description: Subjects the token may read. Defaults to all.}
+        scopes: {type: array, minItems: 1, uniqueItems: true, items: {type: string, enum: [subscriptions, events, cluster]}, description: "`subscriptions` (the default): use subscriptions. `events`: read `GET /api/events`, including all orders and payments. `cluster`: inspect and change the cluster."}
         expiresInMs: {type: integer, format: int64, minimum: 1000, maximum: 315360000000, default: 7776000000}
     ServiceToken:
       type: object
@@ -2325,7 +2339,9 @@ components:
       required: [tickets, config, serverTime]
       properties:
         currentUser:
-          description: 'Who is signed in; absent: that could not be found out, ask for it.'
+          description: >-
+            The signed-in user. If absent, the server could not determine it and the client must
+            request it.
           oneOf:
             - {$ref: '#/components/schemas/CurrentUser'}
             - {type: 'null'}

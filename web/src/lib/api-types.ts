@@ -96,7 +96,7 @@ export interface paths {
         /**
          * The tickets that are for sale.
          * @description Neither reserved nor sold, in order of creation unless `sort` says otherwise. With neither
-         *     `limit` nor `after`: all, up to a configured number; past that number `Link` leads on.
+         *     `limit` nor `after`: all, up to a configured number; beyond that, `Link` gives the next page.
          */
         get: operations["listTickets"];
         put?: never;
@@ -115,7 +115,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What the signed-in user sells or sold, in order of creation. */
+        /** The signed-in user's tickets, including sold ones, in order of creation. */
         get: operations["listMyTickets"];
         put?: never;
         post?: never;
@@ -159,7 +159,7 @@ export interface paths {
             };
             cookie?: never;
         };
-        /** What happened to the ticket, by version. */
+        /** The ticket's events, by version. */
         get: operations["getTicketHistory"];
         put?: never;
         post?: never;
@@ -275,26 +275,25 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What happened, live, replayed, or polled.
+         * Stream, replay or poll events.
          * @description Ticket events are public; order and payment events go to their buyer, to the
          *     operator, and to services whose token has the scope `events`.
          *
          *     Server-Sent Events by default: each has `id: <cursor>`, `event: <subject>` and
-         *     `data: <json>`. `Last-Event-ID` or `after` replays what came behind that cursor; without
-         *     either only what happens from now on; such a stream begins with the `id` of that place, so that
-         *     whoever comes back misses nothing. A cursor is opaque and belongs to one history; a plain
-         *     `seq` is taken as well. When it is of another history (an older backup was restored), the
-         *     stream begins with `event: reset`, whose id is where it goes on: nothing that was seen
-         *     before counts any more. A stream ends when the token that opened it does.
+         *     `data: <json>`. `Last-Event-ID` or `after` replays the events after that cursor. Without
+         *     either, the stream carries only new events and begins with the `id` of the current position,
+         *     so a client that reconnects misses nothing. A cursor is opaque and belongs to one history; a
+         *     plain `seq` is also accepted. If it belongs to another history (an older backup was restored),
+         *     the stream begins with `event: reset`, whose id is the new position: discard all earlier
+         *     events. A stream closes when its token expires or is revoked.
          *
-         *     Among several nodes the ids of a stream and the cursors of `Link` hold on each of them; a plain
-         *     `seq` is a number of the node that told it. Each node tells the feed in the order in which it
-         *     came there. So a stream that goes on at another node may begin with events that it has had,
-         *     and knows them by `id` and `version`; whoever polls gets each event once.
+         *     In a cluster, stream ids and `Link` cursors are valid on every node; a plain `seq` is local to
+         *     one node. Each node orders the feed by local arrival, so a stream resumed on another node may
+         *     repeat events: deduplicate by `id` and `version`. Polling returns each event once.
          *
-         *     With `Accept: application/json` (and not `text/event-stream`): an array of what came behind
+         *     With `Accept: application/json` (and not `text/event-stream`): an array of the events following
          *     `after` (0, or without it: from the beginning), at most `limit`. `Link: <...>; rel="next"`
-         *     always leads to the place up to which the answer has looked, which may be behind its last
+         *     always points to the last position scanned, which may be past the last returned
          *     event. A cursor of another history is 410. Unknown parameters are 400.
          */
         get: operations["getEvents"];
@@ -326,23 +325,24 @@ export interface paths {
     "/api/subscriptions/{id}": {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
         };
-        /** A subscription, and how far it is. */
+        /** A subscription and its progress. */
         get: operations["getSubscription"];
         /**
          * Create or change a subscription.
          * @description Its members share it: each event goes to one of them, and is delivered again if it is not acknowledged within `ackWaitMs`. The next event of a ticket or order comes once the previous one is acknowledged.
          *
-         *     `from` says where it begins: `start`, `now`, or a cursor of `GET /api/events`: an event's `id`, or the one of its `Link`. An existing subscription keeps its place; a different `from` is 409, unless a replay has moved it since. New `subjects` apply to what happens from now on. A field that is none of these is 400, also one that only answers have.
+         *     `from` says where it begins: `start`, `now`, or a cursor of `GET /api/events`: an event's `id`, or the one of its `Link`. An existing subscription keeps its position; a different `from` is 409, unless a replay has moved it since. New `subjects` apply to what happens from now on. Unknown and
+         *     response-only fields are 400.
          */
         put: operations["putSubscription"];
         post?: never;
@@ -356,25 +356,25 @@ export interface paths {
     "/api/subscriptions/{id}/next": {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
         };
         /**
-         * Take events as a stream.
+         * Receive events as a stream.
          * @description Server-sent events with `id: <lease>`, `event: <subject>` and `data: <json>`. After a reconnect, what was not acknowledged is delivered again; `Last-Event-ID` is ignored.
          */
         get: operations["streamEvents"];
         put?: never;
         /**
-         * Take events.
-         * @description Answers as soon as there is one, or when `waitMs` is over. For `ackWaitMs` an event belongs to this member alone, counted from before you asked.
+         * Receive events by long polling.
+         * @description Returns as soon as an event is available, or after `waitMs`. Each event is leased to this consumer for `ackWaitMs`; measure that from before you sent the request.
          */
         post: operations["nextEvents"];
         delete?: never;
@@ -386,12 +386,12 @@ export interface paths {
     "/api/subscriptions/{id}/ack": {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -400,7 +400,7 @@ export interface paths {
         put?: never;
         /**
          * Acknowledge events.
-         * @description The answer means that this is durable: they never come again. 409 names each lease that has ended; the others are acknowledged.
+         * @description A successful response means the acknowledgements are durable and the events are not redelivered. 409 lists each lease that has ended; the others are acknowledged.
          */
         post: operations["acknowledgeEvents"];
         delete?: never;
@@ -412,12 +412,12 @@ export interface paths {
     "/api/subscriptions/{id}/nack": {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -425,7 +425,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Give events back.
+         * Return events for redelivery.
          * @description They are delivered again after the pause. After `deliveriesMax` failed deliveries an event is a dead letter.
          */
         post: operations["refuseEvents"];
@@ -438,12 +438,12 @@ export interface paths {
     "/api/subscriptions/{id}/extend": {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -451,8 +451,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Ask for more time, another `ackWaitMs` from now on.
-         * @description Less where an event would be held for longer than it may be: the answer says how long.
+         * Extend leases by `ackWaitMs` from now.
+         * @description The extension is capped by the maximum lease time. The response gives the time granted.
          */
         post: operations["extendLeases"];
         delete?: never;
@@ -464,12 +464,12 @@ export interface paths {
     "/api/subscriptions/{id}/replay": {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -477,8 +477,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Start over from another place.
-         * @description Events that members are working on are delivered again once their leases have ended. Who waits for events is answered with none.
+         * Replay from another position.
+         * @description Leased events are redelivered once their leases end. Waiting consumers get an empty response.
          */
         post: operations["replayEvents"];
         delete?: never;
@@ -490,12 +490,12 @@ export interface paths {
     "/api/subscriptions/{id}/letters": {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -513,12 +513,12 @@ export interface paths {
     "/api/subscriptions/{id}/letters/settle": {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -539,12 +539,12 @@ export interface paths {
     "/api/subscriptions/{id}/rotate": {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -552,8 +552,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * A new secret for a webhook.
-         * @description Until the overlap is over its events are signed with the former one, too.
+         * Rotate a webhook's secret.
+         * @description During the overlap, events are also signed with the previous secret.
          */
         post: operations["rotateSecret"];
         delete?: never;
@@ -565,17 +565,17 @@ export interface paths {
     "/api/subscriptions/{id}/attempts": {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
         };
-        /** What became of the last attempts of a webhook. */
+        /** Results of a webhook's recent delivery attempts. */
         get: operations["listAttempts"];
         put?: never;
         post?: never;
@@ -588,12 +588,12 @@ export interface paths {
     "/api/subscriptions/{id}/letters/resend": {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -620,7 +620,7 @@ export interface paths {
         put?: never;
         /**
          * Create a token for a service.
-         * @description Only this answer has it.
+         * @description The token is returned only once.
          */
         post: operations["createServiceToken"];
         delete?: never;
@@ -642,7 +642,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** End a token, and the streams that it has opened. */
+        /** Revoke a token and close its streams. */
         delete: operations["revokeServiceToken"];
         options?: never;
         head?: never;
@@ -656,7 +656,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What a web client has to know. */
+        /** Settings for web clients. */
         get: operations["getConfig"];
         put?: never;
         post?: never;
@@ -673,7 +673,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The node's figures, for the operator's page. */
+        /** The node's metrics, for the control room. */
         get: operations["getStats"];
         put?: never;
         post?: never;
@@ -725,8 +725,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The nodes of the cluster, who leads, and who lags.
-         * @description All of `/api/admin/cluster` is 404 on a node that is alone. A service token needs the scope `cluster`, and a majority.
+         * Cluster nodes, shard leaders and replication lag.
+         * @description A standalone node returns 404 for all of `/api/admin/cluster`. A service token needs the scope `cluster` and works only while there is a quorum.
          */
         get: operations["getCluster"];
         put?: never;
@@ -785,7 +785,7 @@ export interface paths {
             };
             cookie?: never;
         };
-        /** What tells these records of this node from others, as `usher cluster verify` compares them. */
+        /** Hash of a range of records, as used by `usher cluster verify`. */
         get: operations["hashRecords"];
         put?: never;
         post?: never;
@@ -804,7 +804,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Take in the node that knocks from this address. */
+        /** Add the joining node that has this peer address. */
         post: operations["addNode"];
         delete?: never;
         options?: never;
@@ -817,7 +817,7 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
-                /** @description Its number in the cluster. */
+                /** @description Node number. */
                 node: components["parameters"]["Node"];
             };
             cookie?: never;
@@ -825,7 +825,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Have a node leave for ever, whether it is there or not. */
+        /** Remove a node permanently, even if it is down. */
         delete: operations["removeNode"];
         options?: never;
         head?: never;
@@ -837,16 +837,16 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
-                /** @description Its number in the cluster. */
+                /** @description Node number. */
                 node: components["parameters"]["Node"];
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** Have other nodes lead all that this one leads. */
+        /** Transfer all shard leadership off a node. */
         post: operations["drainNode"];
-        /** Let it lead its share again. */
+        /** Allow the node to lead shards again. */
         delete: operations["undrainNode"];
         options?: never;
         head?: never;
@@ -858,14 +858,14 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
-                /** @description Its number in the cluster. */
+                /** @description Node number. */
                 node: components["parameters"]["Node"];
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** Give a node whose disk is lost its place again, with the empty one it has now. */
+        /** Readmit a node that lost its disk and restarted with an empty one. */
         post: operations["replaceNode"];
         delete?: never;
         options?: never;
@@ -882,9 +882,9 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Have each node lead its share of the shards, and undo all moves. */
+        /** Spread shard leadership evenly and undo all moves. */
         post: operations["balanceLeads"];
-        /** Let one node lead all until it is busy, and undo all moves. */
+        /** Let one node lead all shards until it is busy, and undo all moves. */
         delete: operations["unbalanceLeads"];
         options?: never;
         head?: never;
@@ -896,16 +896,16 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
-                /** @description Its number, from 0 on; or the id of a ticket or an order in it. */
+                /** @description Shard number (from 0), or the id of a ticket or order in the shard. */
                 shard: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** Have a certain node lead this shard, whenever it can. */
+        /** Set the preferred leader of a shard. */
         post: operations["moveShard"];
-        /** Let it be led as the others are. */
+        /** Return the shard to automatic placement. */
         delete: operations["unmoveShard"];
         options?: never;
         head?: never;
@@ -921,7 +921,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Have this node go on alone, as most others are lost for good. */
+        /** Force a single-node cluster after permanent loss of quorum. */
         post: operations["forceNode"];
         delete?: never;
         options?: never;
@@ -970,7 +970,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** This description as a page for people. */
+        /** This description as an HTML page. */
         get: operations["getDocs"];
         put?: never;
         post?: never;
@@ -1004,7 +1004,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The node takes reads and writes. */
+        /** The node accepts reads and writes. */
         get: operations["getReadiness"];
         put?: never;
         post?: never;
@@ -1039,13 +1039,13 @@ export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
         Cluster: {
-            /** @description Who answers. */
+            /** @description The responding node. */
             node: number;
-            /** @description That all nodes speak, and write. */
+            /** @description The protocol and record version in use on all nodes. */
             version?: number;
             shards: number;
             shardsWithoutLeader: number;
-            /** @description Once it is founded. False: too few nodes are connected to sell. */
+            /** @description Present after bootstrap. False: too few nodes are connected for a quorum. */
             hasMajority?: boolean;
             nodes: {
                 node: number;
@@ -1055,35 +1055,35 @@ export interface components {
                 /** @enum {string} */
                 state: "founding" | "joining" | "member" | "drained" | "learner" | "leaving";
                 isConnected: boolean;
-                /** @description Shards. */
+                /** @description Number of shards the node leads. */
                 leads: number;
-                /** @description Shards. */
+                /** @description Number of shards the node leads. */
                 votesIn: number;
-                /** @description Entries of the log that it has, a moment ago. */
+                /** @description Log entries the node has applied, as last reported. */
                 applied: number;
-                /** @description Those that it lacks. */
+                /** @description Log entries the node has yet to apply. */
                 behind: number;
-                /** @description How often a node was started on its data. */
+                /** @description Number of starts with this data directory. */
                 starts: number;
-                /** @description That it speaks; 0: it was not there yet. */
+                /** @description The node's protocol version; 0 if it has not connected yet. */
                 version?: number;
-                /** @description Those that answers depend on, where the node that answers has another value. */
+                /** @description Settings that affect responses and differ from those of the responding node. */
                 otherSettings?: {
                     [key: string]: string;
                 };
             }[];
-            /** @description Addresses of nodes that could be added. */
+            /** @description Peer addresses of nodes waiting to join. */
             knocking: string[];
             /** @description By shard: the node that leads it; 0: none. */
             leaders?: number[];
-            /** @description Each node is to lead its share. */
+            /** @description Whether shard leadership is spread across the nodes. */
             isBalanced?: boolean;
-            /** @description Shards that a certain node is to lead. */
+            /** @description Shards with a manually set preferred leader. */
             moved?: {
                 shard: number;
                 node: number;
             }[];
-            /** @description Those without which there would be no majority. */
+            /** @description Zones whose failure would cause loss of quorum. */
             vitalZones?: string[];
         };
         RequestLines: {
@@ -1097,7 +1097,7 @@ export interface components {
                 level: string;
                 text: string;
             }[];
-            /** @description Nodes that could not be asked. */
+            /** @description Nodes that did not respond. */
             silent: number[];
         };
         /** @example 65a1f0c2b3d4e5f60718293b */
@@ -1112,9 +1112,9 @@ export interface components {
         Price: number;
         Errors: {
             errors: {
-                /** @description For people; may change. */
+                /** @description Human-readable; may change. */
                 message: string;
-                /** @description Of the body or the query, where one is at fault. */
+                /** @description The invalid body field or query parameter, if any. */
                 field?: string;
                 code?: components["schemas"]["ErrorCode"];
             }[];
@@ -1124,11 +1124,11 @@ export interface components {
          *
          *     - `bad_request`: The request is malformed, or not possible now; the message says why.
          *     - `not_authorized`: Not signed in, or not the owner.
-         *     - `forbidden`: A page of another site may not do this.
-         *     - `not_found`: There is no such thing.
-         *     - `method_not_allowed`: The path does not know this method; `Allow` names those that it does.
+         *     - `forbidden`: The request's origin is not allowed.
+         *     - `not_found`: The resource does not exist.
+         *     - `method_not_allowed`: The path does not support this method; `Allow` names those that it does.
          *     - `request_timeout`: The request took too long to arrive.
-         *     - `precondition_failed`: If-Match or If-None-Match says no.
+         *     - `precondition_failed`: If-Match or If-None-Match failed.
          *     - `body_too_large`: The body is larger than the limit.
          *     - `target_too_long`: The request line is longer than the limit.
          *     - `unsupported_media_type`: The body is not `application/json`.
@@ -1139,7 +1139,7 @@ export interface components {
          *     - `headers_too_large`: The headers are more or longer than the limit.
          *     - `internal_error`: A bug. It is in the log, with the `X-Request-Id`.
          *     - `not_implemented`: A `Transfer-Encoding` that is not supported.
-         *     - `unavailable`: The node does not take it now; try again.
+         *     - `unavailable`: The node is temporarily unavailable; try again.
          *     - `http_version_not_supported`: Not HTTP/1.1 or 1.0.
          *     - `malformed_json`: The body is not a JSON object, or is nested too deeply.
          *     - `number_out_of_range`: A number is too large.
@@ -1154,11 +1154,11 @@ export interface components {
          *     - `invalid_price`: No price, or not above 0, or with more decimals than the currency has, or no multiple of the smallest step that can be charged.
          *     - `price_too_high`: Above the highest price, or above what can be charged.
          *     - `price_too_low`: Below the lowest price that can be charged.
-         *     - `ticket_id_required`: No ticket, or no id of one.
+         *     - `ticket_id_required`: The ticket id is missing or malformed.
          *     - `order_id_required`: No order, or no id of one.
          *     - `token_required`: No card token, or the number of a card in its place.
          *     - `token_too_long`: Longer than any card token.
-         *     - `invalid_idempotency_key`: Empty, too long, there twice, or not visible ASCII.
+         *     - `invalid_idempotency_key`: Empty, too long, repeated, or not visible ASCII.
          *     - `invalid_precondition`: A condition is empty, or not supported by this operation.
          *     - `invalid_parameter`: A query parameter has an invalid value.
          *     - `unknown_parameter`: There is no such query parameter.
@@ -1166,12 +1166,12 @@ export interface components {
          *     - `history_gone`: A cursor of another history: start over.
          *     - `invalid_subscription`: A field of a request about a subscription is missing or wrong.
          *     - `invalid_grant`: A field of the new service token is missing or wrong.
-         *     - `scope_missing`: The service token is not for this.
-         *     - `too_many_subscriptions`: There are as many as there may be.
-         *     - `subscription_differs`: The subscription is there, and began elsewhere; or its subjects were changed too often.
+         *     - `scope_missing`: The service token lacks the required scope or subjects.
+         *     - `too_many_subscriptions`: The subscription limit is reached.
+         *     - `subscription_differs`: The subscription exists with a different start position, or its subjects were changed too often.
          *     - `lease_ended`: Another member has the event by now, or it is acknowledged. Nothing has changed.
-         *     - `stale_version`: It was changed meanwhile; the current version is in the answer.
-         *     - `no_free_id`: No free id was drawn; try again.
+         *     - `stale_version`: The resource has changed; the response has the current version.
+         *     - `no_free_id`: No unused id was found; try again.
          *     - `ticket_reserved`: Somebody holds the ticket, or has bought it.
          *     - `ticket_locked`: A ticket that is held can't be edited.
          *     - `order_complete`: The order is paid.
@@ -1196,13 +1196,13 @@ export interface components {
          *     - `payment_settled`: The payment has already been settled, with another outcome than the operator says.
          *     - `invalid_settlement`: A field of the operator's settlement is missing or wrong.
          *     - `too_many_payments`: Too many payments for this order were declined.
-         *     - `too_many_reservations`: As many reservations as one buyer may hold.
+         *     - `too_many_reservations`: The buyer's reservation limit is reached.
          *     - `email_in_use`: There is an account for this address.
          *     - `idempotency_key_reused`: The key was used for another request.
-         *     - `timed_out`: The service did not get to it in time; nothing was done.
+         *     - `timed_out`: The request timed out before it was processed; nothing was done.
          *     - `overloaded`: The service is busy; nothing was done.
-         *     - `outcome_unknown`: It may have been done; look again, or repeat it under the same key.
-         *     - `not_ready`: The node does not take reads and writes yet, or any more.
+         *     - `outcome_unknown`: The request may have taken effect; check, or retry with the same Idempotency-Key.
+         *     - `not_ready`: The node is not accepting reads and writes.
          * @example ticket_reserved
          */
         ErrorCode: string;
@@ -1336,7 +1336,7 @@ export interface components {
              */
             url?: string;
             /**
-             * @description An event that is not acknowledged by then is delivered again. A webhook has a time of its own.
+             * @description An event not acknowledged within this time is redelivered. Webhooks have their own timeout.
              * @default 5000
              */
             ackWaitMs: number;
@@ -1346,12 +1346,12 @@ export interface components {
              */
             inFlightMax: number;
             /**
-             * @description After so many deliveries an event is a dead letter.
+             * @description Failed deliveries before an event becomes a dead letter.
              * @default 10
              */
             deliveriesMax: number;
             /**
-             * @description What later events of the same ticket or order do.
+             * @description Whether later events of the same ticket or order pass a dead letter or wait for it.
              * @default pass
              * @enum {string}
              */
@@ -1359,13 +1359,13 @@ export interface components {
         };
         Subscription: components["schemas"]["SubscriptionDefinition"] & {
             name: components["schemas"]["Name"];
-            /** @description Whose it is; empty for the operator's. */
+            /** @description The owning service; empty for the operator. */
             service: string;
             /** Format: date-time */
             createdAt: string;
-            /** @description Tickets and orders with an event that is delivered and not acknowledged, or waits for that. */
+            /** @description Tickets and orders with an event awaiting delivery or acknowledgement. */
             unsettled: number;
-            /** @description Records of the log that it has not looked at, wanted or not. */
+            /** @description Log records not read yet, whether or not they match the subjects. */
             behind: number;
             /**
              * Format: date-time
@@ -1427,9 +1427,9 @@ export interface components {
         };
         ServiceTokenRequest: {
             service: components["schemas"]["Name"];
-            /** @description What it sees; all without it. */
+            /** @description Subjects the token may read. Defaults to all. */
             subjects?: components["schemas"]["SubjectPattern"][];
-            /** @description What it is for: subscriptions; to read `GET /api/events` with all orders and payments; to look at the cluster and change it. Subscriptions without it. */
+            /** @description `subscriptions` (the default): use subscriptions. `events`: read `GET /api/events`, including all orders and payments. `cluster`: inspect and change the cluster. */
             scopes?: ("subscriptions" | "events" | "cluster")[];
             /**
              * Format: int64
@@ -1638,7 +1638,7 @@ export interface components {
          *     the first view needs no request.
          */
         InitialState: {
-            /** @description Who is signed in; absent: that could not be found out, ask for it. */
+            /** @description The signed-in user. If absent, the server could not determine it and the client must request it. */
             currentUser?: components["schemas"]["CurrentUser"] | null;
             /** @description The first page of `GET /api/tickets?limit=24&sort=-created`; null: ask for it. */
             tickets: {
@@ -1739,7 +1739,7 @@ export interface components {
                 "application/json": components["schemas"]["Errors"];
             };
         };
-        /** @description There is no such thing. */
+        /** @description The resource does not exist. */
         NotFound: {
             headers: {
                 [name: string]: unknown;
@@ -1758,7 +1758,7 @@ export interface components {
                 "application/json": components["schemas"]["Errors"];
             };
         };
-        /** @description The service token is for something else, or a page of another site asks. */
+        /** @description The service token lacks the required scope, or the request's origin is not allowed. */
         WrongScope: {
             headers: {
                 [name: string]: unknown;
@@ -1777,7 +1777,7 @@ export interface components {
                 "application/json": components["schemas"]["Errors"];
             };
         };
-        /** @description Most nodes know of it, now or from before; how far it is shows getCluster. */
+        /** @description A quorum has accepted the change, now or earlier. getCluster shows its progress. */
         NodeChanged: {
             headers: {
                 [name: string]: unknown;
@@ -1788,21 +1788,21 @@ export interface components {
                 };
             };
         };
-        /** @description Most nodes know of it, now or from before; how far it is shows getCluster. */
+        /** @description A quorum has accepted the change, now or earlier. getCluster shows its progress. */
         LeadsChanged: {
             headers: {
                 [name: string]: unknown;
             };
             content: {
                 "application/json": {
-                    /** @description That it was about. */
+                    /** @description The affected shard. */
                     shard?: number;
-                    /** @description That is to lead it. */
+                    /** @description The preferred leader. */
                     node?: number;
                 };
             };
         };
-        /** @description The node ends, and is a new cluster when it is started again. */
+        /** @description The node exits and forms a new cluster at its next start. */
         NodeForced: {
             headers: {
                 [name: string]: unknown;
@@ -1810,12 +1810,12 @@ export interface components {
             content: {
                 "application/json": {
                     node: number;
-                    /** @description What it has, and so what may be lost; for people. */
+                    /** @description Human-readable summary of the node's data and what may be lost. */
                     loss: string;
                 };
             };
         };
-        /** @description It would be wrong now; the message says why. */
+        /** @description The change is not allowed in the cluster's current state; the message says why. */
         NodeUnchanged: {
             headers: {
                 [name: string]: unknown;
@@ -1834,7 +1834,7 @@ export interface components {
                 "application/json": components["schemas"]["Errors"];
             };
         };
-        /** @description It is otherwise by now. Nothing that is named has changed. */
+        /** @description The request conflicts with the current state. The items named in the errors are unchanged. */
         Conflict: {
             headers: {
                 [name: string]: unknown;
@@ -1854,7 +1854,7 @@ export interface components {
                 "application/json": components["schemas"]["Errors"];
             };
         };
-        /** @description The cursor is of another history; start over without it. */
+        /** @description The cursor belongs to a different event history; start over without it. */
         Gone: {
             headers: {
                 [name: string]: unknown;
@@ -1884,7 +1884,7 @@ export interface components {
                  * @example {
                  *       "errors": [
                  *         {
-                 *           "message": "It was changed meanwhile",
+                 *           "message": "The resource was changed by another request",
                  *           "code": "stale_version"
                  *         }
                  *       ],
@@ -1933,7 +1933,7 @@ export interface components {
                 "application/json": components["schemas"]["Errors"];
             };
         };
-        /** @description Refused for a reason that any request may meet: 413, 415, 429, 503 and those of its headers. */
+        /** @description Errors common to all operations: 413, 415, 429, 503 and those caused by request headers. */
         Refused: {
             headers: {
                 [name: string]: unknown;
@@ -1977,23 +1977,23 @@ export interface components {
         };
     };
     parameters: {
-        /** @description Its number in the cluster. */
+        /** @description Node number. */
         Node: number;
         /** @description 24 hex digits; anything else is 404. */
         Id: components["schemas"]["Id"];
-        /** @description Its name; each service has its own. */
+        /** @description Subscription name, unique within a service. */
         SubscriptionName: components["schemas"]["Name"];
-        /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+        /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
         Service: components["schemas"]["Name"];
-        /** @description `stale`: what the node has that is asked, at once, and also while it can't reach the others. `Age` says how old that may be. */
+        /** @description `stale`: read the node's local replica immediately, even without a quorum. `Age` gives the maximum staleness. */
         Consistency: "linearizable" | "stale";
-        /** @description Rows in a page. Without it a list is told whole, up to a configured number; behind a cursor, and of a history, 20 rows. */
+        /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
         Limit: number;
         /** @description Cursor from a `Link` header. */
         After: string;
         /** @description Only events of a greater version. */
         AfterVersion: number;
-        /** @description Drawn by the client for each thing it wants once; visible ASCII characters. Each user has keys of their own, but whoever signs up is nobody yet: those are everybody's, so draw at random. */
+        /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
         IdempotencyKey: string;
         /**
          * @description The version that the change is based on, in quotes; `*` for any.
@@ -2029,7 +2029,7 @@ export interface components {
     headers: {
         /** @description Set: `express:sess=<base64>; path=/; httponly`, and what the settings add to it, by default `; samesite=lax`; cleared: empty, expired in 1970. */
         SetCookie: string;
-        /** @description With `consistency=stale`. Nothing is missing that was answered so many seconds ago. */
+        /** @description With `consistency=stale`. The response includes every write acknowledged at least this many seconds ago. */
         Age: number;
         ETag: string;
         /** @description `<url>; rel="next"` when there may be more. */
@@ -2046,7 +2046,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Drawn by the client for each thing it wants once; visible ASCII characters. Each user has keys of their own, but whoever signs up is nobody yet: those are everybody's, so draw at random. */
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -2160,14 +2160,14 @@ export interface operations {
     listTickets: {
         parameters: {
             query?: {
-                /** @description Rows in a page. Without it a list is told whole, up to a configured number; behind a cursor, and of a history, 20 rows. */
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
                 limit?: components["parameters"]["Limit"];
                 /** @description Cursor from a `Link` header. */
                 after?: components["parameters"]["After"];
                 /** @description Only titles that contain this text, without regard to case and accents. */
                 q?: string;
                 sort?: "created" | "-created" | "price" | "-price";
-                /** @description `stale`: what the node has that is asked, at once, and also while it can't reach the others. `Age` says how old that may be. */
+                /** @description `stale`: read the node's local replica immediately, even without a quorum. `Age` gives the maximum staleness. */
                 consistency?: components["parameters"]["Consistency"];
             };
             header?: {
@@ -2190,7 +2190,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Drawn by the client for each thing it wants once; visible ASCII characters. Each user has keys of their own, but whoever signs up is nobody yet: those are everybody's, so draw at random. */
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -2221,7 +2221,7 @@ export interface operations {
     listMyTickets: {
         parameters: {
             query?: {
-                /** @description Rows in a page. Without it a list is told whole, up to a configured number; behind a cursor, and of a history, 20 rows. */
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
                 limit?: components["parameters"]["Limit"];
                 /** @description Cursor from a `Link` header. */
                 after?: components["parameters"]["After"];
@@ -2246,7 +2246,7 @@ export interface operations {
     getTicket: {
         parameters: {
             query?: {
-                /** @description `stale`: what the node has that is asked, at once, and also while it can't reach the others. `Age` says how old that may be. */
+                /** @description `stale`: read the node's local replica immediately, even without a quorum. `Age` gives the maximum staleness. */
                 consistency?: components["parameters"]["Consistency"];
             };
             header?: {
@@ -2282,7 +2282,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Drawn by the client for each thing it wants once; visible ASCII characters. Each user has keys of their own, but whoever signs up is nobody yet: those are everybody's, so draw at random. */
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
                 /**
                  * @description The version that the change is based on, in quotes; `*` for any.
@@ -2322,7 +2322,7 @@ export interface operations {
     getTicketHistory: {
         parameters: {
             query?: {
-                /** @description Rows in a page. Without it a list is told whole, up to a configured number; behind a cursor, and of a history, 20 rows. */
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
                 limit?: components["parameters"]["Limit"];
                 /** @description Only events of a greater version. */
                 after?: components["parameters"]["AfterVersion"];
@@ -2338,7 +2338,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The events behind the version `after`. */
+            /** @description The events with a version greater than `after`. */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -2359,7 +2359,7 @@ export interface operations {
     listOrders: {
         parameters: {
             query?: {
-                /** @description Rows in a page. Without it a list is told whole, up to a configured number; behind a cursor, and of a history, 20 rows. */
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
                 limit?: components["parameters"]["Limit"];
                 /** @description Cursor from a `Link` header. */
                 after?: components["parameters"]["After"];
@@ -2395,7 +2395,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Drawn by the client for each thing it wants once; visible ASCII characters. Each user has keys of their own, but whoever signs up is nobody yet: those are everybody's, so draw at random. */
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -2504,7 +2504,7 @@ export interface operations {
     getOrderHistory: {
         parameters: {
             query?: {
-                /** @description Rows in a page. Without it a list is told whole, up to a configured number; behind a cursor, and of a history, 20 rows. */
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
                 limit?: components["parameters"]["Limit"];
                 /** @description Only events of a greater version. */
                 after?: components["parameters"]["AfterVersion"];
@@ -2543,7 +2543,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Drawn by the client for each thing it wants once; visible ASCII characters. Each user has keys of their own, but whoever signs up is nobody yet: those are everybody's, so draw at random. */
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -2593,7 +2593,7 @@ export interface operations {
     getEvents: {
         parameters: {
             query?: {
-                /** @description Only what came behind this cursor; 0 from the beginning. */
+                /** @description Only events after this cursor; 0 starts at the beginning. */
                 after?: string;
                 /** @description Only these subjects, separated by commas: `ticket:created,order:*`. */
                 subject?: string;
@@ -2665,19 +2665,19 @@ export interface operations {
     getSubscription: {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description As it is. */
+            /** @description The subscription. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -2697,12 +2697,12 @@ export interface operations {
     putSubscription: {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -2713,7 +2713,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Changed, or so already. */
+            /** @description Updated, or already as requested. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -2722,7 +2722,7 @@ export interface operations {
                     "application/json": components["schemas"]["Subscription"];
                 };
             };
-            /** @description Made. */
+            /** @description Created. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -2744,19 +2744,19 @@ export interface operations {
     deleteSubscription: {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description Gone. */
+            /** @description Deleted. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -2774,14 +2774,14 @@ export interface operations {
     streamEvents: {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
-                /** @description Events that you have at a time. The next one comes when you have acknowledged one, or given it back, or it was yours for `ackWaitMs`. */
+                /** @description Maximum events leased at a time. The next is sent after an ack, a nack, or the expiry of `ackWaitMs`. */
                 limit?: number;
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -2808,12 +2808,12 @@ export interface operations {
     nextEvents: {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -2844,12 +2844,12 @@ export interface operations {
     acknowledgeEvents: {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -2881,12 +2881,12 @@ export interface operations {
     refuseEvents: {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -2918,12 +2918,12 @@ export interface operations {
     extendLeases: {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -2955,12 +2955,12 @@ export interface operations {
     replayEvents: {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -2971,7 +2971,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It begins anew. */
+            /** @description The replay has started. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -2990,12 +2990,12 @@ export interface operations {
     listDeadLetters: {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -3022,12 +3022,12 @@ export interface operations {
     settleDeadLetter: {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -3058,12 +3058,12 @@ export interface operations {
     rotateSecret: {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -3077,7 +3077,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Only this answer has it. */
+            /** @description The new secret. It is returned only once. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -3099,19 +3099,19 @@ export interface operations {
     listAttempts: {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The newest last; since its node has it in memory. */
+            /** @description Oldest first. Covers only the time since the node loaded the subscription into memory. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -3139,12 +3139,12 @@ export interface operations {
     resendDeadLetter: {
         parameters: {
             query?: {
-                /** @description For the operator: whose subscription is meant. Without it, the operator's own. */
+                /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
             header?: never;
             path: {
-                /** @description Its name; each service has its own. */
+                /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
             };
             cookie?: never;
@@ -3157,7 +3157,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description To whoever asks next, or to the webhook. It stays a dead letter until a moment after it is acknowledged. */
+            /** @description Queued for the next consumer or the webhook. The event remains a dead letter until shortly after it is acknowledged. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -3175,7 +3175,7 @@ export interface operations {
     listServiceTokens: {
         parameters: {
             query?: {
-                /** @description Rows in a page. Without it a list is told whole, up to a configured number; behind a cursor, and of a history, 20 rows. */
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
                 limit?: components["parameters"]["Limit"];
                 /** @description Cursor from a `Link` header. */
                 after?: components["parameters"]["After"];
@@ -3216,7 +3216,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Made. */
+            /** @description Created. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -3244,7 +3244,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description It has ended. */
+            /** @description Revoked. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -3290,7 +3290,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Figures of this node since it started. */
+            /** @description Metrics of this node since it started. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -3306,7 +3306,7 @@ export interface operations {
     listUnsettledPayments: {
         parameters: {
             query?: {
-                /** @description Rows in a page. Without it a list is told whole, up to a configured number; behind a cursor, and of a history, 20 rows. */
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
                 limit?: components["parameters"]["Limit"];
                 /** @description Cursor from a `Link` header. */
                 after?: components["parameters"]["After"];
@@ -3385,7 +3385,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As the node that is asked sees them. */
+            /** @description The responding node's view of the cluster. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -3404,14 +3404,14 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The `X-Request-Id` of its answer. */
+                /** @description The `X-Request-Id` of the response. */
                 id: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The newest 1,000 lines of each node; none when nobody remembers it. */
+            /** @description The newest 1,000 lines from each node; empty if no node has any. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -3434,16 +3434,16 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Those of a shard are numbered from 0 on, the same on all nodes. */
+            /** @description Record counts. A shard's records are numbered from 0, identically on all nodes. */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description Who answers. */
+                        /** @description The responding node. */
                         node: number;
-                        /** @description The same on all nodes of a cluster, and on none of another; 0 until it is founded. */
+                        /** @description Identifies the cluster and is the same on all its nodes; 0 before bootstrap. */
                         history?: number;
                         records: number[];
                     };
@@ -3467,14 +3467,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Of all from the first number up to, and without, the last; or of some MiB of them. */
+            /** @description Covers `from` (inclusive) to `until` (exclusive), or the first few MiB of that range. */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The one behind those that were hashed. */
+                        /** @description The first record that was not hashed. */
                         until: number;
                         hash: string;
                     };
@@ -3517,7 +3517,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description Its number in the cluster. */
+                /** @description Node number. */
                 node: components["parameters"]["Node"];
             };
             cookie?: never;
@@ -3538,7 +3538,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description Its number in the cluster. */
+                /** @description Node number. */
                 node: components["parameters"]["Node"];
             };
             cookie?: never;
@@ -3559,7 +3559,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description Its number in the cluster. */
+                /** @description Node number. */
                 node: components["parameters"]["Node"];
             };
             cookie?: never;
@@ -3580,7 +3580,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description Its number in the cluster. */
+                /** @description Node number. */
                 node: components["parameters"]["Node"];
             };
             cookie?: never;
@@ -3637,7 +3637,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description Its number, from 0 on; or the id of a ticket or an order in it. */
+                /** @description Shard number (from 0), or the id of a ticket or order in the shard. */
                 shard: string;
             };
             cookie?: never;
@@ -3665,7 +3665,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description Its number, from 0 on; or the id of a ticket or an order in it. */
+                /** @description Shard number (from 0), or the id of a ticket or order in the shard. */
                 shard: string;
             };
             cookie?: never;
@@ -3716,7 +3716,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Made. */
+            /** @description Created. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -3727,7 +3727,7 @@ export interface operations {
                         folder: string;
                         /** @description For `usher restore --backup`. */
                         number: number;
-                        /** @description Its position. Of each shard it holds so many events at least, without a gap; they are the same on all nodes. */
+                        /** @description For each shard, the backup holds at least this many events, without gaps. Positions are the same on all nodes. */
                         shardEnds: number[];
                     };
                 };
