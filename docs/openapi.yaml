@@ -927,6 +927,7 @@ paths:
                   properties:
                     event: {$ref: '#/components/schemas/EventId'}
                     at: {type: string, format: date-time}
+                    error: {type: string, description: Why the attempt got no response.}
                     tookMs: {type: integer}
                     delivery: {type: integer}
                     status: {type: integer, description: "0: there was no answer."}

@@ -167,8 +167,12 @@ asio::awaitable<Response> stream_next(Context& context, const Request& request) 
   if (!*meant->known) co_return not_found();
 
   OpenStream stream;
-  stream.next = pieces_of(
-      context, *meant, {static_cast<std::size_t>(*limit), limits.wait_ms_max, limits.members_max});
+  stream.next = pieces_of(context, *meant,
+                          {static_cast<std::size_t>(*limit),
+                           limits.wait_ms_max,
+                           limits.members_max,
+                           {},
+                           context.market.now()});
   if (meant->caller.token)
     stream.ends_in_ms = meant->caller.grant.expires_at - context.market.now();
   stream.has_ended = end_of_token(context, meant->caller);
@@ -326,10 +330,13 @@ asio::awaitable<Response> list_attempts(Context& context, const Request& request
           // A node of the release before does not say what they were about.
           LoggedEvent event{attempt.shard, attempt.place, nullptr};
           if (const auto& leases = known->state->leases; next < leases.size())
-            event = leases[next++].event;
+            event = leases[next].event;
           each.begin_object().field("event", event_id(shards, event));
           each.field("at", iso_time(attempt.at)).field("tookMs", attempt.took_ms);
           each.field("delivery", attempt.delivery).field("status", attempt.status);
+          const auto& errors = known->state->attempt_errors;
+          if (next < errors.size() && !errors[next].empty()) each.field("error", errors[next]);
+          ++next;
           each.end_object();
         });
       }));

@@ -27,7 +27,7 @@ std::string encode_command_v1(std::uint64_t limit, std::int64_t wait_ms, std::ui
 
 TEST_CASE("every command of a member is read as it was asked") {
   const std::vector<Delivery::Command> commands = {
-      Delivery::Next{7, 30'000, 64, {lease}},
+      Delivery::Next{7, 30'000, 64, {lease}, 1'000},
       Delivery::Acknowledge{{lease, {}}},
       Delivery::Refuse{{lease}, 700},
       Delivery::Extend{{lease}, 60'000},
@@ -49,11 +49,21 @@ TEST_CASE("every command of a member is read as it was asked") {
 }
 
 TEST_CASE("a node of the release before is asked as it knows it") {
-  cluster_version = 6;
-  const auto bytes = encode_command(Delivery::Next{7, 30'000, 64, {lease}});
+  Delivery::State state;
+  state.attempt_errors = {"blocked"};
+  cluster_version = 11;
+  const auto command = encode_command(Delivery::Next{7, 30'000, 64, {}, 1'000});
+  const auto answer = encode_state(state);
   cluster_version = std::numeric_limits<std::uint16_t>::max();
-  CHECK(bytes == encode_command_v1(7, 30'000, 64));
-  const auto read = decode_command<Delivery>(bytes);
+  CHECK(command == ByteWriter{}.u16(1).u16(2).varint(7).i64(30'000).varint(64).varint(0).take());
+  CHECK(answer == ByteWriter{}.u8(1).varint(0).i64(0).varint(0).varint(0).take());
+  CHECK(decode_command<Delivery>(command));
+  CHECK(decode_state<Delivery>(answer));
+  CHECK(decode_state<Delivery>(encode_state(state))->attempt_errors == state.attempt_errors);
+}
+
+TEST_CASE("the first schema of a request for events is still read") {
+  const auto read = decode_command<Delivery>(encode_command_v1(7, 30'000, 64));
   REQUIRE(read);
   const auto& next = std::get<Delivery::Next>(*read);
   CHECK(next.limit == 7);

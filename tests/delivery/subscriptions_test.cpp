@@ -2,7 +2,9 @@
 // outlives it.
 #include <doctest/doctest.h>
 
+#include <atomic>
 #include <caf/send.hpp>
+#include <functional>
 #include <future>
 #include <map>
 #include <set>
@@ -254,6 +256,45 @@ TEST_CASE("what a member does not acknowledge goes to another, and at last is a 
   const auto letter = letters[0].letter;
   REQUIRE(tell(node, Subscription::Settle{letter.shard, letter.place}));
   CHECK(next(node, 1, 0).empty());
+}
+
+TEST_CASE("after one expired lease an event reaches the live member, past twelve silent ones") {
+  constexpr int silent_members = 12;
+  int silent_after = 0;
+  bool are_silent_streams = false, is_live_stream = false;
+  SUBCASE("the live poll is the newest") {}
+  SUBCASE("the live poll is in the middle") { silent_after = 5; }
+  SUBCASE("the silent members are streams") { are_silent_streams = true; }
+  SUBCASE("the live member is a stream") { is_live_stream = true, silent_after = 5; }
+  SUBCASE("all are streams") { is_live_stream = are_silent_streams = true; }
+
+  std::atomic<std::uint64_t> delivery{0};
+  std::function<void()> poll;
+  TestNode node;
+  subscribe(node, wanting({"ticket:created"}));
+  CHECK(next(node, 1, 0).empty());
+  const auto request = [&](bool is_stream) {
+    return Delivery::Next{1, patience_ms, 64, {}, is_stream ? node.market().now() : 0};
+  };
+  const auto add_silent = [&](int count) {
+    for (int i = 0; i < count; ++i)
+      door(node).ask(id, request(are_silent_streams), soon(node),
+                     [](const Answered<Seen<Delivery>>&) {});
+  };
+  poll = [&] {
+    door(node).ask(id, request(is_live_stream), soon(node),
+                   [&](const Answered<Seen<Delivery>>& answer) {
+                     if (!answer) return;
+                     if (answer->state->leases.empty()) return poll();
+                     delivery = answer->state->leases[0].id.delivery;
+                   });
+  };
+  add_silent(silent_members - silent_after);
+  poll();
+  add_silent(silent_after);
+  offer(node);
+  REQUIRE(node.eventually([&] { return delivery != 0; }));
+  CHECK(delivery == 2);
 }
 
 TEST_CASE("an expiry is two events, one after the other") {

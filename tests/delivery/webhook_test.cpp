@@ -332,6 +332,21 @@ TEST_CASE("a server that hangs is left, and one at home is not asked") {
   CHECK(receiver.got().empty());
 }
 
+TEST_CASE("an attempt without a response names the cause") {
+  Receiver receiver{{500}};
+  const auto port = receiver.url().substr(receiver.url().rfind(':'));
+  const auto attempt = attempt_at("http://localhost" + port);
+  auto options = at_home();
+  CHECK(send_webhook(attempt, options).error.empty());
+  options.timeout_ms = 100;
+  CHECK(send_webhook(attempt_at(receiver.url("/slow")), options).error == "Timeout was reached");
+  options = at_home();
+  options.private_addresses = false;
+  CHECK(send_webhook(attempt, options).error.ends_with("webhooks.private_addresses is false"));
+  options.http = false;
+  CHECK(send_webhook(attempt, options).error.ends_with("webhooks.http is false"));
+}
+
 TEST_CASE("a webhook whose name leads home the second time is not called") {
   Receiver receiver{{200}};
   auto options = at_home();
@@ -472,6 +487,24 @@ TEST_CASE("a webhook is sent each event of a ticket in order, and again what it 
   CHECK(got[1].body == got[2].body);
   CHECK(got[2].delivery == "2");
   CHECK(got[2].event != got[3].event);
+  CHECK(shop.node.stop());
+  CHECK(shop.webhooks.stop(patience_ms));
+}
+
+TEST_CASE("the list of attempts says why a webhook is blocked") {
+  Receiver receiver{{200}};
+  auto options = at_home();
+  options.private_addresses = false;
+  Shop shop{options};
+  shop.put(receiver.url());
+  shop.sign();
+  shop.offer();
+  REQUIRE(eventually([&] { return !shop.attempts().empty(); }));
+  const auto answer = shop.node.wait<Seen<Delivery>>(
+      [&](auto done) { shop.door().ask(hook, Delivery::Attempts{}, shop.soon(), done); });
+  REQUIRE(answer);
+  CHECK(
+      answer->state->attempt_errors.at(0).starts_with("blocked: the host resolves to a loopback"));
   CHECK(shop.node.stop());
   CHECK(shop.webhooks.stop(patience_ms));
 }

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <string>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -32,6 +33,7 @@ struct Delivery {
     std::size_t members_max = 64;  // that may wait at a time; past it overloaded
     // What its member got before: as long as he has it, it counts towards the limit.
     std::vector<LeaseId> given = {};
+    TimeMs stream_opened_at = 0;  // 0: a long poll
   };
   struct Acknowledge {
     std::vector<LeaseId> leases;
@@ -75,6 +77,7 @@ struct Delivery {
     DurationMs ack_wait_ms = 0;        // what leases have from now on: to Next and Extend
     std::vector<std::size_t> refused;  // of the leases that were named: those that have ended
     std::vector<Attempt> attempts;     // the newest last
+    std::vector<std::string> attempt_errors = {};  // per attempt: why it got no response
   };
 
   // For an answer that its member never got; nullopt: it gave him nothing.

@@ -33,13 +33,26 @@ struct NextV1 {
   std::size_t members_max = 0;
 };
 static auto fields(As<NextV1> auto& x) { return std::tie(x.limit, x.wait_ms, x.members_max); }
-static Delivery::Next lifted(NextV1 old) { return {old.limit, old.wait_ms, old.members_max}; }
-static NextV1 lowered(const Delivery::Next& next) {
-  return {next.limit, next.wait_ms, next.members_max};
+
+struct NextV2 {
+  std::size_t limit = 1;
+  DurationMs wait_ms = 0;
+  std::size_t members_max = 0;
+  std::vector<LeaseId> given = {};
+};
+static auto fields(As<NextV2> auto& x) {
+  return std::tie(x.limit, x.wait_ms, x.members_max, x.given);
+}
+static NextV2 lifted(NextV1 old) { return {old.limit, old.wait_ms, old.members_max}; }
+static Delivery::Next lifted(NextV2 old) {
+  return {old.limit, old.wait_ms, old.members_max, std::move(old.given)};
+}
+static NextV2 lowered(const Delivery::Next& next) {
+  return {next.limit, next.wait_ms, next.members_max, next.given};
 }
 template <>
-struct Earlier<Delivery::Next> : EarlierForms<NextV1> {
-  static constexpr std::uint16_t since = 7;
+struct Earlier<Delivery::Next> : EarlierForms<NextV1, NextV2> {
+  static constexpr std::uint16_t since = 12;
 };
 
 // ---- commands: never use a number again
@@ -48,7 +61,7 @@ static auto fields(As<LeaseId> auto& x) {
   return std::tie(x.generation, x.incarnation, x.shard, x.place, x.delivery, x.serial);
 }
 static auto fields(As<Delivery::Next> auto& x) {
-  return std::tie(x.limit, x.wait_ms, x.members_max, x.given);
+  return std::tie(x.limit, x.wait_ms, x.members_max, x.given, x.stream_opened_at);
 }
 static auto fields(As<Delivery::Acknowledge> auto& x) { return std::tie(x.leases); }
 static auto fields(As<Delivery::Refuse> auto& x) { return std::tie(x.leases, x.pause_ms); }
@@ -114,8 +127,21 @@ static auto fields(As<Delivery::Attempt> auto& x) {
   return std::tie(x.at, x.took_ms, x.shard, x.place, x.delivery, x.status);
 }
 static auto fields(As<Delivery::State> auto& x) {
-  return std::tie(x.leases, x.ack_wait_ms, x.refused, x.attempts);
+  return std::tie(x.leases, x.ack_wait_ms, x.refused, x.attempts, x.attempt_errors);
 }
+
+struct DeliveryStateV1 {
+  Delivery::State state;
+};
+static auto fields(As<DeliveryStateV1> auto& x) {
+  return std::tie(x.state.leases, x.state.ack_wait_ms, x.state.refused, x.state.attempts);
+}
+static Delivery::State lifted(DeliveryStateV1 old) { return std::move(old.state); }
+static DeliveryStateV1 lowered(const Delivery::State& state) { return {state}; }
+template <>
+struct Earlier<Delivery::State> : EarlierForms<DeliveryStateV1> {
+  static constexpr std::uint16_t since = 12;
+};
 
 std::string encode_state(const Delivery::State& state) { return encode_state_fields(state); }
 

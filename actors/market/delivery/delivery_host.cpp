@@ -15,6 +15,7 @@
 #include "actors/market/delivery/delivery_parts.hpp"
 #include "actors/market/delivery/delivery_reads.hpp"
 #include "actors/market/delivery/subscription_hosting.hpp"
+#include "actors/market/delivery/waiting_members.hpp"
 #include "actors/market/delivery/webhook_calls.hpp"
 #include "actors/market/projections/subscription_log.hpp"
 #include "actors/market/projections/subscription_rows.hpp"
@@ -244,7 +245,7 @@ class Host {
     if (!held_.empty() || !unheard_.empty()) tick_later();  // for as long as they may wait
     if (!dispatcher_) return begin();
     const TimeMs began = now();
-    dispatcher_->pass_time(began);
+    check_liveness(dispatcher_->pass_time(began));
     // Whoever was told that it is deleted or changed finds it so.
     if (!is_looking_)
       for (auto& ask : std::exchange(held_, {})) hear(ask);
@@ -265,11 +266,6 @@ class Host {
   }
 
  private:
-  struct Member {
-    Ask<Delivery> ask;
-    std::size_t room = 0;  // for events, beside those that it has
-    TimeMs since = 0, until = 0;
-  };
   struct Telling {
     Dispatcher::Revision revision = 0;
     Delivery::State state;
@@ -395,7 +391,9 @@ class Host {
         return refuse(ask, Failure::overloaded);
       const auto limit = next->limit;
       const auto until = now() + next->wait_ms;
-      return members_.push_back({std::move(ask), limit, now(), until});
+      const auto heard_at =
+          next->stream_opened_at != 0 ? next->stream_opened_at : runtime().clock.now_ms();
+      return members_.push_back({std::move(ask), limit, now(), until, heard_at});
     }
     if (std::holds_alternative<Delivery::SendAgain>(ask.command)) return send_again(std::move(ask));
     Delivery::State state;
@@ -482,7 +480,15 @@ class Host {
              });
   }
 
+  void check_liveness(const std::vector<LeaseId>& expired) {
+    if (expired.empty()) return;
+    const TimeMs idle_since = now() - definition_->definition.ack_wait_ms / 2;
+    for (const auto& idle : liveness_.start(members_, expired, idle_since, now()))
+      answer_with({}, idle.ask);
+  }
+
   void serve() {
+    if (!liveness_.finish(members_, now())) return;
     for (auto behind = members_.begin(); behind != members_.end();) {
       const auto member = behind++;
       const auto& next = std::get<Delivery::Next>(member->ask.command);
@@ -516,9 +522,12 @@ class Host {
   }
 
   bool dismiss_oldest() {
-    if (members_.empty() || now() < members_.front().since + place_kept_ms) return false;
-    refuse(members_.front().ask, Failure::overloaded);  // else it would be back at once
-    members_.pop_front();
+    const auto oldest =
+        std::min_element(members_.begin(), members_.end(),
+                         [](const auto& a, const auto& b) { return a.since < b.since; });
+    if (oldest == members_.end() || now() < oldest->since + place_kept_ms) return false;
+    refuse(oldest->ask, Failure::overloaded);  // else it would be back at once
+    members_.erase(oldest);
     return true;
   }
 
@@ -669,7 +678,8 @@ class Host {
   std::unique_ptr<Dispatcher> dispatcher_;  // null: not begun
   std::uint64_t life_ = 1;
   std::list<Ask<Delivery>> held_;
-  std::list<Member> members_;  // that wait for events: the first first
+  LivenessCheck liveness_;
+  std::list<WaitingMember> members_;  // that wait for events: the first first
   std::list<Telling> tellings_;
   std::vector<Dispatcher::Question> questions_;
   std::size_t asked_for_ = 0;  // by the last member that got events

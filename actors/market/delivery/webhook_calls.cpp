@@ -96,7 +96,13 @@ WebhookCalls::End WebhookCalls::end(const std::optional<WebhookOutcome>& outcome
 void WebhookCalls::remember(const WebhookOutcome& outcome, const Lease& lease, DurationMs took_ms) {
   auto& attempts = attempts_.attempts;
   auto& leases = attempts_.leases;
+  auto& errors = attempts_.attempt_errors;
+  const bool is_new_error = !outcome.error.empty() &&
+                            std::find(errors.begin(), errors.end(), outcome.error) == errors.end();
+  if (is_new_error && runtime_.log)
+    runtime_.log("webhook " + id_.service + "/" + id_.name + " failed: " + outcome.error);
   if (attempts.size() == attempts_max) {
+    errors.erase(errors.begin());
     attempts.erase(attempts.begin());
     leases.erase(leases.begin());
   }
@@ -104,6 +110,7 @@ void WebhookCalls::remember(const WebhookOutcome& outcome, const Lease& lease, D
   attempts.push_back({runtime_.clock.now_ms() - took_ms, took_ms, id.shard, id.place, id.delivery,
                       outcome.status});
   leases.push_back(lease);
+  errors.push_back(outcome.error);
 }
 
 }  // namespace usher

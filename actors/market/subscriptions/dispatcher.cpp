@@ -196,10 +196,12 @@ Lease Dispatcher::lease(Entry& entry, TimeMs now) {
   entry.wait_ms = std::min(definition_.ack_wait_ms, longest_durable_ms_);
   entry.ends_at = now + entry.wait_ms;
   ++leased_;
-  return {{generation_, incarnation_, entry.event.shard, entry.event.place, entry.delivery,
-           entry.serial},
-          entry.event,
-          entry.wait_ms};
+  return {lease_of(entry), entry.event, entry.wait_ms};
+}
+
+LeaseId Dispatcher::lease_of(const Entry& entry) const {
+  return {generation_,       incarnation_,   entry.event.shard,
+          entry.event.place, entry.delivery, entry.serial};
 }
 
 std::vector<Lease> Dispatcher::take(std::size_t limit, TimeMs now, bool has_others) {
@@ -420,17 +422,20 @@ void Dispatcher::look_at_letters(
 
 // ---- time
 
-void Dispatcher::pass_time(TimeMs now) {
+std::vector<LeaseId> Dispatcher::pass_time(TimeMs now) {
   if (is_quiet_ && now >= quiet_until_) {
     is_quiet_ = false;
     if (std::exchange(is_hushed_, false)) ++revision_;
   }
-  for (Entry& entry : entries_)
-    if (entry.is_leased && now >= entry.ends_at) end_delivery(entry);
-  for (auto letter = letters_.begin(); letter != letters_.end();) {
-    Entry& entry = *letter++;  // it goes
-    if (entry.is_leased && now >= entry.ends_at) end_delivery(entry);
-  }
+  std::vector<LeaseId> expired;
+  for (Entries* list : {&entries_, &letters_})
+    for (auto next = list->begin(); next != list->end();) {
+      Entry& entry = *next++;  // end_delivery() removes a dead letter from its list
+      if (!entry.is_leased || now < entry.ends_at) continue;
+      expired.push_back(lease_of(entry));
+      end_delivery(entry);
+    }
+  return expired;
 }
 
 }  // namespace usher

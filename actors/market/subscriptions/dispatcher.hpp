@@ -152,7 +152,8 @@ class Dispatcher {
 
   // ---- time
 
-  void pass_time(TimeMs now);
+  // Returns the leases that expired.
+  std::vector<LeaseId> pass_time(TimeMs now);
   // Something will happen as time passes.
   [[nodiscard]] bool needs_time(TimeMs now) const {
     return has_moved_ || knows_more_than_its_row(now);
@@ -191,6 +192,7 @@ class Dispatcher {
   }
   [[nodiscard]] bool may_go(const Entry& entry, TimeMs now) const;
   [[nodiscard]] Entry* find_probe(TimeMs now);
+  [[nodiscard]] LeaseId lease_of(const Entry& entry) const;
   void end_lease(Entry& entry);
   void end_delivery(Entry& entry);
   void settle(Entry& entry);

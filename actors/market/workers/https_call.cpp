@@ -51,10 +51,19 @@ std::size_t take(const char* data, std::size_t, std::size_t bytes, void* into) n
   return bytes;
 }
 
+struct AddressCounts {
+  int allowed = 0, blocked = 0;
+};
+
 // Asked for each address that a name has led to, at the moment of the connection: so no answer of a
 // name server comes in between.
-curl_socket_t open_public(void*, curlsocktype, curl_sockaddr* to) noexcept {
-  if (!is_public(to->addr)) return CURL_SOCKET_BAD;
+curl_socket_t open_public(void* data, curlsocktype, curl_sockaddr* to) noexcept {
+  auto& counts = *static_cast<AddressCounts*>(data);
+  if (!is_public(to->addr)) {
+    ++counts.blocked;
+    return CURL_SOCKET_BAD;
+  }
+  ++counts.allowed;
   return ::socket(to->family, to->socktype | SOCK_CLOEXEC, to->protocol);
 }
 
@@ -116,7 +125,11 @@ tl::expected<HttpsAnswer, NoAnswer> call(const HttpsCall& request) {
     set(CURLOPT_POSTFIELDSIZE, static_cast<long>(request.body->size()));
     set(CURLOPT_POSTFIELDS, request.body->c_str());
   }
-  if (request.public_only) set(CURLOPT_OPENSOCKETFUNCTION, &open_public);
+  AddressCounts addresses;
+  if (request.public_only) {
+    set(CURLOPT_OPENSOCKETFUNCTION, &open_public);
+    set(CURLOPT_OPENSOCKETDATA, static_cast<void*>(&addresses));
+  }
   const CURLcode done = curl_easy_perform(handle.get());
   long status = 0;
   curl_easy_getinfo(handle.get(), CURLINFO_RESPONSE_CODE, &status);
@@ -124,7 +137,8 @@ tl::expected<HttpsAnswer, NoAnswer> call(const HttpsCall& request) {
   if (request.needs_body || status < final_status_min) {
     if (sink.overflowed) return tl::unexpected{NoAnswer{"the answer is too long", true}};
     if (done != CURLE_OK)
-      return tl::unexpected{NoAnswer{curl_easy_strerror(done), was_sent(handle.get())}};
+      return tl::unexpected{NoAnswer{curl_easy_strerror(done), was_sent(handle.get()),
+                                     addresses.blocked > 0 && addresses.allowed == 0}};
   }
   curl_off_t retry_after_s = 0;
   curl_easy_getinfo(handle.get(), CURLINFO_RETRY_AFTER, &retry_after_s);

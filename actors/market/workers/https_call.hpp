@@ -35,6 +35,7 @@ struct HttpsAnswer {
 struct NoAnswer {
   std::string why;
   bool was_sent = true;  // the service may have acted; false: it has not seen a byte of the request
+  bool is_address_blocked = false;  // public_only ruled out every address of the host
 };
 
 [[nodiscard]] tl::expected<HttpsAnswer, NoAnswer> call(const HttpsCall& request);

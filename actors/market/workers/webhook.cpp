@@ -92,7 +92,8 @@ std::string signature_of(const std::vector<std::string>& secrets, std::int64_t a
 
 WebhookOutcome send_webhook(const WebhookAttempt& attempt, const WebhookOptions& options) {
   // It may be from a time when that was allowed.
-  if (!options.http && !attempt.url.starts_with("https://")) return {};
+  if (!options.http && !attempt.url.starts_with("https://"))
+    return {.error = "blocked: the URL is not https, and webhooks.http is false"};
   HttpsCall request;
   request.url = with_ascii_host(attempt.url);
   request.headers = {
@@ -109,7 +110,11 @@ WebhookOutcome send_webhook(const WebhookAttempt& attempt, const WebhookOptions&
   request.public_only = !options.private_addresses;
   request.ca_file = options.ca_file;
   const auto answer = call(request);
-  if (!answer) return {};
+  if (!answer && answer.error().is_address_blocked)
+    return {.error =
+                "blocked: the host resolves to a loopback or private address, and "
+                "webhooks.private_addresses is false"};
+  if (!answer) return {.error = answer.error().why};
   // Below 0: a moment that has passed.
   return {answer->status,
           std::clamp<std::int64_t>(answer->retry_after_s, 0, retry_after_s_max) * second};

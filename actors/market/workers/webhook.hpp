@@ -39,6 +39,7 @@ struct WebhookAttempt {
 struct WebhookOutcome {
   int status = 0;                 // 0: there was no answer
   DurationMs retry_after_ms = 0;  // as the answer says
+  std::string error = {};         // why there was no response
   [[nodiscard]] bool is_delivered() const { return status >= 200 && status < 300; }
   [[nodiscard]] bool is_unwanted() const { return status == 410; }
 };
