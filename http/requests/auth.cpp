@@ -238,6 +238,8 @@ std::string session_cookie(const AuthOptions& options, std::string_view token) {
   std::string cookie = options.cookie_name + '=' + base64(holder) + "; path=/; httponly";
   if (options.cookie_secure) cookie += "; secure";
   if (options.cookie_samesite != "off") cookie += "; samesite=" + options.cookie_samesite;
+  if (options.token_ttl_ms > 0)
+    cookie += "; Max-Age=" + std::to_string(options.token_ttl_ms / 1000);
   return cookie;
 }
 
@@ -249,6 +251,13 @@ std::string clearing_cookie(const AuthOptions& options) {
       options.cookie_name.starts_with("__Host-") || options.cookie_name.starts_with("__Secure-");
   if (is_prefixed) cookie += "; secure";
   return cookie;
+}
+
+void set_cookie(Response& response, const AuthOptions& options, const std::string& cookie) {
+  response.header("Set-Cookie", cookie);
+  if (options.cookie_alias && options.cookie_name.find(':') != std::string::npos)
+    response.header("Set-Cookie",
+                    std::string{second_cookie_name} + cookie.substr(options.cookie_name.size()));
 }
 
 }  // namespace usher::http

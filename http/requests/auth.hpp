@@ -31,7 +31,10 @@ struct AuthOptions {
   std::string cookie_name = "express:sess";  // "session" is read as well
   bool cookie_secure = false;
   std::string cookie_samesite = "lax";  // "off": not sent
-  std::string operator_token;           // empty: there is no operator
+  // Also set the cookie as "session" if cookie_name has a colon. RFC 6265 forbids that, and strict
+  // cookie jars, such as Go's, drop the cookie.
+  bool cookie_alias = false;
+  std::string operator_token;  // empty: there is no operator
 };
 
 struct Session {
@@ -72,6 +75,8 @@ class TokenCache;
 // Values for Set-Cookie.
 [[nodiscard]] std::string session_cookie(const AuthOptions& options, std::string_view token);
 [[nodiscard]] std::string clearing_cookie(const AuthOptions& options);
+// Adds one of these values to the response, and its alias if there is one.
+void set_cookie(Response& response, const AuthOptions& options, const std::string& cookie);
 
 // Values of all cookies of this name, in the order sent.
 [[nodiscard]] std::vector<std::string_view> cookies(const Request& request, std::string_view name);

@@ -80,7 +80,7 @@ Response begin_session(const Context& context, int status, const Account::State&
   session.version = account.session_version;
   const auto token = issue_token(context.options.auth, session, context.market.now());
   auto response = json_response(status, std::move(body));
-  response.header("Set-Cookie", session_cookie(context.options.auth, token));
+  set_cookie(response, context.options.auth, session_cookie(context.options.auth, token));
   return response;
 }
 
@@ -227,7 +227,7 @@ asio::awaitable<Response> sign_out(Context& context, const Request& request) {
     if (!ended) co_return problem(ended.error());
   }
   auto response = json_response(200, "{}");
-  response.header("Set-Cookie", clearing_cookie(context.options.auth));
+  set_cookie(response, context.options.auth, clearing_cookie(context.options.auth));
   co_return response;
 }
 

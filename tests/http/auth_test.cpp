@@ -221,6 +221,27 @@ TEST_CASE("without a key nobody is signed in") {
   CHECK_FALSE(verify_token(keyless, issue_token(keyless, ada, now), now));
 }
 
+TEST_CASE("the cookie lasts as long as its token") {
+  CHECK(session_cookie(AuthOptions{}, "t").ends_with("; Max-Age=2592000"));
+}
+
+TEST_CASE("a cookie whose name strict jars reject is set and cleared under a valid name too") {
+  auto options = course();
+  const auto sent = [&](const std::string& cookie) {
+    Response response;
+    set_cookie(response, options, cookie);
+    return response.headers.entries;
+  };
+  CHECK(sent(session_cookie(options, "t")).size() == 1);
+  options.cookie_alias = true;
+  CHECK(sent(session_cookie(options, "t")).at(0).second == session_cookie(options, "t"));
+  CHECK(sent(session_cookie(options, "t")).at(1).second ==
+        "session=eyJqd3QiOiJ0In0=; path=/; httponly");
+  CHECK(sent(clearing_cookie(options)).at(1).second.starts_with("session=; path=/; expires=Thu"));
+  options.cookie_name = "__Host-usher";
+  CHECK(sent(session_cookie(options, "t")).size() == 1);
+}
+
 TEST_CASE("cookies, byte for byte") {
   auto options = course();
   CHECK(session_cookie(options, "t") == "express:sess=eyJqd3QiOiJ0In0=; path=/; httponly");
