@@ -54,6 +54,7 @@ void prepare(Shop& shop, Broker& broker, const Options& options) {
                      " is gone. `usher-nats rebuild` makes it again, with all events"};
     broker.make_stream();
   }
+  broker.update_replicas();
   if (!is_subscribed) shop.subscribe();
 }
 
@@ -130,7 +131,7 @@ void run(const Options& options) {
       Shop shop{options.shop, options.subscription};
       Broker broker{options.broker};
       prepare(shop, broker, options);
-      if (!std::exchange(last, {}).empty()) say("it goes on");
+      if (!std::exchange(last, {}).empty()) say("reconnected");
       return carry(options);
     } catch (const Hopeless&) {
       throw;
@@ -174,7 +175,7 @@ bool audit(const Options& options) {
   tell(found.missing, "are not in the stream");
   tell(found.different, "are not in the stream as they happened");
   tell(found.unknown, "are in the stream, and not in the shop");
-  tell(found.out_of_order, "come behind later ones");
+  tell(found.out_of_order, "are out of order");
   say(std::to_string(found.events) + " events were compared" +
       (is_right ? ": the stream has them all, in order" : ""));
   return is_right;
@@ -185,21 +186,25 @@ bool audit(const Options& options) {
 int main(int argc, char** argv) {
   Options options;
   CLI::App app{"Publishes the events of a shop to NATS JetStream"};
-  app.add_option("--shop", options.shop, "Its address")->capture_default_str();
-  app.add_option("--subscription", options.subscription, "Where the shop keeps the place")
+  app.add_option("--shop", options.shop, "URL of the shop")->capture_default_str();
+  app.add_option("--subscription", options.subscription, "Subscription that stores the position")
       ->capture_default_str();
   // Who has a name and a password in that address gives it where no list of processes shows it.
-  app.add_option("--nats", options.broker.url,
-                 "The broker's address; of several nodes: with commas")
+  app.add_option("--nats", options.broker.url, "NATS server URLs, separated by commas")
       ->capture_default_str()
       ->envname("NATS_URL");
   app.add_option("--credentials", options.broker.credentials, "A .creds file for the broker")
       ->envname("NATS_CREDENTIALS");
-  app.add_option("--stream", options.broker.stream, "Made if it is missing at the first start")
+  app.add_option("--stream", options.broker.stream, "Stream name; created at the first start")
       ->capture_default_str();
   app.add_option("--prefix", options.broker.prefix, "PREFIX.ticket.created")->capture_default_str();
+  app.add_option(
+         "--replicas", options.broker.replicas,
+         "Replicas of the stream; also changes an existing stream (default for a new one: 1)")
+      ->check(CLI::Range(1, 5))
+      ->envname("NATS_REPLICAS");
   app.add_flag("--once", options.is_once,
-               "End when there is nothing more; with 1 if events stay held or put off");
+               "Exit when caught up; status 1 if events remain leased or delayed");
   app.require_subcommand(0, 1);
   app.fallthrough();
   const auto* audits = app.add_subcommand("audit", "Compare the stream with the shop's journal");

@@ -12,6 +12,7 @@ namespace {
 
 constexpr int patience_ms = 5'000;
 constexpr const char* id_header = "Nats-Msg-Id";
+constexpr const char* needs_cluster = "--replicas above 1 needs a cluster of NATS servers";
 
 void expect(natsStatus status, const std::string& what) {
   if (status == NATS_OK) return;
@@ -91,8 +92,25 @@ void Broker::make_stream() {
   config.Name = options_.stream.c_str();
   config.Subjects = subjects;
   config.SubjectsLen = 1;
-  expect(js_AddStream(nullptr, context_.get(), &config, nullptr, nullptr),
-         "the stream " + options_.stream + " can't be made");
+  config.Replicas = std::max(options_.replicas, 1);
+  jsErrCode error = {};
+  const auto status = js_AddStream(nullptr, context_.get(), &config, nullptr, &error);
+  if (error == JSStreamReplicasNotSupportedErr) throw Hopeless{needs_cluster};
+  expect(status, "the stream " + options_.stream + " can't be made");
+}
+
+void Broker::update_replicas() {
+  if (options_.replicas == 0) return;
+  jsStreamInfo* found = nullptr;
+  expect(js_GetStreamInfo(&found, context_.get(), options_.stream.c_str(), nullptr, nullptr),
+         "the stream " + options_.stream);
+  const std::unique_ptr<jsStreamInfo, decltype(&jsStreamInfo_Destroy)> info{found,
+                                                                            jsStreamInfo_Destroy};
+  if (info->Config->Replicas == options_.replicas) return;
+  if (!info->Cluster || !info->Cluster->Name) throw Hopeless{needs_cluster};
+  info->Config->Replicas = options_.replicas;
+  expect(js_UpdateStream(nullptr, context_.get(), info->Config, nullptr, nullptr),
+         "failed to change the replicas of stream " + options_.stream);
 }
 
 // ---- publishing

@@ -26,6 +26,7 @@ class Broker {
     std::string stream = "usher";
     std::string prefix = "usher";  // PREFIX.ticket.created
     std::string credentials;       // a file; may be empty
+    int replicas = 0;              // 0: one for a new stream, unchanged for an existing one
   };
   explicit Broker(const Options& options);  // which must outlive it
 
@@ -35,6 +36,8 @@ class Broker {
   };
   [[nodiscard]] Stream look();
   void make_stream();
+  // Gives the existing stream the number of replicas in the options.
+  void update_replicas();
 
   [[nodiscard]] bool takes(const Message& message) const;
   // Of different tickets and orders, as nobody knows in which order they arrive. When this returns
