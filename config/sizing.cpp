@@ -109,7 +109,6 @@ tl::expected<void, std::string> size_files(Sized& sized, const Machine& machine)
   if (limits.connections_max <= sized.files.connections) return {};
   const std::size_t wanted = limits.connections_max;
   limits.connections_max = sized.files.connections;
-  limits.streams_max = std::min(limits.streams_max, limits.connections_max * 3 / 4);
   // One address must not be able to take all of them.
   limits.connections_per_client_max =
       std::min(limits.connections_per_client_max, limits.connections_max * 3 / 4);
@@ -128,6 +127,9 @@ tl::expected<Sized, std::string> size_to(Config config, const Machine& machine) 
   size_memory(sized, machine);
   size_threads(sized.config, machine);
   if (auto files = size_files(sized, machine); !files) return tl::unexpected(files.error());
+  // Streams stay open, so they must leave connections for other requests.
+  auto& limits = sized.config.limits;
+  limits.streams_max = std::min(limits.streams_max, limits.connections_max * 3 / 4);
   return sized;
 }
 

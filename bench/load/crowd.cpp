@@ -76,7 +76,8 @@ class Holder {
     const std::size_t total = crowd_.idle + crowd_.streams;
     std::string idle_request, stream_request;
     write_request(idle_request, "GET", ticket_path(world_.tickets.front().id), {});
-    write_request(stream_request, "GET", "/api/events", "Accept: text/event-stream\r\n");
+    write_request(stream_request, "GET", "/api/events",
+                  "Accept: text/event-stream, application/json\r\n");
     while (ready_ < total) {
       while (members_.size() < total && members_.size() < ready_ + lot) {
         Member& member = members_.emplace_back();

@@ -106,6 +106,12 @@ TEST_CASE("what the operator has set is taken, and said where it may be too much
   CHECK(set.remarks[1].find("may not be enough") != std::string::npos);
 }
 
+TEST_CASE("streams leave a quarter of the connections to other requests") {
+  Config config;
+  config.limits.connections_max = 1'000;
+  CHECK(sized(config, machine(64 * gib, false, 100'000)).config.limits.streams_max == 750);
+}
+
 TEST_CASE("connections are what the store and the rest leave of the open files") {
   for (const std::uint64_t files : {300ULL, 1'024ULL, 4'096ULL, 20'000ULL}) {
     CAPTURE(files);

@@ -107,8 +107,8 @@ def child(command, **options):
             process.wait()
 
 
-def node(binary, folder, *more):
-    return serving([binary, "serve", "--data", folder / "data", "--listen", "127.0.0.1:0",
+def node(binary, folder, *more, listen="127.0.0.1:0"):
+    return serving([binary, "serve", "--data", folder / "data", "--listen", listen,
                     "--set", "log.access=false", *more],
                    {"JWT_KEY": "a key of the deploy tests", "USHER_OPERATOR_TOKEN": OPERATOR})
 

@@ -183,6 +183,21 @@ TEST_CASE("streams_max: one more is 503, and there is room again when one ends")
   CHECK(server.gate->refused == 1);
 }
 
+TEST_CASE("a refused EventSource is told to retry, and a client that reads JSON gets the error") {
+  TestFront server(with_limits({.streams_max = 0}));
+  const auto accepting = [&](const std::string& types) {
+    auto client = server.connect();
+    client.send("GET /stream HTTP/1.1\r\nHost: h\r\nAccept: " + types + "\r\n\r\n");
+    return client.read_response();
+  };
+  const auto retry = accepting("text/event-stream");
+  CHECK(retry.status == 200);
+  CHECK(retry.header("content-type") == "text/event-stream");
+  CHECK(retry.header("retry-after") == "1");
+  CHECK(retry.body.starts_with("retry: "));
+  CHECK(accepting("text/event-stream, application/json").status == 503);
+}
+
 TEST_CASE("head_time_ms_max: who never finishes a head gets 408, who sends nothing is closed") {
   TestFront server(with_limits({.head_time_ms_max = 50}));
   auto silent = server.connect();

@@ -31,6 +31,8 @@ patches:
           - --set=payments.stripe_publishable_key=PUT-YOURS-HERE
           # Where the ingress controller is. Any pod in there may claim any client's address: if
           # some are strangers', admit only the controller and Prometheus in ../base/network.yaml.
+          # If a load balancer appends its own address to X-Forwarded-For, add that address and
+          # its proxies' networks too, with commas. Otherwise all visitors share one rate limit.
           - --set=server.trusted_proxies=10.0.0.0/8
           # The ingress lets everything through.
           - --set=api.metrics_public=false

@@ -1,13 +1,39 @@
 #include "http/front/net/exchange.hpp"
 
+#include <cstdlib>
 #include <utility>
 
+#include "http/front/accept.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/protocol/parser.hpp"
 #include "http/front/protocol/response_head.hpp"
 #include "http/front/rate_limit.hpp"
 
 namespace usher::http {
+namespace {
+
+// An EventSource never reconnects after an error status. So a client that accepts a stream, but no
+// JSON error, gets a temporary refusal as an empty stream that says when to retry.
+void keep_event_source_retrying(const Request& request, Response& response, IoThread& thread) {
+  if ((response.status != 503 && response.status != 429) || request.method != "GET") return;
+  const auto accept = request.headers.joined("Accept").value_or("");
+  if (!accept_names(accept, "text/event-stream") || accept_names(accept, "application/json"))
+    return;
+  if (!response.headers.find("Retry-After")) response.header("Retry-After", "1");
+  const std::string seconds{*response.headers.find("Retry-After")};
+  constexpr std::uint64_t jitter_ms = 2'000;
+  const auto retry_ms =
+      std::strtoull(seconds.c_str(), nullptr, 10) * 1'000 + thread.draw() % jitter_ms;
+  std::erase_if(response.headers.entries, [](const auto& header) {
+    return header.first == "Content-Type" || header.first == "Cache-Control";
+  });
+  response.header("Content-Type", "text/event-stream").header("Cache-Control", "no-store");
+  response.status = 200;
+  response.errors.reset();
+  response.body = "retry: " + std::to_string(retry_ms) + "\n\n";
+}
+
+}  // namespace
 
 asio::awaitable<void> Exchange::answer(FramedRequest framed, const Asker& asker) {
   FrontState& state = thread_.state();
@@ -58,6 +84,7 @@ asio::awaitable<void> Exchange::answer(FramedRequest framed, const Asker& asker)
   }
   if (tell_route) tell_route(response_.status);
   if (is_refused && state.on_refusal) state.on_refusal(request_, response_);
+  keep_event_source_retrying(request_, response_, thread_);
   render(head_only, http_1_0);
 }
 

@@ -164,6 +164,12 @@ test('a node that is busy says when a stream may be asked for again', async () =
   expect(FakeFeed.opened).toHaveLength(2);
 });
 
+test('an empty stream with Retry-After is a refusal: the feed is not shown as live', async () => {
+  const { kinds } = listen();
+  last().refuse(200, { 'Retry-After': '2', 'Content-Type': 'text/event-stream' });
+  await waitFor(() => expect(kinds()).toEqual(['connecting', 'offline']));
+});
+
 // ---- the worker that all tabs share
 
 const hub = () => {

@@ -61,7 +61,8 @@ export function openStream(tell: (message: StreamMessage) => void, { headers = {
     if (response.status === 401) tell({ kind: 'doubt' });
     if (response.status === 410) startOver();
     // What stands before the node may answer with a page of its own.
-    if (!response.ok || !response.body || !response.headers.get('Content-Type')?.startsWith('text/event-stream')) {
+    // With Retry-After, a 200 is a refusal in the form that an EventSource understands.
+    if (!response.ok || asked_ms > 0 || !response.body || !response.headers.get('Content-Type')?.startsWith('text/event-stream')) {
       void response.body?.cancel();
       return;
     }
