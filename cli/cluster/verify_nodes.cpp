@@ -44,7 +44,7 @@ struct Comparison {
   std::vector<Difference> differences;
 };
 
-std::string name_of(std::uint64_t node) { return "node " + std::to_string(node); }
+std::string node_label(std::uint64_t node) { return "node " + std::to_string(node); }
 
 // What `read` makes of the answer; nullopt after saying why there is none.
 template <class Read>
@@ -173,8 +173,9 @@ std::string text_of(const Comparison& comparison, bool is_clean) {
            "\n";
   std::string text;
   for (const auto& [shard, one, other, offset] : differences)
-    text += "shard " + std::to_string(shard) + ": " + name_of(one) + " and " + name_of(other) +
-            " hold different records from offset " + std::to_string(offset) + " on\n";
+    text += "shard " + std::to_string(shard) + ": " + node_label(one) + " and " +
+            node_label(other) + " hold different records from offset " + std::to_string(offset) +
+            " on\n";
   return text;
 }
 
@@ -199,7 +200,7 @@ int verify_nodes(const std::vector<std::string>& nodes, bool json) {
     auto holder = holder_at(node);
     if (!holder) return 1;
     if (!named.insert(holder->node).second)
-      return fail(node + " is " + name_of(holder->node) + ", which was named before");
+      return fail(node + " is " + node_label(holder->node) + ", which was named before");
     holders.push_back(*std::move(holder));
   }
   if (holders.empty()) return 1;
