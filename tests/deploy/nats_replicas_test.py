@@ -67,4 +67,4 @@ class ReplicasTest(unittest.TestCase):
 if __name__ == "__main__":
     if not SERVER:
         skip("needs nats-server")
-    unittest.main()
+    unittest.main(warnings="ignore")

@@ -140,4 +140,4 @@ if __name__ == "__main__":
     if not NGINX or open_files < 3 * PAGES:
         skip(f"needs nginx and a limit of {3 * PAGES} open files")
     resource.setrlimit(resource.RLIMIT_NOFILE, (open_files, open_files))
-    unittest.main()
+    unittest.main(warnings="ignore")

@@ -190,7 +190,9 @@ inline Offences libraries_out_of_place(const File& file) {
   static const std::vector<LibraryRule> rules = {
       {"caf/", {"actors", "examples", "cli", "server", "main.cpp", "tests", "bench"}},
       {"rocksdb/", {"persistence", "tests", "bench"}, true, "persistence/rocksdb/rocksdb_"},
-      {"httplib.h", {"actors/market/workers", "cli", "examples/nats", "tests", "bench"}, true},
+      {"httplib.h",
+       {"actors/market/workers", "cli", "server", "examples/nats", "tests", "bench"},
+       true},
       {"toml++/", {"config"}, true},
       {"unicode/", {"base"}, true},
       {"jwt.h", {"tests"}, true},
