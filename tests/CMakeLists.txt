@@ -70,6 +70,8 @@ foreach(folder explore consensus replicas integration cluster sim blog fuzz soak
   endif()
 endforeach()
 
+add_subdirectory(docs)
+
 # `--seeds -4` was tried for ever.
 foreach(program usher-sim usher-explore usher-consensus-sim)
   if(TARGET ${program})

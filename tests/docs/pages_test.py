@@ -1,0 +1,79 @@
+#!/usr/bin/env python3
+"""The manual's pages are short, reachable, and refer only to headings that exist."""
+import os
+import re
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+PAGE_BYTES_MAX = 20_000
+GENERATED = re.compile(r"\..*|build|data.*|dist|node_modules|results|corpus")
+
+
+def files(*suffixes):
+    for folder, children, names in os.walk(ROOT):
+        children[:] = [child for child in children if not GENERATED.fullmatch(child)]
+        yield from (Path(folder, name) for name in names if name.endswith(suffixes))
+
+
+def prose(page):
+    return re.sub(r"(?ms)^ *```.*?^ *```", "", page.read_text(encoding="utf-8"))
+
+
+def headings(page):
+    return re.findall(r"(?m)^#+ (.*)", prose(page))
+
+
+def anchor_of(heading):
+    return re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")
+
+
+def links(page):
+    """The file and anchor of each relative link."""
+    for path, anchor in re.findall(r"\]\(([^)#:\s]*)(?:#([^)]*))?\)", prose(page)):
+        yield (page.parent / path).resolve() if path else page, anchor
+
+
+class Manual(unittest.TestCase):
+    maxDiff = None
+    pages = sorted(files(".md"))
+
+    def test_no_page_exceeds_20_kb(self):
+        self.assertIn(ROOT / "docs/runbook.md", self.pages)
+        self.assertEqual([page for page in self.pages if page.stat().st_size > PAGE_BYTES_MAX], [])
+
+    def test_links_lead_to_files_and_headings(self):
+        broken = [f"{page}: {target}#{anchor}"
+                  for page in self.pages for target, anchor in links(page)
+                  if not target.exists()
+                  or (anchor and anchor not in map(anchor_of, headings(target)))]
+        self.assertEqual(broken, [])
+
+    def test_every_page_under_docs_is_reachable_from_the_readme(self):
+        reached, pending = set(), [ROOT / "README.md"]
+        while pending:
+            page = pending.pop()
+            if page in self.pages and page not in reached:
+                reached.add(page)
+                pending += [target for target, _ in links(page)]
+        self.assertEqual(set((ROOT / "docs").rglob("*.md")) - reached, set())
+
+    def test_alerts_cite_existing_headings(self):
+        cited = re.findall(r"(\w+\.md), ([^.]+)\.", prose(ROOT / "deploy/alerts.yml"))
+        self.assertTrue(cited)
+        for page, heading in cited:
+            self.assertIn(heading, headings(ROOT / "docs" / page))
+
+    def test_the_index_leads_from_every_cited_decision_to_its_text(self):
+        folder = ROOT / "docs/decisions"
+        index = dict(re.findall(r"(?m)^\| (\d+) \|.*\]\((.+)\)", prose(folder / "README.md")))
+        written = {heading.split(".")[0]: page.name for page in folder.glob("0*.md")
+                   for heading in headings(page) if re.match(r"\d+\. ", heading)}
+        self.assertEqual(index, written)
+        for source in files(".cpp", ".hpp", ".go", ".ts", ".cmake", "CMakeLists.txt", ".md"):
+            for number in re.findall(rb"ecision(?:s/0*| )(\d+)", source.read_bytes()):
+                self.assertIn(number.decode(), index, source)
+
+
+if __name__ == "__main__":
+    unittest.main()
