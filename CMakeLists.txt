@@ -125,7 +125,7 @@ if(EXISTS ${CMAKE_SOURCE_DIR}/main.cpp)
     add_dependencies(usher usher_raft)  # lies beside it, and only a node with peers loads it
   endif()
   if(NOT USHER_ASAN)
-    # A request is made on one thread and freed on others (bench/log.md). Nothing of it is
+    # A request is made on one thread and freed on others. Nothing of it is
     # called by name, so the linker would leave it out.
     target_link_options(usher PRIVATE -Wl,--no-as-needed)
     target_link_libraries(usher PRIVATE dep_malloc)

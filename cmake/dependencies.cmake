@@ -25,7 +25,7 @@ find_library(JEMALLOC jemalloc REQUIRED)
 usher_dependency(dep_expected)  # libexpected-dev: header only, in /usr/include
 usher_dependency(dep_caf ${CAF_CORE} Threads::Threads)
 usher_dependency(dep_caf_io ${CAF_IO} dep_caf)
-# As an archive: its calls of itself need no table then, and a reservation less CPU (bench/log.md).
+# As an archive: its calls of itself need no table then, and a reservation less CPU.
 usher_dependency(dep_rocksdb ${ROCKSDB} snappy lz4 zstd bz2 z Threads::Threads)
 usher_dependency(dep_crypto OpenSSL::Crypto)
 usher_dependency(dep_ssl OpenSSL::SSL OpenSSL::Crypto)

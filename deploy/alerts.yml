@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. Each says what a person should do; docs/operations.md has more. Names
+# Alert rules for Prometheus. Each says what a person should do; docs/runbook.md has more. Names
 # and help texts of the metrics: GET /metrics.
 groups:
   - name: usher
@@ -9,7 +9,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} is not responding"
-          action: "Check the end of its log for a full disk or a startup error: operations.md covers both."
+          action: "Check the end of its log for a full disk or a startup error: runbook.md covers both."
       - alert: UsherDiskFills
         expr: usher_disk_free_bytes / usher_disk_bytes < 0.1
         for: 10m
@@ -22,7 +22,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} can't read a part of its data"
-          action: "Its log names the file: operations.md, When data can't be read."
+          action: "Its log names the file: runbook.md, Repair damaged data."
       - alert: UsherCertificateEnds
         expr: usher_certificate_ends_seconds > 0 and usher_certificate_ends_seconds - time() < 7 * 86400
         labels: {severity: page}
@@ -98,7 +98,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "A payment on {{ $labels.instance }} has had no outcome for {{ $value | humanizeDuration }}"
-          action: "`usher payments` lists it. Look it up in the gateway's dashboard and record the outcome with `usher settle` (docs/operations.md)."
+          action: "`usher payments` lists it. Look it up in the gateway's dashboard and record the outcome with `usher settle` (docs/runbook.md)."
       - alert: UsherGatewayMisconfigured
         expr: increase(usher_gateway_misconfigured_total[10m]) > 0
         labels: {severity: page}
@@ -146,7 +146,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} has found records that differ between replicas, are unreadable, or do not match its derived data"
-          action: "Its log names the shard and the nodes: cluster.md, When nodes differ."
+          action: "Its log names the shard and the nodes: runbook.md, Symptoms."
       - alert: UsherNoLeader
         expr: usher_shards_without_leader > 0
         for: 1m

@@ -1,4 +1,4 @@
-# The lab: concurrency strategies side by side on the unchanged domain (docs/lab.md). A file in
+# The lab: concurrency strategies side by side on the unchanged domain (docs/lab/README.md). A file in
 # strategies/, actors/ or workloads/ is found and registers itself; nothing here has to know it.
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 file(GLOB lab_sources CONFIGURE_DEPENDS ${here}/*.cpp ${here}/strategies/*.cpp ${here}/workloads/*.cpp)

@@ -54,7 +54,7 @@ class Memory:
     cancelled: set[str] = field(default_factory=set)
     answers: Counter = field(default_factory=Counter)
     surprises: list[str] = field(default_factory=list)
-    history: list[dict] = field(default_factory=list)  # docs/history_format.md
+    history: list[dict] = field(default_factory=list)  # docs/lab/history_format.md
     polled: Counter = field(default_factory=Counter)  # tickets' events, by id and version
 
 

@@ -15,7 +15,7 @@ set_tests_properties(consensus PROPERTIES TIMEOUT 120)
 if(TARGET usher_raft)
   get_target_property(library usher_raft USHER_LIBRARY)
 
-  # The study of docs/scale.md. Of the runtime it takes one file, for next_change: the whole of it
+  # The study of docs/lab/scale.md. Of the runtime it takes one file, for next_change: the whole of it
   # takes minutes to compile.
   add_library(usher_consensus_scale STATIC fleet.cpp placement.cpp repair.cpp scale.cpp
               scale_table.cpp ${CMAKE_SOURCE_DIR}/actors/runtime/placement/members.cpp)

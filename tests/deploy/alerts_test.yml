@@ -52,14 +52,14 @@ tests:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
               summary: "a has found records that differ between replicas, are unreadable, or do not match its derived data"
-              action: "Its log names the shard and the nodes: cluster.md, When nodes differ."
+              action: "Its log names the shard and the nodes: runbook.md, Symptoms."
       - eval_time: 6m
         alertname: UsherDataUnreadable
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
               summary: "a can't read a part of its data"
-              action: "Its log names the file: operations.md, When data can't be read."
+              action: "Its log names the file: runbook.md, Repair damaged data."
       - eval_time: 20m
         alertname: UsherNoLeader
         exp_alerts:
@@ -108,7 +108,7 @@ tests:
           - exp_labels: {job: usher, instance: a, severity: page}
             exp_annotations:
               summary: "a is not responding"
-              action: "Check the end of its log for a full disk or a startup error: operations.md covers both."
+              action: "Check the end of its log for a full disk or a startup error: runbook.md covers both."
       - eval_time: 20m
         alertname: UsherRemindersOverdue
         exp_alerts:

@@ -259,7 +259,7 @@ def test_metrics(binary, folder, _):
     else:
         print("without the core of a cluster here: its metrics are not looked for")
     there = {re.match(r"[a-z0-9_]+", line).group(0) for line in lines}
-    for file in ["deploy/alerts.yml", "deploy/grafana.json", "docs/operations.md"]:
+    for file in ["deploy/alerts.yml", "deploy/grafana.json", "docs/metrics.md", "docs/runbook.md"]:
         for name in sorted(names_in((SOURCE / file).read_text())):
             if IN_CLUSTERS.match(name) and not has_core:
                 continue

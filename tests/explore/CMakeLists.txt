@@ -1,4 +1,4 @@
-# Schedules of the simulated node, and of races (docs/explore.md, docs/workbook.md).
+# Schedules of the simulated node, and of races (docs/lab/explore.md, docs/lab/workbook.md).
 add_library(usher_explore STATIC diagram.cpp schedule.cpp script_file.cpp shrink.cpp subject.cpp)
 target_link_libraries(usher_explore PUBLIC usher_flags dep_expected)
 usher_unity(usher_explore)

@@ -1,6 +1,6 @@
 // Judges histories as `usher-lab convert --to porcupine` writes them, by Porcupine
 // (https://github.com/anishathalye/porcupine). The ticket is written down here once more, after
-// docs/history_format.md alone, so that it shares no mistake with the lab's own checks.
+// docs/lab/history_format.md alone, so that it shares no mistake with the lab's own checks.
 package main
 
 import (

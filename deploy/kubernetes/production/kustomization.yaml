@@ -16,7 +16,7 @@ images:
   - name: usher
     newName: registry.example.com/usher
     newTag: 0.1.0
-# Nodes are added and removed by `usher cluster`, too: docs/cluster.md.
+# Nodes are added and removed by `usher cluster`, too: docs/deployment.md.
 replicas:
   - {name: usher, count: 3}
 patches:
