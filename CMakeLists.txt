@@ -91,7 +91,7 @@ usher_layer(usher_codec FOLDERS actors/market/codec LINK usher_domain usher_runt
 usher_layer(usher_subscriptions FOLDERS actors/market/subscriptions LINK usher_codec)
 usher_layer(usher_actors
             FOLDERS actors/market actors/market/delivery actors/market/payments
-                    actors/market/projections actors/market/workers
+                    actors/market/projections actors/market/search actors/market/workers
             LINK usher_runtime usher_subscriptions dep_crypto dep_curl dep_json)
 usher_layer(usher_config FOLDERS config LINK usher_base dep_expected dep_toml)
 # The web's engine: it would serve any application.

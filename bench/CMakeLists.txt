@@ -40,7 +40,7 @@ endif()
 # figures of these runs mean nothing.
 find_program(PYTHON3 python3)
 if(PYTHON3)
-  foreach(bench IN ITEMS run front_bench flat_cost cold_start before_after)
+  foreach(bench IN ITEMS run front_bench flat_cost cold_start before_after search)
     add_test(NAME bench_smoke_${bench}
       COMMAND ${PYTHON3} ${CMAKE_CURRENT_SOURCE_DIR}/${bench} --smoke --build ${CMAKE_BINARY_DIR}
               --results ${CMAKE_CURRENT_BINARY_DIR}/smoke)

@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <fstream>
 #include <string>
 #include <vector>
 
@@ -27,13 +28,13 @@ int fail(const std::string& why) {
   return 1;
 }
 
-Append offer_of(int number, TimeMs now, const ShardMap& shards, const std::vector<Epoch>& epochs) {
+Append offer_of(int number, const std::string& title, TimeMs now, const ShardMap& shards,
+                const std::vector<Epoch>& epochs) {
   const auto id =
       TicketId::mint(now, static_cast<Slot>(number * 7'919), static_cast<std::uint64_t>(number));
-  const Ticket::Event created =
-      Ticket::Created{{UserId{"seller" + std::to_string(number % sellers)},
-                       "Concert number " + std::to_string(number), Money{100 + number % 9'973}},
-                      now};
+  const Ticket::Event created = Ticket::Created{
+      {UserId{"seller" + std::to_string(number % sellers)}, title, Money{100 + number % 9'973}},
+      now};
   const auto state = Ticket::evolve(nullptr, created);
   auto derived = derive<Ticket>(id, nullptr, 0, std::vector{created}, state);
   Append append;
@@ -49,8 +50,11 @@ Append offer_of(int number, TimeMs now, const ShardMap& shards, const std::vecto
 
 int main(int count, char** words) {
   int tickets = 0;
-  if (count == 3) std::from_chars(words[2], words[2] + std::strlen(words[2]), tickets);
-  if (tickets <= 0) return fail("usage: usher-fill DATA TICKETS   (prints the ids)");
+  if (count == 3 || count == 4)
+    std::from_chars(words[2], words[2] + std::strlen(words[2]), tickets);
+  if (tickets <= 0) return fail("usage: usher-fill DATA TICKETS [TITLES_FILE]   (prints the ids)");
+  std::ifstream titles;  // one per line
+  if (count == 4) titles.open(words[3]);
   const WallClock clock;
   auto store = RocksdbStore::open(words[1], RocksdbOptions{});
   if (!store) return fail(store.error());
@@ -67,8 +71,12 @@ int main(int count, char** words) {
   if (!epochs) return fail("no epochs can be begun");
   for (int made = 0; made < tickets;) {
     std::vector<Append> appends;
-    for (; made < tickets && appends.size() < appends_per_sync; ++made)
-      appends.push_back(offer_of(made, clock.now_us() / 1'000, shards, *epochs));
+    for (; made < tickets && appends.size() < appends_per_sync; ++made) {
+      std::string title = "Concert number " + std::to_string(made);
+      if (count == 4 && !std::getline(titles, title))
+        return fail("cannot read line " + std::to_string(made + 1) + " of " + words[3]);
+      appends.push_back(offer_of(made, title, clock.now_us() / 1'000, shards, *epochs));
+    }
     for (const auto& written : (*journal)->write(appends))
       if (!written) return fail(std::string{name_of(written.error())});
   }

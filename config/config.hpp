@@ -142,6 +142,7 @@ struct ReaderSettings {
   std::size_t page_limit_max = 200;
   std::size_t unpaged_limit = 10'000;
   std::size_t search_scan_rows_max = 100'000;
+  std::size_t search_index_bytes_max = 0;  // 0: derived from the memory (sizing.hpp)
 };
 
 struct FeedSettings {

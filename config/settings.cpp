@@ -305,8 +305,11 @@ std::vector<Setting> all_settings() {
       count(SETTING(readers, unpaged_limit), 1, 10'000'000,
             "Maximum rows returned by a listing without paging parameters."),
       count(SETTING(readers, search_scan_rows_max), 1, 100'000'000,
-            "Maximum rows scanned per search request before it returns a continuation cursor. A "
+            "Maximum rows scanned per search request while the search index is unavailable. A "
             "long non-ASCII title counts as several rows."),
+      bytes(SETTING(readers, search_index_bytes_max), 0, 1'024 * gib,
+            "Memory limit of the search index, which needs about 150 bytes per ticket for sale. "
+            "Beyond it, searches scan the list. 0: 1/6 of memory, at most 4GiB."),
 
       count(SETTING(feed, ring_events), 16, 10'000'000,
             "Newest events kept formatted in memory, for streams that resume."),

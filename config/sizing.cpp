@@ -36,6 +36,9 @@ constexpr std::uint64_t share_of_kept_log = 16;
 constexpr std::uint64_t share_of_aggregates = 8;
 constexpr std::uint64_t aggregate_bytes = 2'048;
 constexpr std::uint64_t aggregates_max = 400'000;
+// In addition to that half, and used only as far as there are tickets for sale.
+constexpr std::uint64_t share_of_search_index = 6;
+constexpr std::uint64_t search_index_bytes_max = 4'096 * mib;
 constexpr std::uint64_t memory_wanted_min = 128 * mib;
 
 std::size_t part(std::uint64_t memory, std::uint64_t share, std::uint64_t most) {
@@ -47,6 +50,8 @@ void size_memory(Sized& sized, const Machine& machine) {
   const std::uint64_t memory = machine.memory_bytes != 0 ? machine.memory_bytes : 1ULL << 40;
   auto& held_bytes = sized.config.limits.held_bytes_max;
   if (held_bytes == 0) held_bytes = part(memory, share_of_clients, client_bytes_max);
+  auto& index_bytes = sized.config.readers.search_index_bytes_max;
+  if (index_bytes == 0) index_bytes = part(memory, share_of_search_index, search_index_bytes_max);
   auto& journal = sized.config.journal;
   if (journal.block_cache_bytes == 0)
     journal.block_cache_bytes = part(memory, share_of_cache, 256 * mib);
@@ -69,7 +74,7 @@ void size_memory(Sized& sized, const Machine& machine) {
       machine.is_memory_limited ? "the process memory limit is " : "this machine's memory is ";
   const std::uint64_t taken = journal.block_cache_bytes + journal.write_buffers_bytes +
                               2 * journal.wal_bytes_max + aggregates * aggregate_bytes +
-                              2 * cluster.log_bytes_max;
+                              2 * cluster.log_bytes_max + index_bytes;
   if (machine.is_memory_limited)
     sized.remarks.push_back(
         where + size_text(static_cast<std::int64_t>(memory / mib * mib)) + ": " +

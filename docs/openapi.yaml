@@ -186,7 +186,7 @@ paths:
         - {$ref: '#/components/parameters/After'}
         - name: q
           in: query
-          description: Only titles that contain this text, without regard to case and accents.
+          description: Only titles that contain every word of this text, in any order, without regard to case and accents.
           schema: {type: string, maxLength: 100}
         - name: sort
           in: query

@@ -41,6 +41,7 @@ MarketOptions runtime_options(const Config& config) {
   options.reader_queue_max = config.readers.queue_max;
   options.recovery_queue_max = config.actors.asks_in_flight_max;  // each needs one read at a time
   options.search_rows_max = config.readers.search_scan_rows_max;
+  options.search_index_bytes_max = config.readers.search_index_bytes_max;
   options.password_workers = config.accounts.password_workers;
   options.password_queue_max = config.accounts.password_queue_max;
   options.password_wait_ms_max = config.accounts.password_wait_ms_max;

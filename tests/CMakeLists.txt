@@ -48,6 +48,7 @@ usher_tests(runtime TIMEOUT 120 LINK usher_runtime
 usher_tests(links TIMEOUT 600 LINK usher_links)
 usher_tests(models COMPUTES TIMEOUT 300 LINK usher_links)
 usher_tests(actors TIMEOUT 300 LINK usher_actors dep_httplib APART actors/start_test.cpp)
+usher_tests(search TIMEOUT 120 LINK usher_actors)
 # libjwt and cpp-httplib: second opinions.
 usher_tests(http TIMEOUT 600 LINK usher_http dep_jwt dep_httplib APART http/constant_time_test.cpp)
 target_sources(http_tests PRIVATE support/api_client.cpp)

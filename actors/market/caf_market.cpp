@@ -71,8 +71,10 @@ std::function<DurationMs()> steady_time_of(const Runtime& runtime) {
 }  // namespace
 
 CafMarket::CafMarket(const Runtime& runtime, const MarketOptions& options, caf::actor passwords,
-                     ScryptParameters scrypt, std::uint64_t id_seed, std::size_t live_per_buyer_max)
+                     ScryptParameters scrypt, std::uint64_t id_seed, std::size_t live_per_buyer_max,
+                     const ListReaders& readers)
     : door_(runtime, id_seed),
+      readers_(readers),
       options_(options),
       passwords_(std::move(passwords)),
       scrypt_(scrypt),
@@ -332,22 +334,14 @@ void CafMarket::get_stale(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> d
 }
 
 void CafMarket::tickets_for_sale(TicketSearch search, Callback<Page<TicketRow>> done) {
-  const std::string client = search.page.client;
-  const bool may_be_stale = search.may_be_stale;
-  auto list = [&journal = door_.runtime().journal, search = std::move(search),
-               rows_max = options_.search_rows_max] {
-    return list_tickets_for_sale(journal, search, rows_max);
-  };
-  if (may_be_stale)
-    return door_.run_stale(door_.runtime().lists, client, std::move(done), std::move(list));
-  door_.run(door_.runtime().lists, client, std::move(done), std::move(list));
+  readers_.tickets_for_sale(door_, std::move(search), std::move(done));
 }
 void CafMarket::tickets_of(UserId owner, PageRequest page, Callback<Page<TicketRow>> done) {
   const std::string client = page.client;
-  door_.run(door_.runtime().lists, client, std::move(done),
-            [&journal = door_.runtime().journal, owner = std::move(owner), page = std::move(page)] {
-              return list_tickets_of(journal, owner, page);
-            });
+  const caf::actor& queue = readers_.queue_for(page);
+  door_.run_fresh(queue, client, std::move(done),
+                  [&journal = door_.runtime().journal, owner = std::move(owner),
+                   page = std::move(page)] { return list_tickets_of(journal, owner, page); });
 }
 void CafMarket::when_told(const std::vector<OrderRow>& orders, std::function<void()> then) const {
   const auto left = std::make_shared<std::atomic<std::size_t>>(orders.size());
@@ -373,13 +367,14 @@ void CafMarket::list_orders(UserId buyer, PageRequest page, int times,
     if (!orders || untold->empty() || times == 0) return done(std::move(orders));
     when_told(*untold, [=, this] { list_orders(buyer, page, times - 1, done); });
   };
-  door_.run(runtime.lists, client, Callback<Page<OrderRow>>{std::move(then)},
-            [&journal = runtime.journal, buyer = std::move(buyer), page = std::move(page), untold,
-             since = now() - told_within_ms] {
-              auto orders = list_orders_of(journal, buyer, page);
-              if (orders) *untold = untold_among(journal, orders->rows, since);
-              return orders;
-            });
+  const caf::actor& queue = readers_.queue_for(page);
+  door_.run_fresh(queue, client, Callback<Page<OrderRow>>{std::move(then)},
+                  [&journal = runtime.journal, buyer = std::move(buyer), page = std::move(page),
+                   untold, since = now() - told_within_ms] {
+                    auto orders = list_orders_of(journal, buyer, page);
+                    if (orders) *untold = untold_among(journal, orders->rows, since);
+                    return orders;
+                  });
 }
 
 void CafMarket::unsettled(PageRequest page, Callback<Page<UnsettledRow>> done) {

@@ -9,6 +9,7 @@
 #include "actors/market/live_reservations.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/options.hpp"
+#include "actors/market/search/list_readers.hpp"
 #include "actors/market/workers/password.hpp"
 #include "actors/runtime/door.hpp"
 
@@ -18,7 +19,8 @@ class CafMarket : public Market {
  public:
   // `live_per_buyer_max`: live orders that one buyer may have; 0: any number.
   CafMarket(const Runtime& runtime, const MarketOptions& options, caf::actor passwords,
-            ScryptParameters scrypt, std::uint64_t id_seed, std::size_t live_per_buyer_max);
+            ScryptParameters scrypt, std::uint64_t id_seed, std::size_t live_per_buyer_max,
+            const ListReaders& readers);
 
   TimeMs now() const override { return door_.runtime().clock.now_ms(); }
   TicketId new_ticket_id() override;
@@ -89,6 +91,7 @@ class CafMarket : public Market {
                                                   Callback<Seen<Order>> done) const;
 
   Door door_;
+  const ListReaders& readers_;
   const MarketOptions& options_;
   caf::actor passwords_;
   ScryptParameters scrypt_;

@@ -50,7 +50,7 @@ enum class TicketSort : std::uint8_t { oldest, newest, cheapest, dearest };
 
 struct TicketSearch {
   TicketSort sort = TicketSort::oldest;
-  std::string text;  // only titles that contain it, without case; empty: all
+  std::string text;  // only titles that contain all its words; empty: all
   PageRequest page;
   bool may_be_stale = false;  // Market::lag_ms
 };

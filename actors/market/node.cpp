@@ -65,8 +65,9 @@ struct Node::Impl {
                                    .simulated = options.simulated},
                                   {&gauges.password_queue, &gauges.failures, &gauges.actor_failed},
                                   parts.log)),
+        readers(system, node.runtime(), options, gauges),
         market(node.runtime(), options, passwords, parts.scrypt, parts.id_seed,
-               parts.live_per_buyer_max) {
+               parts.live_per_buyer_max, readers) {
     node.outside(gateway);
   }
 
@@ -75,6 +76,7 @@ struct Node::Impl {
     return [this, then = std::move(then), counts = live_per_buyer_max > 0](auto records) {
       if (counts) market.see(records);
       gauges.delivery.doorbell.ring();
+      readers.update_index();
       if (then) then(std::move(records));
     };
   }
@@ -85,6 +87,7 @@ struct Node::Impl {
   caf::actor gateway;
   caf::actor password_workers;  // behind the next one
   caf::actor passwords;
+  ListReaders readers;
   ShopDoor market;
 };
 
@@ -92,7 +95,10 @@ Node::Node(caf::actor_system& system, NodeParts parts)
     : impl_(std::make_unique<Impl>(system, std::move(parts))) {}
 Node::~Node() = default;
 
-void Node::start() { impl_->node.start(); }
+void Node::start() {
+  impl_->node.start();
+  impl_->readers.update_index();
+}
 
 PeerListener Node::listener() { return impl_->node.listener(); }
 
@@ -106,13 +112,16 @@ void Node::tell_others(const std::string& news) {
 
 bool Node::stop(DurationMs limit_ms) {
   impl_->market.close_all();
-  return impl_->node.stop(limit_ms, {impl_->gateway, impl_->passwords, impl_->password_workers});
+  return impl_->node.stop(limit_ms, impl_->readers.actors_after({impl_->gateway, impl_->passwords,
+                                                                 impl_->password_workers}));
 }
 
 void Node::kill() {
   impl_->market.close_all();
   for (auto* actor : {&impl_->gateway, &impl_->passwords, &impl_->password_workers})
     caf::anon_send_exit(*actor, caf::exit_reason::kill);
+  for (const auto& actor : impl_->readers.actors_after({}))
+    caf::anon_send_exit(actor, caf::exit_reason::kill);
   impl_->node.kill();
 }
 

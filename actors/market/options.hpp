@@ -25,7 +25,8 @@ struct MarketOptions : RuntimeOptions {
   // A payment that was asked about for so long in vain holds its order no longer: at once when the
   // gateway does answer, else from the order's deadline on.
   DurationMs let_go_after_ms = 2 * 60'000;
-  std::size_t search_rows_max = 100'000;  // rows that one search looks at
+  std::size_t search_rows_max = 100'000;  // rows that one search scans without the index
+  std::size_t search_index_bytes_max = 256 << 20;
   bool operator==(const MarketOptions&) const = default;
 };
 
@@ -35,6 +36,8 @@ struct MarketGauges : Gauges {
   std::atomic<std::uint64_t> gateway_misconfigured{0};  // the gateway refuses us, not the card
   std::atomic<std::int64_t> gateway_asking{0};          // payments that are being asked about now
   std::atomic<std::int64_t> password_queue{0};
+  std::atomic<std::uint64_t> search_index_bytes{0};
+  std::atomic<std::uint64_t> search_scans{0};  // searches that the index could not answer
   std::atomic<std::int64_t> gateway_queue{0};
 };
 

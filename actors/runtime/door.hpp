@@ -103,8 +103,14 @@ class Door {
   // and hands its value on.
   template <class T, class Work>
   void run(const caf::actor& pool, const std::string& client, Callback<T> done, Work work) {
-    if (!runtime_.fence || !(pool == runtime_.lists || pool == runtime_.readers))
-      return run_stale(pool, client, std::move(done), std::move(work));
+    if (pool == runtime_.lists || pool == runtime_.readers)
+      return run_fresh(pool, client, std::move(done), std::move(work));
+    run_stale(pool, client, std::move(done), std::move(work));
+  }
+  // Likewise on any pool, once this node has applied every write acknowledged before the call.
+  template <class T, class Work>
+  void run_fresh(const caf::actor& pool, const std::string& client, Callback<T> done, Work work) {
+    if (!runtime_.fence) return run_stale(pool, client, std::move(done), std::move(work));
     auto admitted = admit(std::move(done));
     if (!admitted) return;
     auto job = std::make_shared<Job>(job_of(client, std::move(admitted), std::move(work)));

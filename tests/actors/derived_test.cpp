@@ -432,6 +432,7 @@ TEST_CASE("a node that runs finds rows and snapshots that do not follow from its
 TEST_CASE("titles that take long to compare end a page of a search sooner") {
   MarketOptions options;
   options.search_rows_max = 20;
+  options.search_index_bytes_max = 1;  // forces the scan
   for (const std::string letter : {"a", "\uFDFA"}) {
     TestNode node{options};
     std::string title;

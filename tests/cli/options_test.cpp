@@ -16,6 +16,7 @@ TEST_CASE("the options' defaults are those of the settings") {
   CHECK(Config{}.actors.active_aggregates_max == 0);
   expected.active_aggregates_max = 0;
   expected.replicated_log_bytes_max = 0;
+  expected.search_index_bytes_max = 0;
   CHECK((made == expected));
 }
 

@@ -8,6 +8,9 @@ if(Python3_FOUND)
   set_tests_properties(cluster_judge PROPERTIES TIMEOUT 60)
 endif()
 if(Python3_FOUND AND TARGET usher AND TARGET usher_raft)
+  add_test(NAME cluster_search COMMAND ${Python3_EXECUTABLE}
+           ${CMAKE_SOURCE_DIR}/tests/search/cluster_search_test.py ${CMAKE_BINARY_DIR})
+  set_tests_properties(cluster_search PROPERTIES TIMEOUT 180)
   add_test(NAME cluster_chaos
            COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/run --seconds 20 --seed 1
                    --build ${CMAKE_BINARY_DIR} --out ${CMAKE_CURRENT_BINARY_DIR}/out)

@@ -90,6 +90,7 @@ TEST_CASE("the defaults stay within half of a limit, and the log says what was d
     CHECK(planned_bytes(small.config) > 0);
     CHECK(small.config.journal.write_buffer_bytes <= small.config.journal.write_buffers_bytes);
     CHECK(small.config.limits.held_bytes_max == memory / 16);
+    CHECK(small.config.readers.search_index_bytes_max == memory / 6);
     REQUIRE(small.remarks.size() == 1);
     CHECK(small.remarks[0].find("the process memory limit") != std::string::npos);
   }

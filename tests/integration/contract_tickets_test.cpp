@@ -187,6 +187,7 @@ TEST_CASE("search and order: q and sort") {
   CHECK(ids("q=zebra&sort=price") == std::vector<std::string>{cheap, dear});
   CHECK(ids("q=zebra&sort=-price") == std::vector<std::string>{dear, cheap});
   CHECK(ids("q=night") == std::vector<std::string>{dear});
+  CHECK(ids("q=night%20zeb") == std::vector<std::string>{dear});
   CHECK(ids("q=no-such-animal").empty());
 }
 

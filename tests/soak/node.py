@@ -23,6 +23,7 @@ LIMITS = {
     "journal.block_cache_bytes": "2MiB",
     "journal.write_buffer_bytes": "1MiB",
     "journal.wal_bytes_max": "8MiB",
+    "readers.search_index_bytes_max": "8MiB",
     "limits.head_time_max": "2s",
     "limits.body_time_max": "3s",
     "limits.idle_time_max": "8s",

@@ -3,7 +3,10 @@ import { expect, test } from 'vitest';
 import { withNode } from './support/house';
 
 const house = withNode();
-const patient = withNode('--set', 'readers.search_scan_rows_max=10', '--set', 'readers.unpaged_limit=10');
+const patient = withNode(
+  '--set', 'readers.search_index_bytes_max=1B', // forces the scan
+  '--set', 'readers.search_scan_rows_max=10', '--set', 'readers.unpaged_limit=10',
+);
 
 test('the first paint has the list and the user, without a request and without a flash', async () => {
   await (await house.person()).sell('First Paint', 5);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/market/codec/event_codec.hpp"
+#include "actors/market/search/query.hpp"
 #include "actors/runtime/projections/page_of_rows.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
 #include "actors/runtime/shard_map.hpp"
@@ -50,15 +51,15 @@ Answered<Page<TicketRow>> list_tickets_for_sale(const Journal& journal, const Ti
   query.view =
       static_cast<std::uint8_t>(by_price ? View::for_sale_by_price : View::for_sale_by_time);
   query.direction = descending ? Direction::descending : Direction::ascending;
-  const std::string wanted = folded(search.text);
+  const usher::search::Query wanted{search.text};
   std::size_t spent = 0;  // rows, and what their titles cost
   return read_page<Ticket, TicketRow>(
       journal, std::move(query), search.page, [&] { return spent >= rows_max; },
       [&](const TicketRow& row) {
-        if (wanted.empty()) return true;
+        if (wanted.words().empty()) return true;
         const std::string& title = row.state.listing.title;
         spent += 1 + (is_ascii(title) ? 0 : title.size() / folded_bytes_of_row);
-        return contains_folded(title, wanted);
+        return wanted.matches(title);
       });
 }
 

@@ -11,7 +11,7 @@
 namespace usher {
 
 // `rows_max`: rows looked at in one call when searching by text; the page then ends early, with a
-// cursor to go on.
+// cursor to go on. Searches come here only when the index cannot answer them.
 [[nodiscard]] Answered<Page<TicketRow>> list_tickets_for_sale(const Journal& journal,
                                                               const TicketSearch& search,
                                                               std::size_t rows_max);

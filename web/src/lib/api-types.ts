@@ -2164,7 +2164,7 @@ export interface operations {
                 limit?: components["parameters"]["Limit"];
                 /** @description Cursor from a `Link` header. */
                 after?: components["parameters"]["After"];
-                /** @description Only titles that contain this text, without regard to case and accents. */
+                /** @description Only titles that contain every word of this text, in any order, without regard to case and accents. */
                 q?: string;
                 sort?: "created" | "-created" | "price" | "-price";
                 /** @description `stale`: read the node's local replica immediately, even without a quorum. `Age` gives the maximum staleness. */

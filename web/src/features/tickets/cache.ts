@@ -109,7 +109,8 @@ function updated(list: List, ticket: Ticket, search: TicketSearch): List {
       row.id === ticket.id && row.version < ticket.version ? withState(row, ticket) : row;
     return { ...list, pages: list.pages.map((page) => ({ ...page, rows: page.rows.map(replace) })) };
   }
-  const matches = folded(ticket.title).includes(folded(search.q));
+  const title = folded(ticket.title);
+  const matches = folded(search.q).split(' ').every((word) => title.includes(word));
   if (ticket.orderId !== undefined || !matches) return list;
   return inserted(list, { ...ticket, fresh: true }, search);
 }

@@ -1,0 +1,135 @@
+#include "actors/market/search/list_readers.hpp"
+
+#include <atomic>
+#include <caf/send.hpp>
+#include <utility>
+
+#include "actors/market/projections/listings.hpp"
+#include "actors/market/search/search_page.hpp"
+#include "actors/runtime/scheduling/fair_line.hpp"
+#include "actors/runtime/scheduling/worker_pool.hpp"
+
+namespace usher {
+
+struct ListReaders::Shared {
+  Shared(const Runtime& runtime, const MarketOptions& options, MarketGauges& market_gauges)
+      : index(runtime.journal, {.bytes_max = options.search_index_bytes_max, .log = runtime.log}),
+        scan_rows_max(options.search_rows_max),
+        gauges(market_gauges) {}
+
+  Answered<Page<TicketRow>> read(const TicketSearch& request) {
+    if (!request.text.empty()) {
+      auto page = search::search_page(index, request);
+      gauges.search_index_bytes = index.bytes();
+      if (page) return *std::move(page);
+      ++gauges.search_scans;
+    }
+    return list_tickets_for_sale(index.journal(), request, scan_rows_max);
+  }
+
+  [[nodiscard]] bool is_batch_due() const {
+    return index.journal().feed_end() >= last_run_at + index_batch_records;
+  }
+
+  search::TicketIndex index;
+  const std::size_t scan_rows_max;
+  MarketGauges& gauges;
+  std::atomic<FeedSeq> last_run_at{0};   // the feed's end when the last IndexRun began
+  std::atomic<bool> is_indexing{false};  // an IndexRun exists
+};
+
+// Indexes up to the journal's present end as a chain of short jobs, so that shutdown never waits
+// for a whole load. The run ends with its last job, whether that was executed or refused.
+class ListReaders::IndexRun : public std::enable_shared_from_this<IndexRun> {
+ public:
+  IndexRun(std::shared_ptr<Shared> shared, caf::actor queue)
+      : shared_(std::move(shared)), queue_(std::move(queue)) {
+    aim_at_end();
+  }
+  ~IndexRun() { shared_->is_indexing = false; }
+  IndexRun(const IndexRun&) = delete;
+  IndexRun& operator=(const IndexRun&) = delete;
+
+  void enqueue() {
+    Job job;
+    job.client = "search index";
+    job.trace = {};
+    job.run = [self = shared_from_this()] {
+      self->step();
+      return caf::message{};
+    };
+    caf::anon_send(queue_, std::move(job));
+  }
+
+ private:
+  void aim_at_end() {
+    shared_->last_run_at = shared_->index.journal().feed_end();
+    ends_ = shared_->index.journal_ends();
+  }
+
+  void step() {
+    using Step = search::TicketIndex::Step;
+    const Step result = shared_->index.step_towards(ends_);
+    shared_->gauges.search_index_bytes = shared_->index.bytes();
+    if (result == Step::more) return enqueue();
+    if (result == Step::unavailable || !shared_->is_batch_due()) return;
+    aim_at_end();
+    enqueue();
+  }
+
+  const std::shared_ptr<Shared> shared_;
+  const caf::actor queue_;
+  std::vector<Offset> ends_;
+};
+
+ListReaders::ListReaders(caf::actor_system& system, const Runtime& runtime,
+                         const MarketOptions& options, MarketGauges& gauges)
+    : runtime_(runtime),
+      shared_(std::make_shared<Shared>(runtime, options, gauges)),
+      search_(spawn_pool(system, "search readers")),
+      bulk_(spawn_pool(system, "bulk readers")) {}
+
+// With the limits of the runtime's list readers. Threads start on first use.
+ListReaders::Pool ListReaders::spawn_pool(caf::actor_system& system,
+                                          const std::string& name) const {
+  const RuntimeOptions& options = runtime_.options;
+  Gauges& gauges = runtime_.gauges;
+  const std::size_t threads = options.reader_threads;
+  Pool pool;
+  pool.workers = spawn_worker_pool(system, options, gauges,
+                                   {.name = name, .workers = threads, .queue_max = threads},
+                                   nullptr, runtime_.log);
+  pool.queue =
+      spawn_fair_line(system, pool.workers,
+                      {.name = "the queue of " + name,
+                       .limits = {threads, options.reader_queue_max, 3 * options.stalled_append_ms},
+                       .simulated = options.simulated},
+                      {&gauges.reader_queue, &gauges.failures, &gauges.actor_failed}, runtime_.log);
+  return pool;
+}
+
+const caf::actor& ListReaders::queue_for(const PageRequest& page) const {
+  return page.limit > ordinary_rows_max ? bulk_.queue : runtime_.lists;
+}
+
+void ListReaders::tickets_for_sale(Door& door, TicketSearch request,
+                                   Callback<Page<TicketRow>> done) const {
+  const caf::actor& queue = request.text.empty() ? queue_for(request.page) : search_.queue;
+  const std::string client = request.page.client;
+  const bool may_be_stale = request.may_be_stale;
+  auto read = [shared = shared_, request = std::move(request)] { return shared->read(request); };
+  if (may_be_stale) return door.run_stale(queue, client, std::move(done), std::move(read));
+  door.run_fresh(queue, client, std::move(done), std::move(read));
+}
+
+void ListReaders::update_index() const {
+  if (shared_->is_batch_due() && !shared_->is_indexing.exchange(true))
+    std::make_shared<IndexRun>(shared_, search_.queue)->enqueue();
+}
+
+std::vector<caf::actor> ListReaders::actors_after(std::vector<caf::actor> others) const {
+  others.insert(others.end(), {search_.queue, search_.workers, bulk_.queue, bulk_.workers});
+  return others;
+}
+
+}  // namespace usher

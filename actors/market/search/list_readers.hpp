@@ -1,0 +1,56 @@
+// Decides which threads read a list. Searches and very long pages each have a worker pool and a
+// fair queue of their own, so neither can occupy the readers of ordinary pages, histories and the
+// feed. Also keeps the search index near the journal's end. Any thread may call.
+#pragma once
+
+#include <caf/actor.hpp>
+#include <caf/fwd.hpp>
+#include <cstddef>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "actors/market/market.hpp"
+#include "actors/market/options.hpp"
+#include "actors/runtime/door.hpp"
+
+namespace usher {
+
+class ListReaders {
+ public:
+  // A request for more rows is a bulk read.
+  static constexpr std::size_t ordinary_rows_max = 200;
+  // Background indexing starts when this many records are new. A search indexes the rest itself.
+  static constexpr FeedSeq index_batch_records = 8'192;
+
+  // The arguments must outlive the actors.
+  ListReaders(caf::actor_system& system, const Runtime& runtime, const MarketOptions& options,
+              MarketGauges& gauges);
+
+  // For Door::run_fresh and Door::run_stale.
+  [[nodiscard]] const caf::actor& queue_for(const PageRequest& page) const;
+  void tickets_for_sale(Door& door, TicketSearch request, Callback<Page<TicketRow>> done) const;
+
+  // Call at start-up and after each commit. Does not block.
+  void update_index() const;
+
+  // `others` and this object's actors, in the order in which to stop them.
+  [[nodiscard]] std::vector<caf::actor> actors_after(std::vector<caf::actor> others) const;
+
+ private:
+  struct Pool {
+    caf::actor workers;
+    caf::actor queue;
+  };
+  struct Shared;
+  class IndexRun;
+
+  [[nodiscard]] Pool spawn_pool(caf::actor_system& system, const std::string& name) const;
+
+  const Runtime& runtime_;
+  const std::shared_ptr<Shared> shared_;  // jobs may outlive this object
+  const Pool search_;
+  const Pool bulk_;
+};
+
+}  // namespace usher

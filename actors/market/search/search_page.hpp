@@ -1,0 +1,16 @@
+// One page of search results. Blocks on the disk: for reader threads.
+#pragma once
+
+#include <optional>
+
+#include "actors/market/market.hpp"
+#include "actors/market/search/ticket_index.hpp"
+
+namespace usher::search {
+
+// Has the order and cursors of list_tickets_for_sale, and only the last page is short.
+// nullopt: the index could not answer, and the caller has to scan the list.
+[[nodiscard]] std::optional<Page<TicketRow>> search_page(TicketIndex& index,
+                                                         const TicketSearch& request);
+
+}  // namespace usher::search

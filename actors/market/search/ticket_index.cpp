@@ -1,0 +1,173 @@
+#include "actors/market/search/ticket_index.hpp"
+
+#include <algorithm>
+#include <mutex>
+#include <utility>
+
+#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/projections/rows.hpp"
+#include "actors/runtime/projections/row_state.hpp"
+
+namespace usher::search {
+namespace {
+
+// `state` is null if the ticket is known not to be for sale.
+void update_title(TitleIndex& titles, const TicketId& id, const Ticket::State* state) {
+  if (state)
+    if (const auto key = sort_key_of(id, *state)) return titles.put(*key, state->listing.title);
+  const auto bytes = id.by_time();
+  titles.erase({reinterpret_cast<const char*>(bytes.data()), bytes.size()});
+}
+
+}  // namespace
+
+std::optional<SortKey> sort_key_of(const TicketId& id, const Ticket::State& state) {
+  for (const ViewRow& row : rows_of(id, state))
+    if (row.view == View::for_sale_by_price) return SortKey{row.key};
+  return std::nullopt;
+}
+
+TicketId ticket_id_of(const SortKey& key) {
+  const std::string_view by_time = key.by(SortBy::id);
+  TicketId::Bytes bytes{};
+  std::copy(by_time.begin(), by_time.end(), bytes.begin());
+  // Undoes Id::by_time: the slot moves from the end to its place after the seconds.
+  std::rotate(bytes.begin() + sizeof(std::uint32_t), bytes.end() - sizeof(Slot), bytes.end());
+  return TicketId{bytes};
+}
+
+TicketIndex::TicketIndex(const Journal& journal, TicketIndexOptions options)
+    : journal_(journal), options_(std::move(options)), shards_(journal.shard_count()) {}
+
+std::vector<Offset> TicketIndex::journal_ends() const {
+  std::vector<Offset> ends(journal_.shard_count());
+  for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
+    ends[shard] = journal_.shard_end(shard);
+  return ends;
+}
+
+std::optional<std::vector<SortKey>> TicketIndex::find(const Query& query, const Window& window) {
+  const std::vector<Offset> ends = journal_ends();
+  Collector collector{query, window};
+  do {
+    const std::shared_lock lock{mutex_};
+    if (!first_behind(ends)) {
+      for (const Shard& shard : shards_) shard.titles.collect(collector);
+      return collector.take();
+    }
+  } while (step_towards(ends) != Step::unavailable);
+  return std::nullopt;
+}
+
+TicketIndex::Step TicketIndex::step_towards(const std::vector<Offset>& ends) {
+  const std::lock_guard lock{mutex_};
+  if (journal_.feed_end() < suspended_until_) return Step::unavailable;
+  const auto behind = first_behind(ends);
+  if (!behind) return Step::done;
+  const bool was_read = shards_[*behind].phase == Phase::following ? follow(*behind) : load_rows();
+  enforce_memory_limit();
+  return was_read ? Step::more : Step::unavailable;
+}
+
+void TicketIndex::drop_shard(ShardNumber shard) {
+  const std::lock_guard lock{mutex_};
+  shards_.at(shard) = {};
+  enforce_memory_limit();
+}
+
+bool TicketIndex::has_shard_in(Phase phase) const {
+  return std::any_of(shards_.begin(), shards_.end(),
+                     [&](const Shard& shard) { return shard.phase == phase; });
+}
+
+std::optional<ShardNumber> TicketIndex::first_behind(const std::vector<Offset>& ends) const {
+  for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
+    if (shards_[shard].phase != Phase::following || shards_[shard].next < ends[shard]) return shard;
+  return std::nullopt;
+}
+
+void TicketIndex::enforce_memory_limit() {
+  std::size_t bytes = 0, tickets = 0;
+  for (const Shard& shard : shards_) {
+    bytes += shard.titles.bytes();
+    tickets += shard.titles.size();
+  }
+  bytes_ = bytes;
+  if (bytes <= options_.bytes_max) return;
+  for (Shard& shard : shards_) shard = {};
+  bytes_ = 0;
+  // Retrying no sooner than this costs at most one row read per record written.
+  suspended_until_ = journal_.feed_end() + std::max(tickets, options_.step_rows);
+  if (options_.log)
+    options_.log("the search index exceeded its memory limit at " + std::to_string(tickets) +
+                 " tickets, so searches scan the list: raise readers.search_index_bytes_max");
+}
+
+// The list mixes all shards, so one pass loads every absent shard. The pass is not a consistent
+// snapshot; follow() corrects whatever changed since it began.
+bool TicketIndex::load_rows() {
+  if (!has_shard_in(Phase::loading)) {
+    loaded_until_.reset();
+    for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
+      if (shards_[shard].phase == Phase::absent)
+        shards_[shard] = {Phase::loading, journal_.shard_end(shard), {}};
+  }
+  RowQuery query;
+  query.view = static_cast<std::uint8_t>(View::for_sale_by_time);
+  query.after = loaded_until_;
+  std::size_t rows = 0;
+  bool is_readable = true;
+  const auto scanned =
+      journal_.scan_rows(query, [&](const Row& row, const Journal::SnapshotAt& snapshot_at) {
+        if (Shard& shard = shards_[row.shard]; shard.phase == Phase::loading) {
+          const auto ticket = state_of<Ticket>(row, journal_, snapshot_at);
+          if (!ticket) return is_readable = false;
+          update_title(shard.titles, ticket->key, &ticket->state);
+        }
+        loaded_until_ = row.key;
+        return ++rows < options_.step_rows;
+      });
+  if (!scanned || !is_readable) return false;
+  if (rows < options_.step_rows)
+    for (Shard& shard : shards_)
+      if (shard.phase == Phase::loading) shard.phase = Phase::following;
+  return true;
+}
+
+bool TicketIndex::follow(ShardNumber number) {
+  Shard& shard = shards_[number];
+  // During a snapshot transfer the store holds records past the shard's end: leave those.
+  const auto count = std::min<Offset>(journal_.shard_end(number) - shard.next, options_.step_rows);
+  const auto records = journal_.read_shard(number, shard.next, count);
+  if (records && records->size() == count &&
+      std::all_of(records->begin(), records->end(),
+                  [&](const Record& record) { return index_record(record); })) {
+    shard.next += count;
+    return true;
+  }
+  shard = {};  // reloading gets past a damaged record
+  return false;
+}
+
+bool TicketIndex::index_record(const Record& record) {
+  const auto id = key_of<Ticket>(record.stream);
+  if (!id) return true;
+  TitleIndex& titles = shards_[record.shard].titles;
+  // The most frequent events need no further read.
+  const auto type = static_cast<RecordType>(record.type);
+  if (type == RecordType::ticket_reserved || type == RecordType::ticket_sold) {
+    update_title(titles, *id, nullptr);
+  } else if (record.version == 1) {
+    const auto event = decode_event<Ticket>(record.type, record.schema, record.payload);
+    if (!event) return false;
+    const Ticket::State state = Ticket::evolve(nullptr, *event);
+    update_title(titles, *id, &state);
+  } else {
+    const auto stored = stored_aggregate<Ticket>(journal_, record.shard, *id);
+    if (!stored) return false;
+    update_title(titles, *id, stored->state.get());
+  }
+  return true;
+}
+
+}  // namespace usher::search

@@ -1,0 +1,77 @@
+// The search index of one node: an in-memory projection of the tickets for sale. Each shard is
+// loaded from the stored list, and then follows that shard's journal by offset. It therefore does
+// not matter whether records arrive by a local write, by replication or by snapshot transfer.
+// Thread-safe. Blocks on the disk: for reader threads. See docs/decisions/0049-search-index.md.
+#pragma once
+
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <shared_mutex>
+#include <string>
+#include <vector>
+
+#include "actors/market/domain/ticket.hpp"
+#include "actors/market/search/title_index.hpp"
+#include "persistence/journal.hpp"
+
+namespace usher::search {
+
+// nullopt: the ticket is not for sale.
+[[nodiscard]] std::optional<SortKey> sort_key_of(const TicketId& id, const Ticket::State& state);
+[[nodiscard]] TicketId ticket_id_of(const SortKey& key);
+
+struct TicketIndexOptions {
+  std::size_t bytes_max = 0;      // checked after each step; beyond it the index is discarded
+  std::size_t step_rows = 1'024;  // rows or records read by one step
+  std::function<void(const std::string&)> log = {};  // warnings; may be empty
+};
+
+class TicketIndex {
+ public:
+  TicketIndex(const Journal& journal, TicketIndexOptions options);
+
+  [[nodiscard]] const Journal& journal() const { return journal_; }
+  [[nodiscard]] std::size_t bytes() const { return bytes_; }
+
+  // The first matches in the window, reflecting everything applied to the journal before the call.
+  // nullopt: the index is over its memory limit, or the store could not be read.
+  [[nodiscard]] std::optional<std::vector<SortKey>> find(const Query& query, const Window& window);
+
+  // Does a bounded part of the work that the next find() would have to do to reach `ends`.
+  enum class Step : std::uint8_t { done, more, unavailable };
+  Step step_towards(const std::vector<Offset>& ends);
+  [[nodiscard]] std::vector<Offset> journal_ends() const;  // by shard
+
+  // Frees a shard's entries. The next step loads what the store then holds of that shard.
+  void drop_shard(ShardNumber shard);
+
+ private:
+  enum class Phase : std::uint8_t { absent, loading, following };
+  struct Shard {
+    Phase phase = Phase::absent;
+    Offset next = 0;  // the first record not yet indexed
+    TitleIndex titles;
+  };
+
+  // These need the mutex. A false result of the last three means that a read failed.
+  [[nodiscard]] bool has_shard_in(Phase phase) const;
+  [[nodiscard]] std::optional<ShardNumber> first_behind(const std::vector<Offset>& ends) const;
+  void enforce_memory_limit();
+  bool load_rows();
+  bool follow(ShardNumber number);
+  bool index_record(const Record& record);
+
+  const Journal& journal_;
+  const TicketIndexOptions options_;
+  std::atomic<std::size_t> bytes_{0};
+
+  std::shared_mutex mutex_;  // guards the members below
+  std::vector<Shard> shards_;
+  std::optional<std::string> loaded_until_;  // the last row key read for the loading shards
+  FeedSeq suspended_until_ = 0;              // after the memory limit was exceeded
+};
+
+}  // namespace usher::search
