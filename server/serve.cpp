@@ -157,7 +157,7 @@ tl::expected<void, std::string> check_directory(const ServeArguments& arguments)
 }
 
 // Nodes of a cluster write the same. With logs of one length all would flush and compact at the
-// same moments, when a write can't find a majority that has time for it (bench/log.md).
+// same moments, when a write can't find a majority that has time for it.
 RocksdbOptions store_options_of(const Sized& sized) {
   constexpr std::size_t shorter_by_at_most = 4;  // a quarter
   RocksdbOptions options = rocksdb_options(sized);

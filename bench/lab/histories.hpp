@@ -1,5 +1,5 @@
-// Recorded histories (docs/history_format.md): judged, whoever has recorded them, and rewritten for
-// the checkers of others.
+// Recorded histories (docs/lab/history_format.md): judged, whoever has recorded them, and rewritten
+// for the checkers of others.
 #pragma once
 
 #include <cstddef>

@@ -341,7 +341,7 @@ void add_run_options(CLI::App& app, Options& options) {
   app.add_option("--seed", options.seed)
       ->check(CLI::Range(0L, 1'000'000'000'000L))
       ->capture_default_str();
-  app.add_option("--trace", options.trace, "write the history here (docs/history_format.md)");
+  app.add_option("--trace", options.trace, "write the history here (docs/lab/history_format.md)");
   app.add_option("--evidence", options.evidence, "write all records here, for: usher-lab check");
   app.add_flag("--json", options.json, "print one line of JSON");
 }

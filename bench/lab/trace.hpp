@@ -1,4 +1,5 @@
-// A run as a recorded history (docs/history_format.md), so that other checkers can judge it too.
+// A run as a recorded history (docs/lab/history_format.md), so that other checkers can judge it
+// too.
 #pragma once
 
 #include <ostream>

@@ -2,7 +2,7 @@
 //
 // Debian builds RocksDB with its assertions, and those of the skip list compare keys once more
 // behind each insert. Each comparison went through two virtual calls, a counter of the thread and
-// memcmp. Without these, writing behind the redo log takes a quarter less time (bench/log.md).
+// memcmp. Without these, writing behind the redo log takes a quarter less time.
 #pragma once
 
 #include <rocksdb/memtablerep.h>

@@ -1,4 +1,4 @@
-// Judges histories that clients of real nodes have written down (docs/history_format.md):
+// Judges histories that clients of real nodes have written down (docs/lab/history_format.md):
 //   usher-histories FILE...
 // One line for each ticket that no order of its operations explains. Status 0: there is none;
 // 1: there is one; 3: of some ticket that is not known.

@@ -57,7 +57,7 @@ void add_domain(CLI::App& app, const char* name, Domain& domain, const char* wha
 
 CLI::App& add_scale(CLI::App& app, Study& study) {
   CLI::App& scale = *app.add_subcommand(
-      "scale", "many nodes with a part of the shards each, a loss, its repair (docs/scale.md)");
+      "scale", "many nodes with a part of the shards each, a loss, its repair (docs/lab/scale.md)");
   // The other options mean nothing to it, and should not seem to.
   for (CLI::Option* option : app.get_options())
     if (option->get_name() != "--library") scale.excludes(option);

@@ -1,5 +1,5 @@
 // Which nodes would have which shard, if not each had all. Only the simulation places so
-// (docs/scale.md). Pure: the same arguments give the same placement.
+// (docs/lab/scale.md). Pure: the same arguments give the same placement.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-// Where the simulation puts replicas (docs/scale.md).
+// Where the simulation puts replicas (docs/lab/scale.md).
 #include "tests/consensus/placement.hpp"
 
 #include <doctest/doctest.h>

@@ -1,6 +1,6 @@
-// A cluster that the product can't be yet, with a part of the shards on each node (docs/scale.md):
-// it idles, is written to, loses a node, a rack or a region for good, and is repaired. The checks
-// of tests/consensus/cluster.hpp run throughout. All times are simulated.
+// A cluster that the product can't be yet, with a part of the shards on each node
+// (docs/lab/scale.md): it idles, is written to, loses a node, a rack or a region for good, and is
+// repaired. The checks of tests/consensus/cluster.hpp run throughout. All times are simulated.
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,4 @@
-// The study of docs/scale.md, at sizes that take a moment. Not among consensus_sim_tests: this
+// The study of docs/lab/scale.md, at sizes that take a moment. Not among consensus_sim_tests: this
 // loads the library of the core, and those fork.
 #include "tests/consensus/scale.hpp"
 

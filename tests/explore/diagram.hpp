@@ -27,7 +27,7 @@ struct Limits {
 
 [[nodiscard]] std::string to_svg(Story story, const std::string& title, const Limits& limits = {});
 // Each line of text is behind the line with its lane and vector clock. The expression for ShiViz's
-// parser stands in docs/explore.md.
+// parser stands in docs/lab/explore.md.
 [[nodiscard]] std::string to_shiviz(const Story& story);
 
 }  // namespace usher::explore

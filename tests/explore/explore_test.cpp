@@ -216,7 +216,7 @@ TEST_CASE("a log for ShiViz has vector clocks that follow the messages") {
         "b#2 {\"a\":1, \"b#2\":2}\ngets it\n");
 }
 
-// The table of docs/workbook_solutions.md: explore_tests -ns -tc="*how many seeds*"
+// The table of docs/lab/workbook_solutions.md: explore_tests -ns -tc="*how many seeds*"
 TEST_CASE("how many seeds does each race need?" * doctest::skip()) {
   for (const Race& race : wrong_races()) {
     std::string row = "| `" + race.name + "` |";

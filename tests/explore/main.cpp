@@ -1,5 +1,5 @@
 // usher-explore: searches the schedules of the simulated node, or of a race from the workbook, for
-// one that finds something; then shortens, replays and draws it (docs/explore.md).
+// one that finds something; then shortens, replays and draws it (docs/lab/explore.md).
 #include <CLI/CLI.hpp>
 #include <chrono>
 #include <filesystem>

@@ -1,5 +1,6 @@
 // Who has the next turn, when several could: by a policy that draws, or by a script that repeats
-// what was drawn. Knows neither actors nor races; docs/explore.md says what each policy is good at.
+// what was drawn. Knows neither actors nor races; docs/lab/explore.md says what each policy is good
+// at.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
 // A script as a file: text that a person can read and shorten, and that gives the same run on
-// another machine. docs/explore.md has the format.
+// another machine. docs/lab/explore.md has the format.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// docs/contract.md, section 4: the events, who sees them, and the two ways to read them.
+// docs/api.md: the events, who sees them, and the two ways to read them.
 #include "http/views/feed_view.hpp"
 #include "persistence/journal.hpp"
 #include "service/cluster/feed_names.hpp"

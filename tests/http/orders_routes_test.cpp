@@ -1,4 +1,4 @@
-// docs/contract.md, section 2, orders, and what section 6 adds to them.
+// docs/api.md, orders.
 #include "tests/support/api_client.hpp"
 
 namespace orders_routes_test {

@@ -1,4 +1,4 @@
-// docs/contract.md, section 2, payments.
+// docs/api.md, payments.
 #include <fstream>
 #include <regex>
 #include <set>

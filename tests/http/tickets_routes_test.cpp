@@ -1,4 +1,4 @@
-// docs/contract.md, section 2, tickets, and what section 6 adds to them.
+// docs/api.md, tickets.
 #include <asio/co_spawn.hpp>
 #include <asio/io_context.hpp>
 

@@ -1,4 +1,4 @@
-// docs/contract.md, section 2, accounts.
+// docs/api.md, accounts.
 #include "tests/support/api_client.hpp"
 
 namespace users_routes_test {

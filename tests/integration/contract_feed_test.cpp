@@ -1,4 +1,4 @@
-// docs/contract.md, section 4 and the feed of section 6: subjects, audiences, polling, and streams
+// docs/api.md, events: subjects, audiences, polling, and streams
 // with replay.
 #include <doctest/doctest.h>
 

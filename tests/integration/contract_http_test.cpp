@@ -1,4 +1,4 @@
-// docs/contract.md, section 1 and the rest of section 6: errors, caches, paths, health, the
+// docs/api.md: errors, caches, paths, health, the
 // operator's door.
 #include <doctest/doctest.h>
 

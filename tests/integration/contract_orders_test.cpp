@@ -1,4 +1,4 @@
-// docs/contract.md, section 2, orders and payments, by HTTP.
+// docs/api.md, orders and payments, by HTTP.
 #include <doctest/doctest.h>
 
 #include <ctime>

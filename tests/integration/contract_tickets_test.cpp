@@ -1,4 +1,4 @@
-// docs/contract.md, section 2, tickets, and what section 6 adds to them, by HTTP.
+// docs/api.md, tickets, by HTTP.
 #include <doctest/doctest.h>
 
 #include <cctype>

@@ -1,7 +1,7 @@
 // Is there one order of the operations, in keeping with their times, in which a plain ticket would
 // have given these answers? A search in the manner of Wing & Gong with the memory of Lowe's and
-// Porcupine: (state, set of done operations) is never visited twice. docs/history_format.md says
-// how histories look as JSON lines.
+// Porcupine: (state, set of done operations) is never visited twice. docs/lab/history_format.md
+// says how histories look as JSON lines.
 #pragma once
 
 #include <cstdint>

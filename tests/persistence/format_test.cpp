@@ -1,6 +1,6 @@
 // The bytes are those of docs/journal_format.md, whose examples are read and compared here. When
 // one of these fails, data directories that exist can't be read any more: change the format version
-// or the record's form (section 8 there), not the example.
+// or the record's form ("Format evolution" there), not the example.
 #include <doctest/doctest.h>
 
 #include <fstream>

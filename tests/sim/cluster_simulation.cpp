@@ -590,7 +590,7 @@ class ClusterSimulation {
     }
   }
 
-  // As in the drill of docs/cluster.md: a new cluster, of another size, and nobody is lost.
+  // As in the restore of docs/runbook.md: a new cluster, of another size, and nobody is lost.
   void try_out(const Backup& backup) {
     Plan plan;
     plan.seed = dice_.bits();

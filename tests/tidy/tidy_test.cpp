@@ -98,7 +98,7 @@ TEST_CASE("every metric is documented, and every documented one is there") {
       sources.push_back(file);
   REQUIRE(sources.size() == 2);
   check_all([&](const File& file) {
-    return file.path == "docs/operations.md" ? undocumented_metrics(file, sources) : Offences{};
+    return file.path == "docs/metrics.md" ? undocumented_metrics(file, sources) : Offences{};
   });
 }
 

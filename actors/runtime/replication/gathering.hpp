@@ -1,5 +1,5 @@
 // When the next turn of a leader begins. Each costs every node a sync and four wake-ups, whatever
-// it holds (bench/log.md), so appends that come gather for it:
+// it holds, so appends that come gather for it:
 // - while other nodes store the last turn. But where those are far away, or a shard is stuck, turns
 //   follow each other;
 // - behind a turn of many, until most of them are back. Clients ask again when they are answered,
