@@ -2,11 +2,12 @@
 
 #include <algorithm>
 #include <mutex>
+#include <tuple>
 #include <utility>
 
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/projections/rows.hpp"
-#include "actors/runtime/projections/row_state.hpp"
+#include "actors/runtime/projections/stored_state.hpp"
 
 namespace usher::search {
 namespace {
@@ -115,20 +116,20 @@ bool TicketIndex::load_rows() {
   RowQuery query;
   query.view = static_cast<std::uint8_t>(View::for_sale_by_time);
   query.after = loaded_until_;
-  std::size_t rows = 0;
-  bool is_readable = true;
-  const auto scanned =
-      journal_.scan_rows(query, [&](const Row& row, const Journal::SnapshotAt& snapshot_at) {
-        if (Shard& shard = shards_[row.shard]; shard.phase == Phase::loading) {
-          const auto ticket = state_of<Ticket>(row, journal_, snapshot_at);
-          if (!ticket) return is_readable = false;
-          update_title(shard.titles, ticket->key, &ticket->state);
-        }
-        loaded_until_ = row.key;
-        return ++rows < options_.step_rows;
-      });
-  if (!scanned || !is_readable) return false;
-  if (rows < options_.step_rows)
+  auto rows = journal_.read_rows(query, options_.step_rows);
+  if (!rows) return false;
+  if (!rows->empty()) query.after = rows->back().key;
+  // In key order, consecutive tickets share blocks of the store and cache lines of the index.
+  std::sort(rows->begin(), rows->end(), [](const Row& a, const Row& b) {
+    return std::tie(a.shard, a.value) < std::tie(b.shard, b.value);
+  });
+  for (const Row& row : *rows) {
+    if (shards_[row.shard].phase != Phase::loading) continue;
+    const auto id = key_of<Ticket>(row.value);
+    if (!id || !index_stored(row.shard, *id)) return false;
+  }
+  loaded_until_ = std::move(query.after);
+  if (rows->size() < options_.step_rows)
     for (Shard& shard : shards_)
       if (shard.phase == Phase::loading) shard.phase = Phase::following;
   return true;
@@ -163,11 +164,15 @@ bool TicketIndex::index_record(const Record& record) {
     const Ticket::State state = Ticket::evolve(nullptr, *event);
     update_title(titles, *id, &state);
   } else {
-    const auto stored = stored_aggregate<Ticket>(journal_, record.shard, *id);
-    if (!stored) return false;
-    update_title(titles, *id, stored->state.get());
+    return index_stored(record.shard, *id);
   }
   return true;
+}
+
+bool TicketIndex::index_stored(ShardNumber shard, const TicketId& id) {
+  const auto stored = stored_aggregate<Ticket>(journal_, shard, id);
+  if (stored) update_title(shards_[shard].titles, id, stored->state.get());
+  return stored.has_value();
 }
 
 }  // namespace usher::search

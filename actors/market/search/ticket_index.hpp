@@ -25,7 +25,7 @@ namespace usher::search {
 
 struct TicketIndexOptions {
   std::size_t bytes_max = 0;      // checked after each step; beyond it the index is discarded
-  std::size_t step_rows = 1'024;  // rows or records read by one step
+  std::size_t step_rows = 8'192;  // rows or records read by one step
   std::function<void(const std::string&)> log = {};  // warnings; may be empty
 };
 
@@ -56,13 +56,14 @@ class TicketIndex {
     TitleIndex titles;
   };
 
-  // These need the mutex. A false result of the last three means that a read failed.
+  // These need the mutex. A false result of the last four means that a read failed.
   [[nodiscard]] bool has_shard_in(Phase phase) const;
   [[nodiscard]] std::optional<ShardNumber> first_behind(const std::vector<Offset>& ends) const;
   void enforce_memory_limit();
   bool load_rows();
   bool follow(ShardNumber number);
   bool index_record(const Record& record);
+  bool index_stored(ShardNumber shard, const TicketId& id);
 
   const Journal& journal_;
   const TicketIndexOptions options_;
