@@ -12,6 +12,7 @@
 FROM debian:12 AS page
 WORKDIR /usher
 COPY dev .
+COPY scripts scripts
 COPY deploy/packages.txt deploy/
 COPY docs/openapi.yaml docs/
 COPY web web
@@ -26,6 +27,7 @@ RUN apt-get update \
   | DEBIAN_FRONTEND=noninteractive xargs apt-get install -y --no-install-recommends
 # Go and etcd/raft, for nodes with peers: unpacked, not installed.
 COPY dev .
+COPY scripts scripts
 RUN ./dev unpack-cluster
 COPY . .
 COPY --from=page /usher/web/dist web/dist

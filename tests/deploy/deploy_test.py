@@ -505,10 +505,11 @@ class Podman:
 
 
 def test_image_source(_, folder, __):
-    """deploy/Dockerfile has only these two files when it fetches what nodes with peers need."""
+    """deploy/Dockerfile has only these files when it fetches what nodes with peers need."""
     need("apt-get", "dpkg-deb")
     (folder / "deploy").mkdir()
     shutil.copy(SOURCE / "dev", folder)
+    shutil.copytree(SOURCE / "scripts", folder / "scripts")
     shutil.copy(DEPLOY / "packages.txt", folder / "deploy")
     lines = (DEPLOY / "Dockerfile").read_text().splitlines()
     (command,) = (line.removeprefix("RUN ").split() for line in lines

@@ -22,14 +22,15 @@ trap clean_up EXIT
 fail() { printf '%s\n' "$1" >&2; cat "$folder/log" >&2; exit 1; }
 
 mkdir "$folder/bin" "$folder/build"
-cp "$repository/dev" "$folder/dev"
+cp -r "$repository"/{dev,scripts} "$folder"
 "$folder/dev" clean --help >"$folder/log"
 grep -q 'remove what was built' "$folder/log" || fail "no help"
 ! "$folder/dev" clean web 2>"$folder/log" || fail "it takes what it does not know"
 [ -d "$folder/build" ] || fail "it has removed what was built"
 
 # On a busy machine a node that was about to begin was taken for one that has ended, and all others with it.
-eval "$(sed -n '/^runs()/,/^}/p' "$repository/dev")"
+# shellcheck source=/dev/null
+source "$repository/scripts/supervisor.sh"
 mkdir "$folder/node-1"
 cat >"$folder/begin" <<'TEXT'
 until [ -e begins ] || [ ! -e begin ]; do sleep 0.01; done
@@ -53,7 +54,8 @@ rm -r "$folder/node-1"
 # A CI said that the page's tests had failed; which one had scrolled out of what it keeps.
 (
   cd "$folder"
-  eval "$(sed -n -e '/^die()/p' -e '/^say()/,/^}/p' -e '/^[a-z_]*_beside()/,/^}/p' "$repository/dev")"
+  # shellcheck source=/dev/null
+  source "$repository/scripts/common.sh"
   begin_beside sh -c 'seq 500; echo "FAIL this one"; exit 1'
   end_beside || { seq 500; die_of_beside "it failed"; }
 ) >"$folder/log" 2>&1 && fail "what failed beside the build has passed"
@@ -62,7 +64,7 @@ tail -n 2 "$folder/log" | grep -q 'FAIL this one' || fail "its last words do not
 # By a link, and from a folder in which CDPATH would find another one of the same name.
 mkdir -p "$folder"/{links,old/usher,new/usher}/build
 ln -s "$folder/dev" "$folder/links/dev"
-cp "$repository/dev" "$folder/new/usher/dev"
+cp -r "$repository"/{dev,scripts} "$folder/new/usher"
 "$folder/links/dev" clean
 (cd "$folder/new" && CDPATH=$folder/old bash usher/dev clean >/dev/null)
 [[ -d $folder/links/build && ! -d $folder/build ]] || fail "it cleans where the link is"
@@ -85,13 +87,13 @@ done
 
 # A clone may lie in any folder. Of letters that the locale lacks sh could not read what bash had
 # written for it, and nginx took quotes for its own.
-[ -e "$repository/build/release/libusher_raft.so" ] || exit 0
+[ -e "$repository/build/release/libusher_raft.so" ] || { echo "skipped: the Raft library is not built"; exit 77; }
 kill "$node"
 wait "$node" || true
 odd="$folder/R&D jürgen's \"own\""
 mkdir "$odd"
 cp "$repository/dev" "$odd/dev"
-ln -s "$repository"/{build,config,deploy,web} "$odd"
+ln -s "$repository"/{build,config,deploy,scripts,web} "$odd"
 port=$((20000 + RANDOM % 10000))
 cluster_says() {  # WORDS: waits for them
   local deadline=$((SECONDS + 60))
@@ -111,7 +113,7 @@ start_cluster
 
 # Another cluster at the same ports was "ready" by the answers of the first, and had not one node.
 ! PATH=$folder/bin:$PATH timeout 120 "$odd/dev" cluster 2 --port $port --data other >>log 2>&1 || fail "two clusters at one port"
-grep -q "something else listens at 127.0.0.1:$port" log || fail "it does not say what is in its way"
+grep -q "127.0.0.1:$port is already in use" log || fail "it does not say what is in its way"
 
 # The second process ended, but `pid` named it: nobody could end the first one any more.
 first=$(cat "$odd/data-cluster/node-2/pid")
@@ -155,7 +157,7 @@ wait "$node" || true
 # shellcheck disable=SC2016
 LC_ALL=C PATH=$folder/bin:$PATH setsid bash -c 'trap : TERM; "$0" cluster 2>&1 | cat >log' "$odd/dev" &
 node=$!
-cluster_says 'as its operator'
+cluster_says 'operator token:'
 kill -TERM -- "-$node"
 wait "$node" || true
 [ "$(last_words | grep -c stopped)" = 3 ] || fail "the nodes go on behind a pipe: $(last_words)"
@@ -164,7 +166,7 @@ wait "$node" || true
 rm -r "$odd"/data-cluster/node-[23]/data
 LC_ALL=C PATH=$folder/bin:$PATH setsid "$odd/dev" cluster >log 2>&1 &
 node=$!
-cluster_says 'node 2 does not take part.*usher cluster replace 2'
+cluster_says 'node 2 is not ready.*usher cluster replace 2'
 kill -TERM -- "-$node"
 wait "$node" || true
 
@@ -172,5 +174,5 @@ wait "$node" || true
 mkdir -p broken/node-2/data
 touch broken/node-2/data/foreign
 ! PATH=$folder/bin:$PATH timeout 60 "$odd/dev" cluster 2 --port $port --data broken >log 2>&1 || fail "ready with one of two"
-grep -q 'node 2 has ended' log || fail "it does not say who has ended"
+grep -q 'node 2 exited' log || fail "it does not say who has ended"
 node=

@@ -1,0 +1,45 @@
+# shellcheck shell=bash
+# Building, packaging and running a single node.
+
+page=()  # the --web argument of a node
+
+build() {  # PRESET [cmake --build arguments]
+  local preset=$1
+  shift
+  export CCACHE_BASEDIR=$PWD  # what another clone has compiled is there for this one
+  local log
+  log=$(cmake --preset "$preset" 2>&1) || {
+    printf '%s\n' "$log" >&2
+    is_supported_system || say "${container_hint:?}"
+    return 1
+  }
+  cmake --build --preset "$preset" -j "${jobs:?}" "$@"
+}
+
+build_shop() {  # program and page
+  need build
+  need_cluster
+  say "building usher (release)"
+  build release --target usher
+  if has_web; then
+    { need_node && build_web; } >&2 ||
+      say "serving the API without the page: install Node ${node_versions:?}, and start again"
+  fi
+}
+
+find_page() { [ ! -f web/dist/index.html ] || page=(--web "$PWD/web/dist"); }
+
+run() {
+  build_shop
+  find_page
+  exec_there "$PWD/build/release/usher" serve --config "$PWD/config/usher.toml" --data "$PWD/data" \
+    "${page[@]}" "$@"
+}
+
+package() {
+  need build package
+  if has_web; then need_node && build_web; fi
+  build release --target usher
+  rm -rf build/package
+  (cd build/release && cpack -B ../package)
+}

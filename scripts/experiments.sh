@@ -1,0 +1,67 @@
+# shellcheck shell=bash
+# Simulations, fuzzers, soak and chaos runs, and benchmarks.
+
+sim() {
+  need build
+  build release --target usher-sim >&2
+  exec build/release/tests/sim/usher-sim "$@"
+}
+
+explore() {
+  need build
+  build release --target usher-explore >&2
+  [[ " $*" = *" --out"* ]] || set -- --out "$PWD/build/explore" "$@"
+  exec_there "$PWD/build/release/tests/explore/usher-explore" "$@"
+}
+
+sim_consensus() {
+  need build
+  need_cluster
+  has_cluster || die "cannot build the Raft library: Go or etcd/raft is missing"
+  build release --target usher-consensus-sim >&2
+  exec build/release/tests/consensus/usher-consensus-sim "$@"
+}
+
+fuzz() {  # NAME [libFuzzer arguments]
+  local name=${1:-}
+  if [ ! -f "tests/fuzz/${name}_fuzz.cpp" ]; then
+    say "fuzzers:"
+    find tests/fuzz -name '*_fuzz.cpp' -printf '%f\n' | sed 's/_fuzz.cpp$//' | sort >&2
+    die "no fuzzer '$name'"
+  fi
+  shift
+  need build lint
+  cmake -S . -B build/fuzz -G Ninja -DCMAKE_BUILD_TYPE=RelWithDebInfo \
+    -DCMAKE_CXX_COMPILER=clang++ -DUSHER_FUZZ=ON >&2
+  cmake --build build/fuzz -j "${jobs:?}" --target "${name}_fuzz" >&2
+  mkdir -p "build/fuzz/found/$name"  # what is new goes there, not to the kept corpus
+  exec_there "$PWD/build/fuzz/tests/fuzz/${name}_fuzz" "$PWD/build/fuzz/found/$name" \
+    "$PWD/tests/fuzz/corpus/$name" "$@"
+}
+
+soak() {
+  local preset=release argument
+  for argument; do [ "$argument" != --asan ] || preset=asan; done
+  asks_for_help "$@" || { need build test && build "$preset" --target usher >&2; }
+  exec_there "$PWD/tests/soak/run" "$@"
+}
+
+chaos() {
+  if ! asks_for_help "$@"; then
+    need build test
+    need_cluster
+    has_cluster || die "cannot build the Raft library: Go or etcd/raft is missing"
+    build release --target usher usher_next usher_faulty_io usher-histories >&2
+  fi
+  exec_there "$PWD/tests/cluster/run" "$@"
+}
+
+bench() {
+  asks_for_help "$@" || { need build bench && build release >&2; }
+  exec_there "$PWD/bench/run" "$@"
+}
+
+lab() {
+  asks_for_help "$@" || { need build bench && build release --target usher-lab >&2; }
+  exec_there "$PWD/bench/lab/matrix" "$@"
+}

@@ -1,0 +1,79 @@
+# shellcheck shell=bash
+# ./dev lint and ./dev format.
+
+source_files() {  # [PATTERN...]: the files that .gitignore does not exclude, with or without .git
+  mkdir -p build/lint
+  git init --quiet --bare build/lint/empty.git
+  git --git-dir=build/lint/empty.git --work-tree=. -c core.quotePath=false \
+    ls-files --others --exclude-standard -- "$@"
+}
+
+cpp_files() { source_files '*.cpp' '*.hpp'; }
+
+# The older files that the CI gives to clang-tidy: the domain rules and the code that decides what is
+# stored. Each folder is one translation unit, because most of the time goes to headers. The name
+# UnifiedSource makes the analyzer look into the included files.
+quick_lint_files() {
+  local folder file
+  mkdir -p build/lint
+  for folder in actors/runtime persistence actors/market/codec base; do
+    file=build/lint/UnifiedSource-${folder##*/}.cpp
+    source_files "$folder/*.cpp" | sed 's|.*|#include "&"  // NOLINT(bugprone-suspicious-include)|' >"$file"
+    echo "$file"
+  done
+  source_files 'actors/market/domain/*.cpp' 'examples/blog/model/*.cpp'
+}
+
+lint_new() {  # [PATH...]: each language's linters on the files that are not in the baseline
+  local paths=() new
+  if [ $# -gt 0 ]; then
+    new=$(cd "${called_from:?}" && realpath -e "$@")
+    mapfile -t paths <<<"$new"
+  fi
+  new=$(source_files "${paths[@]}" | python3 -B scripts/lint/new_files.py)
+  if grep -qE '\.(go|[ch]pp|h)$' <<<"$new"; then
+    need build
+    need_cluster
+    need_nats
+    cmake --preset dev >/dev/null  # writes the compile flags; nothing is built
+  fi
+  if grep -qE '\.[cm]?[jt]sx?$' <<<"$new"; then
+    need_node
+    install_web
+  fi
+  say "linting $(grep -c . <<<"$new") new files"
+  python3 -B scripts/lint/linters.py --jobs "${jobs:?}" <<<"$new"
+}
+
+lint() {
+  need lint
+  if [ "${1:-}" = --new ]; then
+    lint_new "${@:2}"
+    return
+  fi
+  need build
+  local files how=(-p build/dev)
+  say "checking formatting and shell scripts"
+  cpp_files | xargs clang-format --dry-run -Werror
+  source_files '*.sh' | xargs shellcheck dev .ci/run deploy/debian/post* deploy/debian/prerm
+  shellcheck --shell=bash deploy/usher.bash-completion
+  case "${1:-}" in
+    --quick)
+      lint_new
+      mapfile -t files < <(quick_lint_files)
+      # A tenth of the analyzer's usual depth takes a quarter of the time.
+      how=(-- -std=c++20 -I"$PWD" -Xclang -analyzer-config -Xclang max-nodes=20000)
+      ;;
+    "")
+      lint_new
+      mapfile -t files < <(source_files '*.cpp' | grep -v '^tests/fuzz/')
+      ;;
+    *) mapfile -t files < <(cd "$called_from" && realpath -e "$@") ;;
+  esac
+  [ "${1:-}" = --quick ] || cmake --preset dev >/dev/null
+  say "running clang-tidy on ${#files[@]} files"
+  # Standard error counts the warnings in third-party headers; ours go to standard output.
+  printf '%s\0' "${files[@]}" | xargs -0 -P "$jobs" -I {} clang-tidy --quiet {} "${how[@]}" \
+    2> >(grep -v -e 'warnings\? generated' -e 'warnings and' >&2)
+  if has_web && [ $# = 0 ]; then need_node && install_web && (cd web && npm run lint && npm run lint:api); fi
+}

@@ -1,0 +1,65 @@
+"""Runs clang-tidy on many files as one translation unit: most of its time goes to headers."""
+import json
+import re
+import shlex
+import shutil
+import subprocess
+import tempfile
+from collections import defaultdict
+from functools import cache
+from pathlib import Path
+
+COMPILE_COMMANDS = Path("build/dev/compile_commands.json")
+ENTRY_POINT = re.compile(r"\bint (main|LLVMFuzzerTestOneInput)\(")
+# A tenth of the analyzer's usual depth takes a quarter of the time.
+ANALYZER_DEPTH = ["-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000"]
+
+
+def units_of(files: list[Path]) -> list[list[Path]]:
+    """One unit for each top-level folder and for each program's entry point, largest first."""
+    units = defaultdict(list)
+    for file in files:
+        units[str(file) if ENTRY_POINT.search(file.read_text()) else file.parts[0]].append(file)
+    return sorted(units.values(), key=len, reverse=True)
+
+
+@cache
+def compile_flags() -> list[str]:
+    """The macros and include folders of all targets together, since a unit spans targets."""
+    flags = {}
+    for entry in json.loads(COMPILE_COMMANDS.read_text()):
+        for word in shlex.split(entry["command"].replace(" -isystem ", " -isystem")):
+            if word.startswith(("-D", "-I", "-isystem")):
+                flags[word.partition("=")[0]] = word
+    return ["-std=c++20", *flags.values()]
+
+
+def run(files: list[Path]) -> str:
+    with tempfile.TemporaryDirectory(dir="build/lint") as folder:
+        rules = Path(files[0].parts[0], ".clang-tidy")
+        if rules.exists():
+            shutil.copy(rules, folder)
+        # The analyzer looks into included .cpp files only in a unit with this name.
+        unit = Path(folder, "UnifiedSource.cpp")
+        unit.write_text("".join(
+            f'#include "{file}"  // NOLINT(bugprone-suspicious-include)\n' for file in files))
+        reported = "|".join(re.escape(str(file)) for file in files)
+        done = subprocess.run(
+            ["clang-tidy", "--quiet", f"--header-filter=/({reported})$", str(unit), "--",
+             *compile_flags(), *ANALYZER_DEPTH], text=True, capture_output=True)
+    if done.returncode == 0:
+        return ""
+    return done.stdout or f"clang-tidy exited with {done.returncode}\n{done.stderr}"
+
+
+def check(files: list[Path]) -> str:
+    """Returns the findings. Files whose local names collide are checked apart."""
+    findings = run(files)
+    errors = "\n".join(re.findall(r".*\[clang-diagnostic-error]", findings))
+    if not errors or len(files) == 1:
+        return findings
+    print(f"note: splitting a clang-tidy unit after {errors.splitlines()[0]}", flush=True)
+    apart = [file for file in files if f"/{file}:" in errors]
+    if len(apart) in (0, len(files)):
+        apart = files[:len(files) // 2]
+    return check(apart) + check([file for file in files if file not in apart])
