@@ -27,6 +27,7 @@
 #include "persistence/rocksdb/unfinished_directory.hpp"
 #include "server/data_directory.hpp"
 #include "server/label.hpp"
+#include "server/page_folder.hpp"
 #include "server/settings.hpp"
 #include "server/settings_check.hpp"
 #include "server/shop.hpp"
@@ -126,7 +127,7 @@ tl::expected<Checked, Fault> check(const ServeArguments& arguments, const Machin
   if (!wrong.empty()) return tl::unexpected{Fault{to_text(wrong), exit_usage}};
   const bool has_card_form =
       config.payments.gateway == "stripe" && !config.payments.stripe_publishable_key.empty();
-  auto page = http::load_page(config.web.folder, has_card_form);
+  auto page = http::load_page(page_folder(config.web.folder), has_card_form);
   if (!page)
     return tl::unexpected{
         Fault{"the page in " + config.web.folder + ": " + page.error(), exit_usage}};
