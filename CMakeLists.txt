@@ -9,7 +9,7 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(THREADS_PREFER_PTHREAD_FLAG ON)
-if(NOT CMAKE_BUILD_TYPE)
+if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release)
 endif()
 # As fast as CMake's -O3, and compiled in four fifths of the time (docs/decisions/0041).
@@ -19,8 +19,8 @@ option(USHER_ASAN "address and undefined-behaviour sanitizers" OFF)
 option(USHER_TSAN "thread sanitizer, for what knows no CAF: the lab (bench/lab)" OFF)
 option(USHER_FUZZ "libFuzzer targets (needs clang)" OFF)
 option(USHER_UNITY "a release is compiled several files at a time" ON)
-option(USHER_TESTS "tests" ON)
-option(USHER_BENCH "benchmarks, loader and lab" ON)
+option(USHER_TESTS "tests" ${PROJECT_IS_TOP_LEVEL})
+option(USHER_BENCH "benchmarks, loader and lab" ${PROJECT_IS_TOP_LEVEL})
 
 find_program(CCACHE ccache)
 if(CCACHE)
@@ -32,8 +32,12 @@ include(cmake/raft.cmake)
 include(cmake/unity.cmake)
 
 add_library(usher_flags INTERFACE)
-target_include_directories(usher_flags INTERFACE ${CMAKE_SOURCE_DIR})
-target_compile_options(usher_flags INTERFACE -Wall -Wextra -Wshadow -Wconversion)
+target_include_directories(usher_flags INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
+target_compile_features(usher_flags INTERFACE cxx_std_20)
+if(PROJECT_IS_TOP_LEVEL)  # other projects choose their own warnings
+  target_compile_options(usher_flags INTERFACE
+                         "$<BUILD_INTERFACE:-Wall;-Wextra;-Wshadow;-Wconversion>")
+endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # GCC 12 reports maybe-uninitialized inside std::variant, std::optional and coroutine frames.
   # Optimised, it reports -Wrestrict inside std::string's operator+ (GCC bug 105651).
@@ -59,7 +63,7 @@ function(usher_layer name)
   cmake_parse_arguments(arg "" "" "FOLDERS;LINK" ${ARGN})
   set(sources)
   foreach(folder IN LISTS arg_FOLDERS)
-    file(GLOB found CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/${folder}/*.cpp)
+    file(GLOB found CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.cpp)
     list(APPEND sources ${found})
   endforeach()
   add_library(${name} STATIC ${sources})
@@ -108,14 +112,14 @@ foreach(layer IN ITEMS base consensus persistence runtime actors front service h
 endforeach()
 usher_unity(usher_links APART actors/cluster/membership/link_version.cpp)  # tests link another in its place
 # The node serves its own description.
-file(READ ${CMAKE_SOURCE_DIR}/docs/openapi.yaml OPENAPI_YAML)
-configure_file(cmake/openapi_yaml.cpp.in ${CMAKE_BINARY_DIR}/openapi_yaml.cpp @ONLY)
+file(READ ${PROJECT_SOURCE_DIR}/docs/openapi.yaml OPENAPI_YAML)
+configure_file(cmake/openapi_yaml.cpp.in ${PROJECT_BINARY_DIR}/openapi_yaml.cpp @ONLY)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS docs/openapi.yaml)
-target_sources(usher_http PRIVATE ${CMAKE_BINARY_DIR}/openapi_yaml.cpp)
+target_sources(usher_http PRIVATE ${PROJECT_BINARY_DIR}/openapi_yaml.cpp)
 
-file(GLOB cli_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/cli/*.cpp
-     ${CMAKE_SOURCE_DIR}/cli/cluster/*.cpp ${CMAKE_SOURCE_DIR}/server/*.cpp)
-if(EXISTS ${CMAKE_SOURCE_DIR}/main.cpp)
+file(GLOB cli_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/cli/*.cpp
+     ${PROJECT_SOURCE_DIR}/cli/cluster/*.cpp ${PROJECT_SOURCE_DIR}/server/*.cpp)
+if(EXISTS ${PROJECT_SOURCE_DIR}/main.cpp)
   add_executable(usher main.cpp ${cli_sources})
   target_link_libraries(usher PRIVATE usher_http usher_actors usher_links usher_config usher_log dep_cli
                                       dep_httplib)
@@ -132,8 +136,15 @@ if(EXISTS ${CMAKE_SOURCE_DIR}/main.cpp)
   endif()
 endif()
 
+include(cmake/export.cmake)
+if(NOT PROJECT_IS_TOP_LEVEL)
+  # Inside another project: build only what it links, and add no examples, tests or install rules.
+  set_directory_properties(PROPERTIES EXCLUDE_FROM_ALL ON)
+  return()
+endif()
+
 # Beside the core of consensus, as above.
-set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
+set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 add_subdirectory(examples/blog)
 unset(CMAKE_RUNTIME_OUTPUT_DIRECTORY)
 if(TARGET usher_raft)
@@ -141,11 +152,12 @@ if(TARGET usher_raft)
 endif()
 add_subdirectory(examples/nats)
 
+include(cmake/testing.cmake)
 if(USHER_TESTS)
   enable_testing()
   add_subdirectory(tests)
 endif()
-if(USHER_BENCH AND EXISTS ${CMAKE_SOURCE_DIR}/bench/CMakeLists.txt)
+if(USHER_BENCH AND EXISTS ${PROJECT_SOURCE_DIR}/bench/CMakeLists.txt)
   add_subdirectory(bench)
 endif()
 include(cmake/install.cmake)

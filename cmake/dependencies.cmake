@@ -1,4 +1,5 @@
-# Debian 12's libraries, each behind one interface target dep_*. Packages: deploy/packages.txt.
+# Debian's libraries, each behind one interface target dep_*. Packages: deploy/packages.txt.
+# Also installed, and read by find_package(usher).
 find_package(Threads REQUIRED)
 find_package(PkgConfig REQUIRED)
 find_package(OpenSSL REQUIRED)
@@ -12,7 +13,7 @@ pkg_check_modules(icu REQUIRED IMPORTED_TARGET icu-uc)
 pkg_check_modules(yaml REQUIRED IMPORTED_TARGET yaml-cpp)
 
 function(usher_dependency name)
-  add_library(${name} INTERFACE)
+  add_library(${name} INTERFACE IMPORTED GLOBAL)
   target_link_libraries(${name} INTERFACE ${ARGN})
 endfunction()
 

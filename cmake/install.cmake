@@ -11,18 +11,21 @@ endif()
 install(DIRECTORY DESTINATION ${CMAKE_INSTALL_DATADIR}/usher/web)  # where the service starts
 # Built by `npm run build` (./dev run): without it a node serves the API alone.
 install(DIRECTORY web/dist DESTINATION ${CMAKE_INSTALL_DATADIR}/usher/web OPTIONAL)
-install(FILES config/usher.toml config/course.toml docs/operations.md docs/cluster.md
-              docs/events.md README.md LICENSE
-        DESTINATION ${CMAKE_INSTALL_DOCDIR})
-install(FILES deploy/nginx.conf deploy/prometheus.yml deploy/alerts.yml deploy/grafana.json
-        DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
+set(manual ${PROJECT_BINARY_DIR}/manual)
+install(CODE "
+  file(LOCK \"${manual}.lock\")  # two installations may run at once
+  file(REMOVE_RECURSE \"${manual}\")
+  execute_process(COMMAND \"${CMAKE_COMMAND}\" \"-DSOURCE=${PROJECT_SOURCE_DIR}\" \"-DOUT=${manual}\"
+                          -P \"${PROJECT_SOURCE_DIR}/cmake/manual.cmake\" COMMAND_ERROR_IS_FATAL ANY)")
+install(DIRECTORY ${manual}/ DESTINATION ${CMAKE_INSTALL_DOCDIR})
+install(CODE "file(LOCK \"${manual}.lock\" RELEASE)")
 install(FILES deploy/usher.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 install(FILES deploy/usher.bash-completion RENAME usher
         DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
 install(FILES deploy/usher.service deploy/usher.socket DESTINATION lib/systemd/system)
 # In /etc for the prefix /usr, else below the prefix. What is there stays: it is the operator's.
 foreach(file config/production.toml deploy/environment)
-  install(CODE "set(file \"${CMAKE_SOURCE_DIR}/${file}\")")
+  install(CODE "set(file \"${PROJECT_SOURCE_DIR}/${file}\")")
   install(CODE [[
     set(settings "${CMAKE_INSTALL_PREFIX}/etc/usher")
     if(CMAKE_INSTALL_PREFIX STREQUAL "/usr")
@@ -40,6 +43,8 @@ foreach(file config/production.toml deploy/environment)
 endforeach()
 
 set(CPACK_GENERATOR DEB)
+# Leaves out the component `development` (cmake/export.cmake), which a server does not need.
+set(CPACK_INSTALL_CMAKE_PROJECTS "${PROJECT_BINARY_DIR};usher;Unspecified;/")
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_PACKAGE_NAME usher)
 set(CPACK_PACKAGE_CONTACT "The maintainers of Usher <usher@localhost>")
@@ -50,6 +55,6 @@ set(CPACK_DEBIAN_PACKAGE_SECTION web)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)  # from the program itself, so that none is forgotten
 set(CPACK_DEBIAN_PACKAGE_DEPENDS ca-certificates)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA
-    "${CMAKE_SOURCE_DIR}/deploy/debian/conffiles;${CMAKE_SOURCE_DIR}/deploy/debian/postinst;${CMAKE_SOURCE_DIR}/deploy/debian/prerm;${CMAKE_SOURCE_DIR}/deploy/debian/postrm")
+    "${PROJECT_SOURCE_DIR}/deploy/debian/conffiles;${PROJECT_SOURCE_DIR}/deploy/debian/postinst;${PROJECT_SOURCE_DIR}/deploy/debian/prerm;${PROJECT_SOURCE_DIR}/deploy/debian/postrm")
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 include(CPack)

@@ -1,0 +1,72 @@
+# cmake -D SOURCE=repository -D OUT=folder -P manual.cmake
+# Lays out the documentation for installing. Links in Markdown are rewritten to the installed
+# layout; a link to a file that is not installed becomes that file's path in the source tree.
+cmake_minimum_required(VERSION 3.25)
+
+# The files below FOLDER that match the patterns are installed below DESTINATION.
+macro(package folder destination glob)
+  set(patterns ${ARGN})
+  list(TRANSFORM patterns PREPEND ${SOURCE}/${folder})
+  file(${glob} found LIST_DIRECTORIES false RELATIVE ${SOURCE}/${folder} ${patterns})
+  foreach(name IN LISTS found)
+    list(APPEND packaged ${folder}${name})
+    set(installed_${folder}${name} ${destination}${name})
+  endforeach()
+endmacro()
+
+package("" "" GLOB *.md LICENSE)
+package(docs/ "" GLOB_RECURSE *)
+package(bench/ bench/ GLOB README.md)
+package(config/ "" GLOB *.toml)
+package(deploy/ examples/ GLOB_RECURSE *.conf *.json *.toml *.yaml *.yml)
+set(installed_docs/README.md index.md)  # README.md is the repository's
+
+# Sets `link` to the installed form of a link in PAGE. A broken link stays as it is, for the tests
+# to find.
+function(rewrite_link page image text target anchor)
+  cmake_path(REPLACE_FILENAME page "${target}" OUTPUT_VARIABLE path)
+  cmake_path(NORMAL_PATH path)
+  if(path IN_LIST packaged)
+    set(to ${installed_${path}})
+  elseif(IS_DIRECTORY "${SOURCE}/${path}" AND path MATCHES "^docs(/|$)(.*)")
+    set(to "${CMAKE_MATCH_2}")
+  elseif(NOT EXISTS "${SOURCE}/${path}")
+    return()
+  elseif(text STREQUAL path OR text STREQUAL "`${path}`")
+    set(link "`${path}`")
+    return(PROPAGATE link)
+  else()
+    set(link "${text} (`${path}` in the source tree)")
+    return(PROPAGATE link)
+  endif()
+  get_filename_component(from /${installed_${page}} DIRECTORY)
+  set(to /${to})
+  cmake_path(RELATIVE_PATH to BASE_DIRECTORY ${from})
+  set(link "${image}[${text}](${to}${anchor})")
+  return(PROPAGATE link)
+endfunction()
+
+function(write_page page)
+  file(READ ${SOURCE}/${page} rest)
+  set(written "")
+  string(REGEX REPLACE " (src|href)=\"docs/" " \\1=\"" rest "${rest}")  # HTML in top-level pages
+  while(rest MATCHES "(!?)\\[([^][]*)\\]\\(([^():# \n]+)(#[^) \n]*)?\\)")
+    set(link "${CMAKE_MATCH_0}")
+    string(FIND "${rest}" "${link}" begin)
+    string(LENGTH "${link}" length)
+    math(EXPR end "${begin} + ${length}")
+    rewrite_link(${page} "${CMAKE_MATCH_1}" "${CMAKE_MATCH_2}" "${CMAKE_MATCH_3}" "${CMAKE_MATCH_4}")
+    string(SUBSTRING "${rest}" 0 ${begin} before)
+    string(SUBSTRING "${rest}" ${end} -1 rest)
+    string(APPEND written "${before}${link}")
+  endwhile()
+  file(WRITE ${OUT}/${installed_${page}} "${written}${rest}")
+endfunction()
+
+foreach(file IN LISTS packaged)
+  if(file MATCHES "\\.md$")
+    write_page(${file})
+  else()
+    configure_file(${SOURCE}/${file} ${OUT}/${installed_${file}} COPYONLY)
+  endif()
+endforeach()
