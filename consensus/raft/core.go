@@ -5,7 +5,6 @@ package main
 
 // #include <stdint.h>
 // #include <stdlib.h>
-// static inline void usher_run(void* run, void* what) { ((void (*)(void*))run)(what); }
 import "C"
 import (
 	"fmt"
@@ -112,21 +111,6 @@ func core_free(handle C.int64_t) {
 		C.free(c.result)
 		delete(cores, handle)
 	}
-}
-
-// Go takes 32 kB for all that is left of a caller's stack. That would have to do for `run`, too.
-//
-//go:linkname getm runtime.getm
-func getm() uintptr
-
-type runtimeStack struct{ lo, hi, guard uintptr } // how runtime.g begins, and m with its g0
-
-//export core_stay
-func core_stay(run, what unsafe.Pointer) {
-	const room = 512 << 10
-	stack := *(**runtimeStack)(unsafe.Pointer(getm()))
-	stack.lo, stack.guard = stack.lo-room, stack.guard-room
-	C.usher_run(run, what)
 }
 
 //export core_turn

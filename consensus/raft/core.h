@@ -65,6 +65,7 @@ int core_turn(int64_t core, const void* in, size_t n, void** out, size_t* out_n)
 
 // Calls run(what). A thread that Go does not know makes ten system calls whenever it enters; within
 // `run` it makes none. That needs up to 512 KiB of its stack, and must not throw.
+// Only in libraries built for simulations (stay.go).
 void core_stay(void (*run)(void*), void* what);
 
 #ifdef __cplusplus
