@@ -30,11 +30,10 @@ function(usher_tests folder)
     target_compile_options(${folder}_tests PRIVATE ${compiled_quickly})
   endif()
   usher_unity(${folder}_tests AT_A_TIME 20 APART ${arg_APART})
-  add_test(NAME ${folder} COMMAND ${folder}_tests)
   if(USHER_ASAN)
     math(EXPR arg_TIMEOUT "5 * ${arg_TIMEOUT}")  # under the sanitizers all takes several times as long
   endif()
-  set_tests_properties(${folder} PROPERTIES TIMEOUT ${arg_TIMEOUT})
+  usher_add_test(${folder} ${folder}_tests TIMEOUT ${arg_TIMEOUT})
 endfunction()
 
 usher_tests(base TIMEOUT 60 LINK usher_base usher_log dep_json)
@@ -63,6 +62,14 @@ target_sources(cli_tests PRIVATE ${CMAKE_SOURCE_DIR}/server/certificate.cpp
                ${CMAKE_SOURCE_DIR}/server/sales.cpp ${CMAKE_SOURCE_DIR}/server/settings.cpp
                ${CMAKE_SOURCE_DIR}/server/told_settings.cpp ${CMAKE_SOURCE_DIR}/cli/cluster/wholeness.cpp)
 usher_tests(tidy TIMEOUT 120 LINK usher_flags)
+
+if(TARGET usher_raft)
+  # The product's Raft library plus consensus/raft/stay.go.
+  usher_raft_library(usher_raft_simulation libusher_raft_simulation -tags=simulation)
+else()
+  usher_skipped_test(cluster "Go and etcd/raft are missing, so no cluster test is built")
+endif()
+add_subdirectory(tooling)
 
 # Folders with build rules of their own.
 foreach(folder explore consensus replicas integration cluster sim blog fuzz soak repeat deploy)

@@ -3,19 +3,15 @@
 #include <doctest/doctest.h>
 
 #include "tests/consensus/campaign.hpp"
+#include "tests/support/long_run.hpp"
 
 using namespace usher::consensus::sim;
 
 namespace {
 
-// An instrumented build runs a tenth of the seeds.
-#ifdef __SANITIZE_ADDRESS__
-constexpr u64 share = 10;
-#else
-constexpr u64 share = 1;
-#endif
-constexpr u64 seeds = 300 / share;
-constexpr u64 slow_seeds = 60 / share;
+const u64 share = usher::testing::quick_or_long<u64>(5, 1);  // divides the seed counts
+const u64 seeds = 300 / share;
+const u64 slow_seeds = 60 / share;
 constexpr unsigned processes = 2;
 
 Report run_clean(Campaign campaign) {

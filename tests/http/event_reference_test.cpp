@@ -9,6 +9,7 @@
 #include "http/views/feed_view.hpp"
 #include "tests/support/api_client.hpp"
 #include "tests/support/dice.hpp"
+#include "tests/support/long_run.hpp"
 #include "tests/support/source_folder.hpp"
 
 namespace event_reference_test {
@@ -116,8 +117,8 @@ TEST_CASE("a record has the subjects under which it is told") {
 // The course's listeners take version n only after n-1, and refuse what comes before its turn.
 // Here one hears of everything, once and in order: what it refuses it would wait for, for
 // ever.
-TEST_CASE("who takes version n only after n-1 never waits, in 10,000 histories") {
-  constexpr Seed histories = 10'000;
+TEST_CASE("who takes version n only after n-1 never waits, in random histories") {
+  const auto histories = usher::testing::quick_or_long<Seed>(1'000, 10'000);
   std::map<std::string, int> told;
   for (Seed seed = 1; seed <= histories; ++seed) {
     CAPTURE(seed);
@@ -167,7 +168,7 @@ TEST_CASE("who takes version n only after n-1 never waits, in 10,000 histories")
   }
   for (const auto subject : all_subjects) {
     CAPTURE(subject);
-    CHECK(told[std::string{subject}] > 1'000);  // or nothing was shown about it
+    CHECK(told[std::string{subject}] > static_cast<int>(histories / 10));  // or it is untested
   }
 }
 

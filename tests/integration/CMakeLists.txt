@@ -13,16 +13,16 @@ foreach(library IN ITEMS usher_faulty_io usher_other_clock)
   target_compile_options(${library} PRIVATE -Wall -Wextra -Wshadow -Wconversion)
 endforeach()
 
-# integration(NAME TIMEOUT seconds SOURCES files... [ARGS for doctest...])
+# integration(NAME TIMEOUT seconds SOURCES files... [ARGS for doctest...] [COST s] [SPLIT_AT n...])
 function(integration name)
-  cmake_parse_arguments(arg "" "TIMEOUT" "SOURCES;ARGS" ${ARGN})
+  cmake_parse_arguments(arg "" "TIMEOUT;COST" "SOURCES;ARGS;SPLIT_AT" ${ARGN})
   add_executable(integration_${name} ${arg_SOURCES} $<TARGET_OBJECTS:usher_test_main>)
   target_link_libraries(integration_${name} PRIVATE usher_integration_support dep_doctest)
   target_compile_options(integration_${name} PRIVATE ${compiled_quickly})
   usher_unity(integration_${name})
   add_dependencies(integration_${name} usher)
-  add_test(NAME integration_${name} COMMAND integration_${name} ${arg_ARGS})
-  set_tests_properties(integration_${name} PROPERTIES TIMEOUT ${arg_TIMEOUT})
+  usher_add_test(integration_${name} integration_${name} TIMEOUT ${arg_TIMEOUT} COST ${arg_COST}
+                 SPLIT_AT ${arg_SPLIT_AT} ARGS ${arg_ARGS})
 endfunction()
 
 integration(contract TIMEOUT 180 SOURCES contract_users_test.cpp contract_tickets_test.cpp
@@ -31,7 +31,11 @@ integration(course TIMEOUT 240 SOURCES course_test.cpp course_profile_test.cpp)
 integration(crash TIMEOUT 300 SOURCES crash_test.cpp)
 integration(operator TIMEOUT 300 SOURCES operator_test.cpp operator_backup_test.cpp
             operator_command_test.cpp operator_folders_test.cpp operator_log_test.cpp
-            operator_shards_test.cpp operator_stop_test.cpp)
+            operator_shards_test.cpp operator_stop_test.cpp
+            COST 60 ARGS "--source-file-exclude=*operator_folders*")
+# Cases that may be skipped have their own entry, so that the others are still reported as passed.
+usher_add_test(integration_operator_folders integration_operator TIMEOUT 300
+               ARGS "--source-file=*operator_folders*")
 integration(linearizability TIMEOUT 180 SOURCES linearizability.cpp linearizability_test.cpp)
 integration(scarce TIMEOUT 180 SOURCES scarce_test.cpp)
 target_compile_definitions(integration_scarce PRIVATE
@@ -41,20 +45,21 @@ integration(disk_full TIMEOUT 180 SOURCES disk_full_test.cpp)
 if(TARGET usher_raft)
   integration(cluster TIMEOUT 900 SOURCES cluster_test.cpp cluster_away_test.cpp
               cluster_balancer_test.cpp cluster_upgrade_test.cpp
-              ARGS "--source-file-exclude=*cluster_balancer*")
-  add_test(NAME integration_cluster_balancer
-           COMMAND integration_cluster "--source-file=*cluster_balancer*")
-  set_tests_properties(integration_cluster_balancer PROPERTIES TIMEOUT 300
-                       SKIP_REGULAR_EXPRESSION "no nginx here"
-                       FAIL_REGULAR_EXPRESSION "nginx can.t serve;test cases: +0 ")
-  integration(cluster_placement TIMEOUT 600 SOURCES cluster_placement_test.cpp)
+              COST 90 SPLIT_AT 13 22
+              ARGS "--source-file-exclude=*cluster_balancer*"
+                   "--test-case-exclude=nodes of the last release*")
+  usher_add_test(integration_cluster_balancer integration_cluster TIMEOUT 300 COST 60
+                 ARGS "--source-file=*cluster_balancer*")
+  usher_add_test(integration_cluster_last_release integration_cluster TIMEOUT 300
+                 ARGS "--test-case=nodes of the last release*")
+  set_tests_properties(integration_cluster_balancer integration_cluster_last_release PROPERTIES
+                       FAIL_REGULAR_EXPRESSION "test cases: +0 ")
+  integration(cluster_placement TIMEOUT 600 COST 60 SOURCES cluster_placement_test.cpp)
   integration(cluster_damage TIMEOUT 300 SOURCES cluster_damage_test.cpp)
   foreach(tests IN ITEMS integration_cluster_placement integration_cluster_damage)
     target_compile_definitions(${tests} PRIVATE USHER_FAULTY_IO="$<TARGET_FILE:usher_faulty_io>")
     add_dependencies(${tests} usher_faulty_io)
   endforeach()
-  # COST: ctest begins with the longest, so that none is left alone at the end.
-  set_tests_properties(integration_cluster PROPERTIES LABELS integration_cluster COST 260)
   # The next release, for upgrades. Beside the core of consensus.
   add_executable(usher_next support/next_release.cpp $<TARGET_OBJECTS:usher>)
   target_link_libraries(usher_next PRIVATE $<TARGET_PROPERTY:usher,LINK_LIBRARIES>)
@@ -90,17 +95,19 @@ if(TARGET usher-nats)
   # Where ./dev test has unpacked nats-server.
   set_tests_properties(integration_nats integration_listener PROPERTIES ENVIRONMENT_MODIFICATION
     "PATH=path_list_append:${CMAKE_SOURCE_DIR}/build/nats/usr/sbin")
+else()
+  usher_skipped_test(integration_nats "the NATS client library is missing")
 endif()
-integration(faults TIMEOUT 600 SOURCES failing_disk_test.cpp hanging_disk_test.cpp
+integration(faults TIMEOUT 600 COST 60 SPLIT_AT 9
+            SOURCES failing_disk_test.cpp hanging_disk_test.cpp
             lying_disk_test.cpp bit_flip_test.cpp killed_command_test.cpp)
 target_compile_definitions(integration_faults PRIVATE
                            USHER_FAULTY_IO="$<TARGET_FILE:usher_faulty_io>")
 add_dependencies(integration_faults usher_faulty_io)
-set_tests_properties(integration_faults PROPERTIES COST 115)
 
 # ./dev runs what is in build/release.
 if(CMAKE_BINARY_DIR STREQUAL "${CMAKE_SOURCE_DIR}/build/release")
   add_test(NAME integration_dev
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/dev_test.sh ${CMAKE_SOURCE_DIR})
-  set_tests_properties(integration_dev PROPERTIES TIMEOUT 180)
+  set_tests_properties(integration_dev PROPERTIES TIMEOUT 180 SKIP_RETURN_CODE 77)
 endif()

@@ -32,7 +32,14 @@ class Balancer {
     std::string command = (usher::testing::source_folder() / "dev").string() + " balance " +
                           folder_.path().string() + " " + std::to_string(port_.port());
     for (const int node : all_nodes) command += " 127.0.0.1:" + std::to_string(shop.port(node));
-    is_there_ = std::system((command + " >&2").c_str()) == 0;
+    constexpr int exit_without_nginx = 77;
+    const int status = std::system((command + " >&2").c_str());
+    is_there_ = status == 0;
+    if (WEXITSTATUS(status) == exit_without_nginx) {
+      MESSAGE("skipped: nginx is unavailable");
+      return;
+    }
+    REQUIRE(is_there_);
   }
   ~Balancer() {
     if (is_there_) (void)std::system(("kill $(cat " + pid_file() + ")").c_str());

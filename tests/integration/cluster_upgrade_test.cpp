@@ -224,7 +224,7 @@ TEST_CASE("nodes are upgraded to the next release and back, and no customer noti
 TEST_CASE("nodes of the last release are upgraded to this one, and no customer notices") {
   const char* former = std::getenv("USHER_FORMER");
   if (!former) {
-    MESSAGE("USHER_FORMER names no program of the last release");
+    MESSAGE("skipped: USHER_FORMER names no program of the last release");
     return;
   }
   Environment last_release = test_secrets();

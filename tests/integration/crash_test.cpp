@@ -8,18 +8,19 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/crowd.hpp"
 #include "tests/integration/support/server_process.hpp"
+#include "tests/support/long_run.hpp"
 
 using namespace usher::integration;
 using std::chrono::milliseconds;
 
 namespace {
 
-constexpr int rounds = 50;
+const int rounds = usher::testing::quick_or_long(25, 50);
 constexpr int rounds_per_verify = 5;
 
 }  // namespace
 
-TEST_CASE("fifty times kill -9 under load: nothing acknowledged is lost") {
+TEST_CASE("repeated kill -9 under load: nothing acknowledged is lost") {
   const TempDir folder;
   const auto data = folder / "data";
   Acknowledged known;

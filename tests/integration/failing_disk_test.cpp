@@ -8,6 +8,7 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/crowd.hpp"
 #include "tests/integration/support/faults.hpp"
+#include "tests/support/long_run.hpp"
 
 namespace failing_disk_test {
 
@@ -197,7 +198,7 @@ TEST_CASE("killed in the middle of a write: what was acknowledged is there") {
   const TempDir folder;
   const auto data = folder / "data";
   Acknowledged known;
-  constexpr int rounds = 12;
+  const int rounds = usher::testing::quick_or_long(4, 12);
   for (int round = 1; round <= rounds; ++round) {
     CAPTURE(round);
     const Faults disk{folder / ("faults" + std::to_string(round))};

@@ -8,6 +8,7 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/crowd.hpp"
 #include "tests/integration/support/faults.hpp"
+#include "tests/support/long_run.hpp"
 
 namespace lying_disk_test {
 
@@ -51,7 +52,7 @@ TEST_CASE("the power goes: what was not synced is gone, what was acknowledged is
   const TempDir folder;
   const auto data = folder / "data";
   Acknowledged known;
-  constexpr int rounds = 15;
+  const int rounds = usher::testing::quick_or_long(6, 15);
   int cuts = 0;
   for (int round = 1; round <= rounds; ++round) {
     CAPTURE(round);

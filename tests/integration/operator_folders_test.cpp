@@ -47,7 +47,10 @@ void sell(const fs::path& data) {
 
 // Its next start said that the mark of what was acknowledged is missing, and to restore a backup.
 TEST_CASE("what root does to the data of a service leaves every file to the service") {
-  if (::geteuid() != 0) return;
+  if (::geteuid() != 0) {
+    MESSAGE("skipped: changing the owner of files needs root");
+    return;
+  }
   const TempDir folder;
   const auto data = folder / "data", backups = folder / "backups";
   sell(data);

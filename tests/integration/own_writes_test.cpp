@@ -9,12 +9,13 @@
 #include "tests/integration/support/client.hpp"
 #include "tests/integration/support/server_process.hpp"
 #include "tests/integration/support/shop.hpp"
+#include "tests/support/long_run.hpp"
 
 using namespace usher::integration;
 
 namespace {
 
-constexpr int rounds = 1'000;
+const int rounds = usher::testing::quick_or_long(200, 1'000);
 constexpr int tickets_at_once = 50;
 const std::string seller_id = "65a1f0c2b3d4e5f6071829aa";
 const std::string buyer_id = "65a1f0c2b3d4e5f6071829bb";

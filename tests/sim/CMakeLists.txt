@@ -11,8 +11,8 @@ usher_unity(usher_simulation AT_A_TIME 20)
 # A cluster can only be simulated where its core can be built.
 set(raft_library "")
 if(TARGET usher_raft)
-  get_target_property(raft_library usher_raft USHER_LIBRARY)
-  add_dependencies(usher_simulation usher_raft)
+  get_target_property(raft_library usher_raft_simulation USHER_LIBRARY)
+  add_dependencies(usher_simulation usher_raft_simulation)
 endif()
 set_source_files_properties(cluster_simulation.cpp PROPERTIES COMPILE_DEFINITIONS
                             USHER_RAFT_LIBRARY="${raft_library}")

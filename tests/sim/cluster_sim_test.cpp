@@ -5,20 +5,17 @@
 
 #include "tests/sim/campaign.hpp"
 #include "tests/sim/mutations.hpp"
+#include "tests/support/long_run.hpp"
 
 using namespace usher::sim;
 
 namespace {
 
-// An instrumented build runs a tenth of the seeds.
-#ifdef __SANITIZE_ADDRESS__
-constexpr std::uint64_t seeds = 200, days = 3;
-#else
-constexpr std::uint64_t seeds = 2'000, days = 30;
-#endif
+const auto seeds = usher::testing::quick_or_long<std::uint64_t>(300, 2'000);
+const auto days = usher::testing::quick_or_long<std::uint64_t>(8, 30);
 
 // A defect that a mutation switches on is found by then.
-constexpr std::uint64_t days_to_find = 30;
+constexpr std::uint64_t seeds_to_find = 2'000, days_to_find = 30;
 
 }  // namespace
 
@@ -82,7 +79,7 @@ TEST_CASE("a defect of nodes among others is noticed") {
                                       .steps = cluster_steps,
                                       .mutation = static_cast<int>(mutation),
                                       .nodes = 3},
-                             .seeds = seeds,
+                             .seeds = seeds_to_find,
                              .processes = 2,
                              .is_quiet = true});
     CHECK(report.failure.has_value());

@@ -6,18 +6,14 @@
 
 #include "tests/sim/campaign.hpp"
 #include "tests/sim/mutations.hpp"
+#include "tests/support/long_run.hpp"
 
 using namespace usher;
 using namespace usher::sim;
 
 namespace {
 
-// An instrumented build runs a tenth of the seeds.
-#ifdef __SANITIZE_ADDRESS__
-constexpr std::uint64_t seeds_clean = 1'000;
-#else
-constexpr std::uint64_t seeds_clean = 10'000;
-#endif
+const auto seeds_clean = usher::testing::quick_or_long<std::uint64_t>(1'000, 10'000);
 // A defect that a mutation switches on is found by then.
 constexpr std::uint64_t seeds_to_find = 3'000;
 

@@ -6,17 +6,15 @@
 
 #include <sstream>
 
+#include "tests/support/long_run.hpp"
+
 namespace simulation_test {
 
 using namespace usher::test;
 
 namespace {
 
-#ifdef __SANITIZE_ADDRESS__
-constexpr Seed seeds_clean = 1'000;
-#else
-constexpr Seed seeds_clean = 10'000;
-#endif
+const auto seeds_clean = usher::testing::quick_or_long<Seed>(1'000, 10'000);
 constexpr Seed seeds_to_find = 20'000;
 
 }  // namespace

@@ -7,17 +7,14 @@
 #include "tests/sim/http/http_simulation.hpp"
 #include "tests/sim/http/wire.hpp"
 #include "tests/sim/mutations.hpp"
+#include "tests/support/long_run.hpp"
 
 using namespace usher;
 using namespace usher::sim;
 
 namespace {
 
-#ifdef __SANITIZE_ADDRESS__
-constexpr test::Seed seeds_clean = 300;
-#else
-constexpr test::Seed seeds_clean = 3'000;
-#endif
+const auto seeds_clean = usher::testing::quick_or_long<test::Seed>(300, 3'000);
 constexpr test::Seed seeds_to_find = 2'000;
 
 std::string readable(HttpPlan plan) {

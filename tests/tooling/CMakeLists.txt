@@ -1,0 +1,27 @@
+# Installing, use from another CMake project, the linters and the reporting of skipped tests.
+find_package(Python3 COMPONENTS Interpreter)
+if(NOT Python3_FOUND OR USHER_ASAN OR USHER_TSAN)
+  return()
+endif()
+
+add_executable(tooling_skip_fixture skip_fixture.cpp $<TARGET_OBJECTS:usher_test_main>)
+target_link_libraries(tooling_skip_fixture PRIVATE dep_doctest)
+
+# tooling_test(NAME SCRIPT CLASS TIMEOUT): one unittest class.
+function(tooling_test name script class timeout)
+  usher_add_test(tooling_${name} ${Python3_EXECUTABLE} TIMEOUT ${timeout}
+                 ARGS -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${class})
+  set_tests_properties(tooling_${name} PROPERTIES ENVIRONMENT
+    "USHER_BUILD=${CMAKE_BINARY_DIR};USHER_GO=${USHER_GO};CXX=${CMAKE_CXX_COMPILER}")
+endfunction()
+
+add_custom_target(tooling DEPENDS usher)  # for ./dev test tooling
+tooling_test(installed install_test.py Installed 120)
+tooling_test(manual install_test.py Manual 60)
+tooling_test(find_package install_test.py FindPackage 900)
+tooling_test(fetch_content_configure install_test.py FetchContentConfigure 120)
+tooling_test(fetch_content install_test.py FetchContent 3600)
+tooling_test(lint lint_test.py Lint 300)
+tooling_test(scripts scripts_test.py Scripts 60)
+set_tests_properties(tooling_find_package PROPERTIES COST 60)
+set_tests_properties(tooling_fetch_content PROPERTIES LABELS long COST 300)

@@ -1,0 +1,85 @@
+"""The linters for new files, in a small source tree that has no git history."""
+import json
+import shutil
+
+from sandbox import GO, SOURCE, Sandbox, main
+
+BAD_PYTHON = "import os\n"
+UNTYPED_PYTHON = "def same(value):\n    return value\n"
+LINT = """set -eo pipefail; source scripts/lint.sh
+source_files | python3 -B scripts/lint/new_files.py | python3 -B scripts/lint/linters.py"""
+
+
+class Lint(Sandbox):
+    def setUp(self):
+        super().setUp()
+        self.need("git", "clang-tidy", "flake8", "mypy", "shellcheck")
+        shutil.copytree(SOURCE / "scripts", self.folder / "scripts")
+        for name in [".clang-tidy", "tests/.clang-tidy", ".flake8", ".mypy.ini"]:
+            self.write(name, (SOURCE / name).read_text())
+        self.write(".gitignore", "/build/\n/scripts/\n/web\n")
+        self.write("scripts/lint/baseline.txt", "base/old.hpp\nbench/old.py\n")
+        self.write("build/dev/compile_commands.json",
+                   json.dumps([{"command": f"c++ -I{self.folder}"}]))
+
+    def findings(self):
+        return self.call("bash", "-c", LINT, status=1)
+
+    def assert_clean(self):
+        self.call("bash", "-c", LINT)
+
+    def test_old_and_moved_files_are_exempt_but_a_copy_is_not(self):
+        old = self.write("bench/old.py", BAD_PYTHON)
+        self.assert_clean()
+        self.write("tests/old.py", BAD_PYTHON)
+        self.assertIn("tests/old.py:1:1: F401", self.findings())
+        old.unlink()
+        self.assert_clean()
+
+    def test_only_source_needs_type_annotations(self):
+        self.write("tests/helper.py", UNTYPED_PYTHON)
+        self.assert_clean()
+        self.write("bench/tool", "#!/usr/bin/env python3\n" + UNTYPED_PYTHON)
+        self.assertIn("missing a type annotation", self.findings())
+
+    def test_a_shell_script_is_recognised_by_its_first_line(self):
+        self.write("tests/tool", "#!/bin/sh\nls $1\n")
+        self.assertIn("SC2086", self.findings())
+
+    def test_clang_tidy_reports_new_sources_headers_and_tests_only(self):
+        self.write("base/old.hpp", "int OldName();\n")
+        self.write("base/new.cpp", '#include "base/old.hpp"\nint f(int n) { n = 0; return 1 / n; }')
+        self.write("base/new.hpp", "int InHeader();\n")
+        self.write("tests/new_test.cpp", "int InTest();\n")
+        findings = self.findings()
+        for expected in ["DivideZero", "InHeader", "InTest"]:
+            self.assertIn(expected, findings)
+        self.assertNotIn("OldName", findings)
+
+    def test_files_may_share_a_local_name_but_must_compile(self):
+        for name in ["a", "b", "c"]:
+            self.write(f"base/{name}.cpp", "static int one() { return 1; }\n")
+        self.assert_clean()
+        self.write("base/d.cpp", "int two() { return unknown; }\n")
+        self.assertIn("undeclared identifier", self.findings())
+
+    def test_go_is_formatted_and_vetted(self):
+        if not (GO / "usr").exists():
+            self.skipTest("Go is not unpacked")
+        (self.folder / "build/go").symlink_to(GO)
+        self.write("tool/new.go", "package tool\n\nfunc f(n int) {   n = n }\n")
+        findings = self.findings()
+        self.assertIn("+func f(n int) { n = n }", findings)
+        self.assertIn("self-assignment", findings)
+
+    def test_typescript_outside_the_page_is_linted_and_type_checked(self):
+        self.need("node", SOURCE / "web/node_modules/.bin/eslint")
+        (self.folder / "web").symlink_to(SOURCE / "web")
+        self.write("bench/new.ts", "const unused: number = 'text';\n")
+        findings = self.findings()
+        self.assertIn("no-unused-vars", findings)
+        self.assertIn("TS2322", findings)
+
+
+if __name__ == "__main__":
+    main()
