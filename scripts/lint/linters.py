@@ -63,10 +63,17 @@ def javascript_checks(files: list[Path]) -> Iterator[Check]:
                       *typed)
 
 
+def mypy(file: Path) -> str:
+    """Runs in the folder that Python would import from: the first one that is not a package."""
+    folder = next(parent for parent in file.parents if not (parent / "__init__.py").exists())
+    return run("mypy", "--config-file", Path(".mypy.ini").absolute(), file.relative_to(folder),
+               folder=folder)
+
+
 def python_checks(files: list[Path]) -> Iterator[Check]:
     yield partial(run, "flake8", *files)
     # One run for each file: scripts in different folders may have the same module name.
-    yield lambda: "".join(run("mypy", file) for file in files if not is_test(file))
+    yield lambda: "".join(mypy(file) for file in files if not is_test(file))
 
 
 def shell_checks(files: list[Path]) -> Iterator[Check]:
@@ -88,9 +95,10 @@ def main() -> int:
               for check in checks_of(files[language])]
     status = 0
     with ThreadPoolExecutor(jobs) as pool:
-        for findings in filter(None, pool.map(lambda check: check(), checks)):
-            print(findings, flush=True)
-            status = 1
+        for future in [pool.submit(check) for check in checks]:
+            if findings := future.result():
+                print(findings, flush=True)
+                status = 1
     return status
 
 
