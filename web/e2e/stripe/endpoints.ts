@@ -1,0 +1,101 @@
+// The stand-in's endpoints, each with the name of the official client's type for its parameters.
+import type Stripe from 'stripe';
+import type { Account, Ledger } from './ledger';
+import { find, invalidParameter } from './objects';
+
+interface Endpoint {
+  type: string;
+  run: (ledger: Ledger, params: never, id: string) => object;
+}
+
+const endpoint = <Params>(type: string, run: (ledger: Ledger, params: Params, id: string) => object): Endpoint => ({ type, run });
+
+const page_default = 10;
+const page_max = 100;
+
+interface Listed {
+  id: string;
+  created: number;
+  charge?: string;
+  payment_intent?: string | null;
+}
+
+/** One page, newest first. */
+function list(objects: Map<string, Listed>, { limit = page_default, starting_after, created, charge, payment_intent }: Stripe.RefundListParams): object {
+  if (!(limit >= 1 && limit <= page_max)) throw invalidParameter('limit', 'parameter_invalid_integer', `The limit must be from 1 to ${page_max}.`);
+  const range: Stripe.RangeQueryParam = typeof created === 'number' ? { gte: created, lte: created } : (created ?? {});
+  const { gt = -1, gte = 0, lt = Infinity, lte = Infinity } = range;
+  const all = [...objects.values()].reverse();
+  const rows = all
+    .slice(starting_after ? all.indexOf(find(objects, starting_after)) + 1 : 0)
+    .filter((row) => row.created > gt && row.created >= gte && row.created < lt && row.created <= lte)
+    .filter((row) => (!charge || row.charge === charge) && (!payment_intent || row.payment_intent === payment_intent));
+  return { object: 'list', data: rows.slice(0, limit), has_more: rows.length > limit };
+}
+
+function searchCharges(ledger: Ledger, { query }: Stripe.ChargeSearchParams): object {
+  const [, key, value] = /^metadata\[["'](\w+)["']\]:["'](\w+)["']$/.exec(query) ?? [];
+  if (!key) throw invalidParameter('query', 'parameter_invalid_string', 'The stand-in searches by one metadata key only.');
+  return { object: 'search_result', data: [...ledger.charges.values()].filter(({ metadata }) => metadata[key] === value), has_more: false, next_page: null };
+}
+
+// The v2 API leaves out whatever `include` does not name.
+function accountView(ledger: Ledger, account: Account, include: string[] = []): object {
+  const recipient: Stripe.V2.Core.Account.Configuration.Recipient = {
+    applied: true,
+    capabilities: { stripe_balance: { stripe_transfers: { status: account.active ? 'active' : 'restricted', status_details: [] } } },
+  };
+  return { id: account.id, object: 'v2.core.account', livemode: ledger.livemode, configuration: include.includes('configuration.recipient') ? { recipient } : null };
+}
+
+function createAccount(ledger: Ledger, params: Stripe.V2.Core.AccountCreateParams): object {
+  if (!params.configuration?.recipient?.capabilities?.stripe_balance?.stripe_transfers?.requested) {
+    throw invalidParameter('configuration', 'invalid_fields', 'The stand-in only has recipients that request stripe_transfers.');
+  }
+  return accountView(ledger, ledger.createAccount(), params.include);
+}
+
+function createAccountLink(ledger: Ledger, { account, use_case }: Stripe.V2.Core.AccountLinkCreateParams): object {
+  const url = ledger.createAccountLink(find(ledger.accounts, account), use_case.account_onboarding?.return_url ?? '');
+  return { object: 'v2.core.account_link', account, url, use_case, livemode: ledger.livemode } satisfies Partial<Stripe.V2.Core.AccountLink>;
+}
+
+export const endpoints = {
+  'POST /v1/payment_methods': endpoint<Stripe.PaymentMethodCreateParams>('PaymentMethodCreateParams', (ledger, { card }) => ledger.createPaymentMethod(card?.token ?? '')),
+  'POST /v1/payment_intents': endpoint<Stripe.PaymentIntentCreateParams>('PaymentIntentCreateParams', (ledger, params) => ledger.createIntent(params)),
+  'POST /v1/payment_intents/:id/confirm': endpoint<Stripe.PaymentIntentConfirmParams>('PaymentIntentConfirmParams', (ledger, params, id) =>
+    ledger.confirm(find(ledger.intents, id), params.payment_method),
+  ),
+  'POST /v1/payment_intents/:id/cancel': endpoint('PaymentIntentCancelParams', (ledger, _, id) => ledger.cancel(find(ledger.intents, id))),
+  'GET /v1/payment_intents/:id': endpoint('PaymentIntentRetrieveParams', (ledger, _, id) => find(ledger.intents, id)),
+  'GET /v1/payment_intents': endpoint<Stripe.PaymentIntentListParams>('PaymentIntentListParams', (ledger, params) => list(ledger.intents, params)),
+  'POST /v1/charges': endpoint<Stripe.ChargeCreateParams>('ChargeCreateParams', (ledger, params) => ledger.createCharge(params)),
+  'GET /v1/charges/search': endpoint('ChargeSearchParams', searchCharges),
+  'GET /v1/charges/:id': endpoint('ChargeRetrieveParams', (ledger, _, id) => find(ledger.charges, id)),
+  'GET /v1/charges': endpoint<Stripe.ChargeListParams>('ChargeListParams', (ledger, params) => list(ledger.charges, params)),
+  'POST /v1/refunds': endpoint<Stripe.RefundCreateParams>('RefundCreateParams', (ledger, params) => ledger.createRefund(params)),
+  'GET /v1/refunds/:id': endpoint('RefundRetrieveParams', (ledger, _, id) => find(ledger.refunds, id)),
+  'GET /v1/refunds': endpoint<Stripe.RefundListParams>('RefundListParams', (ledger, params) => list(ledger.refunds, params)),
+  'GET /v1/disputes': endpoint<Stripe.DisputeListParams>('DisputeListParams', (ledger, params) => list(ledger.disputes, params)),
+  'GET /v1/transfers/:id': endpoint('TransferRetrieveParams', (ledger, _, id) => find(ledger.transfers, id)),
+  'POST /v1/transfers/:id/reversals': endpoint<Stripe.TransferCreateReversalParams>('TransferCreateReversalParams', (ledger, params, id) =>
+    ledger.reverse(find(ledger.transfers, id), params),
+  ),
+  'POST /v2/core/accounts': endpoint('V2.Core.AccountCreateParams', createAccount),
+  'GET /v2/core/accounts/:id': endpoint<Stripe.V2.Core.AccountRetrieveParams>('V2.Core.AccountRetrieveParams', (ledger, { include }, id) =>
+    accountView(ledger, find(ledger.accounts, id), include),
+  ),
+  'POST /v2/core/account_links': endpoint('V2.Core.AccountLinkCreateParams', createAccountLink),
+};
+
+export type EndpointName = keyof typeof endpoints;
+
+/** A copy of `value` in which the id at `path` (such as data, latest_charge) is replaced by its object. */
+export function expanded(ledger: Ledger, value: unknown, path: string[]): unknown {
+  if (Array.isArray(value)) return value.map((each) => expanded(ledger, each, path));
+  const object = typeof value === 'string' ? (ledger.charges.get(value) ?? ledger.transfers.get(value) ?? find(ledger.intents, value)) : value;
+  const [field, ...rest] = path;
+  if (!object || field === undefined) return object;
+  const fields = object as Record<string, unknown>;
+  return { ...fields, [field]: expanded(ledger, fields[field], rest) };
+}

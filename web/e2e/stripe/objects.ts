@@ -1,0 +1,81 @@
+// The stand-in's objects and errors. Field names and types come from the official client.
+import type Stripe from 'stripe';
+
+type Common = 'id' | 'object' | 'created' | 'amount' | 'currency';
+export type Metadata = Record<string, string>;
+
+export interface CardError {
+  type: 'card_error' | 'invalid_request_error';
+  code: string;
+  message: string;
+  decline_code?: string;
+}
+
+export interface Intent
+  extends Pick<Stripe.PaymentIntent, Common | 'livemode' | 'status' | 'amount_received' | 'application_fee_amount' | 'description' | 'metadata' | 'next_action'> {
+  client_secret: string;
+  payment_method: string | null;
+  latest_charge: string | null;
+  last_payment_error: CardError | null;
+  transfer_data: { destination: string } | null;
+}
+
+export interface Charge
+  extends Pick<Stripe.Charge, Common | 'livemode' | 'status' | 'paid' | 'captured' | 'amount_captured' | 'amount_refunded' | 'refunded' | 'disputed'>,
+    Pick<Stripe.Charge, 'application_fee_amount' | 'description' | 'metadata' | 'failure_code' | 'failure_message'> {
+  payment_intent: string | null;
+  transfer?: string;
+}
+
+export interface Refund extends Pick<Stripe.Refund, Common | 'status' | 'metadata' | 'failure_reason'> {
+  charge: string;
+  payment_intent: string | null;
+  transfer_reversal: string | null;
+}
+
+export interface Dispute extends Pick<Stripe.Dispute, Common | 'livemode' | 'status' | 'reason' | 'metadata'> {
+  charge: string;
+  payment_intent: string | null;
+}
+
+export interface Transfer extends Pick<Stripe.Transfer, Common | 'livemode' | 'amount_reversed' | 'reversed'> {
+  destination: string;
+  source_transaction: string;
+}
+
+export type Reversal = Pick<Stripe.TransferReversal, Common | 'transfer'>;
+
+export interface WebhookEvent {
+  id: string;
+  object: 'event';
+  api_version: string;
+  created: number;
+  livemode: boolean;
+  type: Stripe.Event.Type;
+  data: { object: object };
+}
+
+/** An error response. `executed` says that execution had begun, so the idempotency key stores it. */
+export class ApiFailure extends Error {
+  constructor(
+    readonly status: number,
+    readonly error: { type: string; message: string; code?: string; param?: string; payment_intent?: Intent },
+    readonly executed = true,
+  ) {
+    super(error.message);
+  }
+}
+
+export function invalidParameter(param: string, code: string, message: string): ApiFailure {
+  return new ApiFailure(400, { type: 'invalid_request_error', code, param, message }, false);
+}
+
+export function refusal(code: string, message: string): ApiFailure {
+  return new ApiFailure(400, { type: 'invalid_request_error', code, message });
+}
+
+export function find<T>(objects: Map<string, T>, id: string | null | undefined): T {
+  const found = objects.get(id ?? '');
+  if (found === undefined) throw new ApiFailure(404, { type: 'invalid_request_error', code: 'resource_missing', message: `No such object: '${id}'` }, false);
+  return found;
+}
