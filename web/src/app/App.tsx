@@ -45,6 +45,7 @@ const AccountPage = later(account, (script) => script.AccountPage);
 const SignOutPage = later(account, (script) => script.SignOutPage);
 const OrderPage = later(ordering, (script) => script.OrderPage);
 const SessionNotice = later(notice, (script) => script.SessionNotice);
+const SalesPage = later(() => import('./pages/SalesPage'), (script) => script.SalesPage);
 const OperatorPage = later(() => import('./pages/OperatorPage'), (script) => script.OperatorPage);
 
 const routes: [pattern: string, page: (params: Record<string, string>) => ReactNode][] = [
@@ -54,6 +55,7 @@ const routes: [pattern: string, page: (params: Record<string, string>) => ReactN
   ['/tickets/:id/edit', ({ id = '' }) => <EditTicketPage key={id} id={id} />],
   ['/my-tickets', () => <MyTicketsPage />],
   ['/selling', () => <MyTicketsPage />],
+  ['/sales', () => <SalesPage />],
   ['/orders', () => <MyOrdersPage />],
   ['/orders/:id', ({ id = '' }) => <OrderPage key={id} id={id} />],
   ['/auth/signin', () => <AccountPage key="signin" mode="signin" />],

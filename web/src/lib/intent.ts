@@ -1,7 +1,7 @@
 // Idempotency keys. A key stands for one thing that a person wants once ("buy this ticket"), not for
 // a click or a request: clicking twice, a retry, or a reload while the answer is on its way carry
 // the same key, and the server does it once. Kept in sessionStorage so that it survives a reload.
-import { command, hasStatus, isTransient } from './api';
+import { command, hasStatus, isTransient, type Options } from './api';
 import { readStored, removeStored, writeStored } from './storage';
 
 interface Intent {
@@ -33,9 +33,9 @@ export function pendingBody<T>(name: string): T | null {
 }
 
 /** Sends what a person wants once, under the intent's key until its answer is definite. */
-export async function once<T>(name: string, path: string, body: object): Promise<T> {
+export async function once<T>(name: string, path: string, body: object, options: Options = {}): Promise<T> {
   try {
-    const data = await command<T>('POST', path, { body, idempotencyKey: keyFor(name, body) });
+    const data = await command<T>('POST', path, { ...options, body, idempotencyKey: keyFor(name, body) });
     settle(name);
     return data;
   } catch (error) {

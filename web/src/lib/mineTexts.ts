@@ -6,6 +6,7 @@ export const mineTexts = {
     toPay: 'Waiting for payment',
     bought: 'Bought',
     selling: 'Selling',
+    sales: 'Sales and payouts',
     allOrders: 'All my orders',
     nothingBought: 'You have not bought a ticket yet',
     empty: 'You are not selling anything yet',

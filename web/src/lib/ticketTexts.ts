@@ -25,7 +25,7 @@ export const ticketTexts = {
     heldByYouBody: 'You have an open order for this ticket.',
     toOrder: 'Go to my order',
     soldTitle: 'This ticket is sold',
-    soldBody: 'It will not come back, but others are still for sale.',
+    soldBody: 'Others are still for sale.',
     soldToYou: 'You bought this ticket',
     soldByYou: 'You sold this ticket',
     faster: 'Someone else got it first',

@@ -2,13 +2,15 @@
 // test wants to go wrong it says with `failNext`.
 import { vi } from 'vitest';
 import { FakeFeed } from './FakeFeed';
-import type { Config, CurrentUser, Order, OrderHistoryEntry, Ticket, TicketHistoryEntry } from '@/lib/schema';
+import type { Config, CurrentUser, Order, OrderHistoryEntry, Sale, Ticket, TicketHistoryEntry } from '@/lib/schema';
 
 export const config: Config = {
   currency: 'usd',
   currencyDecimals: 2,
   gateway: 'sandbox',
   stripePublishableKey: null,
+  connect: false,
+  platformFeeBasisPoints: 0,
   orderLifetimeMs: 900_000,
   priceMin: 0.01,
   priceMax: 1_000_000,
@@ -47,6 +49,8 @@ export class FakeServer {
   ticketHistory = new Map<string, TicketHistoryEntry[]>();
   orderHistory = new Map<string, OrderHistoryEntry[]>();
   seen: Seen[] = [];
+  /** Further routes, by method and exact path. */
+  routes = new Map<string, (request: Seen) => Reply>();
   private failures: Failure[] = [];
   private answered = new Map<string, Reply>();
 
@@ -146,6 +150,8 @@ export class FakeServer {
   }
 
   private answer(request: Seen): Reply {
+    const route = this.routes.get(`${request.method} ${request.path}`);
+    if (route) return route(request);
     const [, , resource = '', id = '', part] = request.path.split('/');
     switch (`${request.method} ${resource}`) {
       case 'GET config':
@@ -161,6 +167,7 @@ export class FakeServer {
         return this.putTicket(request, id);
       case 'GET orders':
         if (!id) return { status: 200, body: this.orders };
+        if (part === 'payment') return found(this.orders.filter((order) => order.id === id).map((order) => saleOf(order))[0]);
         return found(part ? this.orderHistory.get(id) : this.orders.find((order) => order.id === id));
       case 'POST orders':
         return this.placeOrder((request.body as { ticketId: string }).ticketId);
@@ -245,6 +252,26 @@ export class FakeServer {
     this.settle(order, 'created', 'payment_declined', 'Your card was declined.');
     return refused(402, 'Your card was declined.');
   }
+}
+
+export function saleOf({ id, status, ticket, expiresAt }: Order, over: Partial<Sale> = {}): Sale {
+  return {
+    orderId: id,
+    orderStatus: status,
+    createdAt: '2026-06-01T12:00:00.000Z',
+    holdUntil: expiresAt,
+    currency: config.currency,
+    test: false,
+    items: [{ ticketId: ticket.id, title: ticket.title, price: ticket.price, status: 'valid' }],
+    total: ticket.price,
+    refunded: 0,
+    disputed: 0,
+    owed: 0,
+    payment: null,
+    refunds: [],
+    disputes: [],
+    ...over,
+  };
 }
 
 function refused(status: number, message: string): Reply {

@@ -11,7 +11,9 @@ export function MyTicketsPage() {
   return (
     <SignedIn>
       <Page title={mineTexts.mine.title}>
-        <PageHead title={mineTexts.mine.title} lead={mineTexts.mine.lead} />
+        <PageHead title={mineTexts.mine.title} lead={mineTexts.mine.lead}>
+          <ButtonLink to="/sales">{mineTexts.mine.sales}</ButtonLink>
+        </PageHead>
         <OrdersToPay />
         <Section title={mineTexts.mine.bought} beside={<Link to="/orders">{mineTexts.mine.allOrders}</Link>}>
           <MyOrders only="complete" />

@@ -1,12 +1,13 @@
 import { Page, PageHead } from '@/components/Page';
 import { ControlRoom } from '@/features/operator/ControlRoom';
+import { OperatorPayments } from '@/features/sales/OperatorPayments';
 import { operatorTexts } from '@/lib/operatorTexts';
 
 export function OperatorPage() {
   return (
     <Page title={operatorTexts.title}>
       <PageHead title={operatorTexts.title} lead={operatorTexts.lead} />
-      <ControlRoom />
+      <ControlRoom tools={(token) => <OperatorPayments token={token} />} />
     </Page>
   );
 }

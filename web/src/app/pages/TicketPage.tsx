@@ -60,7 +60,7 @@ function Situation({ ticket, state, buy }: Props) {
 
 function Standing({ ticket, state, order }: { ticket: Ticket; state: TicketState; order: Order | null }) {
   const user = useCurrentUser();
-  if (order && order.status !== 'cancelled') {
+  if (order && order.status !== 'cancelled' && !order.ticketStatus) {
     const bought = order.status === 'complete';
     return (
       <Notice

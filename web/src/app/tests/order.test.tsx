@@ -35,7 +35,7 @@ test('a declined card says why and another one can be tried', async () => {
 test('every pretend card says what it does', async () => {
   const order = server.addOrder(server.addTicket());
   openPage(`/orders/${order.id}`, server);
-  expect(await screen.findAllByRole('radio')).toHaveLength(7);
+  expect(await screen.findAllByRole('radio')).toHaveLength(13);
   expect(screen.getByRole('radio', { name: /Empty.*Not enough money/ })).toBeInTheDocument();
 });
 

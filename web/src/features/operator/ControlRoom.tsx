@@ -1,5 +1,5 @@
 // The operator's page: a token at the door, then charts, routes, every figure, and the event feed.
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
@@ -22,7 +22,7 @@ import { useStats } from './useStats';
 
 const stored = 'usher:operator-token';
 
-export function ControlRoom() {
+export function ControlRoom({ tools }: { tools: (token: string) => ReactNode }) {
   const [token, setToken] = useState(() => readStored<string>('session', stored));
   const enter = (value: string) => {
     writeStored('session', stored, value);
@@ -32,7 +32,7 @@ export function ControlRoom() {
     removeStored('session', stored);
     setToken(null);
   };
-  return token === null ? <Door onEnter={enter} /> : <Board key={token} token={token} onLeave={leave} />;
+  return token === null ? <Door onEnter={enter} /> : <Board key={token} token={token} tools={tools(token)} onLeave={leave} />;
 }
 
 function Door({ onEnter }: { onEnter: (token: string) => void }) {
@@ -59,7 +59,7 @@ function Door({ onEnter }: { onEnter: (token: string) => void }) {
   );
 }
 
-function Board({ token, onLeave }: { token: string; onLeave: () => void }) {
+function Board({ token, tools, onLeave }: { token: string; tools: ReactNode; onLeave: () => void }) {
   const { state, samples: ofAll } = useStats(token);
   const [wanted, setWanted] = useState(0);
   const nodes = nodesOf(ofAll);
@@ -85,6 +85,7 @@ function Board({ token, onLeave }: { token: string; onLeave: () => void }) {
       </ul>
       <Nodes token={token} shown={node} />
       <EventFeed token={token} />
+      {latest && tools}
       {latest && <Subscriptions stats={latest.stats} />}
       {latest?.stats.figures
         .filter(({ name, value }) => name === 'usher_subscription_letters' && (value ?? 0) > 0)

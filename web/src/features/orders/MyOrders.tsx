@@ -9,6 +9,7 @@ import { clockText } from '@/lib/format';
 import type { Order } from '@/lib/schema';
 import { mineTexts } from '@/lib/mineTexts';
 import { orderTexts } from '@/lib/orderTexts';
+import { saleTexts } from '@/lib/saleTexts';
 import { myOrdersQuery } from './api';
 import css from './OrderView.module.css';
 
@@ -67,9 +68,10 @@ function Rows({ orders }: { orders: Order[] }) {
 function Row({ order }: { order: Order }) {
   const left_ms = useRemaining(order.status === 'created' ? order.expiresAt : null);
   const { id, title, price } = order.ticket;
+  const isVoid = order.status === 'cancelled' || order.ticketStatus !== undefined;
   const stamp =
-    order.status === 'complete' ? { text: orderTexts.order.paidStamp, tone: 'good' as const }
-    : order.status === 'cancelled' ? { text: orderTexts.order.cancelledStamp }
+    isVoid ? { text: orderTexts.order.cancelledStamp }
+    : order.status === 'complete' ? { text: orderTexts.order.paidStamp, tone: 'good' as const }
     : null;
   return (
     <>
@@ -78,13 +80,15 @@ function Row({ order }: { order: Order }) {
         title={title}
         price={price}
         to={`/orders/${order.id}`}
-        state={order.status === 'cancelled' ? 'void' : 'open'}
+        state={isVoid ? 'void' : 'open'}
         stamp={stamp}
       />
       <div className={css.facts}>
-        <p className={css.status} data-status={order.status}>
-          {mineTexts.orders.status[order.status]}
+        <p className={css.status} data-status={isVoid ? 'cancelled' : order.status}>
+          {order.ticketStatus ? orderTexts.order.returned : mineTexts.orders.status[order.status]}
         </p>
+        {order.refundStatus && <p className="soft">{saleTexts.refund[order.refundStatus]}</p>}
+        {order.disputeStatus && <p className="soft">{saleTexts.dispute[order.disputeStatus]}</p>}
         {left_ms > 0 && <p className="soft">{mineTexts.orders.left(clockText(left_ms))}</p>}
       </div>
     </>

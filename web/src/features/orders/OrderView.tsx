@@ -1,5 +1,6 @@
 // One order from hold to ticket: time left, payment, and how it ended.
 import { useQuery } from '@tanstack/react-query';
+import { lazy, Suspense } from 'react';
 import { ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
@@ -10,10 +11,13 @@ import { serverNow } from '@/lib/clock';
 import { useDocumentTitle } from '@/lib/documentTitle';
 import type { Order, OrderHistoryEntry } from '@/lib/schema';
 import { orderTexts } from '@/lib/orderTexts';
+import { patiently } from '@/lib/patiently';
 import { texts } from '@/lib/texts';
 import { orderHistoryQuery, orderQuery } from './api';
 import { PaymentPanel } from './PaymentPanel';
 import css from './OrderView.module.css';
+
+const AfterSale = lazy(async () => ({ default: (await patiently(() => import('./AfterSale'))).AfterSale }));
 
 export function OrderView({ id }: { id: string }) {
   const query = useQuery(orderQuery(id));
@@ -41,7 +45,10 @@ export function OrderView({ id }: { id: string }) {
         note={order.status === 'created' ? texts.ticket.heldFor : texts.ticket.admit}
       />
       <div className={css.split}>
-        <Stage order={order} expired={expired} history={history} />
+        <div className={css.side}>
+          <Stage order={order} expired={expired} history={history} />
+          <Suspense fallback={null}>{order.status === 'complete' && <AfterSale order={order} />}</Suspense>
+        </div>
         <OrderTrail history={history} />
       </div>
     </>
@@ -63,14 +70,14 @@ function outcomeOf(order: Order, expired: boolean): string | null {
     case 'awaiting:payment':
       return spoken.charging;
     case 'complete':
-      return spoken.paid(order.ticket.title);
+      return order.ticketStatus ? orderTexts.order.returnedBody : spoken.paid(order.ticket.title);
     case 'cancelled':
       return expired ? spoken.expired : spoken.cancelled;
   }
 }
 
 function Stage({ order, expired, history }: { order: Order; expired: boolean; history: OrderHistoryEntry[] }) {
-  const last = history.at(-1);
+  const last = history.findLast(({ event }) => event === 'payment_started' || event === 'payment_declined');
   useAnnounced(outcomeOf(order, expired));
   switch (order.status) {
     case 'created':
@@ -81,6 +88,7 @@ function Stage({ order, expired, history }: { order: Order; expired: boolean; hi
         </Panel>
       );
     case 'complete':
+      if (order.ticketStatus) return <Notice outcome title={orderTexts.order.returned}>{orderTexts.order.returnedBody}</Notice>;
       return (
         <Notice tone="good" outcome title={orderTexts.order.paid} actions={<ButtonLink to="/my-tickets">{texts.nav.mine}</ButtonLink>}>
           {orderTexts.order.paidBody}
@@ -89,7 +97,7 @@ function Stage({ order, expired, history }: { order: Order; expired: boolean; hi
     case 'cancelled': {
       const unclear = history.some((entry) => entry.reason === 'payment_unclear');
       // Certain only when the history is here, and nobody had to look for money that was taken.
-      const isFree = !unclear && history.some(({ event }) => event === 'cancelled') && !history.some(({ event }) => /^(refund|settled)/.test(event));
+      const isFree = !unclear && history.some(({ event }) => event === 'cancelled') && !history.some(({ event }) => /^(refund|settled|recheck)/.test(event));
       return (
         <Notice
           outcome
@@ -113,7 +121,7 @@ function Stage({ order, expired, history }: { order: Order; expired: boolean; hi
 
 function OrderTrail({ history }: { history: OrderHistoryEntry[] }) {
   if (history.length === 0) return null;
-  const lines = history.map((entry) => {
+  const lines = history.filter(({ event }) => event !== 'intent_changed').map((entry) => {
     const reason = entry.reason ? (orderTexts.order.reasons[entry.reason] ?? entry.reason) : null;
     const text = orderTexts.order.events[entry.event];
     return { version: entry.version, event: entry.event, at: entry.at, text: reason ? `${text}: ${reason}` : text };
@@ -122,10 +130,11 @@ function OrderTrail({ history }: { history: OrderHistoryEntry[] }) {
 }
 
 function paperOf(order: Order): PaperState {
-  return order.status === 'cancelled' ? 'void' : order.status === 'complete' ? 'open' : 'due';
+  return order.status === 'cancelled' || order.ticketStatus ? 'void' : order.status === 'complete' ? 'open' : 'due';
 }
 
 function stampOf(order: Order, expired: boolean) {
+  if (order.ticketStatus) return { text: orderTexts.order.cancelledStamp, tone: 'bad' as const };
   if (order.status === 'complete') return { text: orderTexts.order.paidStamp, tone: 'good' as const };
   if (order.status !== 'cancelled') return null;
   return { text: expired ? orderTexts.order.expiredStamp : orderTexts.order.cancelledStamp, tone: 'bad' as const };

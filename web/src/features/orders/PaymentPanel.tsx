@@ -22,6 +22,7 @@ import type { CardForm } from './stripe';
 import css from './OrderView.module.css';
 
 const StripeCard = lazy(async () => ({ default: (await patiently(() => import('./StripeCard'))).StripeCard }));
+const PendingPayment = lazy(async () => ({ default: (await patiently(() => import('./PendingPayment'))).PendingPayment }));
 
 /** Why the last payment failed: words, and a code for it where there is one. */
 export interface Declined {
@@ -35,7 +36,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
   const client = useQueryClient();
   const [chosen, setChosen] = useState<SandboxToken>(() => lastChosen(order) ?? 'tok_visa');
   const [cardForm, setCardForm] = useState<CardForm | null>(null);
-  const stripeKey = config.gateway === 'stripe' ? config.stripePublishableKey : null;
+  const stripeKey = config.gateway !== 'sandbox' ? config.stripePublishableKey : null;
 
   const refresh = () => client.invalidateQueries({ queryKey: keys.orders });
   const mutationKey = keys.order(order.id);
@@ -54,8 +55,22 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
     : stripeKey ? [stripeTexts.title, stripeTexts.lead]
     : [stripeTexts.missing, stripeTexts.missingBody];
 
+  const letGo = (
+    <>
+      <ErrorNotice outcome error={cancel.error} />
+      <LetGo busy={cancel.isPending} onLetGo={() => cancel.mutate()} />
+    </>
+  );
+  const charging = <Charging order={order} />;
+  if (order.status === 'awaiting:payment') {
+    return (
+      <Suspense fallback={charging}>
+        <PendingPayment order={order} charging={charging} letGo={letGo} />
+      </Suspense>
+    );
+  }
   // Also by a panel that was left meanwhile.
-  if (client.isMutating({ mutationKey }) || order.status === 'awaiting:payment') return <Charging order={order} />;
+  if (client.isMutating({ mutationKey })) return charging;
   const payError = pay.error;
   // By our reckoning; the server says when it is so, within a moment. Not while nobody knows what
   // became of a payment.
@@ -86,21 +101,20 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
       {config.gateway === 'sandbox' && <SandboxCards chosen={chosen} onChoose={setChosen} />}
       {stripeKey && (
         <Suspense fallback={null}>
-          <StripeCard publishableKey={stripeKey} onReady={setCardForm} />
+          <StripeCard publishableKey={stripeKey} usesIntents={config.gateway === 'stripe_intents'} onReady={setCardForm} />
         </Suspense>
       )}
       <Button
         look="primary"
         wide
         className={css.payNow}
-        disabled={config.gateway === 'stripe' && cardForm === null}
+        disabled={config.gateway !== 'sandbox' && cardForm === null}
         busy={readCard.isPending}
         onClick={() => (cardForm ? readCard.mutate(cardForm) : pay.mutate(chosen))}
       >
         {orderTexts.order.pay(amount)}
       </Button>
-      <ErrorNotice outcome error={cancel.error} />
-      <LetGo busy={cancel.isPending} onLetGo={() => cancel.mutate()} />
+      {letGo}
     </div>
   );
 }

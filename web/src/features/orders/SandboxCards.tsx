@@ -31,6 +31,8 @@ const marks: Record<SandboxGroup, string> = {
   pays: 'M27.5 17.5l4 4 7-8.5', // a tick
   declines: 'M29 13.5l8 8m0-8l-8 8', // a cross
   slow: 'M33 11.5v6l3.5 3', // the hands of a clock
+  challenges: 'M28 16h10v7H28zm2 0v-3a3 3 0 0 1 6 0v3', // a padlock
+  later: 'M39 17H27m5-5l-5 5 5 5', // an arrow back
 };
 
 function Plastic({ group }: { group: SandboxGroup }) {

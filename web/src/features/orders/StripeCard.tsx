@@ -8,10 +8,11 @@ import { type CardForm, mountCard } from './stripe';
 
 interface Props {
   publishableKey: string;
+  usesIntents: boolean;
   onReady: (form: CardForm | null) => void;
 }
 
-export function StripeCard({ publishableKey, onReady }: Props) {
+export function StripeCard({ publishableKey, usesIntents, onReady }: Props) {
   const target = useRef<HTMLDivElement>(null);
   const [state, setState] = useState<'loading' | 'ready' | 'failed'>('loading');
   const [attempt, setAttempt] = useState(0);
@@ -24,7 +25,7 @@ export function StripeCard({ publishableKey, onReady }: Props) {
     let gone = false;
     const element = target.current;
     if (!element) return;
-    mountCard(publishableKey, element).then(
+    mountCard(publishableKey, usesIntents, element).then(
       (mounted) => {
         if (gone) return mounted.remove();
         form = mounted;
@@ -38,7 +39,7 @@ export function StripeCard({ publishableKey, onReady }: Props) {
       form?.remove();
       ready.current(null);
     };
-  }, [publishableKey, attempt]);
+  }, [publishableKey, usesIntents, attempt]);
 
   const again = () => {
     setState('loading');

@@ -34,7 +34,8 @@ function refetch_ms(order: Order | undefined): number | false {
     const left = Date.parse(order.expiresAt) - serverNow();
     return Math.min(15_000, Math.max(1_000, left + 200));
   }
-  return false;
+  // Refunds and disputes are not in the feed either.
+  return order?.status === 'complete' && (order.refundStatus === 'requested' ? 1_000 : 30_000);
 }
 
 export function orderHistoryQuery(id: string, version: number | undefined) {
@@ -62,12 +63,16 @@ export async function placeOrder({ id, version }: Ticket): Promise<Order> {
 
 const payment = ({ id, version }: Order) => `pay:${id}:${version}`;
 
-export function payOrder(order: Order, token: string): Promise<Payment> {
-  return once<Payment>(payment(order), '/api/payments', { token, orderId: order.id });
+/** `card` is a payment method (pm_...) or a card token. */
+export function payOrder(order: Order, card: string): Promise<Payment> {
+  return once<Payment>(payment(order), '/api/payments', { [card.startsWith('pm_') ? 'paymentMethod' : 'token']: card, orderId: order.id });
 }
 
 /** The card whose payment had no definite answer when the page was left. */
-export const lastToken = (order: Order) => pendingBody<{ token: string }>(payment(order))?.token;
+export function lastToken(order: Order): string | undefined {
+  const body = pendingBody<{ token?: string; paymentMethod?: string }>(payment(order));
+  return body?.paymentMethod ?? body?.token;
+}
 
 /** Cancels what the person has seen. When it has changed since, looks again: it may be over. */
 export async function cancelOrder(seen: Order): Promise<void> {

@@ -11,4 +11,6 @@ export const sandbox_cards: { group: SandboxGroup; tokens: SandboxToken[] }[] = 
     tokens: ['tok_chargeDeclined', 'tok_chargeDeclinedInsufficientFunds', 'tok_chargeDeclinedExpiredCard'],
   },
   { group: 'slow', tokens: ['tok_slow', 'tok_unknown'] },
+  { group: 'challenges', tokens: ['pm_card_threeDSecure2Required', 'pm_card_threeDSecureRequiredChargeDeclined'] },
+  { group: 'later', tokens: ['pm_card_pendingRefund', 'pm_card_refundFail', 'pm_card_createDispute', 'pm_card_lostDispute'] },
 ];

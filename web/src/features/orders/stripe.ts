@@ -1,4 +1,4 @@
-// Stripe's card field, loaded from Stripe when the node has a key for it. Only its token comes back.
+// Stripe's card field, loaded from Stripe when the node has a key for it. Card numbers stay in Stripe's frame.
 interface StripeElement {
   mount(target: HTMLElement): void;
   destroy(): void;
@@ -7,6 +7,8 @@ interface StripeElement {
 interface StripeApi {
   elements(): { create(type: 'card', options: { style: object; hidePostalCode?: boolean }): StripeElement };
   createToken(element: StripeElement): Promise<{ token?: { id: string }; error?: { message?: string } }>;
+  createPaymentMethod(options: { type: 'card'; card: StripeElement }): Promise<{ paymentMethod?: { id: string }; error?: { message?: string } }>;
+  handleNextAction(options: { clientSecret: string }): Promise<{ error?: { message?: string } }>;
 }
 declare global {
   interface Window {
@@ -16,10 +18,11 @@ declare global {
 
 let loading: Promise<void> | null = null;
 
-function load(): Promise<void> {
+function load(usesIntents: boolean): Promise<void> {
   loading ??= new Promise<void>((resolve, reject) => {
     const script = document.createElement('script');
-    script.src = 'https://js.stripe.com/v3/';
+    // The same release as the server's Stripe-Version.
+    script.src = usesIntents ? 'https://js.stripe.com/endive/stripe.js' : 'https://js.stripe.com/v3/';
     script.onload = () => resolve();
     script.onerror = () => {
       loading = null; // the next try loads it again
@@ -31,15 +34,25 @@ function load(): Promise<void> {
   return loading;
 }
 
+async function connect(key: string, usesIntents: boolean): Promise<StripeApi> {
+  if (!window.Stripe) await load(usesIntents);
+  if (!window.Stripe) throw new Error('Stripe.js');
+  return window.Stripe(key);
+}
+
+/** Shows the bank's 3-D Secure dialog until it closes. Only the server decides whether the order is paid. */
+export async function runChallenge(key: string, clientSecret: string): Promise<void> {
+  const { error } = await (await connect(key, true)).handleNextAction({ clientSecret });
+  if (error) throw new Error(error.message);
+}
+
 export interface CardForm {
   tokenize(): Promise<string>; // throws an Error with Stripe's words
   remove(): void;
 }
 
-export async function mountCard(key: string, target: HTMLElement): Promise<CardForm> {
-  if (!window.Stripe) await load();
-  if (!window.Stripe) throw new Error('Stripe.js');
-  const stripe = window.Stripe(key);
+export async function mountCard(key: string, usesIntents: boolean, target: HTMLElement): Promise<CardForm> {
+  const stripe = await connect(key, usesIntents);
   // As the page is lit, which may change while somebody types.
   const style = () => {
     const { color, fontFamily } = getComputedStyle(target);
@@ -54,6 +67,11 @@ export async function mountCard(key: string, target: HTMLElement): Promise<CardF
   dusk?.addEventListener('change', relight);
   return {
     async tokenize() {
+      if (usesIntents) {
+        const { paymentMethod, error } = await stripe.createPaymentMethod({ type: 'card', card });
+        if (!paymentMethod) throw new Error(error?.message ?? '');
+        return paymentMethod.id;
+      }
       const { token, error } = await stripe.createToken(card);
       if (!token) throw new Error(error?.message ?? '');
       return token.id;

@@ -1,0 +1,85 @@
+// A payment without an outcome, and its 3-D Secure challenge if it has one. The challenge is read
+// from the server and never stored in the browser, so a reload or another tab resumes it.
+import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { type ReactNode, useEffect } from 'react';
+import { Button } from '@/components/Button';
+import { Countdown } from '@/components/Countdown';
+import { ErrorNotice, Notice, outcomeProps } from '@/components/Notice';
+import { command } from '@/lib/api';
+import { keys } from '@/lib/keys';
+import { orderTexts } from '@/lib/orderTexts';
+import { saleTexts } from '@/lib/saleTexts';
+import type { Order } from '@/lib/schema';
+import { useConfig } from '@/lib/session';
+import css from './OrderView.module.css';
+import { runChallenge } from './stripe';
+import { useSale } from './useSale';
+
+const words = saleTexts.challenge;
+
+/** Has the server read the payment from the gateway now, without waiting for a webhook or a poll. */
+const sync = (orderId: string, body: object = {}): Promise<unknown> => command('POST', `/api/orders/${orderId}/payment/sync`, { body });
+
+export function PendingPayment({ order, charging, letGo }: { order: Order; charging: ReactNode; letGo: ReactNode }): ReactNode {
+  const { gateway, stripePublishableKey, orderLifetimeMs } = useConfig();
+  const sale = useSale(order);
+  const secret = sale?.payment?.status === 'requires_action' && sale.payment.clientSecret;
+  if (!secret) return charging;
+  return (
+    <div className={css.pay}>
+      <Countdown until={sale.holdUntil} outOf_ms={orderLifetimeMs} label={orderTexts.order.timeLeft} />
+      <div className={css.payHead} role="status" {...outcomeProps}>
+        <h2>{words.title}</h2>
+        <p className="soft">{words.body}</p>
+      </div>
+      {gateway === 'sandbox' ? (
+        <SandboxChallenge orderId={order.id} />
+      ) : (
+        stripePublishableKey && <StripeChallenge key={secret} orderId={order.id} publishableKey={stripePublishableKey} secret={secret} />
+      )}
+      {letGo}
+    </div>
+  );
+}
+
+function StripeChallenge({ orderId, publishableKey, secret }: { orderId: string; publishableKey: string; secret: string }): ReactNode {
+  const client = useQueryClient();
+  const { mutate, isPending, isError } = useMutation({
+    // Sync after an error too: Stripe.js throws if the challenge was answered before a reload.
+    mutationFn: () => runChallenge(publishableKey, secret).finally(() => sync(orderId)),
+    onSettled: () => client.invalidateQueries({ queryKey: keys.orders }),
+  });
+  useEffect(() => {
+    const timer = setTimeout(() => mutate()); // cancellable, so that a remount opens one dialog
+    return () => clearTimeout(timer);
+  }, [mutate]);
+  return (
+    <>
+      {isError && <Notice tone="bad">{words.failed}</Notice>}
+      <Button look="primary" wide busy={isPending} onClick={() => mutate()}>
+        {words.open}
+      </Button>
+    </>
+  );
+}
+
+function SandboxChallenge({ orderId }: { orderId: string }): ReactNode {
+  const client = useQueryClient();
+  const answer = useMutation({
+    mutationFn: (challenge: 'pass' | 'fail') => sync(orderId, { challenge }),
+    onSettled: () => client.invalidateQueries({ queryKey: keys.orders }),
+  });
+  const buttons = (['pass', 'fail'] as const).map((choice) => (
+    <Button key={choice} look={choice === 'pass' ? 'primary' : 'plain'} busy={answer.isPending} onClick={() => answer.mutate(choice)}>
+      {words[choice]}
+    </Button>
+  ));
+  return (
+    <>
+      <Notice tone="wait" title={words.sandbox} actions={buttons}>
+        {words.sandboxBody}
+      </Notice>
+      <ErrorNotice error={answer.error} />
+    </>
+  );
+}
