@@ -11,6 +11,7 @@ const flags = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
+  '--host-resolver-rules=MAP *.stripe.com ~NOTFOUND', // tests intercept these requests
 ];
 
 export async function openBrowser(): Promise<Browser> {

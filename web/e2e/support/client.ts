@@ -30,6 +30,7 @@ export class Client {
     return (text ? JSON.parse(text) : undefined) as T;
   }
 
+  payWith = (orderId: string, paymentMethod: string): Promise<Made> => this.send('POST', '/api/payments', { orderId, paymentMethod });
   sell = (title: string, price: number) => this.send('POST', '/api/tickets', { title, price: price.toFixed(2) });
   edit = (id: string, title: string, price: number) => this.send('PUT', `/api/tickets/${id}`, { title, price: price.toFixed(2) });
   order = (ticketId: string) => this.send('POST', '/api/orders', { ticketId });
@@ -41,7 +42,7 @@ export class Client {
   }
 }
 
-export const password = 'pass word';
+export const password = 'a pass word';
 
 let people = 0;
 export const newEmail = (name: string) => `${name}.${++people}@example.com`;

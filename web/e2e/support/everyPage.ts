@@ -88,6 +88,11 @@ export async function everyPage(house: House): Promise<Tour> {
   await me.pay(paid.id);
   const gone = await me.order(id('Brass'));
   await me.send('DELETE', `/api/orders/${gone.id}`);
+  const challenged = await me.order((await seller.sell('Password, the Play', 35)).id);
+  await me.payWith(challenged.id, 'pm_card_threeDSecure2Required');
+  const refunded = await me.order((await me.sell('Rained Off', 42)).id);
+  await me.pay(refunded.id);
+  await me.send('POST', `/api/orders/${refunded.id}/refunds`, {});
   const taken = buyer.email;
 
   const charge = async () => {
@@ -166,6 +171,9 @@ export async function everyPage(house: House): Promise<Tour> {
     { name: 'order-declined', who: 'ada', path: `/orders/${declined.id}`, shows: 'The card was declined' },
     { name: 'order-charging', who: 'ada', path: '', again: charge, shows: 'Card sent to the bank' },
     { name: 'order-paid', who: 'ada', path: `/orders/${paid.id}`, shows: 'It is yours' },
+    { name: 'order-challenged', who: 'ada', path: `/orders/${challenged.id}`, shows: 'Sandbox bank' },
+    { name: 'order-refunded', who: 'ada', path: `/orders/${refunded.id}`, shows: 'Refunded: $42.00' },
+    { name: 'sales', who: 'ada', path: '/sales', shows: 'Test totals', then: (page) => page.getByRole('button', { name: 'Refund…' }).click() },
     { name: 'order-cancelled', who: 'ada', path: `/orders/${gone.id}`, shows: 'Cancelled: by you' },
     { name: 'order-of-another', who: 'newcomer', path: `/orders/${open.id}`, shows: 'This belongs to someone else' },
     { name: 'order-unknown', who: 'ada', path: '/orders/0123456789abcdef01234567', shows: 'No such' },

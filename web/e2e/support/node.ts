@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const repository = fileURLToPath(new URL('../../..', import.meta.url));
+export const repository = fileURLToPath(new URL('../../..', import.meta.url));
 const start_ms_max = 60_000;
 const log_chars_max = 200_000;
 
@@ -21,8 +21,10 @@ function binary(name: string): string {
   return found;
 }
 
+export const shopBinary = (): string => (process.env.USHER_BIN ? resolve(process.env.USHER_BIN) : binary('usher'));
+
 /** Below those that the system gives to connections: it is still free when its node comes back. */
-async function freePort(): Promise<number> {
+export async function freePort(): Promise<number> {
   for (;;) {
     const port = 11_000 + Math.floor(Math.random() * 19_000); // browsers and fetch refuse 10080
     const server = createServer();
@@ -52,7 +54,7 @@ export class Node {
   static async start(...args: string[]): Promise<Node> {
     const dist = join(repository, 'web/dist');
     if (!existsSync(dist)) throw new Error('the page is not built: npm run build');
-    return Node.serve(process.env.USHER_BIN ? resolve(process.env.USHER_BIN) : binary('usher'), ['--web', dist, ...args], '/readyz');
+    return Node.serve(shopBinary(), ['--web', dist, ...args], '/readyz');
   }
 
   /** The second application, with its own page. */
@@ -61,19 +63,24 @@ export class Node {
   }
 
   private static async serve(program: string, args: string[], readyAt: string): Promise<Node> {
-    const folder = mkdtempSync(join(tmpdir(), 'usher-e2e-'));
-    const address = `127.0.0.1:${await freePort()}`;
-    const all = ['serve', '--data', join(folder, 'data'), '--listen', address, ...args];
-    const node = new Node(`http://${address}`, folder, program, all, readyAt);
+    const node = await Node.prepare(program, args, readyAt);
     await node.resume();
     return node;
   }
 
+  /** A node with a port and a folder that is not running yet. */
+  static async prepare(program: string, args: string[], readyAt: string): Promise<Node> {
+    const folder = mkdtempSync(join(tmpdir(), 'usher-e2e-'));
+    const address = `127.0.0.1:${await freePort()}`;
+    const all = ['serve', '--data', join(folder, 'data'), '--listen', address, ...args];
+    return new Node(`http://${address}`, folder, program, all, readyAt);
+  }
+
   /** Starts the process, again after `kill`, over the same data and port. */
-  async resume(): Promise<void> {
-    this.process = spawn(this.program, this.args, {
+  async resume(args: string[] = [], env: NodeJS.ProcessEnv = {}): Promise<void> {
+    this.process = spawn(this.program, [...this.args, ...args], {
       cwd: this.folder,
-      env: { ...process.env, USHER_OPERATOR_TOKEN: operator_token, JWT_KEY: 'a key of the browser tests, long enough', STRIPE_KEY: 'sk_test_of_the_browser_tests' },
+      env: { ...process.env, USHER_OPERATOR_TOKEN: operator_token, JWT_KEY: 'a key of the browser tests, long enough', STRIPE_KEY: 'sk_test_of_the_browser_tests', ...env },
     });
     this.process.stderr?.on('data', (text: Buffer) => (this.log = (this.log + text.toString()).slice(-log_chars_max)));
     const until = Date.now() + start_ms_max;

@@ -1,0 +1,153 @@
+// Real nodes in front of a Stripe stand-in, and callers of their API.
+import { execFile, execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { ErrorEntry } from '../../src/lib/schema';
+import { type StandInOptions, StripeStandIn } from '../stripe/standIn';
+import { webhook_secret } from '../stripe/webhooks';
+import { Client, newEmail } from '../support/client';
+import { freePort, Node, operator_token, repository, shopBinary } from '../support/node';
+
+export type Settings = Record<string, string | number | boolean>;
+
+export interface ShopOptions {
+  nodes?: number;
+  production?: boolean;
+  /** 'sent' (the default): Stripe delivers events. 'manual': the test does. 'off': the nodes have no secret. */
+  webhooks?: 'sent' | 'manual' | 'off';
+  settings?: Settings;
+  stripe?: StandInOptions;
+}
+
+export interface Answer<T> {
+  status: number;
+  headers: Headers;
+  body: T;
+  code: string | undefined; // of the first error
+}
+
+type HeaderValues = Record<string, string>;
+
+export class Caller {
+  constructor(
+    private readonly url: string,
+    private readonly credentials: HeaderValues,
+  ) {}
+
+  at(node: Node): Caller {
+    return new Caller(node.url, this.credentials);
+  }
+
+  async call<T = { id: string }>(method: string, path: string, body?: object, extra: HeaderValues = {}): Promise<Answer<T>> {
+    const headers = { 'Content-Type': 'application/json', ...this.credentials, ...extra };
+    const response = await fetch(this.url + path, { method, headers, body: JSON.stringify(body) });
+    const parsed = JSON.parse((await response.text()) || '{}') as T & { errors?: ErrorEntry[] };
+    return { status: response.status, headers: response.headers, body: parsed, code: parsed.errors?.[0]?.code };
+  }
+
+  /** The body of a request that must succeed. */
+  async ok<T = { id: string }>(method: string, path: string, body?: object): Promise<T> {
+    const answer = await this.call<T>(method, path, body);
+    if (answer.status >= 300) throw new Error(`${method} ${path}: ${answer.status} ${JSON.stringify(answer.body)}`);
+    return answer.body;
+  }
+}
+
+// --production accepts only an https gateway.
+function selfSigned(folder: string): { key: Buffer; cert: Buffer } {
+  const request = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=stand-in -addext subjectAltName=IP:127.0.0.1';
+  execFileSync('openssl', [...request.split(' '), '-keyout', 'key.pem', '-out', 'cert.pem'], { cwd: folder, stdio: 'pipe' });
+  return { key: readFileSync(join(folder, 'key.pem')), cert: readFileSync(join(folder, 'cert.pem')) };
+}
+
+export class Shop {
+  readonly nodes: Node[] = [];
+
+  private constructor(
+    readonly stripe: StripeStandIn,
+    private readonly folder: string,
+    private options: ShopOptions,
+  ) {}
+
+  static async open(options: ShopOptions = {}): Promise<Shop> {
+    const folder = mkdtempSync(join(tmpdir(), 'usher-stripe-'));
+    const shop = new Shop(await StripeStandIn.start({ ...options.stripe, tls: selfSigned(folder) }), folder, options);
+    try {
+      const links = await Promise.all(Array.from({ length: options.nodes ?? 1 }, async () => `127.0.0.1:${await freePort()}`));
+      for (const index of links.keys()) {
+        const cluster = links.length > 1 ? ['--set', `cluster.first_nodes=${links.join()}`, '--set', `cluster.node=${index + 1}`] : [];
+        shop.nodes.push(await Node.prepare(shopBinary(), ['--web', join(repository, 'web/dist'), ...cluster], '/readyz'));
+      }
+      await Promise.all(shop.nodes.map((node) => shop.resume(node)));
+    } catch (error) {
+      await shop.close();
+      throw error;
+    }
+    if ((options.webhooks ?? 'sent') === 'sent') shop.stripe.webhooks.urls = shop.nodes.map((_, index) => shop.webhookUrl(index));
+    return shop;
+  }
+
+  /** Indexes wrap around, so a counter spreads requests over the nodes. */
+  node(index = 0): Node {
+    return this.nodes[index % this.nodes.length] as Node;
+  }
+
+  webhookUrl(index = 0): string {
+    return `${this.node(index).url}/api/payments/webhook`;
+  }
+
+  get operator(): Caller {
+    return new Caller(this.node().url, { Authorization: `Bearer ${operator_token}` });
+  }
+
+  async person(): Promise<Caller> {
+    const { name, value } = (await Client.signUp(this.node().url, newEmail('person'))).sessionCookie;
+    return new Caller(this.node().url, { Cookie: `${name}=${value}` });
+  }
+
+  resume(node: Node): Promise<void> {
+    const { production, webhooks, settings } = this.options;
+    const all: Settings = {
+      ...(production ? {} : { 'payments.gateway': 'stripe_intents', 'accounts.scrypt_n': 1024, 'rate.signups_per_minute_per_client': 0, 'log.access': false }),
+      'payments.stripe_publishable_key': this.stripe.publishableKey,
+      ...settings,
+      'payments.stripe_base_url': this.stripe.url,
+      'payments.stripe_ca_file': join(this.folder, 'cert.pem'),
+    };
+    const profile = production ? ['--production', '--config', join(repository, 'config/production.toml')] : [];
+    const env = { STRIPE_KEY: this.stripe.secretKey, STRIPE_WEBHOOK_SECRET: webhooks === 'off' ? undefined : webhook_secret };
+    return node.resume([...profile, ...Object.entries(all).flatMap(([key, value]) => ['--set', `${key}=${value}`])], env);
+  }
+
+  /** Kills every node and starts it again with these changes. */
+  async restart(changes: Pick<ShopOptions, 'production' | 'settings'> = {}): Promise<void> {
+    await Promise.all(this.nodes.map((node) => node.kill()));
+    this.options = { ...this.options, ...changes, settings: { ...this.options.settings, ...changes.settings } };
+    await Promise.all(this.nodes.map((node) => this.resume(node)));
+  }
+
+  reconcile(): Promise<{ exitCode: number; output: string; progress: string }> {
+    const env = { ...process.env, USHER_OPERATOR_TOKEN: operator_token };
+    return new Promise((done) => {
+      execFile(shopBinary(), ['payments', 'reconcile', '--node', this.node().url], { env }, (error, output, progress) =>
+        done({ exitCode: error ? Number(error.code ?? NaN) : 0, output, progress }),
+      );
+    });
+  }
+
+  /** The sum of a metric over all labels and nodes. */
+  async metric(name: string): Promise<number> {
+    const headers = { Authorization: `Bearer ${operator_token}` };
+    const pages = await Promise.all(this.nodes.map(async ({ url }) => (await fetch(`${url}/metrics`, { headers })).text()));
+    const samples = [...pages.join('\n').matchAll(new RegExp(`^${name}(?:\\{.*\\})? (\\S+)$`, 'gm'))];
+    if (samples.length === 0) throw new Error(`no metric ${name}`);
+    return samples.reduce((sum, [, value]) => sum + Number(value), 0);
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.nodes.map((node) => node.kill().then(() => node.stop())));
+    this.stripe.stop();
+    rmSync(this.folder, { recursive: true });
+  }
+}
