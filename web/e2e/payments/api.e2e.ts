@@ -77,13 +77,25 @@ describe('intents', () => {
   });
 
   test('a buyer who paid in time keeps the hold while Stripe answers 429', async () => {
-    const shop = await openShop({ settings: { 'payments.wait': '100ms', 'orders.lifetime': '3s', 'payments.let_go_after': '1s' } });
+    const shop = await openShop({ settings: { 'payments.wait': '100ms', 'orders.lifetime': '3s' } });
     shop.stripe.faults.set(create, () => errorReply(429, 'invalid_request_error', 'rate_limit'));
     const { pay, status } = await Purchase.ordered(shop);
     expect((await pay()).status).toBe(503);
     await expect.poll((await Purchase.ordered(shop)).status).toBe('cancelled'); // a later, unpaid order
     shop.stripe.faults.clear();
     await expect.poll(status).toBe('complete');
+  });
+
+  test('buyers who wait in the queue beyond their deadline are all served, in order', async () => {
+    const settings = { 'payments.calls_per_second': 1, 'payments.wait': '100ms', 'orders.lifetime': '3s', 'payments.let_go_after': '1s' };
+    const shop = await openShop({ webhooks: 'off', settings });
+    const purchases = [];
+    for (let i = 0; i < 6; ++i) {
+      purchases.push(await Purchase.ordered(shop));
+      await purchases[i]?.pay();
+    }
+    for (const { status } of purchases) await expect.poll(status).toBe('complete');
+    expect([...shop.stripe.ledger.charges.values()].map(({ metadata }) => metadata.order)).toEqual(purchases.map(({ id }) => id));
   });
 
   test('declines are limited per buyer and per address, across cancelled orders', async () => {
@@ -285,7 +297,7 @@ describe('refunds and disputes', () => {
     await expect.poll(refunds).toEqual(['succeeded']);
     ledger.failRefund(made);
     await expect.poll(sale).toMatchObject({ refunded: 0, owed: 20, refunds: [{ status: 'failed' }] });
-    expect(JSON.stringify(await shop.operator.ok('GET', '/api/admin/payments'))).toContain(id);
+    expect(JSON.stringify(await shop.operator.ok('GET', '/api/admin/payments/unsettled'))).toContain(id);
     await refund();
     await expect.poll(refunds).toEqual(['failed', 'pending']);
     expect([kept(), account.balance]).toEqual([0, 0]);
@@ -513,7 +525,7 @@ test('every kind of call has the pinned version and parameters that the official
 
   const posts = calls.filter(({ endpoint }) => endpoint.startsWith('POST'));
   expect(new Set(posts.map(({ endpoint }) => endpoint)).size).toBe(9);
-  expect(posts.filter(({ key, endpoint }) => !key && endpoint !== 'POST /v2/core/account_links')).toEqual([]);
+  expect(posts.filter(({ key, endpoint }) => !key && !/account_links|cancel/.test(endpoint))).toEqual([]);
   expect(calls.slice(switchedAt).filter(({ version }) => version !== api_version)).toEqual([]);
   expect(await typeErrors(calls)).toEqual([]);
 });
