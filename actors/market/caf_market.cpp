@@ -72,9 +72,10 @@ std::function<DurationMs()> steady_time_of(const Runtime& runtime) {
 
 CafMarket::CafMarket(const Runtime& runtime, const MarketOptions& options, caf::actor passwords,
                      ScryptParameters scrypt, std::uint64_t id_seed, std::size_t live_per_buyer_max,
-                     const ListReaders& readers)
+                     const ListReaders& readers, PaymentParts payments)
     : door_(runtime, id_seed),
       readers_(readers),
+      payments_(*this, door_, options, std::move(payments)),
       options_(options),
       passwords_(std::move(passwords)),
       scrypt_(scrypt),
@@ -120,14 +121,12 @@ Callback<Seen<Order>> CafMarket::with_ticket(OrderId id, TimeMs deadline,
                                              Callback<Seen<Order>> done) const {
   return [&runtime = door_.runtime(), id, deadline = KeptDeadline{deadline, now()},
           done = std::move(done)](Answered<Seen<Order>> answer) mutable {
-    const bool may_be_untold = answer && answer->state->has_ended() &&
-                               runtime.clock.now_ms() - answer->state->ended_at < told_within_ms;
-    if (!may_be_untold) return done(std::move(answer));
-    const Order::State& order = *answer->state;
-    const TicketId ticket = order.ticket.id;
+    if (!answer || !answer->state->has_ended()) return done(std::move(answer));
+    const auto outcome = Order::outcome_for_ticket(*answer->state);
+    if (runtime.clock.now_ms() - outcome.ended_at >= told_within_ms) return done(std::move(answer));
+    const TicketId ticket = outcome.ticket;
     // What the order itself has told it, or is about to: repeats change nothing.
-    Ticket::Command command = Ticket::Release{id, order.ended_at};
-    if (order.status == Order::Status::complete) command = Ticket::Sell{id, order.ended_at};
+    Ticket::Command command = ticket_command(id, outcome);
     auto told = [answer = std::move(answer),
                  done = std::move(done)](Answered<Seen<Ticket>> heard) mutable {
       // Whatever became of that, the order's own end is durable.
@@ -278,8 +277,14 @@ void CafMarket::see(const std::vector<FeedRecord>& records) {
 
 void CafMarket::ask(OrderId id, Order::Command command, AskOptions options,
                     Callback<Seen<Order>> done) {
+  ask_until(id, std::move(command), std::nullopt, options, std::move(done));
+}
+void CafMarket::ask_until(OrderId id, Order::Command command, std::optional<PaymentId> awaited,
+                          AskOptions options, Callback<Seen<Order>> done) {
   auto when_both = with_ticket(id, options.deadline, std::move(done));
-  door_.ask<Order>(id, std::move(command), options, {}, noting_the_end(id, std::move(when_both)));
+  const auto until = awaited ? std::optional{PaymentSettled{*awaited}} : std::nullopt;
+  door_.ask<Order>(id, std::move(command), options, until,
+                   noting_the_end(id, std::move(when_both)));
 }
 void CafMarket::ask(Email id, Account::Command command, AskOptions options,
                     Callback<Seen<Account>> done) {
@@ -290,10 +295,21 @@ void CafMarket::ask(RequestKeyId id, RequestKey::Command command, AskOptions opt
   door_.ask<RequestKey>(id, std::move(command), options, {}, std::move(done));
 }
 
-// Who waits has a place among the requests in flight all the time, and the gateway may be slow for
-// thousands. So only some wait: the others' payments go their way as well, and are looked at again.
 void CafMarket::pay(OrderId id, Order::StartPayment start, AskOptions options,
                     Callback<Seen<Order>> done) {
+  auto then = [this, id, options, deadline = KeptDeadline{options.deadline, now()},
+               done = std::move(done)](Answered<Order::StartPayment> complete) mutable {
+    if (!complete) return done(tl::unexpected(std::move(complete.error())));
+    options.deadline = deadline.seen_at(now());
+    start_payment(id, *std::move(complete), options, std::move(done));
+  };
+  payments_.add_terms(id, std::move(start), options.deadline, std::move(then));
+}
+
+// Who waits has a place among the requests in flight all the time, and the gateway may be slow for
+// thousands. So only some wait: the others' payments go their way as well, and are looked at again.
+void CafMarket::start_payment(OrderId id, Order::StartPayment start, AskOptions options,
+                              Callback<Seen<Order>> done) {
   const PaymentId payment = start.payment;
   const bool waits = awaited_->fetch_add(1) < options_.payments_awaited_max;
   if (!waits) awaited_->fetch_sub(1);
@@ -303,14 +319,14 @@ void CafMarket::pay(OrderId id, Order::StartPayment start, AskOptions options,
     if (!answer) return done(std::move(answer));
     if (!PaymentSettled{payment}.holds(*answer)) return done(tl::unexpected(not_awaited()));
     const auto* found = answer->state->find_payment(payment);
-    if (found->status == Order::PaymentStatus::captured) return done(std::move(answer));
+    if (found->status == Order::PaymentStatus::captured || found->is_challenged())
+      return done(std::move(answer));
     Refusal refusal{Rejection::payment_declined, answer->version, {}};
     explain_decline(refusal, *found);
     done(tl::unexpected(std::move(refusal)));
   };
-  auto when_both = with_ticket(id, options.deadline, std::move(judge));
-  const auto until = waits ? std::optional{PaymentSettled{payment}} : std::nullopt;
-  door_.ask<Order>(id, std::move(start), options, until, noting_the_end(id, std::move(when_both)));
+  ask_until(id, std::move(start), waits ? std::optional{payment} : std::nullopt, options,
+            std::move(judge));
 }
 
 // ---- reads

@@ -6,6 +6,7 @@
 #include <memory>
 #include <utility>
 
+#include "actors/market/caf_payments.hpp"
 #include "actors/market/live_reservations.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/options.hpp"
@@ -20,7 +21,7 @@ class CafMarket : public Market {
   // `live_per_buyer_max`: live orders that one buyer may have; 0: any number.
   CafMarket(const Runtime& runtime, const MarketOptions& options, caf::actor passwords,
             ScryptParameters scrypt, std::uint64_t id_seed, std::size_t live_per_buyer_max,
-            const ListReaders& readers);
+            const ListReaders& readers, PaymentParts payments);
 
   TimeMs now() const override { return door_.runtime().clock.now_ms(); }
   TicketId new_ticket_id() override;
@@ -37,6 +38,10 @@ class CafMarket : public Market {
            Callback<Seen<RequestKey>> done) override;
   void pay(OrderId id, Order::StartPayment payment, AskOptions options,
            Callback<Seen<Order>> done) override;
+  PaymentService* payments() override { return &payments_; }
+  // As ask(); an accepted command is answered when PaymentSettled holds for `awaited`.
+  void ask_until(OrderId id, Order::Command command, std::optional<PaymentId> awaited,
+                 AskOptions options, Callback<Seen<Order>> done);
 
   void get(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) override;
   void get(OrderId id, TimeMs deadline, Callback<Seen<Order>> done) override;
@@ -69,6 +74,8 @@ class CafMarket : public Market {
   void close() { door_.close(); }
 
  private:
+  void start_payment(OrderId id, Order::StartPayment start, AskOptions options,
+                     Callback<Seen<Order>> done);
   void reserve(TicketId id, Ticket::Reserve reserve, AskOptions options,
                Callback<Seen<Ticket>> done);
   void read_live_orders(const UserId& buyer, DurationMs quiet_ms,
@@ -92,6 +99,7 @@ class CafMarket : public Market {
 
   Door door_;
   const ListReaders& readers_;
+  CafPayments payments_;
   const MarketOptions& options_;
   caf::actor passwords_;
   ScryptParameters scrypt_;

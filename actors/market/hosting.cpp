@@ -44,7 +44,8 @@ void Hosted<Ticket>::take_what_it_carries(Ticket::State& state, const Ticket::Ev
 
 bool Hosted<Ticket>::is_repeatable(const Ticket::Command& command) {
   return std::holds_alternative<Ticket::Release>(command) ||
-         std::holds_alternative<Ticket::Sell>(command);
+         std::holds_alternative<Ticket::Sell>(command) ||
+         std::holds_alternative<Ticket::Relist>(command);
 }
 
 // ---- orders
@@ -54,11 +55,19 @@ std::vector<ViewRow> Hosted<Order>::rows(const OrderId& id, const Order::State& 
 }
 
 void Hosted<Order>::perform(const Outbox& outbox, const OrderId& id, const Order::Effect& effect) {
-  const auto* tell = std::get_if<Order::TellTicket>(&effect);
-  if (!tell) return outbox.send_outside(AskGateway{id, effect});
-  Ticket::Command command = Ticket::Release{id, tell->ended_at};
-  if (tell->sold) command = Ticket::Sell{id, tell->ended_at};
-  outbox.tell<Ticket>(tell->ticket, std::move(command));
+  if (const auto* tell = std::get_if<Order::TellTicket>(&effect))
+    return outbox.tell<Ticket>(tell->ticket, ticket_command(id, *tell));
+  AskGateway ask{id, effect};
+  if (auto* charge = std::get_if<Order::ChargeCard>(&ask.request)) charge->order = id;
+  if (auto* look = std::get_if<Order::LookUp>(&ask.request)) look->charge.order = id;
+  if (auto* call = std::get_if<Order::GatewayCall>(&ask.request)) call->order = id;
+  outbox.send_outside(std::move(ask));
+}
+
+Ticket::Command ticket_command(const OrderId& order, const Order::TellTicket& tell) {
+  if (tell.relist) return Ticket::Relist{order, tell.ended_at};
+  if (tell.sold) return Ticket::Sell{order, tell.ended_at};
+  return Ticket::Release{order, tell.ended_at};
 }
 
 void Hosted<Order>::explain(Refusal& refusal, const Order::State* order,
@@ -73,8 +82,12 @@ bool Hosted<Order>::is_repeatable(const Order::Command& command) {
 }
 
 bool PaymentSettled::holds(const Seen<Order>& order) const {
-  const auto* found = order.state->find_payment(payment);
-  return found && found->status != Order::PaymentStatus::started;
+  if (const auto* found = order.state->find_payment(payment))
+    return found->status != Order::PaymentStatus::started || found->is_challenged();
+  const auto* paid = order.state->captured_payment();
+  if (!paid) return false;
+  const Refund* refund = paid->find_refund(RefundId{payment.bytes()});
+  return !refund || refund->status != Refund::Status::requested;
 }
 
 void explain_decline(Refusal& refusal, const Order::Payment& payment) {

@@ -7,12 +7,14 @@
 
 #include "actors/market/domain/account.hpp"
 #include "actors/market/domain/order.hpp"
+#include "actors/market/domain/seller.hpp"
 #include "actors/market/domain/ticket.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {
 
-// What whoever pays waits for: this payment has its outcome, whatever it is.
+// What whoever pays waits for: this payment has its outcome, whatever it is, or needs a
+// challenge. The id may instead be a refund's, which is settled once it is no longer `requested`.
 struct PaymentSettled {
   PaymentId payment;
   [[nodiscard]] bool holds(const Seen<Order>& order) const;
@@ -48,6 +50,8 @@ struct Hosted<Order> : HostedPlainly<Order> {
   static bool is_repeatable(const Order::Command& command);
 };
 
+[[nodiscard]] Ticket::Command ticket_command(const OrderId& order, const Order::TellTicket& tell);
+
 // Why a payment was declined: the gateway's words, for the buyer, and the code.
 void explain_decline(Refusal& refusal, const Order::Payment& payment);
 
@@ -56,5 +60,8 @@ struct Hosted<Account> : HostedPlainly<Account> {
   // The second sign-up of an account is refused.
   static bool is_repeatable(const Account::Command& command);
 };
+
+template <>
+struct Hosted<Seller> : HostedPlainly<Seller> {};
 
 }  // namespace usher

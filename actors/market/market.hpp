@@ -80,6 +80,8 @@ struct Reservation {
   TimeMs deadline = 0;
 };
 
+class PaymentService;
+
 class Market {
  public:
   virtual ~Market() = default;
@@ -103,9 +105,13 @@ class Market {
 
   // Starts a payment and waits for its definite outcome: the order complete, or payment_declined;
   // Failure::unknown when the deadline comes first (the order stays awaiting payment), and at once
-  // while too many wait already.
+  // while too many wait already. Also succeeds when the payment needs a challenge
+  // (Order::Payment::is_challenged).
   virtual void pay(OrderId id, Order::StartPayment payment, AskOptions options,
                    Callback<Seen<Order>> done) = 0;
+
+  // Null in a market without a gateway.
+  [[nodiscard]] virtual PaymentService* payments() { return nullptr; }
 
   // What is made at most once (actors/market/once.hpp), on top of the asks and of `history`.
   void offer(Ticket::Listing listing, MadeOnce once, Callback<Offered> done);

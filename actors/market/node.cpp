@@ -7,6 +7,7 @@
 #include "actors/market/caf_market.hpp"
 #include "actors/market/delivery/caf_subscriptions.hpp"
 #include "actors/market/delivery/delivery_parts.hpp"
+#include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/payments/gateway_actor.hpp"
 #include "actors/market/ticket_shop.hpp"
 #include "actors/runtime/runtime_node.hpp"
@@ -35,6 +36,7 @@ class ShopDoor final : public CafMarket, public CafSubscriptions {
 struct Node::Impl {
   Impl(caf::actor_system& system, NodeParts parts)
       : options(parts.options),
+        pacer(parts.gateway.rates(), [this](const std::string& call) { announce(call); }),
         node(system,
              {.clock = parts.clock,
               .journal = parts.journal,
@@ -49,10 +51,15 @@ struct Node::Impl {
                   [this](const std::string& question, TimeMs deadline, Callback<Told> done) {
                     market.answer(question, deadline, std::move(done));
                   },
-              .on_news = std::move(parts.on_news)},
+              .on_news =
+                  [this, &system, others = std::move(parts.on_news)](const std::string& news) {
+                    if (!pacer.hear(news, system.clock().now()) && others) others(news);
+                  }},
              hosting_of<TicketShop>()),
-        gateway(
-            spawn_gateway_actor(system, node.runtime(), options, gauges, parts.gateway, parts.log)),
+        scheduler(
+            spawn_call_scheduler(system, node.runtime(), options, gauges, parts.gateway, pacer)),
+        gateway(spawn_gateway_actor(system, node.runtime(), options, gauges, parts.gateway,
+                                    parts.log, &pacer, scheduler)),
         password_workers(spawn_worker_pool(system, options, gauges,
                                            {.name = "password workers",
                                             .workers = options.password_workers,
@@ -67,8 +74,13 @@ struct Node::Impl {
                                   parts.log)),
         readers(system, node.runtime(), options, gauges),
         market(node.runtime(), options, passwords, parts.scrypt, parts.id_seed,
-               parts.live_per_buyer_max, readers) {
+               parts.live_per_buyer_max, readers, PaymentParts{parts.gateway, gauges, scheduler}) {
     node.outside(gateway);
+  }
+
+  void announce(const std::string& call) const {
+    const auto& forwarding = node.runtime().forwarding;
+    if (forwarding && all_nodes_read_payment_terms()) forwarding->tell_others(call);
   }
 
   using Listener = std::function<void(std::vector<FeedRecord>)>;
@@ -83,7 +95,9 @@ struct Node::Impl {
 
   ShopGauges gauges;
   const MarketOptions options;
+  GatewayPacer pacer;
   RuntimeNode node;
+  caf::actor scheduler;
   caf::actor gateway;
   caf::actor password_workers;  // behind the next one
   caf::actor passwords;
@@ -112,13 +126,15 @@ void Node::tell_others(const std::string& news) {
 
 bool Node::stop(DurationMs limit_ms) {
   impl_->market.close_all();
-  return impl_->node.stop(limit_ms, impl_->readers.actors_after({impl_->gateway, impl_->passwords,
-                                                                 impl_->password_workers}));
+  return impl_->node.stop(
+      limit_ms, impl_->readers.actors_after(
+                    {impl_->gateway, impl_->scheduler, impl_->passwords, impl_->password_workers}));
 }
 
 void Node::kill() {
   impl_->market.close_all();
-  for (auto* actor : {&impl_->gateway, &impl_->passwords, &impl_->password_workers})
+  for (auto* actor :
+       {&impl_->gateway, &impl_->scheduler, &impl_->passwords, &impl_->password_workers})
     caf::anon_send_exit(*actor, caf::exit_reason::kill);
   for (const auto& actor : impl_->readers.actors_after({}))
     caf::anon_send_exit(actor, caf::exit_reason::kill);

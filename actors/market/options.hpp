@@ -25,6 +25,9 @@ struct MarketOptions : RuntimeOptions {
   // A payment that was asked about for so long in vain holds its order no longer: at once when the
   // gateway does answer, else from the order's deadline on.
   DurationMs let_go_after_ms = 2 * 60'000;
+  DurationMs challenge_ms = 10 * 60'000;  // the least time for a 3-D Secure challenge
+  bool payouts = false;                   // pay sellers through their payout accounts
+  std::int64_t fee_basis_points = 0;      // the platform's fee when `payouts` is set
   std::size_t search_rows_max = 100'000;  // rows that one search scans without the index
   std::size_t search_index_bytes_max = 256 << 20;
   bool operator==(const MarketOptions&) const = default;
@@ -34,7 +37,9 @@ struct MarketGauges : Gauges {
   std::atomic<std::uint64_t> gateway_asked{0};
   std::atomic<std::uint64_t> gateway_unknown{0};        // answers that say neither yes nor no
   std::atomic<std::uint64_t> gateway_misconfigured{0};  // the gateway refuses us, not the card
-  std::atomic<std::int64_t> gateway_asking{0};          // payments that are being asked about now
+  std::atomic<std::uint64_t> gateway_throttled{0};      // calls refused by the rate limit
+  std::atomic<std::uint64_t> gateway_anomalies{0};  // replies that are malformed or do not match
+  std::atomic<std::int64_t> gateway_asking{0};      // payments that are being asked about now
   std::atomic<std::int64_t> password_queue{0};
   std::atomic<std::uint64_t> search_index_bytes{0};
   std::atomic<std::uint64_t> search_scans{0};  // searches that the index could not answer

@@ -6,13 +6,15 @@ namespace usher {
 
 std::vector<ReminderRule> TicketShop::reminder_rules(const MarketOptions& options) {
   std::vector<ReminderRule> rules;
-  for (const auto name : {ReminderName::expire, ReminderName::settle, ReminderName::tell_ticket,
-                          ReminderName::refund, ReminderName::look_up}) {
-    const bool settles = name == ReminderName::settle;
+  for (const auto name :
+       {ReminderName::expire, ReminderName::settle, ReminderName::tell_ticket, ReminderName::refund,
+        ReminderName::look_up, ReminderName::poll, ReminderName::recheck}) {
+    const bool settles = name == ReminderName::settle || name == ReminderName::poll;
     rules.push_back({name, repeats_an_effect(name),
                      settles ? options.settle_retry_ms_min : options.reminder_retry_ms_min,
                      settles ? options.settle_retry_ms_max : options.reminder_retry_ms_max,
                      is_about_money(name)});
+    rules.back().is_routine = name == ReminderName::poll || name == ReminderName::recheck;
   }
   return rules;
 }
@@ -54,9 +56,10 @@ void TicketShop::check(const ReplayedShard<TicketShop>& shard, Tally& tally,
     const auto& order = found->second.state;
     if (hold.sold != (order.status == Order::Status::complete) && (hold.sold || !order.has_ended()))
       report("P1: ticket " + id + " and its order disagree about the sale");
-    const ReminderKey tell{order.ended_at, stream_of(hold.order),
+    const auto outcome = Order::outcome_for_ticket(order);
+    const ReminderKey tell{outcome.ended_at, stream_of(hold.order),
                            static_cast<std::uint8_t>(ReminderName::tell_ticket)};
-    if (order.has_ended() && !hold.sold && !shard.has(tell))
+    if (order.has_ended() && (!hold.sold || outcome.relist) && !shard.has(tell))
       report("P4: ticket " + id + " is held by an ended order and nothing frees it");
   }
   tally.tickets += tickets.size();

@@ -19,7 +19,7 @@ namespace usher {
 struct TicketShop {
   // Directories were the shop's before they had names.
   static ApplicationName application() { return {"tickets", true}; }
-  using Aggregates = AggregateList<Ticket, Order, Account, Subscription, ServiceToken>;
+  using Aggregates = AggregateList<Ticket, Order, Account, Subscription, ServiceToken, Seller>;
   using Residents = AggregateList<Delivery>;
 
   struct Tally : ReplayCounts {

@@ -63,6 +63,8 @@ struct ReminderRule {
   DurationMs retry_ms_max = 60'000;
   // Since when the oldest one is due is a figure (Runtime::oldest_shown).
   bool shows_its_age = false;
+  // It repeats for a long time in normal operation, so it never counts as overdue.
+  bool is_routine = false;
 };
 
 // Read by metrics; written by actors. Relaxed: figures, not facts.

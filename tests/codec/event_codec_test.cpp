@@ -81,7 +81,7 @@ TEST_CASE_TEMPLATE("a schema version from the future is refused, not guessed at"
     CHECK(read.error() == CodecError::unknown_schema);
   }
   std::string state = encode_state(any_state(std::type_identity<A>{}, dice));
-  for (const int schema : {0, 3, 255}) {  // some have a second one
+  for (const int schema : {0, 4, 255}) {  // some have a third one
     state.front() = static_cast<char>(schema);
     const auto read = decode_state<A>(state);
     REQUIRE_FALSE(read.has_value());
@@ -111,6 +111,22 @@ TEST_CASE("a number outside its enum is malformed") {
     const auto read = decode_event<Order>(record.type, 1, payload);
     CHECK(read.has_value() == (number >= 1 && number <= 3));
   }
+}
+
+TEST_CASE("an order without terms is written as cluster version 11 reads it") {
+  Order::State state;
+  state.payments.emplace_back();
+  CHECK(encode_state(state).front() == 2);
+  CHECK(encode(Order::Event{Order::PaymentStarted{}}).schema == 1);
+  CHECK(encode_command(Order::Command{Order::StartPayment{}}).at(3) == 1);
+  auto& payment = state.payments[0];
+  SUBCASE("terms") { payment.terms.mode = PaymentMode::live; }
+  SUBCASE("a refund") { payment.refunds.emplace_back(); }
+  SUBCASE("a dispute") { payment.disputes.emplace_back(); }
+  SUBCASE("a recheck") { payment.recheck_at = 1; }
+  SUBCASE("a return") { state.returns.emplace_back(); }
+  CHECK(encode_state(state).front() == 3);
+  CHECK((decode_state<Order>(encode_state(state)) == state));
 }
 
 TEST_CASE("a flag is 0 or 1") {

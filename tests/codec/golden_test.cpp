@@ -28,6 +28,7 @@ void for_each_aggregate(Check check) {
   check(static_cast<const Ticket*>(nullptr));
   check(static_cast<const Order*>(nullptr));
   check(static_cast<const Account*>(nullptr));
+  check(static_cast<const Seller*>(nullptr));
   check(static_cast<const RequestKey*>(nullptr));
 }
 
@@ -76,7 +77,7 @@ TEST_CASE("every command is written and read as its golden files say") {
   for_each_aggregate([&]<class A>(const A* kind) {
     std::set<std::size_t> alternatives;
     for (const auto& [name, command] : command_samples(kind)) {
-      check_golden_command<A>(golden_folder / "commands", name, command, read);
+      check_golden_command<A>(golden_folder / "commands", name, command, read, as_of_schema);
       alternatives.insert(command.index());
     }
     CHECK(alternatives.size() == std::variant_size_v<typename A::Command>);

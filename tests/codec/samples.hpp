@@ -24,6 +24,23 @@ inline const UserId sample_buyer{"b"};
 inline const Ticket::Listing sample_listing{sample_seller, "Fête №1", Money{1'999}};
 inline constexpr TimeMs sample_time = 1'705'096'900'123;
 inline constexpr TimeMs sample_deadline = sample_time + 900'000;
+inline const PaymentTerms sample_terms{PaymentMode::live, true, 600'000, "acct_1", Money{99}};
+inline const Intent sample_intent{Intent::Phase::challenged, "pi_1", "secret",
+                                  sample_deadline,           "No.",  "card_declined"};
+inline const Refund sample_refund{*RefundId::parse("65a1b2c6beef0000000000b4"),
+                                  Refund::Origin::shop_operator,
+                                  Refund::Status::failed,
+                                  Money{1'500},
+                                  {sample_ticket},
+                                  true,
+                                  false,
+                                  "re_1",
+                                  "lost card",
+                                  sample_time};
+inline const Dispute sample_dispute{"dp_1", Dispute::Status::lost, Money{499}, "fraud",
+                                    sample_time};
+inline const TicketReturn sample_return{sample_ticket, true, sample_deadline};
+inline const PayoutAccount sample_payout{PaymentMode::test, "acct_1", true};
 
 inline Samples<Ticket> samples(const Ticket*) {
   return {
@@ -43,7 +60,7 @@ inline Samples<Order> samples(const Order*) {
                                      sample_time,
                                      sample_deadline}},
       {"order_payment_started",
-       Order::PaymentStarted{sample_buyer, sample_payment, "tok_visa", sample_time}},
+       Order::PaymentStarted{sample_buyer, sample_payment, "tok_visa", sample_time, sample_terms}},
       {"order_payment_declined",
        Order::PaymentDeclined{sample_buyer, sample_payment, "Your card was declined.",
                               "card_declined"}},
@@ -57,6 +74,14 @@ inline Samples<Order> samples(const Order*) {
       {"order_operator_settled",
        Order::OperatorSettled{sample_buyer, sample_payment, Order::Verdict::not_charged,
                               "Not in the gateway's books: Zoë", sample_time}},
+      {"order_intent_changed", Order::IntentChanged{sample_buyer, sample_payment, sample_intent}},
+      {"order_refund_changed", Order::RefundChanged{sample_buyer, sample_payment, sample_refund}},
+      {"order_dispute_changed",
+       Order::DisputeChanged{sample_buyer, sample_payment, sample_dispute}},
+      {"order_transfer_reversed", Order::TransferReversed{sample_buyer, sample_payment, Money{7}}},
+      {"order_ticket_returned", Order::TicketReturned{sample_buyer, sample_return}},
+      {"order_recheck_scheduled",
+       Order::RecheckScheduled{sample_buyer, sample_payment, sample_time}},
   };
 }
 
@@ -64,6 +89,10 @@ inline Samples<Account> samples(const Account*) {
   return {{"account_signed_up", Account::SignedUp{sample_seller, "Zoë@example.com",
                                                   "scrypt$16384$8$1$c2FsdA$aGFzaA", sample_time}},
           {"account_signed_out", Account::SignedOut{sample_seller, 300, sample_time}}};
+}
+
+inline Samples<Seller> samples(const Seller*) {
+  return {{"seller_account_recorded", Seller::AccountRecorded{sample_payout}}};
 }
 
 inline Samples<RequestKey> samples(const RequestKey*) {
@@ -81,6 +110,17 @@ inline constexpr auto as_of_schema = []<class T>(T sample, std::uint16_t schema)
   if constexpr (std::is_same_v<T, Order::State>)
     if (schema < 2)
       for (auto& payment : sample.payments) payment.code.clear();
+  if constexpr (std::is_same_v<T, Order::Event>)
+    if (auto* started = std::get_if<Order::PaymentStarted>(&sample); started && schema < 2)
+      started->terms = {};
+  if constexpr (std::is_same_v<T, Order::Command>)
+    if (auto* start = std::get_if<Order::StartPayment>(&sample); start && schema < 2)
+      start->terms = {};
+  if constexpr (std::is_same_v<T, Order::State>)
+    if (schema < 3) {
+      sample.returns.clear();
+      for (auto& p : sample.payments) p = {p.id, p.status, p.token, p.detail, p.at, p.code};
+    }
   if constexpr (std::is_same_v<T, Account::State>)
     if (schema < 2) sample.session_version = 0;
   return sample;
@@ -119,12 +159,24 @@ inline StateSamples<Order> state_samples(const Order*) {
   ended.ended_at = sample_time + 77;
   ended.payments = {payment(1, Status::declined), payment(2, Status::refund_due),
                     payment(3, Status::refunded), payment(4, Status::captured)};
+  Order::Payment& kept = ended.payments.back();
+  kept.terms = sample_terms;
+  kept.intent = sample_intent;
+  kept.refunds = {sample_refund};
+  kept.disputes = {sample_dispute};
+  kept.reversed = Money{7};
+  kept.recheck_at = sample_time + 88;
+  ended.returns = {sample_return};
   return {{"order_placed", placed}, {"order_awaiting_payment", waiting}, {"order_complete", ended}};
 }
 
 inline StateSamples<Account> state_samples(const Account*) {
   return {{"account",
            {sample_seller, "Zoë@example.com", "scrypt$16384$8$1$c2FsdA$aGFzaA", sample_time, 300}}};
+}
+
+inline StateSamples<Seller> state_samples(const Seller*) {
+  return {{"seller", Seller::State{{sample_payout}}}};
 }
 
 inline StateSamples<RequestKey> state_samples(const RequestKey*) {
@@ -142,12 +194,17 @@ inline CommandSamples<Ticket> command_samples(const Ticket*) {
           {"ticket_edit", Ticket::Edit{sample_seller, "Fête №2", Money{2'000}}},
           {"ticket_reserve", Ticket::Reserve{sample_order, sample_buyer, 900'000}},
           {"ticket_release", Ticket::Release{sample_order, sample_time}},
+          {"ticket_relist", Ticket::Relist{sample_order, sample_time}},
           {"ticket_sell", Ticket::Sell{sample_order, sample_time}}};
 }
 
 inline CommandSamples<Order> command_samples(const Order*) {
+  const auto observe = [](GatewayEndpoint endpoint, GatewayReport report) {
+    return Order::Observe{sample_payment, endpoint, std::move(report), sample_refund.id};
+  };
   return {
-      {"order_start_payment", Order::StartPayment{sample_payment, sample_buyer, "tok_visa"}},
+      {"order_start_payment",
+       Order::StartPayment{sample_payment, sample_buyer, "tok_visa", sample_terms}},
       {"order_settle_payment_captured",
        Order::SettlePayment{sample_payment, Order::Captured{"ch_1"}}},
       {"order_settle_payment_refused",
@@ -159,6 +216,23 @@ inline CommandSamples<Order> command_samples(const Order*) {
       {"order_let_go", Order::LetGo{sample_payment, true}},
       {"order_cancel", Order::Cancel{sample_buyer}},
       {"order_remind", Order::Remind{ReminderName::tell_ticket}},
+      {"order_observe_intent",
+       observe(GatewayEndpoint::confirm_intent,
+               IntentReport{"pi_1", IntentReport::Status::declined, Money{7}, "secret", "ch_1",
+                            "No.", "card_declined"})},
+      {"order_observe_refunds",
+       observe(
+           GatewayEndpoint::list_refunds,
+           RefundsReport{{{"re_1", sample_refund.id, Refund::Status::failed, Money{7}, "No."}}})},
+      {"order_observe_disputes",
+       observe(GatewayEndpoint::list_disputes, DisputesReport{{sample_dispute}})},
+      {"order_observe_reversal",
+       observe(GatewayEndpoint::reverse_transfer, ReversalReport{Money{7}})},
+      {"order_observe_refusal",
+       observe(GatewayEndpoint::create_refund, RefusalReport{"No.", "code"})},
+      {"order_request_refund",
+       Order::RequestRefund{sample_refund.id, true, {sample_ticket}, false}},
+      {"order_charge_not_found", Order::ChargeNotFound{sample_payment, 3'600'000}},
   };
 }
 
@@ -166,6 +240,10 @@ inline CommandSamples<Account> command_samples(const Account*) {
   return {{"account_sign_up",
            Account::SignUp{sample_seller, "Zoë@example.com", "scrypt$16384$8$1$c2FsdA$aGFzaA"}},
           {"account_sign_out", Account::SignOut{sample_seller, 300}}};
+}
+
+inline CommandSamples<Seller> command_samples(const Seller*) {
+  return {{"seller_record_account", Seller::RecordAccount{sample_payout}}};
 }
 
 inline CommandSamples<RequestKey> command_samples(const RequestKey*) {

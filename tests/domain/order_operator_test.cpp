@@ -26,7 +26,8 @@ Order::Event refund_refused(std::uint64_t n, TimeMs at) {
   return Order::RefundRefused{bob, payment(n), "disputed", at};
 }
 Order::Effect looks(std::uint64_t n, TimeMs since) {
-  return Order::LookUp{{payment(n), price, "tok_" + std::to_string(n), since, /*again=*/true}};
+  return Order::LookUp{
+      {payment(n), price, "tok_" + std::to_string(n), since, /*again=*/true, {}, "Front row"}};
 }
 
 const auto written_off = order_awaiting.and_then({word(1, Verdict::not_charged, 5'000)});

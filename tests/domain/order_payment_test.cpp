@@ -11,7 +11,8 @@ using namespace usher::test;
 TEST_CASE("the buyer starts a payment: the card is charged, and a reminder will charge it again") {
   order_created.when(Order::StartPayment{payment(1), bob, "tok_1"}, 2'000)
       .then({started(1, 2'000)})
-      .then_effects({Order::ChargeCard{payment(1), price, "tok_1", 2'000, /*again=*/false}})
+      .then_effects(
+          {Order::ChargeCard{payment(1), price, "tok_1", 2'000, /*again=*/false, {}, "Front row"}})
       .then_reminders({{ReminderName::settle, 2'000}});
 }
 
@@ -87,7 +88,8 @@ TEST_CASE("an order allows payments_max attempts and no more") {
 }
 
 TEST_CASE("the settle reminder charges the card, again and again until the outcome is definite") {
-  const Order::ChargeCard charge{payment(1), price, "tok_1", 2'000, /*again=*/true};
+  const Order::ChargeCard charge{payment(1),     price, "tok_1",    2'000,
+                                 /*again=*/true, {},    "Front row"};
   for (const TimeMs now : {TimeMs{2'000}, deadline - 1, deadline, deadline + 100'000})
     order_awaiting.when(Order::Remind{ReminderName::settle}, now).then({}).then_effects({charge});
 }
@@ -95,7 +97,8 @@ TEST_CASE("the settle reminder charges the card, again and again until the outco
 TEST_CASE("the settle reminder charges the payment in flight, not one declined before it") {
   order_declined.and_then({started(2, 3'000)})
       .when(Order::Remind{ReminderName::settle}, 3'000)
-      .then_effects({Order::ChargeCard{payment(2), price, "tok_2", 3'000, /*again=*/true}});
+      .then_effects(
+          {Order::ChargeCard{payment(2), price, "tok_2", 3'000, /*again=*/true, {}, "Front row"}});
 }
 
 TEST_CASE("a late settle reminder charges nothing") {

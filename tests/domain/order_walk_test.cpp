@@ -246,7 +246,9 @@ TEST_CASE("an order keeps its invariants under any commands, and does what the m
       happened.count(step.decision->events);
     });
   }
-  for (std::size_t event = 1; event < happened.seen().size(); ++event) {  // 0 is the birth
+  // Intents and refunds of sales have their own walk: tests/sim/payments.
+  const std::size_t charge_events = Order::Event{Order::IntentChanged{}}.index();
+  for (std::size_t event = 1; event < charge_events; ++event) {  // 0 is the birth
     CAPTURE(event);
     CHECK(happened.seen()[event] > 50);  // or the walk proves nothing
   }

@@ -9,7 +9,7 @@ namespace rejection_test {
 using namespace usher;
 
 TEST_CASE("every rejection has a name of its own") {
-  constexpr int last = static_cast<int>(Rejection::email_in_use);
+  constexpr int last = static_cast<int>(last_of(Rejection{}));
   std::set<std::string_view> names;
   for (int i = 1; i <= last; ++i) names.insert(name_of(static_cast<Rejection>(i)));
   CHECK(names.size() == static_cast<std::size_t>(last));

@@ -39,6 +39,14 @@ if(TARGET usher_raft)
   add_executable(cluster_sim_tests cluster_sim_test.cpp $<TARGET_OBJECTS:usher_test_main>)
   target_link_libraries(cluster_sim_tests PRIVATE usher_simulation dep_doctest)
   in_the_background(cluster_sim)
+
+  add_executable(payment_sim_tests payments/model_gateway.cpp payments/money_test.cpp
+                 payments/scenarios_test.cpp payments/shop_cluster.cpp
+                 $<TARGET_OBJECTS:usher_test_main>)
+  target_link_libraries(payment_sim_tests PRIVATE usher_simulation dep_doctest)
+  target_compile_definitions(payment_sim_tests PRIVATE USHER_RAFT_LIBRARY="${raft_library}")
+  usher_unity(payment_sim_tests)
+  in_the_background(payment_sim)
 endif()
 
 # The same world with the front's routes over memory connections.

@@ -75,6 +75,7 @@ std::string describe(const Ticket::Command& command) {
     }
     std::string operator()(const Ticket::Release& c) { return "Release " + brief(c.order); }
     std::string operator()(const Ticket::Sell& c) { return "Sell " + brief(c.order); }
+    std::string operator()(const Ticket::Relist& c) { return "Relist " + brief(c.order); }
   } words;
   return std::visit(words, command);
 }
@@ -95,10 +96,15 @@ std::string describe(const Order::Command& command) {
       return "SettleByOperator " + brief(c.payment);
     }
     std::string operator()(const Order::LetGo& c) { return "LetGo " + brief(c.payment); }
+    std::string operator()(const Order::Observe& c) { return "Observe " + brief(c.payment); }
+    std::string operator()(const Order::RequestRefund&) { return "RequestRefund"; }
+    std::string operator()(const Order::ChargeNotFound& c) {
+      return "ChargeNotFound " + brief(c.payment);
+    }
     std::string operator()(const Order::Cancel& c) { return "Cancel by " + c.by.text; }
     std::string operator()(const Order::Remind& c) {
-      static const char* const names[] = {"?",           "expire", "settle",
-                                          "tell_ticket", "refund", "look_up"};
+      static const char* const names[] = {"?",      "expire",  "settle", "tell_ticket",
+                                          "refund", "look_up", "poll",   "recheck"};
       return std::string{"Remind "} + names[static_cast<std::size_t>(c.name)];
     }
   } words;

@@ -5,13 +5,15 @@
 namespace usher::sim {
 namespace {
 
-std::int64_t stored_reminders(const Journal& journal) {
+std::int64_t stored_reminders(const Journal& journal, bool with_rechecks = true) {
   constexpr std::size_t all = 1'000'000;
   std::int64_t count = 0;
   for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
     const auto keys =
         journal.read_reminders(shard, {}, std::numeric_limits<std::int64_t>::max(), all);
-    if (keys) count += static_cast<std::int64_t>(keys->size());
+    if (!keys) continue;
+    for (const auto& key : *keys)
+      if (with_rechecks || ReminderName{key.name} != ReminderName::recheck) ++count;
   }
   return count;
 }
@@ -48,8 +50,9 @@ std::string wrong_while_quiet(const Node& node, const Journal& journal, std::siz
 
 std::string left_over(const Node& node, const Journal& journal, World& world) {
   const auto& gauges = node.gauges();
-  const auto stored = stored_reminders(journal);
-  if (gauges.reminders_near != stored)
+  // A recheck may be too far ahead to be in memory. wrong_while_quiet() checks the upper bound.
+  const auto stored = stored_reminders(journal, /*with_rechecks=*/false);
+  if (gauges.reminders_near < stored)
     return differs("reminders in memory", gauges.reminders_near, stored);
   if (gauges.reminders_overdue != 0)
     return differs("overdue reminders", gauges.reminders_overdue, 0);

@@ -238,6 +238,11 @@ void Oracle::judge_order(const OrderId& id, const Order::State& order, const Ord
       report("P3", name + ": a payment is written off that is not in flight");
     return;
   }
+  if (const auto* recheck = std::get_if<Order::RecheckScheduled>(&event)) {
+    if (!payment_is(recheck->payment, PaymentStatus::declined))
+      report("P3", name + ": a payment is rechecked that was not declined");
+    return;
+  }
   const auto& refunded = std::get<Order::Refunded>(event);
   if (!payment_is(refunded.payment, PaymentStatus::refund_due) &&
       !payment_is(refunded.payment, PaymentStatus::refund_refused))

@@ -11,6 +11,7 @@
 
 #include "actors/market/domain/account.hpp"
 #include "actors/market/domain/order.hpp"
+#include "actors/market/domain/seller.hpp"
 #include "actors/market/domain/ticket.hpp"
 #include "actors/runtime/codec/codec.hpp"
 
@@ -32,10 +33,21 @@ enum class RecordType : std::uint16_t {
   order_refunded = 22,
   order_refund_refused = 23,
   order_operator_settled = 24,
+  order_intent_changed = 25,
+  order_refund_changed = 26,
+  order_dispute_changed = 27,
+  order_transfer_reversed = 28,
+  order_ticket_returned = 29,
+  order_recheck_scheduled = 30,
   account_signed_up = 32,
   account_signed_out = 33,
+  seller_account_recorded = 40,
   // 48 and what is from 60,000 up are the runtime's.
 };
+
+// Whether every node reads payment terms, intents, refunds of sales and sellers. Until then no
+// command that leads to them may be sent.
+[[nodiscard]] bool all_nodes_read_payment_terms();
 
 // A stream's name: one letter for the kind of aggregate, then the key's bytes.
 template <>
@@ -44,14 +56,18 @@ template <>
 inline constexpr char stream_kind<Order> = 'o';
 template <>
 inline constexpr char stream_kind<Account> = 'a';
+template <>
+inline constexpr char stream_kind<Seller> = 'p';
 [[nodiscard]] std::string stream_of(const TicketId& id);
 [[nodiscard]] std::string stream_of(const OrderId& id);
 [[nodiscard]] std::string stream_of(const Email& email);
+[[nodiscard]] std::string stream_of(const SellerId& id);
 
 // The slot that decides the shard.
 [[nodiscard]] Slot slot_of(const TicketId& id);
 [[nodiscard]] Slot slot_of(const OrderId& id);
 [[nodiscard]] Slot slot_of(const Email& email);
+[[nodiscard]] Slot slot_of(const SellerId& id);
 
 // The inverse: nullopt for a name of another kind.
 template <>
@@ -60,10 +76,13 @@ template <>
 std::optional<OrderId> key_of<Order>(std::string_view stream);
 template <>
 std::optional<Email> key_of<Account>(std::string_view stream);
+template <>
+std::optional<SellerId> key_of<Seller>(std::string_view stream);
 
 [[nodiscard]] NewRecord encode(const Ticket::Event& event);
 [[nodiscard]] NewRecord encode(const Order::Event& event);
 [[nodiscard]] NewRecord encode(const Account::Event& event);
+[[nodiscard]] NewRecord encode(const Seller::Event& event);
 
 template <>
 tl::expected<Ticket::Event, CodecError> decode_event<Ticket>(std::uint16_t, std::uint16_t,
@@ -74,11 +93,15 @@ tl::expected<Order::Event, CodecError> decode_event<Order>(std::uint16_t, std::u
 template <>
 tl::expected<Account::Event, CodecError> decode_event<Account>(std::uint16_t, std::uint16_t,
                                                                std::string_view);
+template <>
+tl::expected<Seller::Event, CodecError> decode_event<Seller>(std::uint16_t, std::uint16_t,
+                                                             std::string_view);
 
 // States, for snapshots and view rows: the first byte is the schema version.
 [[nodiscard]] std::string encode_state(const Ticket::State& state);
 [[nodiscard]] std::string encode_state(const Order::State& state);
 [[nodiscard]] std::string encode_state(const Account::State& state);
+[[nodiscard]] std::string encode_state(const Seller::State& state);
 
 template <>
 tl::expected<Ticket::State, CodecError> decode_state<Ticket>(std::string_view);
@@ -86,11 +109,14 @@ template <>
 tl::expected<Order::State, CodecError> decode_state<Order>(std::string_view);
 template <>
 tl::expected<Account::State, CodecError> decode_state<Account>(std::string_view);
+template <>
+tl::expected<Seller::State, CodecError> decode_state<Seller>(std::string_view);
 
 // Commands, for the node that leads the shard: number and schema, then the fields.
 [[nodiscard]] std::string encode_command(const Ticket::Command& command);
 [[nodiscard]] std::string encode_command(const Order::Command& command);
 [[nodiscard]] std::string encode_command(const Account::Command& command);
+[[nodiscard]] std::string encode_command(const Seller::Command& command);
 
 template <>
 tl::expected<Ticket::Command, CodecError> decode_command<Ticket>(std::string_view);
@@ -98,5 +124,7 @@ template <>
 tl::expected<Order::Command, CodecError> decode_command<Order>(std::string_view);
 template <>
 tl::expected<Account::Command, CodecError> decode_command<Account>(std::string_view);
+template <>
+tl::expected<Seller::Command, CodecError> decode_command<Seller>(std::string_view);
 
 }  // namespace usher

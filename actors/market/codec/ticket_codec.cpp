@@ -51,6 +51,7 @@ static auto fields(As<Ticket::Create> auto& x) { return std::tie(x.listing); }
 static auto fields(As<Ticket::Edit> auto& x) { return std::tie(x.editor, x.title, x.price); }
 static auto fields(As<Ticket::Release> auto& x) { return std::tie(x.order, x.ended_at); }
 static auto fields(As<Ticket::Sell> auto& x) { return std::tie(x.order, x.ended_at); }
+static auto fields(As<Ticket::Relist> auto& x) { return std::tie(x.order, x.returned_at); }
 
 template <>
 struct RecordForm<Ticket::Create> : CommandNumber<1> {};
@@ -62,6 +63,8 @@ template <>
 struct RecordForm<Ticket::Release> : CommandNumber<4> {};
 template <>
 struct RecordForm<Ticket::Sell> : CommandNumber<5> {};
+template <>
+struct RecordForm<Ticket::Relist> : CommandNumber<6> {};
 
 std::string encode_command(const Ticket::Command& command) {
   return encode_command_fields(command);

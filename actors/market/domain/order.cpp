@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/market/domain/decline.hpp"
+#include "actors/market/domain/order_change.hpp"
 #include "base/invariant.hpp"
 
 namespace usher {
@@ -65,7 +66,7 @@ Order::Decision handle(const Order::State& order, const Order::StartPayment& sta
   }
   if (is_expired(order, now)) return reject(Rejection::order_expired);  // O2
   if (order.payments.size() >= Order::payments_max) return reject(Rejection::too_many_payments);
-  return accept({Order::PaymentStarted{order.buyer, start.payment, start.token, now}});
+  return accept({Order::PaymentStarted{order.buyer, start.payment, start.token, now, start.terms}});
 }
 
 // ---- SettlePayment: by the status of the payment it names, because outcomes come late and twice
@@ -151,6 +152,7 @@ Order::Decision handle(const Order::State& order, const Order::SettleByOperator&
       if (about_refund) return accept({});  // a retry
       break;
     case PaymentStatus::captured:
+      if (about_refund) return settle_owed_refund(order, word);
       break;
   }
   return reject(Rejection::payment_settled);
@@ -160,7 +162,7 @@ Order::Decision handle(const Order::State& order, const Order::SettleByOperator&
 Order::Decision handle(const Order::State& order, const Order::LetGo& let_go, TimeMs now) {
   const auto* payment = order.find_payment(let_go.payment);
   const bool is_in_flight = payment && payment->status == PaymentStatus::started;
-  if (!is_in_flight || !(let_go.at_once || is_expired(order, now))) return accept({});
+  if (!is_in_flight || !(let_go.at_once || now >= order.hold_until())) return accept({});
   return accept({cancelled(order, Order::Reason::payment_unclear, now)});
 }
 
@@ -172,11 +174,91 @@ Order::Decision handle(const Order::State& order, const Order::Cancel& cancel, T
     case Status::complete:
       return reject(Rejection::order_complete);
     case Status::awaiting_payment:
+      if (const auto* challenged = order.challenged_payment())  // O6
+        return accept({Order::PaymentDeclined{order.buyer, challenged->id,
+                                              std::string{Order::written_off_reason},
+                                              std::string{decline::payment_not_charged}},
+                       cancelled(order, Order::Reason::by_buyer, now)});
       return reject(Rejection::payment_in_flight);  // O2
     case Status::created:
       break;
   }
   return accept({cancelled(order, Order::Reason::by_buyer, now)});
+}
+
+Order::Decision handle(const Order::State& order, const Order::Observe& observed, TimeMs now) {
+  if (!order.find_payment(observed.payment)) return reject(Rejection::not_found);
+  OrderChange change{order, observed.payment, now};
+  if (observed.endpoint <= GatewayEndpoint::cancel_intent)
+    observe_intent(change, observed);
+  else if (observed.endpoint == GatewayEndpoint::charges)
+    observe_charge(change, observed.report);
+  else
+    observe_returns(change, observed);
+  return change.finish();
+}
+
+Order::Decision handle(const Order::State& order, const Order::RequestRefund& request, TimeMs now) {
+  return request_refund(order, request, now);
+}
+
+Order::Decision handle(const Order::State& order, const Order::ChargeNotFound& missing,
+                       TimeMs now) {
+  const auto* payment = order.find_payment(missing.payment);
+  if (!payment) return reject(Rejection::not_found);
+  const Order::Refused refused{std::string{Order::written_off_reason},
+                               std::string{decline::payment_not_charged}};
+  auto decided = settle(order, *payment, refused, now);
+  if (!decided->events.empty())
+    decided->events.emplace_back(
+        Order::RecheckScheduled{order.buyer, payment->id, now + missing.interval_ms_min});
+  return decided;
+}
+
+// ---- gateway calls: they follow from the state
+
+using Effects = std::vector<Order::Effect>;
+
+std::vector<Order::GatewayCall> writes_due(const Order::State& order, TimeMs now) {
+  std::vector<Order::GatewayCall> calls;
+  for (const auto& payment : order.payments) {
+    if (const auto endpoint = next_intent_write(payment, now))
+      calls.push_back(gateway_call(*endpoint, order, payment));
+    for (auto& call : refund_writes(order, payment)) calls.push_back(std::move(call));
+  }
+  return calls;
+}
+
+// The first try of each write that the events make due.
+void add_new_writes(const Order::State& before, const Order::State& after, TimeMs now,
+                    Effects& out) {
+  const auto known = writes_due(before, now);
+  for (auto& call : writes_due(after, now)) {
+    const bool is_new = std::none_of(known.begin(), known.end(), [&](const auto& old) {
+      return old.endpoint == call.endpoint && old.payment.id == call.payment.id &&
+             old.refund == call.refund && old.amount == call.amount;
+    });
+    if (is_new) out.emplace_back(std::move(call));
+  }
+}
+
+// A write that moves money may have been executed, so its retry starts with a read.
+void add_retries(const Order::State& order, TimeMs now, Effects& out) {
+  for (auto& call : writes_due(order, now)) {
+    if (call.endpoint == GatewayEndpoint::confirm_intent)
+      call.endpoint = GatewayEndpoint::retrieve_intent;
+    if (call.endpoint == GatewayEndpoint::create_refund)
+      call = gateway_call(GatewayEndpoint::list_refunds, order, call.payment);
+    out.emplace_back(std::move(call));
+  }
+  for (const auto& payment : order.payments) {
+    if (payment.is_challenged() && now < payment.intent.hold_until)
+      out.emplace_back(gateway_call(GatewayEndpoint::retrieve_intent, order, payment));
+    if (has_refund_in(payment, Refund::Status::pending))
+      out.emplace_back(gateway_call(GatewayEndpoint::list_refunds, order, payment));
+    if (payment.recheck_at != 0 && now >= payment.recheck_at)
+      out.emplace_back(gateway_call(GatewayEndpoint::charges, order, payment));
+  }
 }
 
 // ---- Remind: a reminder may be late or come twice, so each asks whether it still matters
@@ -187,38 +269,39 @@ Order::Decision expire(const Order::State& order, TimeMs now) {
 }
 
 Order::ChargeCard charge_again(const Order::State& order, const Order::Payment& payment) {
-  return {payment.id, order.ticket.price, payment.token, payment.at, /*again=*/true};
+  return {payment.id, order.total(),     payment.token, payment.at, /*again=*/true,
+          {},         order.ticket.title};
 }
 
 Order::Decision charge_card(const Order::State& order) {
-  if (order.status != Status::awaiting_payment) return accept({});
+  if (order.status != Status::awaiting_payment || payment_in_flight(order).terms.uses_intent)
+    return accept({});
   return accept({}, {charge_again(order, payment_in_flight(order))});
 }
 
 Order::Decision look_up(const Order::State& order) {
   std::vector<Order::Effect> effects;
   for (const auto& payment : order.payments)
-    if (payment.is_in_doubt(ReminderName::look_up))
+    if (payment.is_in_doubt(ReminderName::look_up) && !payment.terms.uses_intent)
       effects.emplace_back(Order::LookUp{charge_again(order, payment)});
   return accept({}, std::move(effects));
 }
 
 Order::Decision tell_ticket(const Order::State& order) {
   if (!order.has_ended()) return accept({});
-  return accept(
-      {}, {Order::TellTicket{order.ticket.id, order.status == Status::complete, order.ended_at}});
+  return accept({}, {Order::outcome_for_ticket(order)});
 }
 
 Order::Decision give_back(const Order::State& order) {
   std::vector<Order::Effect> effects;
   for (const auto& payment : order.payments)
-    if (payment.status == PaymentStatus::refund_due)
-      effects.emplace_back(Order::GiveBack{payment.id, order.ticket.price, payment.detail});
+    if (payment.status == PaymentStatus::refund_due && !payment.terms.uses_intent)
+      effects.emplace_back(Order::GiveBack{payment.id, order.total(), payment.detail});
   return accept({}, std::move(effects));
 }
 
-Order::Decision handle(const Order::State& order, const Order::Remind& remind, TimeMs now) {
-  switch (remind.name) {
+Order::Decision on_reminder(const Order::State& order, ReminderName name, TimeMs now) {
+  switch (name) {
     case ReminderName::expire:
       return expire(order, now);
     case ReminderName::settle:
@@ -229,17 +312,25 @@ Order::Decision handle(const Order::State& order, const Order::Remind& remind, T
       return give_back(order);
     case ReminderName::look_up:
       return look_up(order);
+    case ReminderName::poll:
+    case ReminderName::recheck:
+      break;
   }
   return accept({});
 }
 
+Order::Decision handle(const Order::State& order, const Order::Remind& remind, TimeMs now) {
+  auto decided = on_reminder(order, remind.name, now);
+  if (remind.name != ReminderName::tell_ticket) add_retries(order, now, decided->effects);
+  return decided;
+}
+
 // ---- what an event sets off at once, and its reminder again until the answer is recorded
 
-using Effects = std::vector<Order::Effect>;
-
 void set_off(const Order::State& order, const Order::PaymentStarted& e, Effects& out) {
-  out.emplace_back(
-      Order::ChargeCard{e.payment, order.ticket.price, e.token, e.at, /*again=*/false});
+  if (e.terms.uses_intent) return;
+  out.emplace_back(Order::ChargeCard{
+      e.payment, order.total(), e.token, e.at, /*again=*/false, {}, order.ticket.title});
 }
 
 void set_off(const Order::State& order, const Order::Paid& e, Effects& out) {
@@ -248,24 +339,36 @@ void set_off(const Order::State& order, const Order::Paid& e, Effects& out) {
 
 void set_off(const Order::State& order, const Order::Cancelled& e, Effects& out) {
   out.emplace_back(Order::TellTicket{order.ticket.id, /*sold=*/false, e.at});
-  if (e.reason == Order::Reason::payment_unclear)
+  if (e.reason == Order::Reason::payment_unclear && !payment_in_flight(order).terms.uses_intent)
     out.emplace_back(Order::LookUp{charge_again(order, payment_in_flight(order))});
 }
 
 void set_off(const Order::State& order, const Order::RefundDue& e, Effects& out) {
-  out.emplace_back(Order::GiveBack{e.payment, order.ticket.price, e.charge});
+  if (order.find_payment(e.payment)->terms.uses_intent) return;
+  out.emplace_back(Order::GiveBack{e.payment, order.total(), e.charge});
 }
 
 void set_off(const Order::State& order, const Order::OperatorSettled& e, Effects& out) {
   const auto* payment = order.find_payment(e.payment);
-  if (payment && e.verdict == Order::Verdict::not_charged)
+  if (payment && !payment->terms.uses_intent && e.verdict == Order::Verdict::not_charged)
     out.emplace_back(Order::LookUp{charge_again(order, *payment)});
+}
+
+void set_off(const Order::State&, const Order::TicketReturned& e, Effects& out) {
+  if (e.returned.relisted)
+    out.emplace_back(
+        Order::TellTicket{e.returned.ticket, /*sold=*/false, e.returned.at, /*relist=*/true});
 }
 
 void set_off(const Order::State&, const Order::Placed&, Effects&) {}
 void set_off(const Order::State&, const Order::PaymentDeclined&, Effects&) {}
 void set_off(const Order::State&, const Order::Refunded&, Effects&) {}
 void set_off(const Order::State&, const Order::RefundRefused&, Effects&) {}
+void set_off(const Order::State&, const Order::IntentChanged&, Effects&) {}
+void set_off(const Order::State&, const Order::RefundChanged&, Effects&) {}
+void set_off(const Order::State&, const Order::DisputeChanged&, Effects&) {}
+void set_off(const Order::State&, const Order::TransferReversed&, Effects&) {}
+void set_off(const Order::State&, const Order::RecheckScheduled&, Effects&) {}
 
 // ---- events
 
@@ -285,7 +388,7 @@ void apply(Order::State& order, const Order::Placed& e) {
 
 void apply(Order::State& order, const Order::PaymentStarted& e) {
   order.status = Status::awaiting_payment;
-  order.payments.push_back({e.payment, PaymentStatus::started, e.token, {}, e.at, {}});
+  order.payments.push_back({e.payment, PaymentStatus::started, e.token, {}, e.at, {}, e.terms});
 }
 
 void apply(Order::State& order, const Order::PaymentDeclined& e) {
@@ -297,10 +400,16 @@ void apply(Order::State& order, const Order::PaymentDeclined& e) {
   payment.code = e.code;
 }
 
+void note_charge(Order::Payment& payment, const std::string& charge) {
+  payment.detail = charge;
+  payment.recheck_at = 0;
+  if (payment.terms.uses_intent) payment.intent = {Intent::Phase::closed, payment.intent.id};
+}
+
 void apply(Order::State& order, const Order::Paid& e) {
   auto& payment = payment_of(order, e.payment);
   payment.status = PaymentStatus::captured;
-  payment.detail = e.charge;
+  note_charge(payment, e.charge);
   order.status = Status::complete;
   order.ended_at = e.at;
 }
@@ -323,8 +432,14 @@ void apply(Order::State& order, const Order::Cancelled& e) {
 void apply(Order::State& order, const Order::RefundDue& e) {
   auto& payment = payment_of(order, e.payment);
   payment.status = PaymentStatus::refund_due;
-  payment.detail = e.charge;
+  note_charge(payment, e.charge);
   payment.at = e.at;
+  if (payment.terms.uses_intent)
+    payment.refunds.push_back({.id = RefundId{payment.id.bytes()},
+                               .origin = Refund::Origin::automatic,
+                               .amount = order.total(),
+                               .reverses_transfer = !payment.terms.destination.empty(),
+                               .at = e.at});
 }
 
 void apply(Order::State& order, const Order::Refunded& e) {
@@ -343,11 +458,62 @@ void apply(Order::State& order, const Order::OperatorSettled& e) {
   order.status = Status::created;
 }
 
+void apply(Order::State& order, const Order::IntentChanged& e) {
+  payment_of(order, e.payment).intent = e.intent;
+}
+
+template <class Record, class IsSame>
+void replace_or_add(std::vector<Record>& records, const Record& record, IsSame is_same) {
+  const auto found = std::find_if(records.begin(), records.end(), is_same);
+  if (found == records.end()) return records.push_back(record);
+  *found = record;
+}
+
+void apply(Order::State& order, const Order::RefundChanged& e) {
+  replace_or_add(payment_of(order, e.payment).refunds, e.refund, [&](const Refund& old) {
+    if (e.refund.id != RefundId{}) return old.id == e.refund.id;
+    return !old.reference.empty() && old.reference == e.refund.reference;
+  });
+}
+
+void apply(Order::State& order, const Order::DisputeChanged& e) {
+  replace_or_add(payment_of(order, e.payment).disputes, e.dispute,
+                 [&](const Dispute& old) { return old.reference == e.dispute.reference; });
+}
+
+void apply(Order::State& order, const Order::TransferReversed& e) {
+  payment_of(order, e.payment).reversed = e.reversed;
+}
+
+void apply(Order::State& order, const Order::TicketReturned& e) {
+  order.returns.push_back(e.returned);
+}
+
+void apply(Order::State& order, const Order::RecheckScheduled& e) {
+  payment_of(order, e.payment).recheck_at = e.due;
+}
+
+// When the payment wants the reminder, if it does.
+std::optional<TimeMs> due_for(const Order::State& order, const Order::Payment& payment,
+                              ReminderName kind) {
+  if (kind == ReminderName::recheck)
+    return payment.recheck_at == 0 ? std::nullopt : std::optional{payment.recheck_at};
+  const bool is_polled = payment.is_challenged() ||
+                         has_refund_in(payment, Refund::Status::pending) ||
+                         (payment.status == PaymentStatus::declined && payment.has_open_intent());
+  if (!(kind == ReminderName::poll ? is_polled : order.is_unsettled(payment, kind)))
+    return std::nullopt;
+  TimeMs since = payment.at;
+  for (const Refund& refund : payment.refunds) since = std::max(since, refund.at);
+  for (const Dispute& dispute : payment.disputes) since = std::max(since, dispute.changed_at);
+  return since;
+}
+
 // One reminder for all payments that it is about, at the earliest.
 std::optional<TimeMs> earliest(const Order::State& order, ReminderName kind) {
   std::optional<TimeMs> at;
   for (const auto& payment : order.payments)
-    if (payment.is_in_doubt(kind)) at = std::min(at.value_or(payment.at), payment.at);
+    if (const auto due = due_for(order, payment, kind)) at = std::min(at.value_or(*due), *due);
   return at;
 }
 
@@ -378,6 +544,8 @@ bool Order::Payment::is_in_doubt(ReminderName kind) const {
       return status == PaymentStatus::written_off;
     case ReminderName::expire:
     case ReminderName::tell_ticket:
+    case ReminderName::poll:
+    case ReminderName::recheck:
       break;
   }
   return false;
@@ -392,9 +560,13 @@ const Order::Payment* Order::State::find_payment(const PaymentId& id) const {
 Order::Decision Order::decide(const State* state, const Command& command, TimeMs now) {
   if (!state) return reject(Rejection::not_found);
   auto decided = std::visit([&](const auto& c) { return handle(*state, c, now); }, command);
-  if (!decided) return decided;
-  for (const auto& event : decided->events)
+  if (!decided || decided->events.empty()) return decided;
+  State after = *state;
+  for (const auto& event : decided->events) {
     std::visit([&](const auto& e) { set_off(*state, e, decided->effects); }, event);
+    std::visit([&](const auto& e) { apply(after, e); }, event);
+  }
+  add_new_writes(*state, after, now, decided->effects);
   return decided;
 }
 
@@ -411,18 +583,28 @@ std::vector<Reminder> Order::reminders(const State& state) {
       wanted.push_back({ReminderName::expire, state.deadline});
       break;
     case Status::awaiting_payment:
-      wanted.push_back({ReminderName::settle, usher::payment_in_flight(state).at});
+      if (state.challenged_payment())
+        wanted.push_back({ReminderName::expire, state.hold_until()});
+      else
+        wanted.push_back({ReminderName::settle, usher::payment_in_flight(state).at});
       break;
     case Status::complete:
     case Status::cancelled:
-      wanted.push_back({ReminderName::tell_ticket, state.ended_at});
+      wanted.push_back({ReminderName::tell_ticket, outcome_for_ticket(state).ended_at});
       break;
   }
   // A refund that was refused has nothing more to set off, but it is still owed: its reminder keeps
   // it in the operator's list.
-  for (const auto name : {ReminderName::refund, ReminderName::look_up})
+  for (const auto name :
+       {ReminderName::refund, ReminderName::look_up, ReminderName::poll, ReminderName::recheck})
     if (const auto since = earliest(state, name)) wanted.push_back({name, *since});
   return wanted;
+}
+
+Order::TellTicket Order::outcome_for_ticket(const State& state) {
+  if (const auto* returned = state.find_return(state.ticket.id); returned && returned->relisted)
+    return {state.ticket.id, /*sold=*/false, returned->at, /*relist=*/true};
+  return {state.ticket.id, state.status == Status::complete, state.ended_at};
 }
 
 }  // namespace usher

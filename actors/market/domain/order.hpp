@@ -12,6 +12,10 @@
 //   O4  An order that has ended tells its ticket, and keeps the reminder `tell_ticket` until the
 //       ticket has recorded it (the ticket's own event clears it: the two share a shard and so a
 //       batch).
+//   O6  An intent is confirmed only after its id is recorded, and is followed until it has
+//       succeeded or is cancelled (order_intents.cpp). During a challenge the buyer may cancel.
+//   O7  A ticket is refunded at most once, and is taken back when the gateway accepts the refund
+//       (order_refunds.cpp). The order stays complete.
 // The order is born by its ticket: Ticket::Reserved and Placed are one atomic append.
 #pragma once
 
@@ -24,6 +28,7 @@
 
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/money.hpp"
+#include "actors/market/domain/payment.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/market/domain/reminder_name.hpp"
 #include "actors/runtime/model/decision.hpp"
@@ -34,6 +39,9 @@ struct Order {
   using Key = OrderId;
 
   static constexpr std::size_t payments_max = 20;  // attempts; past it: too_many_payments
+  static constexpr std::size_t refunds_max = 20;   // requests per payment; then too_many_refunds
+  // How long a charge that the gateway could not find is still looked for.
+  static constexpr DurationMs recheck_ms_max = DurationMs{90} * 24 * 3'600'000;
 
   // What the buyer of a payment that the operator wrote off is told.
   static constexpr std::string_view written_off_reason = "The payment did not go through.";
@@ -67,7 +75,8 @@ struct Order {
   struct StartPayment {
     PaymentId payment;  // new for each attempt; a repeat of a known one meets its first outcome
     UserId payer;
-    std::string token;
+    std::string token;        // a card token or a payment method
+    PaymentTerms terms = {};  // set by Market::pay
     bool operator==(const StartPayment&) const = default;
   };
   struct Captured {
@@ -113,8 +122,30 @@ struct Order {
     ReminderName name;
     bool operator==(const Remind&) const = default;
   };
+  // The reply to a GatewayCall. Replies may be late, repeated and in any order.
+  struct Observe {
+    PaymentId payment;
+    GatewayEndpoint endpoint = GatewayEndpoint::retrieve_intent;
+    GatewayReport report;
+    RefundId refund = {};  // of create_refund
+    bool operator==(const Observe&) const = default;
+  };
+  struct RequestRefund {  // the caller has checked who asks
+    RefundId refund;
+    bool by_operator = false;
+    std::vector<TicketId> tickets = {};  // empty: all that are not refunded yet
+    bool relist = false;
+    bool operator==(const RequestRefund&) const = default;
+  };
+  // The charges API has no record of the payment. It may still complete it, so the payment is
+  // declined and then looked up at growing intervals.
+  struct ChargeNotFound {
+    PaymentId payment;
+    DurationMs interval_ms_min = 0;
+    bool operator==(const ChargeNotFound&) const = default;
+  };
   using Command = std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, LetGo,
-                               Cancel, Remind>;
+                               Cancel, Remind, Observe, RequestRefund, ChargeNotFound>;
 
   // ---- events: each names the buyer, so that the feed can be filtered by one record
   struct Placed {
@@ -129,6 +160,7 @@ struct Order {
     PaymentId payment;
     std::string token;
     TimeMs at;
+    PaymentTerms terms = {};
     bool operator==(const PaymentStarted&) const = default;
   };
   struct PaymentDeclined {
@@ -183,8 +215,44 @@ struct Order {
     TimeMs at;
     bool operator==(const OperatorSettled&) const = default;
   };
+  struct IntentChanged {
+    UserId buyer;
+    PaymentId payment;
+    Intent intent;
+    bool operator==(const IntentChanged&) const = default;
+  };
+  struct RefundChanged {
+    UserId buyer;
+    PaymentId payment;
+    Refund refund;
+    bool operator==(const RefundChanged&) const = default;
+  };
+  struct DisputeChanged {
+    UserId buyer;
+    PaymentId payment;
+    Dispute dispute;
+    bool operator==(const DisputeChanged&) const = default;
+  };
+  struct TransferReversed {
+    UserId buyer;
+    PaymentId payment;
+    Money reversed;  // in total
+    bool operator==(const TransferReversed&) const = default;
+  };
+  struct TicketReturned {
+    UserId buyer;
+    TicketReturn returned;
+    bool operator==(const TicketReturned&) const = default;
+  };
+  struct RecheckScheduled {
+    UserId buyer;
+    PaymentId payment;
+    TimeMs due = 0;  // 0: no further check
+    bool operator==(const RecheckScheduled&) const = default;
+  };
   using Event = std::variant<Placed, PaymentStarted, PaymentDeclined, Paid, Cancelled, RefundDue,
-                             Refunded, RefundRefused, OperatorSettled>;
+                             Refunded, RefundRefused, OperatorSettled, IntentChanged, RefundChanged,
+                             DisputeChanged, TransferReversed, TicketReturned, RecheckScheduled>;
 
   // ---- state
   enum class PaymentStatus : std::uint8_t {
@@ -203,7 +271,19 @@ struct Order {
     std::string detail;  // the charge when money was captured, the reason when declined
     TimeMs at = 0;       // when it was started; once its money has to go back: since when
     std::string code;    // when declined: see Refused
+    PaymentTerms terms = {};
+    Intent intent = {};
+    std::vector<Refund> refunds = {};  // oldest first
+    std::vector<Dispute> disputes = {};
+    Money reversed = {};    // of the seller's transfer, as last reported by reverse_transfer
+    TimeMs recheck_at = 0;  // see ChargeNotFound
     bool operator==(const Payment&) const = default;
+    // Also recognises sandbox charges that have no recorded terms.
+    [[nodiscard]] PaymentMode mode() const;
+    [[nodiscard]] bool is_test() const;  // no real money moved
+    [[nodiscard]] bool is_challenged() const;
+    [[nodiscard]] bool has_open_intent() const;
+    [[nodiscard]] const Refund* find_refund(const RefundId& refund) const;
     // Then `detail` is the gateway's name of it, which is nobody's words.
     [[nodiscard]] bool has_charge() const;
     // Whether it is one that the order's reminder of this name is about.
@@ -217,11 +297,21 @@ struct Order {
     TimeMs deadline = 0;
     TimeMs ended_at = 0;            // 0 while it has not
     std::vector<Payment> payments;  // oldest first, at most payments_max
+    std::vector<TicketReturn> returns = {};
     bool operator==(const State&) const = default;
     [[nodiscard]] bool has_ended() const {
       return status == Status::complete || status == Status::cancelled;
     }
     [[nodiscard]] const Payment* find_payment(const PaymentId& id) const;
+    [[nodiscard]] std::vector<LineItem> items() const;
+    [[nodiscard]] Money total() const;
+    [[nodiscard]] const Payment* captured_payment() const;    // null unless complete
+    [[nodiscard]] const Payment* challenged_payment() const;  // null unless a challenge is open
+    [[nodiscard]] TimeMs hold_until() const;  // the deadline, extended during a challenge
+    [[nodiscard]] const TicketReturn* find_return(const TicketId& id) const;
+    [[nodiscard]] SaleAmounts amounts() const;  // all zero unless complete
+    // Payment::is_in_doubt, and under `refund` also a sale whose refund or reversal is outstanding.
+    [[nodiscard]] bool is_unsettled(const Payment& payment, ReminderName kind) const;
   };
 
   // ---- effects: set off when the event that calls for them is durable, before anybody is
@@ -232,6 +322,8 @@ struct Order {
     std::string token;
     TimeMs started_at = 0;  // a gateway forgets its keys: by this it is known when
     bool again = false;     // it may have been asked before, and charged
+    OrderId order = {};     // set by the host
+    std::string title = {};
     bool operator==(const ChargeCard&) const = default;
   };
   struct LookUp {  // whether the gateway knows a charge: asks, and charges nothing
@@ -244,13 +336,23 @@ struct Order {
     std::string charge;
     bool operator==(const GiveBack&) const = default;
   };
-  struct TellTicket {  // Ticket::Release or Ticket::Sell
+  struct TellTicket {  // Ticket::Release, Ticket::Sell or Ticket::Relist
     TicketId ticket;
     bool sold = false;
     TimeMs ended_at = 0;
+    bool relist = false;  // then `ended_at` is the time of the return
     bool operator==(const TellTicket&) const = default;
   };
-  using Effect = std::variant<ChargeCard, LookUp, GiveBack, TellTicket>;
+  struct GatewayCall {  // see PaymentGateway::perform; answered by Observe
+    GatewayEndpoint endpoint = GatewayEndpoint::retrieve_intent;
+    Payment payment;
+    Money amount;  // the order's total; the refund's amount; the total to have reversed
+    std::string title = {};
+    RefundId refund = {};  // of create_refund
+    OrderId order = {};    // set by the host
+    bool operator==(const GatewayCall&) const = default;
+  };
+  using Effect = std::variant<ChargeCard, LookUp, GiveBack, TellTicket, GatewayCall>;
   using Decision = Decided<Event, Effect>;
 
   // `state` is null before the first event. No command gives birth to an order: not_found.
@@ -260,9 +362,11 @@ struct Order {
   static State evolve(const State* state, const Event& event);
   // expire (created: at the deadline), settle (awaiting: at the payment's start), tell_ticket
   // (ended: at the end), refund (refund due: since then), look_up (written off: at the payment's
-  // start). All but `expire` are due already when they are set: the event sets off the same effects
-  // (repeats_an_effect).
+  // start). A challenge has expire and poll instead of settle. All but `expire` and `recheck` are
+  // due already when they are set: the event sets off the same effects (repeats_an_effect).
   static std::vector<Reminder> reminders(const State& state);
+  // What an order that has ended tells its ticket.
+  static TellTicket outcome_for_ticket(const State& state);
 };
 
 }  // namespace usher

@@ -42,6 +42,18 @@ std::string_view name_of(Rejection rejection) {
       return "email_in_use";
     case Rejection::key_reused:
       return "key_reused";
+    case Rejection::order_not_paid:
+      return "order_not_paid";
+    case Rejection::ticket_not_in_order:
+      return "ticket_not_in_order";
+    case Rejection::payment_disputed:
+      return "payment_disputed";
+    case Rejection::too_many_refunds:
+      return "too_many_refunds";
+    case Rejection::seller_not_ready:
+      return "seller_not_ready";
+    case Rejection::payment_mismatch:
+      return "payment_mismatch";
   }
   return "unknown";
 }

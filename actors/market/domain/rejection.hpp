@@ -29,7 +29,14 @@ enum class Rejection : std::uint16_t {
   payment_settled,        // the operator's verdict does not fit what became of the payment
   // account
   email_in_use,
+  // refunds and payouts
+  order_not_paid,       // only a complete order can be refunded
+  ticket_not_in_order,  // the refund names a ticket of another order
+  payment_disputed,     // a dispute blocks the refund
+  too_many_refunds,     // Order::refunds_max were requested
+  seller_not_ready,     // payouts are on and the seller cannot receive them yet
+  payment_mismatch,     // the gateway's object does not match the payment
 };
-constexpr Rejection last_of(Rejection) { return Rejection::email_in_use; }
+constexpr Rejection last_of(Rejection) { return Rejection::payment_mismatch; }
 
 }  // namespace usher

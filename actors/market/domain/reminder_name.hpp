@@ -13,12 +13,14 @@ enum class ReminderName : std::uint8_t {
   tell_ticket = 3,  // the order has ended: tell its ticket until that has recorded it
   refund = 4,       // money came for an order that can't be completed: give it back
   look_up = 5,      // the operator wrote a payment off: look until nothing can have been charged
+  poll = 6,         // routine follow-up: an open challenge, an intent to cancel, a pending refund
+  recheck = 7,      // look again for a charge that the gateway could not find
 };
 
 // The event that sets such a reminder sets off its effect too, so the reminder is for the second
 // time and those after it.
 [[nodiscard]] constexpr bool repeats_an_effect(ReminderName name) {
-  return name != ReminderName::expire;
+  return name != ReminderName::expire && name != ReminderName::recheck;
 }
 
 // Money of somebody's is at stake until it is cleared: its time is since when.

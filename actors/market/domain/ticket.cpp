@@ -54,6 +54,13 @@ Ticket::Decision handle(const Ticket::State* ticket, const Ticket::Sell& sell, T
   return accept({Ticket::Sold{ticket->listing, sell.order, sell.ended_at}});
 }
 
+// It may overtake Sell, which is then rejected.
+Ticket::Decision handle(const Ticket::State* ticket, const Ticket::Relist& relist, TimeMs) {
+  if (!ticket) return reject(Rejection::not_found);
+  if (!is_held_by(*ticket, relist.order)) return accept({});
+  return accept({Ticket::Released{ticket->listing, relist.order, relist.returned_at}});
+}
+
 void apply(Ticket::State& ticket, const Ticket::Created& e) {
   ticket.listing = e.listing;
   ticket.created_at = e.at;
@@ -68,6 +75,8 @@ void apply(Ticket::State& ticket, const Ticket::Reserved& e) {
 void apply(Ticket::State& ticket, const Ticket::Released&) { ticket.hold.reset(); }
 
 void apply(Ticket::State& ticket, const Ticket::Sold& e) {
+  // A page of history may start here, without the reservation, when a relisting follows.
+  if (!ticket.hold) ticket.hold = Ticket::Hold{e.order, e.at};
   INVARIANT(is_held_by(ticket, e.order));
   ticket.hold->sold = true;
 }

@@ -2,7 +2,7 @@
 // decide() keeps these invariants, evolve() relies on them:
 //   T1  At most one order holds the ticket.
 //   T2  A held ticket is neither edited nor held again; only its own order releases or sells it.
-//   T3  A sold ticket never changes again.
+//   T3  A sold ticket changes only when its order relists it after a refund.
 // The deadline of a hold is the order's business: the ticket stays held until its order says how
 // it ended. So a hold may end late by a bounded delay, and never early (a charge may be in flight).
 #pragma once
@@ -61,7 +61,12 @@ struct Ticket {
     TimeMs ended_at;
     bool operator==(const Sell&) const = default;
   };
-  using Command = std::variant<Create, Edit, Reserve, Release, Sell>;
+  struct Relist {  // its order was refunded; recorded as Released
+    OrderId order;
+    TimeMs returned_at;
+    bool operator==(const Relist&) const = default;
+  };
+  using Command = std::variant<Create, Edit, Reserve, Release, Sell, Relist>;
 
   // ---- events
   struct Created {

@@ -76,8 +76,11 @@ class Gateway {
 
   static caf::behavior make(Self* self, const Runtime* runtime, const MarketOptions* options,
                             MarketGauges* gauges, PaymentGateway* gateway,
-                            std::function<void(const std::string&)> log) {
+                            std::function<void(const std::string&)> log, GatewayPacer* pacer,
+                            caf::actor scheduler) {
     auto& here = self->state;
+    here.pacer_ = pacer;
+    here.scheduler_ = std::move(scheduler);
     here.self_ = self;
     here.runtime_ = runtime;
     here.options_ = options;
@@ -151,16 +154,23 @@ class Gateway {
     gauges_->gateway_asked.fetch_add(1, std::memory_order_relaxed);
     const Epoch epoch = lead_of(ask.order).epoch;
     if (epoch == 0) return;  // it was on its way; who leads now is reminded of it
+    if (std::holds_alternative<Order::GatewayCall>(ask.request))
+      return self_->send(scheduler_, ask);
     const PaymentId& payment = ask.payment();
     if (std::holds_alternative<Order::LookUp>(ask.request)) open_since_.erase(payment);
     const bool is_known =
         told_.contains(payment) && !std::holds_alternative<Order::GiveBack>(ask.request);
+    rest_for_pacer();
     if (has_free_worker() || is_known || asking_.contains(payment)) return serve(ask);
     line_.put({ask, epoch, /*was_tried=*/tried_.contains(payment)});
     show_figures();
     const auto* charge = std::get_if<Order::ChargeCard>(&ask.request);
     if (!charge) return;
     const Tracing tracing{ask.trace};
+    // Time in a queue that moves does not count against the buyer.
+    if (last_outcome_at_ && !tried_.contains(payment) &&
+        ms_of(self_->clock().now() - *last_outcome_at_) < options_->let_go_after_ms)
+      open_since_.erase(payment);
     note_open(payment);
     let_go_if_late(ask.order, *charge, epoch, /*at_once=*/false);
   }
@@ -168,10 +178,12 @@ class Gateway {
   // Not for a lead that is over: behind `overlap` the next leader counts on that.
   void serve_line() {
     rest_if_wanted();
+    rest_for_pacer();
     while (has_free_worker()) {
       const auto next = line_.next();
       if (!next) break;
       if (next->epoch == lead_of(next->ask.order).epoch) serve(next->ask);
+      rest_for_pacer();
     }
     show_figures();
   }
@@ -182,8 +194,13 @@ class Gateway {
   }
 
   // Else all who wait would be told at once that nothing is known, and lose their places.
-  void rest_if_wanted() {
-    const DurationMs rest_ms = gateway_->rest_ms();
+  void rest_if_wanted() { rest_for(gateway_->rest_ms()); }
+  void rest_for_pacer() {
+    if (!pacer_) return;
+    const auto wait = pacer_->ready_at(GatewayEndpoint::charges) - self_->clock().now();
+    rest_for(std::chrono::ceil<std::chrono::milliseconds>(wait).count());
+  }
+  void rest_for(DurationMs rest_ms) {
     if (rest_ms > 0 && !std::exchange(is_resting_, true))
       self_->delayed_send(self_, std::chrono::milliseconds(rest_ms), RestIsOver{});
   }
@@ -214,7 +231,8 @@ class Gateway {
     ask_for(std::move(question));
   }
 
-  void on(const OrderId&, const Order::TellTicket&) {}  // not the gateway's
+  void on(const OrderId&, const Order::TellTicket&) {}   // not the gateway's
+  void on(const OrderId&, const Order::GatewayCall&) {}  // the scheduler's
 
   void ask_for(Question question) {
     const auto& charge = question.charge;
@@ -294,7 +312,7 @@ class Gateway {
     const auto tried = tried_.find(charge.payment);
     if (unknown->key_is_spent && tried != tried_.end()) tried->second.key_is_spent = true;
     log("payment " + charge.payment.hex() + " of order " + order.hex() + ": " + unknown->why +
-        "; asked again later");
+        "; will retry");
     // The time in line does not count here: that it answers so has not been seen for long.
     const bool is_lasting =
         tried != tried_.end() &&
@@ -338,8 +356,10 @@ class Gateway {
   void deny(const OrderId& order, const PaymentId& payment, Epoch epoch, Order::Refused refused) {
     if (lead_of(order).epoch != epoch) return;
     remember(payment, refused, /*is_record=*/false);
-    Outbox{self_, *runtime_}.tell_here<Order>(
-        order, Order::SettlePayment{payment, std::move(refused)}, epoch);
+    Order::Command command = Order::ChargeNotFound{payment, options_->look_up_lag_ms};
+    if (refused.code != decline::payment_not_charged || !all_nodes_read_payment_terms())
+      command = Order::SettlePayment{payment, std::move(refused)};
+    Outbox{self_, *runtime_}.tell_here<Order>(order, std::move(command), epoch);
   }
 
   void repeat(const Question& question, const Told& told) {
@@ -404,7 +424,7 @@ class Gateway {
     if (unknown.misconfigured)
       gauges_->gateway_misconfigured.fetch_add(1, std::memory_order_relaxed);
     log("the refund of payment " + payment.hex() + " of order " + order.hex() + ": " + unknown.why +
-        "; asked again later");
+        "; will retry");
   }
 
   // ---- what was tried when
@@ -461,6 +481,7 @@ class Gateway {
   // ---- messages
 
   void tell(const OrderId& order, const PaymentId& payment, Outcome outcome) {
+    last_outcome_at_ = self_->clock().now();
     remember(payment, outcome, /*is_record=*/true);
     tell(order, Order::SettlePayment{payment, std::move(outcome)});
   }
@@ -499,6 +520,7 @@ class Gateway {
 
   bool begin(const PaymentId& payment) {
     const bool is_first = asking_.insert(payment).second;
+    if (is_first && pacer_) pacer_->note_call(GatewayEndpoint::charges, 1, self_->clock().now());
     show_figures();
     return is_first;
   }
@@ -508,8 +530,9 @@ class Gateway {
     const auto waiting = static_cast<std::int64_t>(line_.size());
     gauges_->gateway_queue.fetch_add(waiting - std::exchange(waiting_shown_, waiting),
                                      std::memory_order_relaxed);
-    gauges_->gateway_asking.store(static_cast<std::int64_t>(asking_.size()) + waiting,
-                                  std::memory_order_relaxed);
+    const auto asking = static_cast<std::int64_t>(asking_.size()) + waiting;
+    gauges_->gateway_asking.fetch_add(asking - std::exchange(asking_shown_, asking),
+                                      std::memory_order_relaxed);
   }
 
   Self* self_ = nullptr;
@@ -518,10 +541,14 @@ class Gateway {
   MarketGauges* gauges_ = nullptr;
   PaymentGateway* gateway_ = nullptr;
   std::function<void(const std::string&)> log_;
+  GatewayPacer* pacer_ = nullptr;
+  caf::actor scheduler_;
   caf::actor workers_;
   GatewayLine line_{0};      // empty while a worker is free
   bool is_resting_ = false;  // as the gateway wishes: no worker is free
   std::int64_t waiting_shown_ = 0;
+  std::int64_t asking_shown_ = 0;
+  std::optional<Instant> last_outcome_at_;   // of any charge
   std::set<PaymentId> asking_;               // one request at a time per payment
   std::map<PaymentId, Tried> tried_;         // of payments that are not settled
   std::map<PaymentId, Instant> open_since_;  // asked about since then, and their orders wait
@@ -535,9 +562,10 @@ class Gateway {
 
 caf::actor spawn_gateway_actor(caf::actor_system& system, const Runtime& runtime,
                                const MarketOptions& options, MarketGauges& gauges,
-                               PaymentGateway& gateway,
-                               std::function<void(const std::string&)> log) {
-  return system.spawn(Gateway::make, &runtime, &options, &gauges, &gateway, std::move(log));
+                               PaymentGateway& gateway, std::function<void(const std::string&)> log,
+                               GatewayPacer* pacer, caf::actor scheduler) {
+  return system.spawn(Gateway::make, &runtime, &options, &gauges, &gateway, std::move(log), pacer,
+                      std::move(scheduler));
 }
 
 }  // namespace usher

@@ -16,16 +16,17 @@
 
 #include "actors/market/options.hpp"
 #include "actors/market/payments/gateway_line.hpp"
-#include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/payments/gateway_pacer.hpp"
 #include "actors/runtime/runtime.hpp"
 
 namespace usher {
 
 // `log` (may be empty) is told of unknown outcomes. Takes AskGateway, Stop.
+// This actor serves the charges API; it passes each GatewayCall on to `scheduler`.
 caf::actor spawn_gateway_actor(caf::actor_system& system, const Runtime& runtime,
                                const MarketOptions& options, MarketGauges& gauges,
-                               PaymentGateway& gateway,
-                               std::function<void(const std::string&)> log);
+                               PaymentGateway& gateway, std::function<void(const std::string&)> log,
+                               GatewayPacer* pacer = nullptr, caf::actor scheduler = {});
 
 }  // namespace usher
 

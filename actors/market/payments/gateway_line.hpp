@@ -22,7 +22,7 @@ namespace usher {
 // Order -> gateway actor. The answer comes back as a command to the order.
 struct AskGateway {
   OrderId order;
-  Order::Effect request;          // ChargeCard, LookUp or GiveBack
+  Order::Effect request;          // any but TellTicket
   Trace trace = current_trace();  // of the request that it follows from; a reminder has none
 
   [[nodiscard]] const PaymentId& payment() const;

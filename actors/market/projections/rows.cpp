@@ -38,11 +38,34 @@ std::vector<ViewRow> rows_of(const TicketId& id, const Ticket::State& state) {
   return rows;
 }
 
+std::string reference_prefix(const std::string& reference) {
+  return ByteWriter{}.text(reference).take();
+}
+
+std::vector<std::string> references_of(const Order::Payment& payment) {
+  if (payment.terms == PaymentTerms{}) return {};
+  std::vector<std::string> references{payment.id.hex()};
+  if (!payment.intent.id.empty()) references.push_back(payment.intent.id);
+  if (payment.has_charge()) references.push_back(payment.detail);
+  return references;
+}
+
 std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state) {
   ByteWriter by_buyer;
   by_buyer.text(state.buyer.text);
   write_creation(by_buyer, state.placed_at, id);
-  return {{View::orders_by_buyer, by_buyer.take()}};
+  std::vector<ViewRow> rows{{View::orders_by_buyer, by_buyer.take()}};
+  for (const auto& payment : state.payments)
+    for (const auto& reference : references_of(payment))
+      rows.push_back({View::orders_by_reference, reference_prefix(reference) + payment.id.hex()});
+  for (const TicketReturn& returned : state.returns) {
+    if (!returned.relisted) continue;
+    ByteWriter by_ticket;
+    by_ticket.text(returned.ticket.hex());
+    write_creation(by_ticket, state.placed_at, id);
+    rows.push_back({View::relisted_orders, by_ticket.take()});
+  }
+  return rows;
 }
 
 }  // namespace usher

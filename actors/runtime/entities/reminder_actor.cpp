@@ -251,7 +251,8 @@ class Reminders {
   void count_overdue() {
     const TimeMs late = now() - 2 * runtime_->options.reminder_tick_ms;
     std::int64_t count = (read_through_ ? read_through_->due : began_) < late ? 1 : 0;
-    for (auto next = near_.begin(); next != near_.end() && next->first.due < late; ++next) ++count;
+    for (auto next = near_.begin(); next != near_.end() && next->first.due < late; ++next)
+      if (!rule_of(next->first).is_routine) ++count;
     runtime_->gauges.reminders_overdue.fetch_add(count - std::exchange(overdue_, count),
                                                  std::memory_order_relaxed);
   }

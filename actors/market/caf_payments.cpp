@@ -1,0 +1,217 @@
+#include "actors/market/caf_payments.hpp"
+
+#include <memory>
+#include <utility>
+
+#include "actors/market/caf_market.hpp"
+#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/domain/order_change.hpp"
+#include "actors/market/hosting.hpp"
+#include "actors/market/kept_deadline.hpp"
+#include "actors/market/payments/call_scheduler.hpp"
+#include "actors/market/payments/checked_call.hpp"
+#include "actors/market/projections/sales.hpp"
+
+namespace usher {
+namespace {
+
+tl::unexpected<Refusal> rejected_as(Rejection why) { return tl::unexpected(Refusal{why, 0, {}}); }
+
+// The read that could change the payment, if there is one.
+std::optional<GatewayEndpoint> read_for(const Order::Payment& payment, SyncTopic topic) {
+  if (payment.has_charge()) {
+    if (topic == SyncTopic::payment) return std::nullopt;
+    return topic == SyncTopic::refunds ? GatewayEndpoint::list_refunds
+                                       : GatewayEndpoint::list_disputes;
+  }
+  if (payment.terms.uses_intent) {
+    if (!payment.has_open_intent() || payment.intent.id.empty()) return std::nullopt;
+    return GatewayEndpoint::retrieve_intent;
+  }
+  return GatewayEndpoint::charges;
+}
+
+Callback<Seen<Seller>> picking_account(PaymentMode mode, Callback<PayoutAccount> done) {
+  return [mode, done = std::move(done)](const Answered<Seen<Seller>>& seller) {
+    if (!seller) return done(tl::unexpected(seller.error()));
+    const PayoutAccount* account = seller->state->account_in(mode);
+    if (!account) return done(rejected_as(Rejection::not_found));
+    done(*account);
+  };
+}
+
+}  // namespace
+
+void CafPayments::read_sale(OrderId order, TimeMs deadline, Callback<Sale> done) {
+  const KeptDeadline kept{deadline, market_.now()};
+  market_.get(order, deadline, [this, kept, done](const Answered<Seen<Order>>& seen) {
+    if (!seen) return done(tl::unexpected(seen.error()));
+    market_.get(seen->state->ticket.id, kept.seen_at(market_.now()),
+                [seen, done](const Answered<Seen<Ticket>>& ticket) {
+                  if (!ticket) return done(tl::unexpected(ticket.error()));
+                  done(Sale{*seen, ticket->state->listing.owner});
+                });
+  });
+}
+
+void CafPayments::add_terms(OrderId order, Order::StartPayment start, TimeMs deadline,
+                            Callback<Order::StartPayment> done) {
+  const PaymentMode mode = parts_.gateway.mode();
+  const bool uses_intent = parts_.gateway.uses_intent(start.token);
+  const bool pays_seller = options_.payouts && (uses_intent || mode == PaymentMode::sandbox);
+  if (!all_nodes_read_payment_terms()) {
+    // Until then only the charges API is usable, which takes no payment method and pays no seller.
+    if (pays_seller || (uses_intent && start.token.starts_with("pm_")))
+      return done(failed_with(Failure::unavailable));
+    return done(std::move(start));
+  }
+  // A plain sandbox charge is recognised by its id.
+  if (uses_intent || pays_seller || mode != PaymentMode::sandbox)
+    start.terms = {mode, uses_intent, uses_intent ? options_.challenge_ms : 0};
+  if (!pays_seller) return done(std::move(start));
+
+  const KeptDeadline kept{deadline, market_.now()};
+  read_sale(order, deadline, [this, start, kept, done](const Answered<Sale>& sale) {
+    if (!sale) return done(tl::unexpected(sale.error()));
+    const Order::State& state = *sale->order.state;
+    if (state.find_payment(start.payment)) return done(start);  // a repeat keeps its first terms
+    // The order's own reasons come first, so that a stranger learns nothing about the seller.
+    const auto decided = Order::decide(&state, start, market_.now());
+    if (!decided) return done(rejected_as(decided.error()));
+    const Money fee =
+        platform_fee(state.total(), options_.fee_basis_points, parts_.gateway.limits().step);
+    payout_account(sale->seller, kept.seen_at(market_.now()),
+                   [start, fee, done](const Answered<PayoutAccount>& account) {
+                     if (!account && std::holds_alternative<Failure>(account.error().why))
+                       return done(tl::unexpected(account.error()));
+                     if (!account || !account->ready)
+                       return done(rejected_as(Rejection::seller_not_ready));
+                     Order::StartPayment complete = start;
+                     complete.terms.destination = account->id;
+                     complete.terms.fee = fee;
+                     done(std::move(complete));
+                   });
+  });
+}
+
+void CafPayments::await_gateway(OrderId order, Order::Command command, PaymentId awaited,
+                                Seen<Order> recorded, TimeMs deadline, Callback<Seen<Order>> done) {
+  market_.ask_until(
+      order, std::move(command), awaited, {deadline, std::nullopt},
+      [recorded = std::move(recorded), done = std::move(done)](
+          const Answered<Seen<Order>>& settled) { done(settled.value_or(recorded)); });
+}
+
+void CafPayments::refund(OrderId order, RefundRequest request, TimeMs deadline,
+                         Callback<Seen<Order>> done) {
+  if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+  const KeptDeadline kept{deadline, market_.now()};
+  const Order::RequestRefund command{request.id, !request.seller, request.tickets, request.relist};
+  const auto on_recorded = [this, order, command, kept, done](const Answered<Seen<Order>>& seen) {
+    const PaymentId awaited{command.refund.bytes()};
+    if (!seen || PaymentSettled{awaited}.holds(*seen)) return done(seen);
+    await_gateway(order, command, awaited, *seen, kept.seen_at(market_.now()), done);
+  };
+  read_sale(order, deadline, [=, this](const Answered<Sale>& sale) {
+    if (!sale) return done(tl::unexpected(sale.error()));
+    if (request.seller && *request.seller != sale->seller)
+      return done(rejected_as(Rejection::not_owner));
+    market_.ask(order, command, {kept.seen_at(market_.now()), std::nullopt}, on_recorded);
+  });
+}
+
+void CafPayments::sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline,
+                       Callback<Seen<Order>> done) {
+  if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+  const KeptDeadline kept{deadline, market_.now()};
+  market_.get(payment.order, deadline, [=, this](const Answered<Seen<Order>>& seen) {
+    if (!seen) return done(seen);
+    const Order::Payment* found = seen->state->find_payment(payment.payment);
+    if (!found) return done(rejected_as(Rejection::not_found));
+    const auto endpoint = read_for(*found, topic);
+    if (!endpoint) return done(seen);
+    Order::GatewayCall call = gateway_call(*endpoint, *seen->state, *found);
+    call.order = payment.order;
+    // News of a refund or a dispute can overtake the news of the payment itself.
+    const bool is_first_step = topic != SyncTopic::payment && !found->has_charge();
+    call_and_record(
+        std::move(call), kept.seen_at(market_.now()),
+        [=, this](const Answered<Seen<Order>>& after) {
+          if (after && is_first_step && after->state->find_payment(payment.payment)->has_charge())
+            return sync(payment, topic, kept.seen_at(market_.now()), done);
+          done(after);
+        });
+  });
+}
+
+void CafPayments::call_and_record(Order::GatewayCall call, TimeMs deadline,
+                                  Callback<Seen<Order>> done) {
+  const auto reply = std::make_shared<GatewayReply>();
+  auto work = [call, reply, &gateway = parts_.gateway, &gauges = parts_.gauges,
+               &log = door_.runtime().log] {
+    *reply = checked_call(gateway, call, gauges, log);
+    return !std::holds_alternative<Throttled>(*reply);
+  };
+  const KeptDeadline kept{deadline, market_.now()};
+  const OrderId order = call.order;
+  const PaymentId payment = call.payment.id;
+  const GatewayEndpoint endpoint = call.endpoint;
+  run_paced(endpoint, std::move(work), deadline, [=, this](const Answered<std::monostate>& ran) {
+    if (!ran) return done(tl::unexpected(ran.error()));
+    if (std::holds_alternative<Anomaly>(*reply))
+      return done(rejected_as(Rejection::payment_mismatch));
+    const auto* report = std::get_if<GatewayReport>(reply.get());
+    if (!report) return done(failed_with(Failure::unavailable));
+    const Order::Observe observe{payment, endpoint, *report};
+    market_.ask(order, observe, {kept.seen_at(market_.now()), std::nullopt},
+                [=, this](const Answered<Seen<Order>>& seen) {
+                  if (!seen ||
+                      seen->state->find_payment(payment)->intent.phase != Intent::Phase::cancelling)
+                    return done(seen);
+                  await_gateway(order, observe, payment, *seen, kept.seen_at(market_.now()), done);
+                });
+  });
+}
+
+void CafPayments::locate(std::string reference, TimeMs deadline, Callback<PaymentLocation> done) {
+  door_.read(deadline, std::move(done),
+             [&journal = door_.runtime().journal, reference = std::move(reference)] {
+               return locate_payment(journal, reference);
+             });
+}
+
+void CafPayments::sales_of(UserId seller, PageRequest page, Callback<Page<OrderRow>> done) {
+  door_.run(door_.runtime().lists, page.client, std::move(done),
+            [&journal = door_.runtime().journal, seller = std::move(seller), page] {
+              return list_sales_of(journal, seller, page);
+            });
+}
+
+void CafPayments::all_orders(PageRequest page, Callback<Page<OrderRow>> done) {
+  door_.run(door_.runtime().lists, page.client, std::move(done),
+            [&journal = door_.runtime().journal, page] { return list_all_orders(journal, page); });
+}
+
+void CafPayments::payout_account(UserId seller, TimeMs deadline, Callback<PayoutAccount> done) {
+  if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+  door_.get<Seller>({std::move(seller.text)}, deadline,
+                    picking_account(parts_.gateway.mode(), std::move(done)));
+}
+
+void CafPayments::record_payout_account(UserId seller, std::string account, bool ready,
+                                        TimeMs deadline, Callback<PayoutAccount> done) {
+  if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+  const PaymentMode mode = parts_.gateway.mode();
+  door_.ask<Seller>({std::move(seller.text)},
+                    Seller::RecordAccount{{mode, std::move(account), ready}},
+                    {deadline, std::nullopt}, picking_account(mode, std::move(done)));
+}
+
+void CafPayments::run_paced(GatewayEndpoint endpoint, std::function<bool()> work, TimeMs deadline,
+                            Callback<std::monostate> done) {
+  caf::anon_send(parts_.scheduler,
+                 PacedWork{endpoint, std::move(work), deadline - market_.now(),
+                           exactly_once<std::monostate>(door_.runtime(), std::move(done))});
+}
+
+}  // namespace usher

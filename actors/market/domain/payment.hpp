@@ -1,0 +1,175 @@
+// The values that an order keeps for a payment (terms, intent, refunds, disputes), and what a
+// gateway reports about them. All enums are persisted: never renumber.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/market/domain/ids.hpp"
+#include "actors/market/domain/money.hpp"
+
+namespace usher {
+
+using RefundId = Id<struct RefundTag>;
+
+struct LineItem {
+  TicketId ticket;
+  std::string title;
+  Money price;
+  bool operator==(const LineItem&) const = default;
+};
+
+// Whether a payment moves real money. `unrecorded` counts as real.
+enum class PaymentMode : std::uint8_t { unrecorded = 1, sandbox = 2, test = 3, live = 4 };
+
+// Fixed when a payment starts, so that a retry sends the same parameters after settings change.
+struct PaymentTerms {
+  PaymentMode mode = PaymentMode::unrecorded;
+  bool uses_intent = false;      // otherwise the charges API
+  DurationMs challenge_ms = 0;   // the least time that the buyer gets for a challenge
+  std::string destination = {};  // the seller's payout account; empty: the shop keeps the money
+  Money fee = {};                // the platform's part of the total, if there is a destination
+  bool operator==(const PaymentTerms&) const = default;
+};
+
+// Each payment attempt has its own intent. Phases only advance.
+struct Intent {
+  enum class Phase : std::uint8_t {
+    none = 1,        // no id is recorded, so nothing may be confirmed
+    created = 2,     // it may have been confirmed
+    challenged = 3,  // waits for the buyer (3-D Secure)
+    cancelling = 4,  // the challenge failed; the payment is declined once the intent is cancelled
+    closed = 5,      // succeeded, cancelled, or refused at creation
+  };
+  Phase phase = Phase::none;
+  std::string id = {};
+  std::string client_secret = {};  // while challenged; show it to the buyer only
+  TimeMs hold_until = 0;           // from the challenge on: the extended deadline
+  std::string reason = {};         // while cancelling: the decline to report
+  std::string code = {};
+  bool operator==(const Intent&) const = default;
+};
+
+struct Refund {
+  enum class Origin : std::uint8_t {
+    seller = 1,
+    shop_operator = 2,
+    dashboard = 3,  // made at the gateway; has no `id`
+    automatic = 4,  // the money arrived after the payment was given up
+    manual = 5,     // the operator returned the money outside the gateway
+  };
+  // Only advances. A bank can return a refund, so `failed` may follow `succeeded`.
+  enum class Status : std::uint8_t { requested = 1, pending = 2, succeeded = 3, failed = 4 };
+  RefundId id = {};
+  Origin origin = Origin::seller;
+  Status status = Status::requested;
+  Money amount = {};
+  std::vector<TicketId> tickets = {};
+  bool relist = false;             // otherwise the tickets are voided
+  bool reverses_transfer = false;  // also takes back the seller's share and returns the fee
+  std::string reference = {};      // the gateway's id, once known
+  std::string failure = {};        // why it failed
+  TimeMs at = 0;
+  bool operator==(const Refund&) const = default;
+};
+
+struct Dispute {
+  // An inquiry takes no money and allows refunds. `won` is any end that leaves us the money.
+  enum class Status : std::uint8_t { inquiry = 1, open = 2, lost = 3, won = 4 };
+  std::string reference;  // the gateway's id
+  Status status = Status::open;
+  Money amount = {};
+  std::string reason = {};
+  TimeMs changed_at = 0;  // set by the order
+  bool operator==(const Dispute&) const = default;
+};
+
+// A sold ticket that its buyer no longer has.
+struct TicketReturn {
+  TicketId ticket;
+  bool relisted = false;  // otherwise void
+  TimeMs at = 0;
+  bool operator==(const TicketReturn&) const = default;
+};
+
+// Each has its own queue and rate limit.
+enum class GatewayEndpoint : std::uint8_t {
+  create_intent = 1,
+  confirm_intent = 2,
+  retrieve_intent = 3,
+  cancel_intent = 4,
+  create_refund = 5,
+  list_refunds = 6,
+  list_disputes = 7,
+  reverse_transfer = 8,
+  charges = 9,    // the charges API
+  accounts = 10,  // seller onboarding
+  reports = 11,   // reconciliation
+};
+
+// ---- what a gateway reports
+
+struct IntentReport {
+  enum class Status : std::uint8_t {
+    unconfirmed = 1,  // needs a payment method or a confirmation, and no attempt has failed
+    requires_action = 2,
+    processing = 3,
+    declined = 4,  // the last attempt failed; the intent is still payable
+    succeeded = 5,
+    cancelled = 6,
+  };
+  std::string id;
+  Status status = Status::unconfirmed;
+  Money amount = {};               // when succeeded: the amount received
+  std::string client_secret = {};  // requires_action
+  std::string charge = {};         // succeeded
+  std::string reason = {};         // declined: for the buyer
+  std::string code = {};           // declined: see decline.hpp
+  bool operator==(const IntentReport&) const = default;
+};
+struct RefundReport {
+  std::string reference;
+  RefundId id = {};  // from its metadata; all zero if it has none
+  Refund::Status status = Refund::Status::pending;
+  Money amount = {};
+  std::string failure = {};
+  bool operator==(const RefundReport&) const = default;
+};
+struct RefundsReport {
+  std::vector<RefundReport> refunds;
+  bool operator==(const RefundsReport&) const = default;
+};
+struct DisputesReport {
+  std::vector<Dispute> disputes;
+  bool operator==(const DisputesReport&) const = default;
+};
+struct ReversalReport {
+  Money reversed;  // of the transfer, in total
+  bool operator==(const ReversalReport&) const = default;
+};
+// A definite refusal of create_intent, confirm_intent or create_refund: no money moved.
+struct RefusalReport {
+  std::string reason;
+  std::string code = {};  // of a payment: see decline.hpp
+  bool operator==(const RefusalReport&) const = default;
+};
+using GatewayReport =
+    std::variant<IntentReport, RefundsReport, DisputesReport, ReversalReport, RefusalReport>;
+
+// The money of one sale, or of several added up.
+struct SaleAmounts {
+  Money gross = {};
+  Money refunded = {};      // pending and succeeded refunds
+  Money charged_back = {};  // lost disputes
+  Money owed = {};          // to the buyer, after a refund failed and the ticket was taken back
+  Money fee = {};           // the platform's, less the part that was returned
+  Money net = {};           // the seller's: gross less all of the above
+  bool operator==(const SaleAmounts&) const = default;
+};
+
+// `basis_points` of the total, rounded down to a multiple of `step`.
+[[nodiscard]] Money platform_fee(Money total, std::int64_t basis_points, std::int64_t step);
+
+}  // namespace usher

@@ -1,0 +1,39 @@
+// The actor that makes the orders' gateway calls (Order::GatewayCall) within the rate limits, and
+// returns each report as Order::Observe. It keeps nothing that matters: reminders repeat lost
+// calls.
+//
+// Each endpoint has two queues, for orders and for waiting requests, and all queues take turns.
+// Payments are served in the order in which they started, also after a 429 or a leader change. Time
+// in a moving queue never counts towards `let_go_after_ms`.
+#pragma once
+
+#include <caf/actor.hpp>
+#include <caf/allowed_unsafe_message_type.hpp>
+#include <caf/fwd.hpp>
+#include <functional>
+#include <variant>
+
+#include "actors/market/options.hpp"
+#include "actors/market/payments/gateway_pacer.hpp"
+#include "actors/runtime/answers.hpp"
+#include "base/trace.hpp"
+
+namespace usher {
+
+// See PaymentService::run_paced.
+struct PacedWork {
+  GatewayEndpoint endpoint = GatewayEndpoint::retrieve_intent;
+  std::function<bool()> work;
+  DurationMs wait_ms_max = 0;
+  Callback<std::monostate> done;
+  Trace trace = current_trace();
+};
+
+// Takes AskGateway with a GatewayCall, PacedWork, and Stop.
+caf::actor spawn_call_scheduler(caf::actor_system& system, const Runtime& runtime,
+                                const MarketOptions& options, MarketGauges& gauges,
+                                PaymentGateway& gateway, GatewayPacer& pacer);
+
+}  // namespace usher
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::PacedWork)

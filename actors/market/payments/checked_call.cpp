@@ -1,0 +1,128 @@
+#include "actors/market/payments/checked_call.hpp"
+
+#include <optional>
+
+#include "actors/market/domain/decline.hpp"
+
+namespace usher {
+namespace {
+
+RefusalReport payments_unavailable() {
+  return {"Payments cannot be taken at the moment. Nothing was charged.",
+          std::string{decline::payment_unavailable}};
+}
+
+bool is_of_other_mode(const Order::Payment& payment, PaymentMode current) {
+  if (current == PaymentMode::unrecorded) return false;
+  if (payment.mode() != PaymentMode::unrecorded) return payment.mode() != current;
+  return current == PaymentMode::sandbox && payment.has_charge();
+}
+
+// Real money waits for its gateway to return. A test payment is closed without one.
+GatewayReply reply_for_other_mode(const Order::GatewayCall& call) {
+  if (!call.payment.is_test())
+    return Unknown{.why = "the payment is real, but the configured gateway is for tests",
+                   .misconfigured = true};
+  switch (call.endpoint) {
+    case GatewayEndpoint::confirm_intent:
+    case GatewayEndpoint::retrieve_intent:
+    case GatewayEndpoint::cancel_intent:
+      return IntentReport{call.payment.intent.id, IntentReport::Status::cancelled};
+    case GatewayEndpoint::create_refund:
+    case GatewayEndpoint::list_refunds: {
+      RefundsReport report;
+      for (const Refund& refund : call.payment.refunds)
+        if (refund.status < Refund::Status::succeeded)
+          report.refunds.push_back(
+              {refund.reference.empty() ? "test_" + refund.id.hex() : refund.reference, refund.id,
+               Refund::Status::succeeded, refund.amount});
+      return report;
+    }
+    case GatewayEndpoint::list_disputes:
+      return DisputesReport{};
+    case GatewayEndpoint::reverse_transfer:
+      return ReversalReport{call.amount};
+    default:
+      return payments_unavailable();
+  }
+}
+
+GatewayReply look_up_charge(PaymentGateway& gateway, const Order::GatewayCall& call) {
+  const Order::Payment& payment = call.payment;
+  const auto found = gateway.look_up(
+      {payment.id, call.amount, payment.token, payment.at, /*again=*/true, call.order, call.title});
+  if (const auto* unknown = std::get_if<Unknown>(&found)) return *unknown;
+  if (const auto* refused = std::get_if<Order::Refused>(&found))
+    return RefusalReport{refused->reason, refused->code};
+  if (const auto* captured = std::get_if<Order::Captured>(&found))
+    return IntentReport{{}, IntentReport::Status::succeeded, call.amount, {}, captured->charge};
+  return IntentReport{};
+}
+
+Anomaly wrong_amount(const std::string& what, Money reported, Money expected) {
+  return {what + " has the amount " + std::to_string(reported.minor) + " instead of " +
+          std::to_string(expected.minor) + " (minor units)"};
+}
+
+std::optional<Anomaly> anomaly_in(const Order::GatewayCall& call, const IntentReport& intent) {
+  const std::string& expected = call.payment.intent.id;
+  if (intent.id.empty() || (!expected.empty() && intent.id != expected))
+    return Anomaly{"the reply is about another intent"};
+  if (intent.status == IntentReport::Status::cancelled) return std::nullopt;
+  if (intent.amount != call.amount) return wrong_amount(intent.id, intent.amount, call.amount);
+  if (intent.status == IntentReport::Status::succeeded && intent.charge.empty())
+    return Anomaly{intent.id + " has succeeded without a charge"};
+  if (intent.status == IntentReport::Status::requires_action && intent.client_secret.empty())
+    return Anomaly{intent.id + " requires action but has no client secret"};
+  return std::nullopt;
+}
+
+std::optional<Anomaly> anomaly_in(const Order::GatewayCall& call, const RefundsReport& report) {
+  for (const RefundReport& refund : report.refunds) {
+    if (refund.reference.empty() || refund.amount <= Money{} || refund.amount > call.amount)
+      return Anomaly{"a refund has no id or an impossible amount"};
+    const Refund* ours = refund.id == RefundId{} ? nullptr : call.payment.find_refund(refund.id);
+    if (ours && ours->amount != refund.amount)
+      return wrong_amount(refund.reference, refund.amount, ours->amount);
+  }
+  return std::nullopt;
+}
+
+GatewayReply validated_reply(PaymentGateway& gateway, const Order::GatewayCall& call) {
+  if (is_of_other_mode(call.payment, gateway.mode())) return reply_for_other_mode(call);
+  if (call.endpoint == GatewayEndpoint::charges) return look_up_charge(gateway, call);
+  GatewayReply reply = gateway.perform(call);
+  const auto* report = std::get_if<GatewayReport>(&reply);
+  std::optional<Anomaly> anomaly;
+  if (const auto* intent = std::get_if<IntentReport>(report)) anomaly = anomaly_in(call, *intent);
+  if (const auto* list = std::get_if<RefundsReport>(report)) anomaly = anomaly_in(call, *list);
+  if (anomaly) return *anomaly;
+  return reply;
+}
+
+}  // namespace
+
+GatewayReply checked_call(PaymentGateway& gateway, const Order::GatewayCall& call,
+                          MarketGauges& gauges,
+                          const std::function<void(const std::string&)>& log) {
+  GatewayReply reply = validated_reply(gateway, call);
+  const auto note = [&](std::atomic<std::uint64_t>& counter, const std::string& what) {
+    ++counter;
+    if (log)
+      log("payment " + call.payment.id.hex() + " of order " + call.order.hex() + ": " + what);
+  };
+  if (const auto* anomaly = std::get_if<Anomaly>(&reply))
+    note(gauges.gateway_anomalies, "unexpected gateway reply, order unchanged: " + anomaly->why);
+  if (const auto* unknown = std::get_if<Unknown>(&reply)) {
+    note(gauges.gateway_unknown, unknown->why + "; will retry");
+    if (unknown->misconfigured) ++gauges.gateway_misconfigured;
+  }
+  if (const auto* wrong = std::get_if<Misconfigured>(&reply)) {
+    note(gauges.gateway_misconfigured, "the gateway rejects this shop's settings: " + wrong->why);
+    // Only before an intent exists is it certain that no earlier call took money.
+    if (call.endpoint == GatewayEndpoint::create_intent) return payments_unavailable();
+  }
+  return reply;
+}
+
+}  // namespace usher

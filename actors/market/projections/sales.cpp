@@ -1,0 +1,93 @@
+#include "actors/market/projections/sales.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/projections/rows.hpp"
+#include "actors/runtime/projections/page_of_rows.hpp"
+#include "actors/runtime/shard_map.hpp"
+#include "base/hex.hpp"
+
+namespace usher {
+namespace {
+
+// Created, reserved, released: a ticket with fewer events was never relisted.
+constexpr Version relisted_version_min = 3;
+
+// In descending key order. The cursor is the last key, in hex.
+template <class A, class R>
+Answered<Page<R>> read_view(const Journal& journal, View view, std::string prefix,
+                            const PageRequest& request) {
+  RowQuery query;
+  query.view = static_cast<std::uint8_t>(view);
+  query.prefix = std::move(prefix);
+  query.direction = Direction::descending;
+  Page<R> page;
+  if (request.after) {
+    query.after = from_hex(*request.after);
+    if (!query.after || !query.after->starts_with(query.prefix)) return page;
+  }
+  const auto last = read_page_of<A>(
+      journal, query, [&] { return page.rows.size() >= request.limit; },
+      [&](const Row&, RowState<A>&& found) {
+        page.rows.push_back({found.key, found.version, std::move(found.state)});
+      });
+  if (!last) return failed_with(Failure::unavailable);
+  if (*last) page.next = to_hex(**last);
+  return page;
+}
+
+// Returns false if they cannot be read.
+bool add_sales(const Journal& journal, const TicketRow& ticket, std::vector<OrderRow>& out) {
+  std::optional<OrderId> holder;
+  if (const auto& hold = ticket.state.hold) {
+    const ShardNumber shard = ShardMap{journal.shard_count()}.shard_of(ticket.id.slot());
+    const auto order = stored_aggregate<Order>(journal, shard, hold->order);
+    if (!order || !order->state) return false;
+    holder = hold->order;
+    if (order->state->status == Order::Status::complete)
+      out.push_back({hold->order, order->version, *order->state});
+  }
+  if (ticket.version < relisted_version_min) return true;
+  auto earlier =
+      read_view<Order, OrderRow>(journal, View::relisted_orders, reference_prefix(ticket.id.hex()),
+                                 {std::numeric_limits<std::size_t>::max(), {}});
+  if (!earlier) return false;
+  for (OrderRow& row : earlier->rows)
+    if (row.id != holder) out.push_back(std::move(row));
+  return true;
+}
+
+}  // namespace
+
+Answered<PaymentLocation> locate_payment(const Journal& journal, const std::string& reference) {
+  const auto found = read_view<Order, OrderRow>(journal, View::orders_by_reference,
+                                                reference_prefix(reference), {1, {}});
+  if (!found) return tl::unexpected(found.error());
+  for (const OrderRow& row : found->rows)
+    for (const Order::Payment& payment : row.state.payments) {
+      const auto references = references_of(payment);
+      if (std::find(references.begin(), references.end(), reference) != references.end())
+        return PaymentLocation{row.id, payment.id};
+    }
+  return tl::unexpected(Refusal{Rejection::not_found, 0, {}});
+}
+
+Answered<Page<OrderRow>> list_sales_of(const Journal& journal, const UserId& seller,
+                                       const PageRequest& request) {
+  const auto tickets =
+      read_view<Ticket, TicketRow>(journal, View::tickets_by_owner, owner_prefix(seller), request);
+  if (!tickets) return tl::unexpected(tickets.error());
+  Page<OrderRow> page{{}, tickets->next};
+  for (const TicketRow& ticket : tickets->rows)
+    if (!add_sales(journal, ticket, page.rows)) return failed_with(Failure::unavailable);
+  return page;
+}
+
+Answered<Page<OrderRow>> list_all_orders(const Journal& journal, const PageRequest& request) {
+  return read_view<Order, OrderRow>(journal, View::orders_by_buyer, {}, request);
+}
+
+}  // namespace usher

@@ -1,0 +1,87 @@
+// A model of a payment provider with intents, and its ledger. Single-threaded and seeded.
+// The token decides a confirmation: pm_declined, pm_challenge, pm_processing; any other succeeds.
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "actors/market/payment_service.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
+#include "tests/support/dice.hpp"
+
+namespace usher::sim {
+
+class ModelGateway : public PaymentGateway {
+ public:
+  struct Entry {
+    OrderId order;
+    IntentReport intent;
+    bool has_transfer = false;
+    std::optional<IntentReport> confirmation = {};  // replayed under its idempotency key
+    std::vector<RefundReport> refunds = {};
+    std::vector<Dispute> disputes = {};
+    Money reversed = {};
+
+    [[nodiscard]] bool is_final() const;
+    [[nodiscard]] std::int64_t kept() const;  // captured minus returned
+  };
+  struct Webhook {
+    std::string reference;
+    SyncTopic topic;
+  };
+
+  explicit ModelGateway(test::Dice& dice) : dice_(dice) {}
+
+  ChargeOutcome charge(const Order::ChargeCard&) override { return on_charge; }
+  LookUpOutcome look_up(const Order::ChargeCard&) override { return on_look_up; }
+  RefundOutcome refund(const Order::GiveBack& refund) override;
+  AmountLimits limits() const override { return {}; }
+  PaymentMode mode() const override { return current_mode; }
+  GatewayRates rates() const override { return rate_limits; }
+  bool uses_intent(std::string_view token) const override { return !token.starts_with("tok_"); }
+  GatewayReply perform(const Order::GatewayCall& call) override;
+
+  // What a browser with the client secret can do, even after a failed challenge.
+  void finish_challenge(const PaymentId& payment, bool passes);
+  void refund_in_dashboard(const PaymentId& payment, Money amount);
+  void open_dispute(const PaymentId& payment);
+  // Runs one of the things that the provider finishes on its own; false if there is none.
+  bool finish_something();
+
+  // ---- settings
+  PaymentMode current_mode = PaymentMode::live;
+  GatewayRates rate_limits;
+  std::function<DurationMs()> steady_ms;  // required with rate limits
+  std::size_t faults_one_in = 0;          // 0: none
+  ChargeOutcome on_charge = Unknown{"500"};
+  LookUpOutcome on_look_up = NothingKnown{};
+  // Replaces a call; `execute` performs the real one.
+  using Execute = std::function<GatewayReply(const Order::GatewayCall&)>;
+  std::function<GatewayReply(Order::GatewayCall, const Execute& execute)> intercept;
+
+  // ---- what happened
+  std::map<PaymentId, Entry> ledger;
+  std::vector<Webhook> webhooks;  // not delivered yet
+  std::vector<PaymentId> confirmed;
+  std::vector<std::string> refunded_charges;  // through the charges API
+  std::size_t calls = 0;
+  std::size_t throttled = 0;
+
+ private:
+  bool admits(GatewayEndpoint endpoint);
+  GatewayReply execute_with_faults(const Order::GatewayCall& call);
+  GatewayReport execute(const Order::GatewayCall& call);
+  IntentReport confirm(Entry& entry, const Order::Payment& payment);
+  GatewayReport create_refund(Entry& entry, const Order::GatewayCall& call);
+  void set_status(Entry& entry, IntentReport::Status status);
+  RefundReport& add_refund(Entry& entry, RefundId id, Money amount);
+
+  test::Dice& dice_;
+  std::vector<std::function<void()>> unfinished_;
+  std::map<GatewayEndpoint, std::deque<DurationMs>> last_second_;
+};
+
+}  // namespace usher::sim

@@ -1,0 +1,236 @@
+// Single payment stories on whole nodes, in simulated time.
+#include <doctest/doctest.h>
+
+#include "actors/market/codec/event_codec.hpp"
+#include "actors/runtime/codec/forms.hpp"
+#include "tests/sim/payments/shop_cluster.hpp"
+
+namespace scenarios_test {
+
+using namespace usher;
+using namespace usher::sim;
+using Call = Order::GatewayCall;
+using Why = decltype(Refusal::why);
+
+constexpr Money price{2'000};
+constexpr DurationMs hold_ms = 2'000, hour_ms = 3'600'000;
+
+struct Shop : ShopCluster {
+  explicit Shop(NodeNumber nodes = 1) : ShopCluster(1, nodes) {}
+
+  void open() {
+    start_all();
+    pass(members.size() == 1 ? tick_ms : 3'000);
+    place_order(list_ticket(price));
+  }
+  void place_order(TicketId id, DurationMs hold = hold_ms) {
+    listed = id;
+    const auto made = await<Reservation>([&](auto done) {
+      market().reserve(id, the_buyer, hold, {{}, deadline()}, done);
+    });
+    at.order = made.value().order;
+  }
+  void restart() {
+    crash(*members[0]);
+    start_all();
+    run();
+  }
+  void start_paying(const std::string& token, Callback<Seen<Order>> done) {
+    at.payment = market().new_payment_id(at.order.slot());
+    market().pay(at.order, {at.payment, the_buyer, token}, {market().now() + 500, {}},
+                 std::move(done));
+  }
+  Answered<Seen<Order>> pay(const std::string& token) {
+    return await<Seen<Order>>([&](auto done) { start_paying(token, done); });
+  }
+  Answered<Seen<Order>> refund(const UserId& by, bool relist = false) {
+    const RefundRequest request{new_refund_id(), by, {}, relist};
+    return await<Seen<Order>>(
+        [&](auto done) { payments().refund(at.order, request, deadline(), done); });
+  }
+  Order::State order() {
+    return *await<Seen<Order>>([&](auto done) { market().get(at.order, deadline(), done); })
+                .value()
+                .state;
+  }
+  ModelGateway::Entry& entry() { return gateway.ledger.at(at.payment); }
+  MarketGauges& gauges() { return members[0]->node->gauges(); }
+
+  TicketId listed;
+  PaymentLocation at;
+};
+
+bool fails_with(const Answered<Seen<Order>>& answer, Why why) {
+  return !answer && answer.error().why == why;
+}
+
+TEST_CASE_FIXTURE(Shop, "a payment takes two calls, and its repeated webhooks none") {
+  open();
+  const Version version = pay("pm_visa").value().version;
+  for (int i = 0; i < 20; ++i) CHECK(sync(at, SyncTopic::payment).value().version == version);
+  CHECK(gateway.calls == 2);
+  CHECK(ticket(listed).hold->sold);
+}
+
+TEST_CASE_FIXTURE(Shop,
+                  "an abandoned challenge holds the ticket for a bounded time, across a restart") {
+  open();
+  REQUIRE(pay("pm_challenge").value().state->challenged_payment());
+  restart();
+  pass(options.challenge_ms - 500);
+  CHECK(order().challenged_payment());
+  CHECK(gauges().reminders_overdue == 0);
+  pass(1'000);
+  CHECK(ticket(listed).is_for_sale());
+  CHECK(entry().intent.status == IntentReport::Status::cancelled);
+}
+
+TEST_CASE_FIXTURE(Shop, "after a failed challenge the buyer can pay again at once") {
+  open();
+  REQUIRE(pay("pm_challenge"));
+  gateway.finish_challenge(at.payment, false);
+  CHECK(sync(at, SyncTopic::payment).value().state->status == Order::Status::created);
+  CHECK(entry().is_final());
+  CHECK(pay("pm_visa"));
+}
+
+TEST_CASE_FIXTURE(Shop, "a success whose reply was lost completes the order without a click") {
+  gateway.intercept = [](const Call& call, const auto& execute) -> GatewayReply {
+    GatewayReply reply = execute(call);
+    if (call.endpoint == GatewayEndpoint::confirm_intent) return Unknown{"reset"};
+    return reply;
+  };
+  open();
+  CHECK(fails_with(pay("pm_visa"), Failure::unknown));
+  pass(2'000);
+  CHECK(order().status == Order::Status::complete);
+}
+
+TEST_CASE_FIXTURE(Shop, "an outage holds no ticket, and the intent is cancelled afterwards") {
+  open();
+  REQUIRE(pay("pm_challenge"));
+  gateway.intercept = [](const Call&, const auto&) { return Unknown{"down"}; };
+  pass(options.challenge_ms + 2 * options.let_go_after_ms);
+  CHECK(ticket(listed).is_for_sale());
+  gateway.intercept = {};
+  pass(3'000);
+  CHECK(entry().intent.status == IntentReport::Status::cancelled);
+}
+
+TEST_CASE_FIXTURE(Shop, "a success with another amount or id is an anomaly and changes nothing") {
+  open();
+  const Order::State before = *pay("pm_challenge").value().state;
+  gateway.finish_challenge(at.payment, true);
+  SUBCASE("less") { entry().intent.amount = Money{1}; }
+  SUBCASE("more") { ++entry().intent.amount.minor; }
+  SUBCASE("another intent") { entry().intent.id = "pi_other"; }
+  SUBCASE("no charge") { entry().intent.charge.clear(); }
+  CHECK(fails_with(sync(at, SyncTopic::payment), Rejection::payment_mismatch));
+  CHECK((order() == before));
+  CHECK(gauges().gateway_anomalies == 1);
+}
+
+TEST_CASE_FIXTURE(Shop, "the webhook of a refund may come before that of its payment") {
+  open();
+  REQUIRE(pay("pm_challenge"));
+  gateway.finish_challenge(at.payment, true);
+  gateway.refund_in_dashboard(at.payment, price);
+  CHECK(sync(at, SyncTopic::refunds).value().state->find_return(listed));
+}
+
+TEST_CASE_FIXTURE(Shop, "a relisted ticket sells again, and the seller sees both sales") {
+  open();
+  REQUIRE(pay("pm_visa"));
+  CHECK(fails_with(refund(the_buyer), Rejection::not_owner));
+  REQUIRE(refund(the_seller, /*relist=*/true));
+  place_order(listed);
+  REQUIRE(pay("pm_visa"));
+  const auto sales =
+      await<Page<OrderRow>>([&](auto done) { payments().sales_of(the_seller, {}, done); });
+  REQUIRE(sales.value().rows.size() == 2);
+  CHECK(sales->rows[0].state.amounts().net == price);
+  CHECK(sales->rows[1].state.amounts().refunded == price);
+  for (Version after = 0; after < 6; ++after) {
+    const auto page = await<std::vector<HistoryEntry<Ticket>>>([&](auto done) {
+      market().history(listed, {after, 10}, done);
+    });
+    CHECK((page.value().back().state == ticket(listed)));
+  }
+  CHECK(verify() == "");
+}
+
+TEST_CASE_FIXTURE(Shop, "with payouts, a payment needs a seller who can receive it") {
+  options.payouts = true;
+  options.fee_basis_points = 250;
+  open();
+  CHECK(fails_with(pay("pm_visa"), Rejection::seller_not_ready));
+  onboard_seller(/*ready=*/false);
+  CHECK(fails_with(pay("pm_visa"), Rejection::seller_not_ready));
+  onboard_seller();
+  CHECK(pay("pm_visa").value().state->amounts().net == Money{1'950});
+}
+
+TEST_CASE_FIXTURE(Shop, "a payment never reaches a gateway of another mode") {
+  bool was_test = false;
+  SUBCASE("a test payment is refunded on record only") { was_test = true; }
+  SUBCASE("a real refund waits for the real gateway") {}
+  gateway.current_mode = was_test ? PaymentMode::sandbox : PaymentMode::live;
+  open();
+  REQUIRE(pay("pm_visa"));
+  gateway.current_mode = was_test ? PaymentMode::live : PaymentMode::sandbox;
+  restart();
+  const Order::Payment payment = *refund(the_seller).value().state->captured_payment();
+  CHECK(payment.is_test() == was_test);
+  CHECK(payment.refunds.at(0).status ==
+        (was_test ? Refund::Status::succeeded : Refund::Status::requested));
+  CHECK(gateway.calls == 2);
+}
+
+TEST_CASE_FIXTURE(Shop, "a charge that is completed days after its 500 is refunded") {
+  open();
+  REQUIRE_FALSE(pay("tok_visa"));
+  pass(10'000);
+  pass(48 * hour_ms, hour_ms);
+  REQUIRE(order().payments[0].status == Order::PaymentStatus::declined);
+  restart();
+  gateway.on_look_up = Order::Captured{"ch_late"};
+  pass(26 * hour_ms, hour_ms);
+  CHECK(gateway.refunded_charges == std::vector<std::string>{"ch_late"});
+}
+
+TEST_CASE_FIXTURE(Shop, "while older nodes remain, only what they can read is written") {
+  struct OlderCluster {
+    std::uint16_t before = cluster_version.exchange(11);
+    ~OlderCluster() { cluster_version = before; }
+  } const older;
+  gateway.on_charge = Order::Captured{"ch_1"};
+  open();
+  CHECK(fails_with(pay("pm_visa"), Failure::unavailable));
+  REQUIRE(pay("card_token"));
+  CHECK(fails_with(refund(the_seller), Failure::unavailable));
+  CHECK(encode_state(order()).front() == 2);
+}
+
+TEST_CASE("buyers who paid in time are served in order, long after their deadline") {
+  Shop shop;
+  std::string token = "pm_visa";
+  SUBCASE("intents") {}
+  SUBCASE("charges") { token = "tok_visa"; }
+  shop.gateway.on_charge = Order::Captured{"ch_1"};
+  shop.gateway.rate_limits = {3, 100};
+  shop.open();
+  std::vector<PaymentId> started;
+  for (int i = 0; i < 40; ++i) {
+    if (i > 0) shop.place_order(shop.list_ticket(price));
+    shop.start_paying(token, [](const auto&) {});
+    started.push_back(shop.at.payment);
+    shop.pass(1, 1);
+  }
+  shop.pass(10'000);
+  REQUIRE(shop.order().status == Order::Status::awaiting_payment);
+  shop.pass(6'000);
+  for (const OrderRow& row : shop.orders()) CHECK(row.state.status == Order::Status::complete);
+  if (token == "pm_visa") CHECK((shop.gateway.confirmed == started));
+}
+
+}  // namespace scenarios_test
