@@ -14,6 +14,7 @@
 namespace stripe_answers_test {
 
 using namespace usher;
+using namespace usher::stripe;
 
 namespace {
 

@@ -43,10 +43,26 @@ struct RefundRefused {  // for good: asking again changes nothing
 inline constexpr std::string_view needs_bank_words =
     "Your bank wants you to confirm this payment (3-D Secure), which is not possible here yet. "
     "Nothing was charged. Please pay with another card.";
+inline constexpr std::string_view failed_challenge_words =
+    "Your bank could not confirm this payment (3-D Secure). Nothing was charged.";
 
 using ChargeOutcome = std::variant<Order::Captured, Order::Refused, Misconfigured, Unknown>;
 using LookUpOutcome = std::variant<Order::Captured, Order::Refused, NothingKnown, Unknown>;
 using RefundOutcome = std::variant<RefundDone, RefundRefused, Unknown>;
+
+struct Throttled {};  // 429: the call was not executed and keeps its place in the queue
+// A reply that is malformed, has an unknown status, or names another currency, order or payment.
+// It changes no order.
+struct Anomaly {
+  std::string why;  // for the log; names no secret
+};
+using GatewayReply = std::variant<GatewayReport, Throttled, Anomaly, Misconfigured, Unknown>;
+
+// Calls a second, for the whole cluster; 0: no limit.
+struct GatewayRates {
+  std::int64_t per_endpoint = 0;
+  std::int64_t total = 0;
+};
 
 // Which amounts can be charged, in the currency's smallest unit.
 struct AmountLimits {
@@ -54,6 +70,17 @@ struct AmountLimits {
   std::optional<Money> max;
   std::int64_t step = 1;  // every amount is a multiple of it
   bool operator==(const AmountLimits&) const = default;
+};
+
+class GatewayAdmin;  // gateway_admin.hpp
+
+// What a bank would do, which the sandbox leaves to its caller. Does not block.
+class SandboxControls {
+ public:
+  virtual ~SandboxControls() = default;
+  // The next retrieve_intent on this node reports the result. The first answer counts.
+  virtual void answer_challenge(const PaymentId& payment, bool passed) = 0;
+  [[nodiscard]] virtual bool causes_dispute(std::string_view token) const = 0;
 };
 
 class PaymentGateway {
@@ -69,6 +96,30 @@ class PaymentGateway {
   [[nodiscard]] virtual AmountLimits limits() const = 0;
   // For how long it still wants to be left alone: until then all is Unknown. Does not block.
   [[nodiscard]] virtual DurationMs rest_ms() const { return 0; }
+
+  // These three do not block.
+  [[nodiscard]] virtual PaymentMode mode() const { return PaymentMode::unrecorded; }
+  [[nodiscard]] virtual GatewayRates rates() const { return {}; }
+  // Whether a new payment with this token goes through perform() instead of charge().
+  [[nodiscard]] virtual bool uses_intent(std::string_view /*token*/) const { return false; }
+
+  // One attempt, without retries or pauses. Writes are idempotent by endpoint and payment id; a
+  // refund by its id, and a reversal by payment id and amount.
+  //   create_intent     IntentReport or RefusalReport; must not confirm
+  //   confirm_intent    IntentReport (a decline too) or RefusalReport
+  //   retrieve_intent   IntentReport
+  //   cancel_intent     IntentReport, also if the intent turns out to have succeeded
+  //   create_refund     RefundsReport with that refund, or RefusalReport
+  //   list_refunds      RefundsReport with all refunds of the charge (`payment.detail`)
+  //   list_disputes     DisputesReport, likewise
+  //   reverse_transfer  ReversalReport, after reversing what is missing to reach `amount`
+  [[nodiscard]] virtual GatewayReply perform(const Order::GatewayCall& /*call*/) {
+    return Misconfigured{"this gateway supports only charges"};
+  }
+
+  // Null if this gateway has none.
+  [[nodiscard]] virtual GatewayAdmin* admin() { return nullptr; }
+  [[nodiscard]] virtual SandboxControls* sandbox() { return nullptr; }
 };
 
 // The sandbox: what happens is decided by the token. Charging twice under one payment gives the
@@ -79,6 +130,11 @@ class PaymentGateway {
 //   tok_slow                                captured, after `slow_ms`
 //   tok_unknown                             no answer the first time, captured when asked again
 //   tok_hang                                never a definite answer
+//   tok_threeDSecure2Required               captured after a challenge
+//   tok_threeDSecureRequiredChargeDeclined  refused after a challenge
+//   tok_pendingRefund, tok_refundFail       a refund is pending for `slow_ms`; the first one fails
+//   tok_createDispute, tok_lostDispute      captured, then disputed
+// Each also works as a payment method, with pm_card_ in place of tok_.
 // Any other token is refused. It takes any amount.
 struct SandboxOptions {
   DurationMs slow_ms = 3'000;
@@ -94,8 +150,11 @@ struct StripeOptions {
   std::string ca_file;             // empty: the system's certificates
   int attempts_max = 3;  // of one request, with backoff; then Unknown, and the reminder goes on
   DurationMs backoff_ms = 200;
+  bool uses_intents = false;  // for new payments; those already started keep their API
+  GatewayRates rates;
 };
-// The charges API over HTTPS, certificates verified.
+[[nodiscard]] PaymentMode stripe_mode(std::string_view secret_key);
+// Stripe over HTTPS, certificates verified.
 [[nodiscard]] std::unique_ptr<PaymentGateway> make_stripe_gateway(StripeOptions options);
 
 }  // namespace usher

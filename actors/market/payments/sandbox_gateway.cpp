@@ -1,20 +1,80 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <deque>
+#include <map>
 #include <mutex>
-#include <set>
+#include <optional>
 #include <string_view>
 #include <thread>
 
 #include "actors/market/domain/decline.hpp"
+#include "actors/market/payments/gateway_admin.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
+#include "base/clock.hpp"
 
 namespace usher {
 namespace {
 
 constexpr std::array<std::string_view, 6> good_tokens = {
     "tok_visa", "tok_visa_debit", "tok_mastercard", "tok_amex", "tok_discover", "tok_jcb"};
+
+constexpr std::string_view challenge_card = "tok_threeDSecure2Required";
+constexpr std::string_view declined_challenge_card = "tok_threeDSecureRequiredChargeDeclined";
+constexpr std::string_view pending_refund_card = "tok_pendingRefund";
+constexpr std::string_view failing_refund_card = "tok_refundFail";
+constexpr std::string_view open_dispute_card = "tok_createDispute";
+constexpr std::string_view lost_dispute_card = "tok_lostDispute";
+
+// The token that stands for the same card as this token or payment method.
+std::string sandbox_card(std::string_view token) {
+  constexpr std::string_view prefix = "pm_card_";
+  if (!token.starts_with(prefix)) return std::string{token};
+  return "tok_" + std::string{token.substr(prefix.size())};
+}
+bool needs_challenge(std::string_view card) {
+  return card == challenge_card || card == declined_challenge_card;
+}
+bool delays_refunds(std::string_view card) {
+  return card == pending_refund_card || card == failing_refund_card;
+}
+
+// One flag for each recent payment. Any thread.
+class PaymentFlags {
+ public:
+  // False if the payment has a flag already, which is kept.
+  bool add(const PaymentId& payment, bool flag) {
+    constexpr std::size_t remembered_max = 10'000;
+    const std::lock_guard lock{mutex_};
+    if (flags_.contains(payment)) return false;
+    if (flags_.size() >= remembered_max) flags_.erase(flags_.begin());  // ids sort by time
+    return flags_.emplace(payment, flag).second;
+  }
+  std::optional<bool> find(const PaymentId& payment) const {
+    const std::lock_guard lock{mutex_};
+    const auto found = flags_.find(payment);
+    if (found == flags_.end()) return std::nullopt;
+    return found->second;
+  }
+
+ private:
+  mutable std::mutex mutex_;
+  std::map<PaymentId, bool> flags_;
+};
+
+class SandboxAdmin final : public GatewayAdmin {
+ public:
+  AdminResult<std::string> create_account(const NewSeller& seller) override {
+    return "acct_sandbox_" + std::to_string(slot_of_text(seller.user.text));
+  }
+  AdminResult<bool> is_account_ready(const std::string&) override { return true; }
+  AdminResult<std::string> onboarding_link(const std::string&,
+                                           const std::string& return_url) override {
+    return return_url;
+  }
+  AdminResult<GatewayPage> list(GatewayRecord::Kind, TimeMs, const std::string&) override {
+    return tl::unexpected{AdminFailure{"the sandbox gateway keeps no records to compare with"}};
+  }
+};
 
 bool is_good(std::string_view token) {
   return std::find(good_tokens.begin(), good_tokens.end(), token) != good_tokens.end();
@@ -38,7 +98,8 @@ constexpr std::array<Refusing, 7> bad_tokens = {{
     {"tok_authenticationRequired", needs_bank_words, decline::authentication_required},
 }};
 
-class SandboxGateway final : public PaymentGateway {
+// Replies follow from the card and the order's own state, so they survive restarts and failovers.
+class SandboxGateway final : public PaymentGateway, public SandboxControls {
  public:
   explicit SandboxGateway(SandboxOptions options) : options_(options) {}
 
@@ -51,7 +112,7 @@ class SandboxGateway final : public PaymentGateway {
       return captured(charge.payment);
     }
     if (charge.token == "tok_hang" ||
-        (charge.token == "tok_unknown" && is_first_time(charge.payment))) {
+        (charge.token == "tok_unknown" && attempted_.add(charge.payment, true))) {
       pause(options_.unknown_ms);
       return Unknown{"the sandbox gave no answer"};
     }
@@ -70,28 +131,126 @@ class SandboxGateway final : public PaymentGateway {
 
   RefundOutcome refund(const Order::GiveBack&) override { return RefundDone{}; }
 
+  PaymentMode mode() const override { return PaymentMode::sandbox; }
+  GatewayAdmin* admin() override { return &admin_; }
+  SandboxControls* sandbox() override { return this; }
+
+  bool uses_intent(std::string_view token) const override {
+    return token.starts_with("pm_") || needs_challenge(token) || delays_refunds(token) ||
+           causes_dispute(token);
+  }
+
+  GatewayReply perform(const Order::GatewayCall& request) override {
+    switch (request.endpoint) {
+      case GatewayEndpoint::create_intent:
+        return intent(request, Status::unconfirmed);
+      case GatewayEndpoint::confirm_intent:
+        return confirm(request);
+      case GatewayEndpoint::retrieve_intent:
+        return retrieve(request);
+      case GatewayEndpoint::cancel_intent:
+        return intent(request, retrieve(request).status == Status::succeeded ? Status::succeeded
+                                                                             : Status::cancelled);
+      case GatewayEndpoint::create_refund:
+      case GatewayEndpoint::list_refunds:
+        return refunds(request);
+      case GatewayEndpoint::list_disputes:
+        return disputes(request);
+      case GatewayEndpoint::reverse_transfer:
+        return ReversalReport{request.amount};
+      default:
+        return PaymentGateway::perform(request);
+    }
+  }
+
+  void answer_challenge(const PaymentId& payment, bool passed) override {
+    challenges_.add(payment, passed);
+  }
+  bool causes_dispute(std::string_view token) const override {
+    const auto card = sandbox_card(token);
+    return card == open_dispute_card || card == lost_dispute_card;
+  }
+
  private:
+  using Status = IntentReport::Status;
+
+  static IntentReport intent(const Order::GatewayCall& request, Status status) {
+    IntentReport report{"pi_" + request.payment.id.hex(), status, request.amount};
+    if (status == Status::requires_action) report.client_secret = report.id + "_secret_sandbox";
+    if (status == Status::succeeded) report.charge = captured(request.payment.id).charge;
+    return report;
+  }
+  static IntentReport declined(const Order::GatewayCall& request, std::string_view reason,
+                               std::string_view code) {
+    auto report = intent(request, Status::declined);
+    report.reason = reason;
+    report.code = code;
+    return report;
+  }
+
+  GatewayReply confirm(const Order::GatewayCall& request) {
+    const auto card = sandbox_card(request.payment.token);
+    if (needs_challenge(card)) return intent(request, Status::requires_action);
+    if (delays_refunds(card) || causes_dispute(card)) return intent(request, Status::succeeded);
+    const auto outcome = charge({request.payment.id, request.amount, card});
+    if (const auto* unknown = std::get_if<Unknown>(&outcome)) return *unknown;
+    if (const auto* refusal = std::get_if<Order::Refused>(&outcome))
+      return declined(request, refusal->reason, refusal->code);
+    return intent(request, Status::succeeded);
+  }
+
+  IntentReport retrieve(const Order::GatewayCall& request) const {
+    const Order::Payment& payment = request.payment;
+    if (payment.intent.phase == Intent::Phase::closed)
+      return intent(request, payment.has_charge() ? Status::succeeded : Status::cancelled);
+    if (payment.intent.phase == Intent::Phase::cancelling)
+      return declined(request, payment.intent.reason, payment.intent.code);
+    if (payment.intent.phase != Intent::Phase::challenged)
+      return intent(request, Status::unconfirmed);
+    const auto passed = challenges_.find(payment.id);
+    if (!passed) return intent(request, Status::requires_action);
+    if (!*passed)
+      return declined(request, failed_challenge_words, decline::authentication_required);
+    if (sandbox_card(payment.token) == declined_challenge_card)
+      return declined(request, "Your card was declined.", decline::card_declined);
+    return intent(request, Status::succeeded);
+  }
+
+  RefundsReport refunds(const Order::GatewayCall& request) const {
+    const auto card = sandbox_card(request.payment.token);
+    const bool creates = request.endpoint == GatewayEndpoint::create_refund;
+    RefundsReport all;
+    for (const Refund& known : request.payment.refunds) {
+      if (creates ? known.id != request.refund : known.reference.empty()) continue;
+      RefundReport report{"re_" + known.id.hex(), known.id, Refund::Status::succeeded,
+                          known.amount};
+      if (delays_refunds(card) && (creates || WallClock{}.now_ms() < known.at + options_.slow_ms)) {
+        report.status = Refund::Status::pending;
+      } else if (card == failing_refund_card && known.id == request.payment.refunds.front().id) {
+        report.status = Refund::Status::failed;
+        report.failure = "expired_or_canceled_card";
+      }
+      all.refunds.push_back(std::move(report));
+    }
+    return all;
+  }
+
+  DisputesReport disputes(const Order::GatewayCall& request) const {
+    if (!causes_dispute(request.payment.token)) return {};
+    const bool is_lost = sandbox_card(request.payment.token) == lost_dispute_card;
+    return {{Dispute{"du_" + request.payment.id.hex(),
+                     is_lost ? Dispute::Status::lost : Dispute::Status::open, request.amount,
+                     "fraudulent"}}};
+  }
+
   static Order::Captured captured(const PaymentId& payment) { return {"ch_" + payment.hex()}; }
 
   static void pause(DurationMs ms) { std::this_thread::sleep_for(std::chrono::milliseconds(ms)); }
 
-  // Forgets the oldest beyond `remembered_max`: those would time out once more.
-  bool is_first_time(const PaymentId& payment) {
-    static constexpr std::size_t remembered_max = 10'000;
-    const std::lock_guard lock{mutex_};  // workers are several; no actor waits for this
-    if (!seen_.insert(payment).second) return false;
-    order_.push_back(payment);
-    if (order_.size() > remembered_max) {
-      seen_.erase(order_.front());
-      order_.pop_front();
-    }
-    return true;
-  }
-
   SandboxOptions options_;
-  std::mutex mutex_;
-  std::set<PaymentId> seen_;
-  std::deque<PaymentId> order_;
+  SandboxAdmin admin_;
+  PaymentFlags attempted_;
+  PaymentFlags challenges_;  // true: passed
 };
 
 }  // namespace

@@ -4,38 +4,33 @@
 #include <array>
 #include <string_view>
 
+#include "actors/market/payments/currency_scale.hpp"
+
 namespace usher {
 namespace {
 
 struct Minimum {
   std::string_view code;
-  std::int64_t minor;
+  std::int64_t amount;  // in Stripe's unit
 };
 // https://docs.stripe.com/currencies#minimum-and-maximum-charge-amounts
 constexpr std::array minimums = std::to_array<Minimum>(
-    {{"aed", 200},   {"aud", 50},  {"bgn", 100},   {"brl", 50},  {"cad", 50},    {"chf", 50},
-     {"czk", 1'500}, {"dkk", 250}, {"eur", 50},    {"gbp", 30},  {"hkd", 400},   {"huf", 17'500},
-     {"inr", 50},    {"jpy", 50},  {"mxn", 1'000}, {"myr", 200}, {"nok", 300},   {"nzd", 50},
-     {"pln", 200},   {"ron", 200}, {"sek", 300},   {"sgd", 50},  {"thb", 1'000}, {"usd", 50}});
+    {{"aed", 200},   {"aud", 50},  {"bgn", 100}, {"brl", 50},  {"cad", 50},    {"chf", 50},
+     {"czk", 1'500}, {"dkk", 250}, {"eur", 50},  {"gbp", 30},  {"hkd", 400},   {"huf", 17'500},
+     {"ils", 50},    {"inr", 50},  {"jpy", 50},  {"krw", 50},  {"mxn", 1'000}, {"myr", 200},
+     {"nok", 300},   {"nzd", 50},  {"pln", 200}, {"ron", 200}, {"sek", 300},   {"sgd", 50},
+     {"thb", 1'000}, {"usd", 50}});
 
-// Digits of the largest amount, where it is not eight.
 struct Digits {
   std::string_view code;
   int digits;
 };
-constexpr int digits_usual = 8;
-constexpr std::array digits_other =
-    std::to_array<Digits>({{"cop", 10}, {"huf", 10}, {"idr", 12}, {"inr", 9}, {"lbp", 12}});
+// Of the largest amount: eight for currencies like the dollar, and twelve at most.
+constexpr int digits_usual = 8, digits_most = 12;
 
 // Decimals at Stripe where they are not ISO 4217's. isk and ugx are sent with two that must be
 // zero; mga, whose ariary has five parts, without any.
 constexpr std::array decimals_other = std::to_array<Digits>({{"isk", 2}, {"mga", 0}, {"ugx", 2}});
-
-std::int64_t power_of_ten(int exponent) {
-  std::int64_t power = 1;
-  for (; exponent > 0; --exponent) power *= 10;
-  return power;
-}
 
 int digits_or(const auto& table, std::string_view code, int usual) {
   const auto found =
@@ -43,25 +38,51 @@ int digits_or(const auto& table, std::string_view code, int usual) {
   return found == table.end() ? usual : found->digits;
 }
 
+// A shop may count in another unit than ISO 4217 does, so the currency is looked up again.
 int decimals_at_stripe(const Currency& currency) {
-  return digits_or(decimals_other, currency.code, currency.decimals);
+  const Currency* standard = find_currency(currency.code);
+  return digits_or(decimals_other, currency.code, (standard ? *standard : currency).decimals);
+}
+
+// Rounds down.
+std::int64_t in_shop_unit(std::int64_t amount, const Currency& currency) {
+  const int missing = currency.decimals - decimals_at_stripe(currency);
+  return missing >= 0 ? amount * power_of_ten(missing) : amount / power_of_ten(-missing);
+}
+
+const Minimum* listed_minimum(const Currency& currency) {
+  const auto found = std::find_if(minimums.begin(), minimums.end(),
+                                  [&](const Minimum& row) { return row.code == currency.code; });
+  return found == minimums.end() ? nullptr : &*found;
 }
 
 }  // namespace
 
+bool has_stripe_minimum(const Currency& currency) { return listed_minimum(currency) != nullptr; }
+
 AmountLimits stripe_limits(const Currency& currency) {
+  // Without a minimum of its own, that of the settlement currency applies after conversion.
+  constexpr std::int64_t lowest_minimum_cents = 30, cents_per_dollar = 100;
+  const int decimals = decimals_at_stripe(currency);
+  const int dollar = dollar_exponent({currency.code, decimals});
+  const Minimum* listed = listed_minimum(currency);
+  const std::int64_t least =
+      listed ? listed->amount : lowest_minimum_cents * power_of_ten(dollar) / cents_per_dollar;
+  const int digits = std::clamp(digits_usual + dollar - usd.decimals, digits_usual, digits_most);
+  const std::int64_t most = in_shop_unit(power_of_ten(digits) - 1, currency);
   AmountLimits limits;
-  const int missing = currency.decimals - decimals_at_stripe(currency);
-  if (missing > 0) limits.step = power_of_ten(missing);
-  if (currency.decimals == 3) limits.step = 10;  // the last of three decimals must be zero
-  const auto minimum = std::find_if(minimums.begin(), minimums.end(),
-                                    [&](const Minimum& row) { return row.code == currency.code; });
-  limits.min = Money{minimum == minimums.end() ? limits.step : minimum->minor};
-  const auto most = power_of_ten(digits_or(digits_other, currency.code, digits_usual)) - 1;
-  const auto in_our_unit =
-      missing >= 0 ? most * power_of_ten(missing) : most / power_of_ten(-missing);
-  limits.max = Money{in_our_unit - in_our_unit % limits.step};
+  // The last of three decimals must be zero.
+  limits.step = std::max<std::int64_t>(in_shop_unit(decimals == 3 ? 10 : 1, currency), 1);
+  limits.min = Money{std::max(in_shop_unit(least, currency), limits.step)};
+  limits.max = Money{most - most % limits.step};
   return limits;
+}
+
+std::optional<Money> from_stripe_amount(std::int64_t amount, const Currency& currency) {
+  if (amount < 0 || amount >= power_of_ten(digits_most)) return std::nullopt;
+  const Money money{in_shop_unit(amount, currency)};
+  if (stripe_amount(money, currency) != amount) return std::nullopt;
+  return money;
 }
 
 std::int64_t stripe_amount(Money amount, const Currency& currency) {

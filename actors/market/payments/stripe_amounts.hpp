@@ -8,10 +8,14 @@
 namespace usher {
 
 // In the currency's own smallest unit. A minimum is known where Stripe documents one; elsewhere it
-// depends on the account, and the setting payments.amount_minor_min may say it.
+// depends on the account: this gives a low estimate, and payments.amount_minor_min overrides it.
 [[nodiscard]] AmountLimits stripe_limits(const Currency& currency);
+[[nodiscard]] bool has_stripe_minimum(const Currency& currency);
 
 // What stands in a request or an answer for an amount within the limits.
 [[nodiscard]] std::int64_t stripe_amount(Money amount, const Currency& currency);
+// The inverse; nullopt if the amount is out of range or not a whole number of our unit.
+[[nodiscard]] std::optional<Money> from_stripe_amount(std::int64_t amount,
+                                                      const Currency& currency);
 
 }  // namespace usher

@@ -28,7 +28,7 @@
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/workers/https_call.hpp"
 
-namespace usher {
+namespace usher::stripe {
 
 struct AskedCharge {
   PaymentId payment;
@@ -55,4 +55,4 @@ struct ChargesPage {
 };
 [[nodiscard]] ChargesPage read_charges(const HttpsAnswer& answer, const AskedCharge& asked);
 
-}  // namespace usher
+}  // namespace usher::stripe

@@ -1,18 +1,22 @@
-// Stripe's charges API: which calls are made, and how often. What answers mean: stripe_answers.hpp.
+// The Stripe gateway. The deprecated charges API is here; the other calls are in stripe_calls.cpp
+// and stripe_admin.cpp.
 #include <algorithm>
-#include <atomic>
 #include <chrono>
+#include <map>
+#include <mutex>
 #include <thread>
 #include <utility>
 
 #include "actors/market/domain/decline.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/payments/stripe_admin.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
 #include "actors/market/payments/stripe_answers.hpp"
-#include "actors/market/workers/https_call.hpp"
-#include "base/trace.hpp"
+#include "actors/market/payments/stripe_calls.hpp"
+#include "actors/market/payments/stripe_client.hpp"
 
 namespace usher {
+namespace stripe {
 namespace {
 
 // Charges are looked for from a little before the payment began (two clocks are compared) to when
@@ -20,9 +24,7 @@ namespace {
 constexpr std::int64_t clocks_differ_s = 600;
 constexpr std::int64_t tried_s = 26 * 3'600;
 constexpr int first_error_status = 400;  // errors pass: the gateway is busy, or down
-constexpr int too_many_requests = 429, first_server_error = 500;
-constexpr std::int64_t rest_s_max = 10;  // whatever it wishes: buyers wait
-constexpr int list_pages_max = 10;
+constexpr std::size_t unfinished_scans_max = 10'000;
 constexpr const char* list_page_charges = "100";
 
 class StripeGateway final : public PaymentGateway {
@@ -31,9 +33,14 @@ class StripeGateway final : public PaymentGateway {
 
   AmountLimits limits() const override { return stripe_limits(options_.currency); }
 
-  DurationMs rest_ms() const override {
-    const auto left = rests_until_.load() - Steady::now();
-    return std::max<DurationMs>(std::chrono::ceil<std::chrono::milliseconds>(left).count(), 0);
+  DurationMs rest_ms() const override { return client_.rest_ms(); }
+  PaymentMode mode() const override { return stripe_mode(options_.secret_key); }
+  GatewayRates rates() const override { return options_.rates; }
+  bool uses_intent(std::string_view) const override { return options_.uses_intents; }
+  GatewayAdmin* admin() override { return admin_.get(); }
+
+  GatewayReply perform(const Order::GatewayCall& request) override {
+    return perform_call(client_, request);
   }
 
   ChargeOutcome charge(const Order::ChargeCard& charge) override {
@@ -49,14 +56,15 @@ class StripeGateway final : public PaymentGateway {
                     {"metadata[payment]", charge.payment.hex()}};
     ChargeOutcome outcome = Unknown{};
     for_each_attempt([&] {
-      const auto answer = post("/v1/charges", "usher-charge-" + charge.payment.hex(), form);
+      const auto answer = client_.post("/v1/charges", "usher-charge-" + charge.payment.hex(), form,
+                                       ApiVersion::account_default);
       outcome = answer ? read_charge(*answer, asked)
                        : ChargeOutcome{Unknown{"no answer: " + answer.error().why}};
       auto* unknown = std::get_if<Unknown>(&outcome);
       if (unknown) unknown->is_answer = answer && answer->status < first_error_status;
       // Too many requests: refused at the door. Everything else unclear may have been carried out.
       const bool turned_away =
-          answer ? answer->status == too_many_requests : !answer.error().was_sent;
+          answer ? answer->status == throttled_status : !answer.error().was_sent;
       if (unknown && !turned_away) asked.may_be_charged = true;
       return unknown && !unknown->key_is_spent && !unknown->misconfigured;
     });
@@ -65,9 +73,9 @@ class StripeGateway final : public PaymentGateway {
 
   LookUpOutcome look_up(const Order::ChargeCard& charge) override {
     const auto asked = asked_for(charge);
-    const auto found = get("/v1/charges/search",
-                           {{"query", "metadata[\"payment\"]:\"" + charge.payment.hex() + "\""},
-                            {"limit", list_page_charges}});
+    const auto found = client_.get(
+        "/v1/charges/search", {{"query", "metadata[\"payment\"]:\"" + charge.payment.hex() + "\""},
+                               {"limit", list_page_charges}});
     if (!found) return Unknown{"no answer: " + found.error().why};
     // Not every account can search. Then its charges of the time are looked through.
     const bool can_search = found->status != 400 && found->status != 404;
@@ -84,7 +92,8 @@ class StripeGateway final : public PaymentGateway {
     const Form form{{"charge", asked.charge}, {"amount", std::to_string(asked.amount)}};
     RefundOutcome outcome = Unknown{};
     for_each_attempt([&] {
-      const auto answer = post("/v1/refunds", "usher-refund-" + refund.payment.hex(), form);
+      const auto answer = client_.post("/v1/refunds", "usher-refund-" + refund.payment.hex(), form,
+                                       ApiVersion::account_default);
       outcome = answer ? read_refund(*answer, asked)
                        : RefundOutcome{Unknown{"no answer: " + answer.error().why}};
       const auto* unknown = std::get_if<Unknown>(&outcome);
@@ -99,78 +108,73 @@ class StripeGateway final : public PaymentGateway {
             charge.again};
   }
 
-  LookUpOutcome look_through(const Order::ChargeCard& charge, const AskedCharge& asked) const {
+  // The list is newest first and can be of any length. A scan that fails or runs out of time
+  // continues from its cursor at the next look-up.
+  LookUpOutcome look_through(const Order::ChargeCard& charge, const AskedCharge& asked) {
     const auto began_s = charge.started_at / 1'000;
-    Form query{{"created[gte]", std::to_string(began_s - clocks_differ_s)},
-               {"created[lte]", std::to_string(began_s + tried_s)},
-               {"limit", list_page_charges}};
-    for (int pages = 0; pages < list_pages_max; ++pages) {
-      const auto answer = get("/v1/charges", query);
-      if (!answer) return Unknown{"no answer: " + answer.error().why};
+    const auto until = Steady::now() + std::chrono::milliseconds{options_.timeout_ms};
+    std::string cursor = take_cursor(charge.payment);
+    const auto interrupted = [&](Unknown why) {
+      keep_cursor(charge.payment, cursor);
+      return why;
+    };
+    do {
+      Form query{{"created[gte]", std::to_string(began_s - clocks_differ_s)},
+                 {"created[lte]", std::to_string(began_s + tried_s)},
+                 {"limit", list_page_charges}};
+      if (!cursor.empty()) query.emplace_back("starting_after", cursor);
+      const auto answer = client_.get("/v1/charges", query);
+      if (!answer) return interrupted({"no answer: " + answer.error().why});
       auto page = read_charges(*answer, asked);
-      if (!std::holds_alternative<NothingKnown>(page.outcome)) return std::move(page.outcome);
-      if (!page.has_more) return NothingKnown{};
-      if (page.last_id.empty()) break;
-      if (pages > 0) query.pop_back();
-      query.emplace_back("starting_after", page.last_id);
-    }
-    return Unknown{"there are more charges than are looked through"};
+      if (const auto* unknown = std::get_if<Unknown>(&page.outcome)) return interrupted(*unknown);
+      if (!std::holds_alternative<NothingKnown>(page.outcome) || !page.has_more)
+        return std::move(page.outcome);
+      if (page.last_id.empty() || page.last_id == cursor)
+        return Unknown{"the gateway's list of charges does not advance"};
+      cursor = page.last_id;
+    } while (Steady::now() < until);
+    return interrupted({"the scan of the gateway's charges continues at the next look-up"});
+  }
+
+  std::string take_cursor(const PaymentId& payment) {
+    const std::lock_guard lock{mutex_};
+    const auto kept = cursors_.extract(payment);
+    return kept ? kept.mapped() : std::string{};
+  }
+  void keep_cursor(const PaymentId& payment, const std::string& cursor) {
+    const std::lock_guard lock{mutex_};
+    if (cursors_.size() >= unfinished_scans_max) cursors_.erase(cursors_.begin());
+    cursors_[payment] = cursor;
   }
 
   // At most attempts_max times, with growing pauses, for as long as `attempt` wants another one.
   template <class Attempt>
   void for_each_attempt(Attempt attempt) const {
     DurationMs pause_ms = options_.backoff_ms;
-    for (int nth = 1; attempt() && nth < options_.attempts_max && !rests(); ++nth) {
+    for (int nth = 1; attempt() && nth < options_.attempts_max && rest_ms() == 0; ++nth) {
       std::this_thread::sleep_for(std::chrono::milliseconds(pause_ms));
       pause_ms *= 2;
     }
   }
 
-  HttpsCall call_of(std::string target) const {
-    HttpsCall request;
-    request.url = options_.base_url + std::move(target);
-    request.headers = {"Authorization: Bearer " + options_.secret_key};
-    if (const auto& parent = current_trace().parent; !parent.empty())
-      request.headers.push_back("traceparent: " + std::string{parent.view()});
-    request.timeout_ms = options_.timeout_ms;
-    request.ca_file = options_.ca_file;
-    return request;
-  }
-
-  tl::expected<HttpsAnswer, NoAnswer> post(const char* path, const std::string& key,
-                                           const Form& form) const {
-    auto request = call_of(path);
-    request.headers.push_back("Idempotency-Key: " + key);
-    request.post = &form;
-    return ask(request);
-  }
-  tl::expected<HttpsAnswer, NoAnswer> get(const std::string& path, const Form& query) const {
-    return ask(call_of(path + "?" + url_encoded(query)));
-  }
-
-  // That it is busy, or down, goes for every payment. So does its wish to be left alone; reminders
-  // ask again.
-  tl::expected<HttpsAnswer, NoAnswer> ask(const HttpsCall& request) const {
-    if (rests()) return tl::unexpected{NoAnswer{"it wants to be left alone for a while", false}};
-    auto answer = call(request);
-    const int status = answer ? answer->status : 0;
-    if ((status == too_many_requests || status >= first_server_error) && answer->retry_after_s > 0)
-      rests_until_ =
-          Steady::now() + std::chrono::seconds{std::min(answer->retry_after_s, rest_s_max)};
-    return answer;
-  }
-  [[nodiscard]] bool rests() const { return rest_ms() > 0; }
-
   using Steady = std::chrono::steady_clock;
-  StripeOptions options_;
-  mutable std::atomic<Steady::time_point> rests_until_{};
+  const StripeOptions options_;
+  Client client_{options_};
+  const std::unique_ptr<GatewayAdmin> admin_ = make_admin(client_);
+  std::mutex mutex_;  // guards cursors_
+  std::map<PaymentId, std::string> cursors_;
 };
 
 }  // namespace
+}  // namespace stripe
+
+PaymentMode stripe_mode(std::string_view secret_key) {
+  const bool is_test = secret_key.starts_with("sk_test_") || secret_key.starts_with("rk_test_");
+  return is_test ? PaymentMode::test : PaymentMode::live;
+}
 
 std::unique_ptr<PaymentGateway> make_stripe_gateway(StripeOptions options) {
-  return std::make_unique<StripeGateway>(std::move(options));
+  return std::make_unique<stripe::StripeGateway>(std::move(options));
 }
 
 }  // namespace usher

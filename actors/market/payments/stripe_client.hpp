@@ -1,0 +1,47 @@
+// Authenticated requests to Stripe. Each call is one attempt and blocks. Any thread.
+#pragma once
+
+#include <atomic>
+#include <chrono>
+#include <string>
+#include <string_view>
+
+#include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/workers/https_call.hpp"
+
+namespace usher::stripe {
+
+inline constexpr std::string_view pinned_version = "2026-12-16.endive";
+inline constexpr int throttled_status = 429;
+
+// Writes of the charges API send no version, so that a retry after an upgrade is the same request.
+enum class ApiVersion { pinned, account_default };
+
+using HttpResult = tl::expected<HttpsAnswer, NoAnswer>;
+
+class Client {
+ public:
+  // `options` outlives the client.
+  explicit Client(const StripeOptions& options) : options_(options) {}
+
+  [[nodiscard]] HttpResult get(const std::string& path, const Form& query = {});
+  // `key` is the idempotency key; empty: none.
+  [[nodiscard]] HttpResult post(const std::string& path, const std::string& key, const Form& form,
+                                ApiVersion version = ApiVersion::pinned);
+  [[nodiscard]] HttpResult post_json(const std::string& path, const std::string& key,
+                                     const std::string& json);
+
+  // The time left of a Retry-After. No request is sent until then.
+  [[nodiscard]] DurationMs rest_ms() const;
+  [[nodiscard]] const Currency& currency() const { return options_.currency; }
+
+ private:
+  [[nodiscard]] HttpsCall prepare(const std::string& target, const std::string& key,
+                                  ApiVersion version) const;
+  [[nodiscard]] HttpResult send(const HttpsCall& request);
+
+  const StripeOptions& options_;
+  std::atomic<std::chrono::steady_clock::time_point> rests_until_{};
+};
+
+}  // namespace usher::stripe

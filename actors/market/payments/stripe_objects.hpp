@@ -1,0 +1,25 @@
+// Turns Stripe's objects into reports. Pure. A missing field, an unknown status or another currency
+// is an anomaly: nothing is assumed.
+#pragma once
+
+#include "actors/market/payments/gateway_admin.hpp"
+#include "actors/market/payments/stripe_json.hpp"
+
+namespace usher::stripe {
+
+template <class T>
+using Parsed = tl::expected<T, Anomaly>;
+
+// Also checks the object's type, id and currency.
+[[nodiscard]] Parsed<Money> parse_amount(const Json& object, std::string_view type,
+                                         const char* name, const Currency& currency);
+[[nodiscard]] Parsed<IntentReport> parse_intent(const Json& object, const Currency& currency);
+[[nodiscard]] Parsed<RefundReport> parse_refund(const Json& object, const Currency& currency);
+[[nodiscard]] Parsed<Dispute> parse_dispute(const Json& object, const Currency& currency);
+[[nodiscard]] GatewayRecord parse_record(GatewayRecord::Kind kind, const Json& object,
+                                         const Currency& currency);
+
+// Checks that `list` has the array `data`, and gives the next cursor: empty on the last page.
+[[nodiscard]] Parsed<std::string> next_cursor(const Json& list, const std::string& previous);
+
+}  // namespace usher::stripe

@@ -1,0 +1,26 @@
+// Checks and reads Stripe's webhook events. An event only says which payment to read again, so
+// duplicates and their order do not matter.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <tl/expected.hpp>
+#include <vector>
+
+#include "actors/market/payment_service.hpp"
+
+namespace usher::stripe {
+
+// `header` is Stripe-Signature. One v1 signature must match one secret, and its time must be within
+// `tolerance_ms` of `now`. The error is for the sender.
+[[nodiscard]] tl::expected<void, std::string> verify_signature(
+    std::string_view header, std::string_view body, const std::vector<std::string>& secrets,
+    TimeMs now, DurationMs tolerance_ms);
+
+struct WebhookHint {
+  SyncTopic topic = SyncTopic::payment;
+  std::string reference = {};  // for PaymentService::locate; empty: the event needs no action
+};
+[[nodiscard]] tl::expected<WebhookHint, std::string> parse_event(std::string_view body);
+
+}  // namespace usher::stripe
