@@ -78,6 +78,7 @@ export const endpoints = {
   'GET /v1/refunds': endpoint<Stripe.RefundListParams>('RefundListParams', (ledger, params) => list(ledger.refunds, params)),
   'GET /v1/disputes': endpoint<Stripe.DisputeListParams>('DisputeListParams', (ledger, params) => list(ledger.disputes, params)),
   'GET /v1/transfers/:id': endpoint('TransferRetrieveParams', (ledger, _, id) => find(ledger.transfers, id)),
+  'GET /v1/transfers': endpoint<Stripe.TransferListParams>('TransferListParams', (ledger, params) => list(ledger.transfers, params)),
   'POST /v1/transfers/:id/reversals': endpoint<Stripe.TransferCreateReversalParams>('TransferCreateReversalParams', (ledger, params, id) =>
     ledger.reverse(find(ledger.transfers, id), params),
   ),
