@@ -163,11 +163,11 @@ describe('challenges', () => {
 
   test('an abandoned challenge frees the ticket and cancels the intent, across a restart', async () => {
     const shop = await openShop({ webhooks: 'off', settings: { 'orders.lifetime': '3s', 'payments.challenge_time': '3s' } });
-    const { intent, isForSale, sale } = await Purchase.challenged(shop);
+    const { id, intent, isForSale } = await Purchase.challenged(shop);
     await shop.restart();
     await expect.poll(isForSale).toBe(true);
     await expect.poll(() => intent.status).toBe('canceled');
-    expect(await sale()).toMatchObject({ orderStatus: 'cancelled', payment: { code: 'authentication_required' } });
+    expect(await shop.operator.ok('GET', `/api/orders/${id}/payment`)).toMatchObject({ orderStatus: 'cancelled', payment: { code: 'authentication_required' } });
   });
 
   test('the intent of a cancelled order pays for no later order, and its money goes back', async () => {

@@ -259,8 +259,172 @@ export interface paths {
          *     - `tok_slow`: paid, after some seconds.
          *     - `tok_unknown`: no answer the first time; paid when the node asks again.
          *     - `tok_hang`: never an answer.
+         *     - `tok_threeDSecure2Required`, `tok_threeDSecureRequiredChargeDeclined`: 202; paid or declined
+         *       after the challenge.
+         *     - `tok_pendingRefund`, `tok_refundFail`: paid; a refund stays pending for some seconds, and
+         *       then succeeds or fails.
+         *     - `tok_createDispute`, `tok_lostDispute`: paid, with an open or a lost dispute.
+         *
+         *     Each also works as a `paymentMethod`, such as `pm_card_visa`.
          */
         post: operations["createPayment"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/payments/webhook": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Receive an event from Stripe.
+         * @description The node reads the payment's current state from Stripe and answers once it is durable, so
+         *     events may be repeated and in any order. Events about other objects are acknowledged and
+         *     ignored. 404 if STRIPE_WEBHOOK_SECRET is not set.
+         */
+        post: operations["receiveStripeEvent"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/payment": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * An order's payment, refunds and disputes.
+         * @description For the buyer, the seller and the operator.
+         */
+        get: operations["getSale"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/payment/sync": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Read an order's payment from the gateway.
+         * @description Call this after a 3-D Secure challenge. For the seller and the operator it also reads the
+         *     refunds and disputes of a paid order.
+         */
+        post: operations["syncSale"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/refunds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** An order's refunds. */
+        get: operations["listRefunds"];
+        put?: never;
+        /**
+         * Refund a paid order.
+         * @description For the seller and the operator. A ticket is refunded at most once. The order stays
+         *     `complete`.
+         */
+        post: operations["createRefund"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/sales": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The signed-in seller's sales.
+         * @description Newest ticket first. `limit` counts tickets, sold or not, so the number of sales on a page
+         *     can differ from it.
+         */
+        get: operations["listSales"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/totals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The signed-in seller's totals. */
+        get: operations["getSellerTotals"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/account": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The state of the signed-in seller's payout account. */
+        get: operations["getSellerAccount"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/onboarding": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Start or continue setting up payouts. */
+        post: operations["startOnboarding"];
         delete?: never;
         options?: never;
         head?: never;
@@ -694,6 +858,24 @@ export interface paths {
         get: operations["listUnsettledPayments"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/payments/reconciliation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** This node's current or last reconciliation. */
+        get: operations["getReconciliation"];
+        put?: never;
+        /** Compare the gateway's records with the journal. */
+        post: operations["startReconciliation"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1185,7 +1367,7 @@ export interface components {
          *     - `incorrect_number`: The card's number is wrong.
          *     - `incorrect_cvc`: The card's security code is wrong.
          *     - `processing_error`: The bank failed; the same card may work another time.
-         *     - `authentication_required`: The bank wants 3-D Secure, which is not possible here yet.
+         *     - `authentication_required`: The 3-D Secure challenge failed or expired, or the gateway cannot run one.
          *     - `card_unusable`: The card, or its token, can't be used here.
          *     - `amount_too_small`: Below what the payment service can charge.
          *     - `amount_too_large`: Above what the payment service can charge.
@@ -1195,6 +1377,18 @@ export interface components {
          *     - `payment_refunded`: The money was given back already.
          *     - `payment_settled`: The payment has already been settled, with another outcome than the operator says.
          *     - `invalid_settlement`: A field of the operator's settlement is missing or wrong.
+         *     - `too_many_declines`: Too many payments of this buyer or address were declined; see `Retry-After`.
+         *     - `invalid_refund`: A field of the refund is invalid, or a ticket is not in the order.
+         *     - `not_refundable`: The order is not paid.
+         *     - `already_refunded`: The tickets are refunded, or their refund is in progress.
+         *     - `payment_disputed`: A dispute blocks the refund.
+         *     - `too_many_refunds`: The payment has reached its limit of refund attempts.
+         *     - `payment_mismatch`: The gateway's reply is malformed or does not match the payment. Nothing was changed.
+         *     - `seller_not_ready`: The seller has not finished setting up payouts.
+         *     - `connect_disabled`: This shop does not use payout accounts.
+         *     - `invalid_onboarding`: A field is invalid, or the gateway refused the payout account.
+         *     - `invalid_signature`: Stripe-Signature is missing, wrong or too old.
+         *     - `invalid_event`: The body is not a valid Stripe event.
          *     - `too_many_payments`: Too many payments for this order were declined.
          *     - `too_many_reservations`: The buyer's reservation limit is reached.
          *     - `email_in_use`: There is an account for this address.
@@ -1285,9 +1479,131 @@ export interface components {
             ticket: components["schemas"]["OrderedTicket"];
             version: components["schemas"]["Version"];
             id: components["schemas"]["Id"];
+            /** @description Present if it was paid without real money and the gateway is not the sandbox. */
+            test?: boolean;
+            refundStatus?: components["schemas"]["RefundStatus"];
+            disputeStatus?: components["schemas"]["DisputeStatus"];
+            /**
+             * @description Present once the buyer no longer has the ticket.
+             * @enum {string}
+             */
+            ticketStatus?: "void" | "relisted";
         };
         Payment: {
             id: components["schemas"]["Id"];
+            /** @enum {string} */
+            status?: "requires_action";
+            clientSecret?: string;
+        };
+        /**
+         * @description A bank can return a refund, so `failed` can follow `succeeded`.
+         * @enum {string}
+         */
+        RefundStatus: "requested" | "pending" | "succeeded" | "failed";
+        /** @enum {string} */
+        DisputeStatus: "inquiry" | "open" | "won" | "lost";
+        Refund: {
+            id: string;
+            status: components["schemas"]["RefundStatus"];
+            amount: number;
+            ticketIds: components["schemas"]["Id"][];
+            /**
+             * @description gateway: made in Stripe's dashboard; automatic: the money arrived too late.
+             * @enum {string}
+             */
+            source: "seller" | "operator" | "gateway" | "automatic";
+            /** Format: date-time */
+            createdAt: string;
+            /** @description Why it failed. */
+            reason?: string;
+        };
+        Sale: {
+            orderId: components["schemas"]["Id"];
+            orderStatus: components["schemas"]["OrderStatus"];
+            /** Format: date-time */
+            createdAt: string;
+            /**
+             * Format: date-time
+             * @description The order's deadline, extended during a challenge.
+             */
+            holdUntil: string;
+            currency: string;
+            /** @description No real money moved. */
+            test: boolean;
+            items: {
+                ticketId: components["schemas"]["Id"];
+                title: string;
+                price: number;
+                /** @enum {string} */
+                status: "unpaid" | "valid" | "void" | "relisted";
+            }[];
+            total: number;
+            /** @description Pending and succeeded refunds. */
+            refunded: number;
+            /** @description Lost disputes. */
+            disputed: number;
+            /** @description Owed to the buyer after a refund failed. */
+            owed: number;
+            /** @description The platform's share. Not shown to the buyer. */
+            fee?: number;
+            /** @description The seller's share. Not shown to the buyer. */
+            net?: number;
+            /** @description The payment that succeeded, otherwise the latest attempt. */
+            payment: {
+                id: components["schemas"]["Id"];
+                /** @enum {string} */
+                status: "processing" | "requires_action" | "succeeded" | "declined" | "refund_due" | "refunded" | "refund_refused";
+                /** @description Shown to the buyer during a challenge. */
+                clientSecret?: string;
+                /** @description Shown to the buyer after a decline. */
+                code?: string;
+                /** @description Shown to the buyer after a decline. */
+                reason?: string;
+            } | null;
+            refunds: components["schemas"]["Refund"][];
+            disputes: {
+                id: string;
+                status: components["schemas"]["DisputeStatus"];
+                amount: number;
+                reason?: string;
+            }[];
+        };
+        SalesSum: {
+            count: number;
+            sales: number;
+            fees: number;
+            refunds: number;
+            disputes: number;
+            owed: number;
+            net: number;
+        };
+        SellerTotals: {
+            currency: string;
+            live: components["schemas"]["SalesSum"];
+            test: components["schemas"]["SalesSum"];
+        };
+        SellerAccount: {
+            /** @enum {string} */
+            status: "disabled" | "none" | "pending" | "active";
+        };
+        Reconciliation: {
+            /** @enum {string} */
+            state: "idle" | "running" | "done" | "failed";
+            /** @description Objects read from the gateway so far. */
+            gatewayObjects: number;
+            gatewayPayments: number;
+            orders: number;
+            error?: string;
+            differences: {
+                /** @enum {string} */
+                kind: "sale_without_charge" | "charge_without_sale" | "unknown_payment" | "open_intent" | "amount_mismatch" | "refund_mismatch" | "dispute_mismatch" | "transfer_mismatch" | "anomaly";
+                orderId?: components["schemas"]["Id"];
+                paymentId: components["schemas"]["Id"];
+                gatewayId: string;
+                detail: string;
+                /** @description The run recorded the gateway's state in the journal. */
+                repaired: boolean;
+            }[];
         };
         TicketHistoryEntry: {
             version: components["schemas"]["Version"];
@@ -1303,7 +1619,9 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            event: "placed" | "payment_started" | "payment_declined" | "paid" | "cancelled" | "refund_due" | "refunded" | "refund_refused" | "settled_by_operator";
+            event: "placed" | "payment_started" | "payment_declined" | "paid" | "cancelled" | "refund_due" | "refunded" | "refund_refused" | "settled_by_operator" | "intent_changed" | "refund_changed" | "dispute_changed" | "transfer_reversed" | "ticket_returned" | "recheck_scheduled";
+            /** @description The new status of the refund or dispute. */
+            status?: string;
             /** @description payment_declined: the gateway's words; cancelled: by_buyer, expired or payment_unclear. */
             reason?: string;
             /** @description payment_declined: the same in one word, as the error's `code`. */
@@ -1562,7 +1880,11 @@ export interface components {
              */
             currencyDecimals: 0 | 2 | 3;
             /** @enum {string} */
-            gateway: "sandbox" | "stripe";
+            gateway: "sandbox" | "stripe_intents" | "stripe";
+            /** @description Present if sellers are paid through payout accounts. */
+            connect?: boolean;
+            /** @description Present with `connect`. 100 is 1%. */
+            platformFeeBasisPoints?: number;
             stripePublishableKey: string | null;
             /** Format: int64 */
             orderLifetimeMs: number;
@@ -1596,6 +1918,15 @@ export interface components {
             ticketId: components["schemas"]["Id"];
             /** @description The gateway's name for the money. */
             charge?: string;
+            /** @description Present if it was paid without real money and the gateway is not the sandbox. */
+            test?: boolean;
+            refundStatus?: components["schemas"]["RefundStatus"];
+            disputeStatus?: components["schemas"]["DisputeStatus"];
+            /**
+             * @description Present once the buyer no longer has the ticket.
+             * @enum {string}
+             */
+            ticketStatus?: "void" | "relisted";
         };
         Stats: {
             /** Format: date-time */
@@ -1892,6 +2223,15 @@ export interface components {
                  *     }
                  */
                 "application/json": components["schemas"]["StaleErrors"];
+            };
+        };
+        /** @description The gateway's reply is malformed or does not match the payment. */
+        GatewayMismatch: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Errors"];
             };
         };
         /** @description The Idempotency-Key was used for another request. */
@@ -2558,8 +2898,10 @@ export interface operations {
                  *     }
                  */
                 "application/json": {
+                    /** @description A payment method's id. Required unless there is a `token`. */
+                    paymentMethod?: string;
                     /** @description The card token's id, from the gateway. */
-                    token: string;
+                    token?: string;
                     orderId: components["schemas"]["Id"];
                 };
             };
@@ -2579,12 +2921,319 @@ export interface operations {
                     "application/json": components["schemas"]["Payment"];
                 };
             };
+            /** @description Not paid yet. Pass `clientSecret` to Stripe.js for the 3-D Secure challenge. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Payment"];
+                };
+            };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
             402: components["responses"]["Declined"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
             422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    receiveStripeEvent: {
+        parameters: {
+            query?: never;
+            header: {
+                "Stripe-Signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    type: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Applied or ignored. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        received: boolean;
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["GatewayMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getSale: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The recorded state. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    syncSale: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": {
+                    /**
+                     * @description The result of a sandbox challenge. Other gateways ignore it.
+                     * @enum {string}
+                     */
+                    challenge?: "pass" | "fail";
+                };
+            };
+        };
+        responses: {
+            /** @description The state after the update. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["GatewayMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listRefunds: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Oldest first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Refund"][];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    createRefund: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": {
+                    /** @description By default every ticket that is not refunded yet. */
+                    ticketIds?: components["schemas"]["Id"][];
+                    /** @description Put the tickets back on sale. By default they are voided. */
+                    relist?: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description The refund is recorded. Its `status` says how far it is. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Refund"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listSales: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            410: components["responses"]["Gone"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getSellerTotals: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Real and test payments are added up separately. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SellerTotals"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getSellerAccount: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Read from the gateway if it answers. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SellerAccount"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    startOnboarding: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /**
+                     * Format: uri
+                     * @description A page of this site.
+                     */
+                    returnUrl: string;
+                    /** @description Only used when the account is created. */
+                    country?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description A single-use link to the gateway's form. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** Format: uri */
+                        url: string;
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -3121,6 +3770,8 @@ export interface operations {
                         event: components["schemas"]["EventId"];
                         /** Format: date-time */
                         at: string;
+                        /** @description Why the attempt got no response. */
+                        error?: string;
                         tookMs: number;
                         delivery: number;
                         /** @description 0: there was no answer. */
@@ -3330,6 +3981,53 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
             503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getReconciliation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Its progress or result. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Reconciliation"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    startReconciliation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A run has started or was in progress. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Reconciliation"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
             default: components["responses"]["Refused"];
         };
     };

@@ -31,6 +31,8 @@ export const orderTexts = {
     paid: 'It is yours',
     paidBody: 'Paid and done. Show this ticket at the door.',
     paidStamp: 'Paid',
+    testStamp: 'Test',
+    testBody: 'This shop did not receive real money for it.',
     returned: 'This ticket is no longer valid',
     returnedBody: 'The sale was refunded or charged back.',
     expired: 'Time ran out',

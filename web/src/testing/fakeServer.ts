@@ -9,8 +9,6 @@ export const config: Config = {
   currencyDecimals: 2,
   gateway: 'sandbox',
   stripePublishableKey: null,
-  connect: false,
-  platformFeeBasisPoints: 0,
   orderLifetimeMs: 900_000,
   priceMin: 0.01,
   priceMax: 1_000_000,

@@ -87,6 +87,12 @@ test('the buyer sees a void ticket, a failed refund, what is owed, and that it w
   expect(screen.queryByText('Paid')).not.toBeInTheDocument();
 });
 
+test('a ticket from a test payment is not stamped as paid', async () => {
+  openPage(`/orders/${sold({ test: true }, { test: true }).orderId}`, server, { config: with_stripe });
+  expect(await screen.findByRole('article')).toHaveTextContent(/Test$/);
+  expect(screen.queryByText(/Show this ticket at the door/)).not.toBeInTheDocument();
+});
+
 test('a refund whose answer is lost is made once', async () => {
   const sale = sold();
   const { user } = openPage('/sales', server);
@@ -116,7 +122,7 @@ test.each([['inquiry', 1], ['open', 0], ['lost', 0], ['won', 1]] as const)('a sa
   expect(screen.queryAllByRole('button', { name: 'Refund…' })).toHaveLength(count);
 });
 
-test.each([['jpy', 0, 1230, '¥1,230'], ['kwd', 3, 1.23, 'KWD 1.230']])('totals in %s keep test payments apart', async (currency, currencyDecimals, net, shown) => {
+test.each([['jpy', 0, 1230, '¥1,230'], ['kwd', 3, 1.23, 'KWD 1.230']] as const)('totals in %s keep test payments apart', async (currency, currencyDecimals, net, shown) => {
   sold();
   serve('/api/seller/totals', { live: { ...nothing, count: 1, net }, test: { ...nothing, count: 1, sales: net } });
   openPage('/sales', server, { config: { ...config, currency, currencyDecimals } });

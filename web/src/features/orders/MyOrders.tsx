@@ -71,6 +71,7 @@ function Row({ order }: { order: Order }) {
   const isVoid = order.status === 'cancelled' || order.ticketStatus !== undefined;
   const stamp =
     isVoid ? { text: orderTexts.order.cancelledStamp }
+    : order.status === 'complete' && order.test ? { text: orderTexts.order.testStamp, tone: 'quiet' as const }
     : order.status === 'complete' ? { text: orderTexts.order.paidStamp, tone: 'good' as const }
     : null;
   return (

@@ -47,7 +47,7 @@ export function OrderView({ id }: { id: string }) {
       <div className={css.split}>
         <div className={css.side}>
           <Stage order={order} expired={expired} history={history} />
-          <Suspense fallback={null}>{order.status === 'complete' && <AfterSale order={order} />}</Suspense>
+          <Suspense fallback={null}>{(order.status === 'complete' || history.some(({ event }) => event === 'refund_changed')) && <AfterSale order={order} />}</Suspense>
         </div>
         <OrderTrail history={history} />
       </div>
@@ -91,7 +91,7 @@ function Stage({ order, expired, history }: { order: Order; expired: boolean; hi
       if (order.ticketStatus) return <Notice outcome title={orderTexts.order.returned}>{orderTexts.order.returnedBody}</Notice>;
       return (
         <Notice tone="good" outcome title={orderTexts.order.paid} actions={<ButtonLink to="/my-tickets">{texts.nav.mine}</ButtonLink>}>
-          {orderTexts.order.paidBody}
+          {order.test ? orderTexts.order.testBody : orderTexts.order.paidBody}
         </Notice>
       );
     case 'cancelled': {
@@ -135,6 +135,7 @@ function paperOf(order: Order): PaperState {
 
 function stampOf(order: Order, expired: boolean) {
   if (order.ticketStatus) return { text: orderTexts.order.cancelledStamp, tone: 'bad' as const };
+  if (order.status === 'complete' && order.test) return { text: orderTexts.order.testStamp, tone: 'quiet' as const };
   if (order.status === 'complete') return { text: orderTexts.order.paidStamp, tone: 'good' as const };
   if (order.status !== 'cancelled') return null;
   return { text: expired ? orderTexts.order.expiredStamp : orderTexts.order.cancelledStamp, tone: 'bad' as const };

@@ -14,7 +14,7 @@ import css from './sales.module.css';
 const words = payoutTexts.payouts;
 
 export function Payouts(): ReactNode {
-  const { connect = false, platformFeeBasisPoints = 0 } = useConfig(); // absent from an older node
+  const { connect = false, platformFeeBasisPoints = 0 } = useConfig();
   const account = usePayoutAccount(connect);
   const status = account.data?.status;
   if (!status || status === 'disabled') return <ErrorNotice error={account.failureReason} />;

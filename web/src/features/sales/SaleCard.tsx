@@ -28,7 +28,7 @@ export function SaleCard({ sale, operatorToken }: Props): ReactNode {
         {sale.items.map(({ ticketId, title, status }) => (
           <div key={ticketId} className={css.actions}>
             <h3 dir="auto">{title}</h3>
-            {status !== 'valid' && <p className="soft">{payoutTexts.ticket[status]}</p>}
+            {(status === 'void' || status === 'relisted') && <p className="soft">{payoutTexts.ticket[status]}</p>}
           </div>
         ))}
         <p className={css.meta}>{`${formatDateTime(new Date(sale.createdAt))} · ${payoutTexts.order(sale.orderId)}`}</p>
