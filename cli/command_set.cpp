@@ -304,6 +304,15 @@ void add_payments(CommandSet& all) {
       &all.app(), "payments", "List unresolved payments and refunds, oldest first, as JSON lines",
       [](const Told& it) { return list_unsettled(it.node); });
   take_node(payments, told.node, running_node);
+  payments->require_subcommand(0, 1);
+  auto [reconcile, target] =
+      all.add<Told>(payments, "reconcile",
+                    "Compare the gateway's records with the journal and list every difference",
+                    [](const Told& it) { return reconcile_payments(it.node); });
+  take_node(reconcile, target.node, running_node);
+  // The subcommand has its own --node.
+  reconcile->preparse_callback(
+      [node = payments->get_option("--node")](std::size_t) { node->required(false); });
 }
 
 void add_settle(CommandSet& all) {

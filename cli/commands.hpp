@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <tl/expected.hpp>
 #include <vector>
 
 #include "config/config.hpp"
@@ -24,6 +25,11 @@ int export_events(const std::filesystem::path& data);
 
 // Payments in doubt of a running node, as JSON lines: asked over HTTP with USHER_OPERATOR_TOKEN.
 int list_unsettled(const std::string& node);
+
+// Compares the gateway with the journal on a running node. Exits with 1 if they differ.
+int reconcile_payments(const std::string& node);
+// The status of the node's reconciliation, as JSON.
+tl::expected<std::string, std::string> ask_reconciliation(const std::string& node, bool start);
 
 // What an operator has found out about one of them; recorded in the order's history.
 struct Settlement {

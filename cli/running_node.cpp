@@ -171,6 +171,17 @@ int list_unsettled(const std::string& node) {
   return print_list(node, "/api/admin/payments/unsettled");
 }
 
+tl::expected<std::string, std::string> ask_reconciliation(const std::string& node, bool start) {
+  const char* const path = "/api/admin/payments/reconciliation";
+  const auto asker = asker_of(node);
+  if (!asker) return tl::unexpected(asker.error());
+  const auto answer = start ? asker->client->Post(path, asker->headers, "{}", "application/json")
+                            : asker->client->Get(path, asker->headers);
+  if (auto why = complaint(answer, node, start ? 202 : 200); !why.empty())
+    return tl::unexpected(std::move(why));
+  return answer->body;
+}
+
 int list_tokens(const std::string& node) { return print_list(node, "/api/admin/tokens"); }
 
 int create_token(const TokenRequest& request) {

@@ -293,7 +293,7 @@ Errors check(const Config& config) {
        "less than 65536 while accounts.scrypt_r is 1");
   // One that is given up before it is through may charge when nobody waits for it any more.
   constexpr std::int64_t pauses_ms = 1'000;
-  must(config.payments.gateway != "stripe" ||
+  must(!config.payments.uses_stripe() ||
            stripe_attempts_max * config.payments.stripe_timeout_ms + pauses_ms <=
                config.actors.job_time_ms_max,
        "payments.stripe_timeout",
@@ -301,6 +301,10 @@ Errors check(const Config& config) {
            " attempts plus 1s of backoff fit into actors.job_time_max");
   must(config.payments.settle_retry_ms_min <= config.payments.settle_retry_ms_max,
        "payments.settle_retry_min", "at most payments.settle_retry_max");
+  must(!config.payments.connect || config.payments.gateway != "stripe", "payments.connect",
+       "false while payments.gateway is stripe: payouts need stripe_intents");
+  must(config.payments.connect || config.payments.platform_fee_basis_points == 0,
+       "payments.platform_fee_basis_points", "0 unless payments.connect is true");
   must(config.readers.page_limit_default <= config.readers.page_limit_max,
        "readers.page_limit_default", "at most readers.page_limit_max");
   must(config.limits.request_line_bytes_max <= config.limits.head_bytes_max,
@@ -355,6 +359,9 @@ tl::expected<Secrets, Errors> secrets_from(const std::function<const char*(const
     return value && value->empty() ? std::nullopt : value;
   };
   Secrets secrets{find("JWT_KEY"), find_word("STRIPE_KEY"), find_word("USHER_OPERATOR_TOKEN")};
+  std::istringstream webhook_secrets{find_word("STRIPE_WEBHOOK_SECRET").value_or("")};
+  for (std::string secret; std::getline(webhook_secrets, secret, ',');)
+    secrets.stripe_webhook_secrets.emplace_back(trimmed(secret, blanks_and_line_ends));
   if (secrets.jwt_key && trimmed(*secrets.jwt_key, blanks_and_line_ends).empty())
     errors.push_back(
         {"environment", "JWT_KEY", "", "must not be blank: anyone could forge a session"});
@@ -376,14 +383,18 @@ Errors check_secrets(const Config& config, const Secrets& secrets, bool producti
       errors.push_back(
           {"--production", std::string{key}, value_of(config, key), std::move(allowed)});
   };
-  variable(config.payments.gateway != "stripe" || secrets.stripe_key, "STRIPE_KEY",
-           "must be set: payments.gateway is stripe");
+  variable(!config.payments.uses_stripe() || secrets.stripe_key, "STRIPE_KEY",
+           "must be set: payments.gateway is " + config.payments.gateway);
   variable(!config.cluster.is_on() || secrets.jwt_key, "JWT_KEY",
            "must be set, and the same on all nodes of a cluster: it signs sessions and "
            "authenticates peers");
-  if (config.payments.gateway == "stripe" && secrets.stripe_key)
+  if (config.payments.uses_stripe() && secrets.stripe_key)
     for (auto& fault : faults_of_stripe_key(config, *secrets.stripe_key, production))
       errors.push_back(std::move(fault));
+  for (const std::string& secret : secrets.stripe_webhook_secrets)
+    variable(!config.payments.uses_stripe() || (secret.starts_with("whsec_") && secret != "whsec_"),
+             "STRIPE_WEBHOOK_SECRET",
+             "must be the endpoint's signing secret, whsec_..., or several separated by commas");
   if (!production) return errors;
 
   if (!secrets.jwt_key)

@@ -82,8 +82,8 @@ struct AccountSettings {
 
 struct TicketSettings {
   std::size_t title_length_max = 200;
-  std::string titles = "readable";  // or any
-  std::int64_t price_minor_max = 100'000'000;
+  std::string titles = "readable";   // or any
+  std::int64_t price_minor_max = 0;  // 0: depends on the currency
 };
 
 struct OrderSettings {
@@ -95,7 +95,7 @@ struct OrderSettings {
 inline constexpr int stripe_attempts_max = 3;
 
 struct PaymentSettings {
-  std::string gateway = "sandbox";  // sandbox, stripe
+  std::string gateway = "sandbox";  // sandbox, stripe_intents, stripe
   std::string currency = "usd";
   std::string stripe_base_url = "https://api.stripe.com";
   std::string stripe_publishable_key;  // no secret: the page carries it
@@ -112,6 +112,20 @@ struct PaymentSettings {
   std::int64_t gateway_key_life_ms = 23LL * 3'600'000;
   std::string amounts = "checked";   // or any
   std::size_t amount_minor_min = 0;  // 0: what the gateway documents
+  std::string stripe_ca_file;
+  std::int64_t calls_per_second = 0;  // 0: depends on the gateway
+  std::int64_t challenge_time_ms = 10 * 60'000;
+  std::int64_t webhook_tolerance_ms = 5 * 60'000;
+  bool connect = false;
+  std::string connect_country = "us";
+  std::int64_t platform_fee_basis_points = 0;
+  std::size_t declines_per_buyer_max = 10;
+  std::size_t declines_per_address_max = 30;
+  std::int64_t decline_window_ms = 3'600'000;
+  std::int64_t reconcile_every_ms = 86'400'000;
+  std::int64_t reconcile_window_ms = 35LL * 86'400'000;
+
+  [[nodiscard]] bool uses_stripe() const { return gateway != "sandbox"; }
 };
 
 struct JournalSettings {
@@ -282,6 +296,7 @@ struct Secrets {
   std::optional<std::string> jwt_key;
   std::optional<std::string> stripe_key;
   std::optional<std::string> operator_token;
+  std::vector<std::string> stripe_webhook_secrets = {};  // STRIPE_WEBHOOK_SECRET, split at commas
 };
 [[nodiscard]] tl::expected<Secrets, std::vector<ConfigError>> secrets_from_environment();
 // For tests: `lookup` answers as getenv does.

@@ -58,6 +58,11 @@ bool is_cookie_name(std::string_view text) {
 
 bool is_currency(std::string_view text) { return find_currency(text) != nullptr; }
 
+bool is_country(std::string_view text) {
+  const auto is_letter = [](char c) { return c >= 'a' && c <= 'z'; };
+  return text.size() == 2 && is_letter(text[0]) && is_letter(text[1]);
+}
+
 bool is_base_url(std::string_view text) { return base_url(text).has_value(); }
 
 bool is_origin(std::string_view text) {

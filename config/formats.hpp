@@ -14,6 +14,8 @@ namespace usher {
 [[nodiscard]] bool is_cookie_name(std::string_view text);
 // Three lower-case letters.
 [[nodiscard]] bool is_currency(std::string_view text);
+// Two lower-case letters.
+[[nodiscard]] bool is_country(std::string_view text);
 // http:// or https://, a host, an optional port, nothing behind it.
 [[nodiscard]] bool is_base_url(std::string_view text);
 // The same as browsers send it in Origin: without the port that goes without saying.

@@ -188,9 +188,9 @@ std::vector<Setting> all_settings() {
       choice(SETTING(tickets, titles), {"readable", "any"},
              "readable: a title needs a visible character and must not contain control or "
              "bidirectional override characters. any: accept every non-empty title."),
-      count(SETTING(tickets, price_minor_max), 1, 9'007'199'254'740'991,
-            "Maximum price, in the currency's smallest unit (cents). The range is what a JSON "
-            "number represents exactly."),
+      count(SETTING(tickets, price_minor_max), 0, 9'007'199'254'740'991,
+            "Highest price, in the currency's smallest unit. 0: 100000000, or more for a currency "
+            "whose smallest unit is worth much less than a US cent."),
 
       duration(SETTING(orders, lifetime_ms), 100, 30 * day,
                "Time to pay before a reservation expires."),
@@ -198,9 +198,9 @@ std::vector<Setting> all_settings() {
       count(SETTING(orders, live_per_buyer_max), 0, 1'000'000,
             "Maximum active reservations per buyer. Over the limit: 400. 0: unlimited."),
 
-      choice(SETTING(payments, gateway), {"sandbox", "stripe"},
-             "Payment gateway. sandbox accepts the standard test tokens and moves no money; stripe "
-             "requires STRIPE_KEY."),
+      choice(SETTING(payments, gateway), {"sandbox", "stripe_intents", "stripe"},
+             "sandbox accepts test cards and moves no money. stripe_intents uses Stripe's "
+             "PaymentIntents and needs STRIPE_KEY. stripe uses the Charges API and is deprecated."),
       text(SETTING(payments, currency), is_currency,
            "the lower-case ISO 4217 code of a currency with 0, 2 or 3 decimals, such as usd",
            "Currency of all prices. Fixed when the data directory is created; a different value is "
@@ -252,6 +252,37 @@ std::vector<Setting> all_settings() {
       count(SETTING(payments, amount_minor_min), 0, 9'007'199'254'740'991,
             "Minimum price when payments.amounts is checked, in the currency's smallest unit. 0: "
             "the gateway's documented minimum for the currency."),
+      text(SETTING(payments, stripe_ca_file), is_one_line, "the path of a PEM file, or empty",
+           "Certificates to trust for payments.stripe_base_url. Empty: the system's."),
+      count(SETTING(payments, calls_per_second), 0, 1'000'000,
+            "Stripe's rate limit per endpoint, shared by all nodes. All endpoints together get "
+            "four times this, or just this with a test key. 0: 25 for stripe_intents, no limit for "
+            "stripe."),
+      duration(
+          SETTING(payments, challenge_time_ms), 100, hour,
+          "Time that a buyer gets for a 3-D Secure challenge, even past the order's deadline."),
+      duration(SETTING(payments, webhook_tolerance_ms), second, hour,
+               "Largest difference between a Stripe event's signature time and this node's clock. "
+               "Events need STRIPE_WEBHOOK_SECRET."),
+      flag(SETTING(payments, connect),
+           "Pay sellers through Stripe Connect. Otherwise the shop's account keeps the money."),
+      text(SETTING(payments, connect_country), is_country,
+           "a lower-case ISO 3166 country code, such as us",
+           "Country of a seller who names none during onboarding."),
+      count(SETTING(payments, platform_fee_basis_points), 0, 10'000,
+            "The shop's share of each sale with payments.connect, rounded down. 100 is 1%."),
+      count(SETTING(payments, declines_per_buyer_max), 0, 10'000,
+            "Declined cards per buyer within payments.decline_window. Further payments get 429. 0: "
+            "no limit."),
+      count(SETTING(payments, declines_per_address_max), 0, 10'000,
+            "The same limit per client address. 0: no limit."),
+      duration(SETTING(payments, decline_window_ms), second, 7 * day,
+               "How long a declined card counts towards these limits."),
+      duration(SETTING(payments, reconcile_every_ms), 0, 30 * day,
+               "Interval between automatic comparisons of Stripe's records with the journal. 0s: "
+               "only on request."),
+      duration(SETTING(payments, reconcile_window_ms), minute, 3'650 * day,
+               "How far back a reconciliation looks. A bank can return a refund for 30 days."),
 
       count(SETTING(journal, shard_count), 1, 4'096,
             "Number of shards. Fixed when the data directory is created; a different value is "

@@ -105,6 +105,30 @@ groups:
         annotations:
           summary: "The gateway rejects the configuration of {{ $labels.instance }}: no payment can be taken"
           action: "The log says why (NO PAYMENT CAN BE TAKEN): the secret key, the account, or its currency."
+      - alert: UsherGatewayAnomalies
+        expr: increase(usher_gateway_anomalies_total[15m]) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "The gateway sent {{ $labels.instance }} a malformed or mismatched reply"
+          action: "No order was changed. The log names the payment; run `usher payments reconcile`."
+      - alert: UsherPaymentWebhooksRejected
+        expr: increase(usher_payment_webhooks_rejected_total[15m]) > 0 and increase(usher_payment_webhooks_total[15m]) == 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} rejects every event from Stripe"
+          action: "Check STRIPE_WEBHOOK_SECRET and the node's clock."
+      - alert: UsherPaymentsDiffer
+        expr: usher_reconcile_differences > 0 and usher_reconcile_completed_seconds == on (job) group_left max by (job) (usher_reconcile_completed_seconds)
+        labels: {severity: page}
+        annotations:
+          summary: "The latest reconciliation, on {{ $labels.instance }}, found differences"
+          action: "`usher payments reconcile` lists them (docs/payments.md)."
+      - alert: UsherReconciliationFails
+        expr: increase(usher_reconcile_failures_total[2h]) > 2
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} cannot reconcile payments"
+          action: "Run `usher payments reconcile` to see why."
       - alert: UsherExceptions
         expr: increase(usher_jobs_failed_total[15m]) + increase(usher_jobs_given_up_total[15m]) + increase(usher_failures_total[15m]) > 0
         labels: {severity: ticket}

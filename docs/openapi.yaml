@@ -472,6 +472,13 @@ paths:
         - `tok_slow`: paid, after some seconds.
         - `tok_unknown`: no answer the first time; paid when the node asks again.
         - `tok_hang`: never an answer.
+        - `tok_threeDSecure2Required`, `tok_threeDSecureRequiredChargeDeclined`: 202; paid or declined
+          after the challenge.
+        - `tok_pendingRefund`, `tok_refundFail`: paid; a refund stays pending for some seconds, and
+          then succeeds or fails.
+        - `tok_createDispute`, `tok_lostDispute`: paid, with an open or a lost dispute.
+
+        Each also works as a `paymentMethod`, such as `pm_card_visa`.
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -481,8 +488,9 @@ paths:
           application/json:
             schema:
               type: object
-              required: [token, orderId]
+              required: [orderId]
               properties:
+                paymentMethod: {type: string, pattern: '^pm_', description: A payment method's id. Required unless there is a `token`.}
                 token: {type: string, minLength: 1, description: "The card token's id, from the gateway."}
                 orderId: {$ref: '#/components/schemas/Id'}
             example: {token: tok_visa, orderId: 65a1f0c2b3d4e5f60718293c}
@@ -493,12 +501,248 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Payment'}
               example: {id: 65a1f0c2b3d4e5f60718293d}
+        '202':
+          description: Not paid yet. Pass `clientSecret` to Stripe.js for the 3-D Secure challenge.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Payment'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '402': {$ref: '#/components/responses/Declined'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
         '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+
+  /api/payments/webhook:
+    post:
+      tags: [payments]
+      operationId: receiveStripeEvent
+      summary: Receive an event from Stripe.
+      description: |
+        The node reads the payment's current state from Stripe and answers once it is durable, so
+        events may be repeated and in any order. Events about other objects are acknowledged and
+        ignored. 404 if STRIPE_WEBHOOK_SECRET is not set.
+      security: []
+      parameters:
+        - {name: Stripe-Signature, in: header, required: true, schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [type]
+              properties:
+                type: {type: string}
+      responses:
+        '200':
+          description: Applied or ignored.
+          content:
+            application/json:
+              schema: {type: object, required: [received], properties: {received: {type: boolean}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/GatewayMismatch'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/payment:
+    get:
+      tags: [payments]
+      operationId: getSale
+      summary: An order's payment, refunds and disputes.
+      description: |
+        For the buyer, the seller and the operator.
+      security: [{session: []}, {bearer: []}, {operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '200':
+          description: The recorded state.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/payment/sync:
+    post:
+      tags: [payments]
+      operationId: syncSale
+      summary: Read an order's payment from the gateway.
+      description: |
+        Call this after a 3-D Secure challenge. For the seller and the operator it also reads the
+        refunds and disputes of a paid order.
+      security: [{session: []}, {bearer: []}, {operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                challenge: {type: string, enum: [pass, fail], description: The result of a sandbox challenge. Other gateways ignore it.}
+      responses:
+        '200':
+          description: The state after the update.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/GatewayMismatch'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/refunds:
+    get:
+      tags: [payments]
+      operationId: listRefunds
+      summary: An order's refunds.
+      security: [{session: []}, {bearer: []}, {operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '200':
+          description: Oldest first.
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Refund'}}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      tags: [payments]
+      operationId: createRefund
+      summary: Refund a paid order.
+      description: |
+        For the seller and the operator. A ticket is refunded at most once. The order stays
+        `complete`.
+      security: [{session: []}, {bearer: []}, {operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                ticketIds:
+                  type: array
+                  minItems: 1
+                  maxItems: 100
+                  items: {$ref: '#/components/schemas/Id'}
+                  description: By default every ticket that is not refunded yet.
+                relist: {type: boolean, description: Put the tickets back on sale. By default they are voided.}
+      responses:
+        '201':
+          description: The refund is recorded. Its `status` says how far it is.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Refund'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/sales:
+    get:
+      tags: [payments]
+      operationId: listSales
+      summary: The signed-in seller's sales.
+      description: |
+        Newest ticket first. `limit` counts tickets, sold or not, so the number of sales on a page
+        can differ from it.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Sale'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/totals:
+    get:
+      tags: [payments]
+      operationId: getSellerTotals
+      summary: The signed-in seller's totals.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: Real and test payments are added up separately.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SellerTotals'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/account:
+    get:
+      tags: [payments]
+      operationId: getSellerAccount
+      summary: The state of the signed-in seller's payout account.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: Read from the gateway if it answers.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SellerAccount'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/onboarding:
+    post:
+      tags: [payments]
+      operationId: startOnboarding
+      summary: Start or continue setting up payouts.
+      security: [{session: []}, {bearer: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [returnUrl]
+              properties:
+                returnUrl: {type: string, format: uri, maxLength: 2000, description: A page of this site.}
+                country: {type: string, pattern: '^[A-Za-z]{2}$', description: Only used when the account is created.}
+      responses:
+        '201':
+          description: A single-use link to the gateway's form.
+          content:
+            application/json:
+              schema: {type: object, required: [url], properties: {url: {type: string, format: uri}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1075,6 +1319,36 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/payments/reconciliation:
+    get:
+      tags: [operations]
+      operationId: getReconciliation
+      summary: This node's current or last reconciliation.
+      security: [{operator: []}]
+      responses:
+        '200':
+          description: Its progress or result.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Reconciliation'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      tags: [operations]
+      operationId: startReconciliation
+      summary: Compare the gateway's records with the journal.
+      security: [{operator: []}]
+      responses:
+        '202':
+          description: A run has started or was in progress.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Reconciliation'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
         default: {$ref: '#/components/responses/Refused'}
   /api/admin/payments/{id}/settle:
     post:
@@ -1703,6 +1977,11 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/StaleErrors'}
           example: {errors: [{message: The resource was changed by another request, code: stale_version}], version: 4}
+    GatewayMismatch:
+      description: The gateway's reply is malformed or does not match the payment.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Errors'}
     KeyReused:
       description: The Idempotency-Key was used for another request.
       content:
@@ -1897,7 +2176,7 @@ components:
         - `incorrect_number`: The card's number is wrong.
         - `incorrect_cvc`: The card's security code is wrong.
         - `processing_error`: The bank failed; the same card may work another time.
-        - `authentication_required`: The bank wants 3-D Secure, which is not possible here yet.
+        - `authentication_required`: The 3-D Secure challenge failed or expired, or the gateway cannot run one.
         - `card_unusable`: The card, or its token, can't be used here.
         - `amount_too_small`: Below what the payment service can charge.
         - `amount_too_large`: Above what the payment service can charge.
@@ -1907,6 +2186,18 @@ components:
         - `payment_refunded`: The money was given back already.
         - `payment_settled`: The payment has already been settled, with another outcome than the operator says.
         - `invalid_settlement`: A field of the operator's settlement is missing or wrong.
+        - `too_many_declines`: Too many payments of this buyer or address were declined; see `Retry-After`.
+        - `invalid_refund`: A field of the refund is invalid, or a ticket is not in the order.
+        - `not_refundable`: The order is not paid.
+        - `already_refunded`: The tickets are refunded, or their refund is in progress.
+        - `payment_disputed`: A dispute blocks the refund.
+        - `too_many_refunds`: The payment has reached its limit of refund attempts.
+        - `payment_mismatch`: The gateway's reply is malformed or does not match the payment. Nothing was changed.
+        - `seller_not_ready`: The seller has not finished setting up payouts.
+        - `connect_disabled`: This shop does not use payout accounts.
+        - `invalid_onboarding`: A field is invalid, or the gateway refused the payout account.
+        - `invalid_signature`: Stripe-Signature is missing, wrong or too old.
+        - `invalid_event`: The body is not a valid Stripe event.
         - `too_many_payments`: Too many payments for this order were declined.
         - `too_many_reservations`: The buyer's reservation limit is reached.
         - `email_in_use`: There is an account for this address.
@@ -1991,6 +2282,10 @@ components:
         ticket: {$ref: '#/components/schemas/OrderedTicket'}
         version: {$ref: '#/components/schemas/Version'}
         id: {$ref: '#/components/schemas/Id'}
+        test: {type: boolean, description: Present if it was paid without real money and the gateway is not the sandbox.}
+        refundStatus: {$ref: '#/components/schemas/RefundStatus'}
+        disputeStatus: {$ref: '#/components/schemas/DisputeStatus'}
+        ticketStatus: {type: string, enum: [void, relisted], description: Present once the buyer no longer has the ticket.}
       example:
         userId: 65a1f0c2b3d4e5f60718293a
         status: created
@@ -2004,6 +2299,126 @@ components:
       required: [id]
       properties:
         id: {$ref: '#/components/schemas/Id'}
+        status: {type: string, enum: [requires_action]}
+        clientSecret: {type: string}
+    RefundStatus:
+      type: string
+      enum: [requested, pending, succeeded, failed]
+      description: A bank can return a refund, so `failed` can follow `succeeded`.
+    DisputeStatus:
+      type: string
+      enum: [inquiry, open, won, lost]
+    Refund:
+      type: object
+      required: [id, status, amount, ticketIds, source, createdAt]
+      properties:
+        id: {type: string}
+        status: {$ref: '#/components/schemas/RefundStatus'}
+        amount: {type: number}
+        ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
+        source:
+          type: string
+          enum: [seller, operator, gateway, automatic]
+          description: "gateway: made in Stripe's dashboard; automatic: the money arrived too late."
+        createdAt: {type: string, format: date-time}
+        reason: {type: string, description: Why it failed.}
+    Sale:
+      type: object
+      required: [orderId, orderStatus, createdAt, holdUntil, currency, test, items, total, refunded,
+                 disputed, owed, payment, refunds, disputes]
+      properties:
+        orderId: {$ref: '#/components/schemas/Id'}
+        orderStatus: {$ref: '#/components/schemas/OrderStatus'}
+        createdAt: {type: string, format: date-time}
+        holdUntil: {type: string, format: date-time, description: "The order's deadline, extended during a challenge."}
+        currency: {type: string}
+        test: {type: boolean, description: No real money moved.}
+        items:
+          type: array
+          items:
+            type: object
+            required: [ticketId, title, price, status]
+            properties:
+              ticketId: {$ref: '#/components/schemas/Id'}
+              title: {type: string}
+              price: {type: number}
+              status: {type: string, enum: [unpaid, valid, void, relisted]}
+        total: {type: number}
+        refunded: {type: number, description: Pending and succeeded refunds.}
+        disputed: {type: number, description: Lost disputes.}
+        owed: {type: number, description: Owed to the buyer after a refund failed.}
+        fee: {type: number, description: The platform's share. Not shown to the buyer.}
+        net: {type: number, description: The seller's share. Not shown to the buyer.}
+        payment:
+          type: [object, 'null']
+          description: The payment that succeeded, otherwise the latest attempt.
+          required: [id, status]
+          properties:
+            id: {$ref: '#/components/schemas/Id'}
+            status:
+              type: string
+              enum: [processing, requires_action, succeeded, declined, refund_due, refunded, refund_refused]
+            clientSecret: {type: string, description: Shown to the buyer during a challenge.}
+            code: {type: string, description: Shown to the buyer and the operator after a decline.}
+            reason: {type: string, description: Shown to the buyer and the operator after a decline.}
+        refunds: {type: array, items: {$ref: '#/components/schemas/Refund'}}
+        disputes:
+          type: array
+          items:
+            type: object
+            required: [id, status, amount]
+            properties:
+              id: {type: string}
+              status: {$ref: '#/components/schemas/DisputeStatus'}
+              amount: {type: number}
+              reason: {type: string}
+    SalesSum:
+      type: object
+      required: [count, sales, fees, refunds, disputes, owed, net]
+      properties:
+        count: {type: integer}
+        sales: {type: number}
+        fees: {type: number}
+        refunds: {type: number}
+        disputes: {type: number}
+        owed: {type: number}
+        net: {type: number}
+    SellerTotals:
+      type: object
+      required: [currency, live, test]
+      properties:
+        currency: {type: string}
+        live: {$ref: '#/components/schemas/SalesSum'}
+        test: {$ref: '#/components/schemas/SalesSum'}
+    SellerAccount:
+      type: object
+      required: [status]
+      properties:
+        status: {type: string, enum: [disabled, none, pending, active]}
+    Reconciliation:
+      type: object
+      required: [state, gatewayObjects, gatewayPayments, orders, differences]
+      properties:
+        state: {type: string, enum: [idle, running, done, failed]}
+        gatewayObjects: {type: integer, description: Objects read from the gateway so far.}
+        gatewayPayments: {type: integer}
+        orders: {type: integer}
+        error: {type: string}
+        differences:
+          type: array
+          items:
+            type: object
+            required: [kind, paymentId, gatewayId, detail, repaired]
+            properties:
+              kind:
+                type: string
+                enum: [sale_without_charge, charge_without_sale, unknown_payment, open_intent,
+                       amount_mismatch, refund_mismatch, dispute_mismatch, transfer_mismatch, anomaly]
+              orderId: {$ref: '#/components/schemas/Id'}
+              paymentId: {$ref: '#/components/schemas/Id'}
+              gatewayId: {type: string}
+              detail: {type: string}
+              repaired: {type: boolean, description: The run recorded the gateway's state in the journal.}
     TicketHistoryEntry:
       type: object
       required: [version, at, event, ticket]
@@ -2021,7 +2436,9 @@ components:
         event:
           type: string
           enum: [placed, payment_started, payment_declined, paid, cancelled, refund_due, refunded,
-                 refund_refused, settled_by_operator]
+                 refund_refused, settled_by_operator, intent_changed, refund_changed, dispute_changed,
+                 transfer_reversed, ticket_returned, recheck_scheduled]
+        status: {type: string, description: The new status of the refund or dispute.}
         reason:
           type: string
           description: "payment_declined: the gateway's words; cancelled: by_buyer, expired or payment_unclear."
@@ -2274,7 +2691,9 @@ components:
           type: integer
           enum: [0, 2, 3]
           description: How many decimals the currency has (ISO 4217), and so a price may have.
-        gateway: {type: string, enum: [sandbox, stripe]}
+        gateway: {type: string, enum: [sandbox, stripe_intents, stripe]}
+        connect: {type: boolean, description: Present if sellers are paid through payout accounts.}
+        platformFeeBasisPoints: {type: integer, description: Present with `connect`. 100 is 1%.}
         stripePublishableKey: {type: [string, 'null']}
         orderLifetimeMs: {type: integer, format: int64}
         priceMin: {type: number, description: The lowest price that can be charged.}
@@ -2302,6 +2721,10 @@ components:
         userId: {type: string}
         ticketId: {$ref: '#/components/schemas/Id'}
         charge: {type: string, description: The gateway's name for the money.}
+        test: {type: boolean, description: Present if it was paid without real money and the gateway is not the sandbox.}
+        refundStatus: {$ref: '#/components/schemas/RefundStatus'}
+        disputeStatus: {$ref: '#/components/schemas/DisputeStatus'}
+        ticketStatus: {type: string, enum: [void, relisted], description: Present once the buyer no longer has the ticket.}
     Stats:
       type: object
       required: [serverTime, figures, routes]

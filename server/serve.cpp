@@ -126,7 +126,7 @@ tl::expected<Checked, Fault> check(const ServeArguments& arguments, const Machin
   if (wrong.empty()) wrong = check_here(config, arguments.data, arguments.backups);
   if (!wrong.empty()) return tl::unexpected{Fault{to_text(wrong), exit_usage}};
   const bool has_card_form =
-      config.payments.gateway == "stripe" && !config.payments.stripe_publishable_key.empty();
+      config.payments.uses_stripe() && !config.payments.stripe_publishable_key.empty();
   auto page = http::load_page(page_folder(config.web.folder), has_card_form);
   if (!page)
     return tl::unexpected{
@@ -142,6 +142,7 @@ void log_start(const ServeArguments& arguments, const Sized& sized) {
                          {"file", arguments.config_file},
                          {"listen", sized.config.server.listen}});
   for (const auto& remark : sized.remarks) log::info(remark);
+  for (const auto& warning : payment_warnings(sized.config)) log::warn(warning);
 }
 
 // Whether the directory is the one that was meant, and one that a node may serve by itself.

@@ -5,6 +5,9 @@
 #include <cstdlib>
 #include <memory>
 
+#include "actors/market/payments/currency_scale.hpp"
+#include "actors/market/payments/stripe_amounts.hpp"
+
 namespace usher::cli {
 
 RocksdbOptions rocksdb_options(const Sized& sized) {
@@ -52,6 +55,9 @@ MarketOptions runtime_options(const Config& config) {
   options.look_up_lag_ms = config.payments.look_up_lag_ms;
   options.let_go_after_ms = config.payments.let_go_after_ms;
   options.gateway_key_life_ms = config.payments.gateway_key_life_ms;
+  options.challenge_ms = config.payments.challenge_time_ms;
+  options.payouts = config.payments.connect;
+  options.fee_basis_points = config.payments.platform_fee_basis_points;
   options.job_ms_max = config.actors.job_time_ms_max;
   options.scheduler_threads = config.actors.scheduler_threads;
   return options;
@@ -125,6 +131,8 @@ const Currency& currency_of(const Config& config) {
 static void limit_prices(http::ValidationLimits& prices, const Config& config,
                          const AmountLimits& amounts) {
   prices.price_minor_max = config.tickets.price_minor_max;
+  if (prices.price_minor_max == 0)
+    prices.price_minor_max = default_price_minor_max(currency_of(config));
   if (config.payments.amounts != "checked") return;
   if (amounts.max) prices.price_minor_max = std::min(prices.price_minor_max, amounts.max->minor);
   const auto set_min = static_cast<std::int64_t>(config.payments.amount_minor_min);
@@ -211,20 +219,50 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   options.sign_in_pauses.pause_ms_max = config.rate.signin_pause_ms_max;
   options.sign_ups = per_minute(config.rate.signups_per_minute_per_client);
   options.gateway = config.payments.gateway;
-  if (config.payments.gateway == "stripe" && !config.payments.stripe_publishable_key.empty())
+  if (config.payments.uses_stripe()) options.webhook_secrets = secrets.stripe_webhook_secrets;
+  options.webhook_tolerance_ms = config.payments.webhook_tolerance_ms;
+  options.connect = config.payments.connect;
+  options.connect_country = config.payments.connect_country;
+  options.platform_fee_basis_points = config.payments.platform_fee_basis_points;
+  options.declines = {config.payments.declines_per_buyer_max,
+                      config.payments.declines_per_address_max, config.payments.decline_window_ms};
+  if (config.payments.uses_stripe() && !config.payments.stripe_publishable_key.empty())
     options.stripe_publishable_key = config.payments.stripe_publishable_key;
   return options;
 }
 
 std::unique_ptr<PaymentGateway> make_gateway(const Config& config, const Secrets& secrets) {
-  if (config.payments.gateway != "stripe") return make_sandbox_gateway({});
+  if (!config.payments.uses_stripe()) return make_sandbox_gateway({});
   StripeOptions options;
   options.base_url = config.payments.stripe_base_url;
   options.secret_key = secrets.stripe_key.value_or("");
   options.currency = currency_of(config);
   options.timeout_ms = config.payments.stripe_timeout_ms;
   options.attempts_max = stripe_attempts_max;
+  options.ca_file = config.payments.stripe_ca_file;
+  options.uses_intents = config.payments.gateway == "stripe_intents";
+  // Stripe's defaults: 25 calls a second per endpoint, and 100 per account (25 in test mode).
+  constexpr std::int64_t default_rate = 25, live_account_factor = 4;
+  std::int64_t rate = config.payments.calls_per_second;
+  if (rate == 0 && options.uses_intents) rate = default_rate;
+  const bool is_live = stripe_mode(options.secret_key) == PaymentMode::live;
+  options.rates = {rate, is_live ? live_account_factor * rate : rate};
   return make_stripe_gateway(std::move(options));
+}
+
+std::vector<std::string> payment_warnings(const Config& config) {
+  const PaymentSettings& payments = config.payments;
+  std::vector<std::string> warnings;
+  if (payments.gateway == "stripe")
+    warnings.emplace_back(
+        "payments.gateway = stripe is deprecated, because Stripe is retiring the Charges API; use "
+        "stripe_intents");
+  if (payments.uses_stripe() && payments.amounts == "checked" && payments.amount_minor_min == 0 &&
+      !has_stripe_minimum(currency_of(config)))
+    warnings.push_back("Stripe's minimum charge in " + payments.currency +
+                       " depends on the exchange rate, so the lowest price is an estimate; set "
+                       "payments.amount_minor_min");
+  return warnings;
 }
 
 }  // namespace usher::cli

@@ -39,5 +39,7 @@ namespace usher::cli {
                                                          const AmountLimits& amounts);
 [[nodiscard]] std::unique_ptr<PaymentGateway> make_gateway(const Config& config,
                                                            const Secrets& secrets);
+// To log at start-up.
+[[nodiscard]] std::vector<std::string> payment_warnings(const Config& config);
 
 }  // namespace usher::cli

@@ -5,6 +5,7 @@
 #include <asio/io_context.hpp>
 #include <asio/ip/tcp.hpp>
 #include <cstdlib>
+#include <fstream>
 
 #include "http/front/client_address.hpp"
 #include "http/front/net/tls.hpp"
@@ -56,6 +57,8 @@ std::vector<ConfigError> check_here(const Config& config, const fs::path& data,
       wrong("tls.cert", config.tls.cert, loaded.error());
   if (const httplib::Client client{config.payments.stripe_base_url}; !client.is_valid())
     wrong("payments.stripe_base_url", config.payments.stripe_base_url, "is not a valid base URL");
+  if (const auto& file = config.payments.stripe_ca_file; !file.empty() && !std::ifstream{file})
+    wrong("payments.stripe_ca_file", file, "can't be read");
   if (const auto why = why_not_there(data, backups); !why.empty())
     wrong("--backups", backups.string(), why);
   // The default may be missing: then there is the API alone.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/cluster/membership/small_file.hpp"
+#include "actors/market/codec/event_codec.hpp"
 #include "actors/market/delivery/delivery_parts.hpp"
 #include "base/log/log.hpp"
 #include "http/routes/context.hpp"
@@ -15,6 +16,7 @@
 #include "server/cluster_routes.hpp"
 #include "server/live_feed.hpp"
 #include "server/node_figures.hpp"
+#include "server/payment_figures.hpp"
 #include "server/settings.hpp"
 #include "service/serving.hpp"
 
@@ -51,6 +53,14 @@ void log_request(const http::RequestSeen& seen) {
                         {"out", seen.bytes_out}});
 }
 
+// Covers declines on other nodes, and those that come after their request was answered.
+void count_decline(http::DeclineGuard& guard, const Record& record) {
+  if (static_cast<RecordType>(record.type) != RecordType::order_payment_declined) return;
+  const auto event = decode_event<Order>(record.type, record.schema, record.payload);
+  if (const auto* declined = event ? std::get_if<Order::PaymentDeclined>(&*event) : nullptr)
+    guard.count(declined->payment, declined->buyer, declined->code, record.time / 1'000);
+}
+
 }  // namespace
 
 Shop::Shop(const ShopParts& parts, std::shared_ptr<const http::StaticFiles> page)
@@ -65,7 +75,10 @@ Shop::Shop(const ShopParts& parts, std::shared_ptr<const http::StaticFiles> page
           [&currency = currency_, shards = parts.config.journal.shard_count](
               const LoggedEvent& event) { return http::webhook_body(event, currency, shards); }),
       backups_(parts.store, node_.runtime(), parts.signals, parts.backups,
-               static_cast<std::size_t>(parts.config.backup.kept_max)) {
+               static_cast<std::size_t>(parts.config.backup.kept_max)),
+      reconciler_(node_.market(), parts.gateway,
+                  {currency_, parts.config.payments.reconcile_window_ms,
+                   parts.config.payments.reconcile_every_ms}) {
   const Config& config = parts_.config;
   delivery_parts(node_.runtime()).limits = subscription_limits(config);
   if (cluster_)
@@ -104,6 +117,7 @@ void Shop::take_committed(const std::vector<FeedRecord>& records) {
   for (const auto& record : records) {
     if (const auto sign_out = sign_out_in(record)) http::hear_of_sign_out(*context_, *sign_out);
     if (const auto token = revocation_in(record)) http::hear_of_revocation(*context_, *token);
+    count_decline(context_->declines, record.record);
   }
   publish(*streams_, records, currency_, names_.get());
 }
@@ -114,6 +128,8 @@ http::RouteServices Shop::route_services() {
   services.not_ready_because = [this] { return not_ready_because(); };
   services.backup = [this](const Callback<http::BackupTaken>& done) { backups_.make(done); };
   services.feed_names = names_;
+  services.gateway = &parts_.gateway;
+  services.reconciler = &reconciler_;
   services.history = [this, own = parts_.store.identity()] {
     if (!was_restored(node_.runtime())) return http::History{0};
     return cluster_ ? cluster_->history() : own;  // alike on all nodes
@@ -124,11 +140,14 @@ http::RouteServices Shop::route_services() {
 }
 
 std::vector<http::Figure> Shop::figures() const {
-  return node_figures(node_.runtime(), node_.gauges(), parts_.journal,
-                      {parts_.data, certificate_ends_s_.load(), backups_.newest_s(),
-                       cluster_ ? cluster_->worries() : ClusterWorries{}},
-                      front_->stats(), sales_, subscriptions_seen_.rows(),
-                      cluster_ ? std::optional{cluster_->figures()} : std::nullopt);
+  auto all = node_figures(node_.runtime(), node_.gauges(), parts_.journal,
+                          {parts_.data, certificate_ends_s_.load(), backups_.newest_s(),
+                           cluster_ ? cluster_->worries() : ClusterWorries{}},
+                          front_->stats(), sales_, subscriptions_seen_.rows(),
+                          cluster_ ? std::optional{cluster_->figures()} : std::nullopt);
+  add_payment_figures(all, parts_.gateway.mode(), node_.gauges(), context_->payment_counters,
+                      reconciler_.gauges());
+  return all;
 }
 
 std::optional<std::string> Shop::not_ready_because() const {
@@ -173,6 +192,10 @@ void Shop::look_around() {
   if (looks_ % looks_per_subscriptions == 0)
     subscriptions_seen_.look(node_.runtime(), node_.market());
   if (looks_ % looks_per_sign_ins == 0) keep_sign_ins();
+  // One node reconciles for the whole cluster: the leader of the first shard.
+  const Runtime& runtime = node_.runtime();
+  const bool reconciles = !cluster_ || runtime.leaders.front().load() == runtime.cluster.self;
+  if (reconciles && parts_.config.payments.uses_stripe()) reconciler_.start_if_due();
   ++looks_;
 }
 
@@ -202,6 +225,7 @@ void Shop::reload_certificate() {
 bool Shop::stop() {
   delivery_parts(node_.runtime()).doorbell.close();  // nobody waits for an event for so long
   front_->stop();
+  reconciler_.stop();
   keep_sign_ins();
   bool finished = node_.stop(parts_.signals.left_ms());
   finished = webhooks_.stop(parts_.signals.left_ms()) && finished;

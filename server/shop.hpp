@@ -14,6 +14,7 @@
 
 #include "actors/market/delivery/webhooks.hpp"
 #include "actors/market/node.hpp"
+#include "actors/market/payments/reconciler.hpp"
 #include "config/config.hpp"
 #include "http/front/front.hpp"
 #include "http/front/static_files.hpp"
@@ -88,6 +89,7 @@ class Shop {
   Node node_;                         // calls the above once it has started
   Webhooks webhooks_;
   LiveBackups backups_;
+  Reconciler reconciler_;
   int looks_ = 0;
   std::unique_ptr<http::Front> front_;
 };

@@ -14,10 +14,12 @@
 namespace usher::cli {
 
 std::vector<Agreement> agreements_of(const Config& config, const Secrets& secrets) {
+  // Both Stripe gateways can finish each other's payments, so nodes can switch one at a time.
+  const std::string provider = config.payments.uses_stripe() ? "stripe" : "sandbox";
   std::vector<Agreement> all = {{"payments.currency", config.payments.currency},
-                                {"payments.gateway", config.payments.gateway},
+                                {"payments.gateway", provider},
                                 {"orders.lifetime", duration_text(config.orders.lifetime_ms)}};
-  if (config.payments.gateway == "stripe" && secrets.stripe_key) {
+  if (config.payments.uses_stripe() && secrets.stripe_key) {
     const bool is_live = secrets.stripe_key->find("_live_") != std::string::npos;
     all.push_back({"the kind of STRIPE_KEY", is_live ? "live" : "test"});
   }

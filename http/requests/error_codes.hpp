@@ -43,6 +43,19 @@ inline constexpr ErrorCode payment_settled{"payment_settled"};
 inline constexpr ErrorCode invalid_settlement{"invalid_settlement"};
 inline constexpr ErrorCode too_many_reservations{"too_many_reservations"};
 inline constexpr ErrorCode email_in_use{"email_in_use"};
+// Payments, refunds and payouts.
+inline constexpr ErrorCode too_many_declines{"too_many_declines"};
+inline constexpr ErrorCode invalid_refund{"invalid_refund"};
+inline constexpr ErrorCode not_refundable{"not_refundable"};
+inline constexpr ErrorCode already_refunded{"already_refunded"};
+inline constexpr ErrorCode payment_disputed{"payment_disputed"};
+inline constexpr ErrorCode too_many_refunds{"too_many_refunds"};
+inline constexpr ErrorCode payment_mismatch{"payment_mismatch"};
+inline constexpr ErrorCode seller_not_ready{"seller_not_ready"};
+inline constexpr ErrorCode connect_disabled{"connect_disabled"};
+inline constexpr ErrorCode invalid_onboarding{"invalid_onboarding"};
+inline constexpr ErrorCode invalid_signature{"invalid_signature"};
+inline constexpr ErrorCode invalid_event{"invalid_event"};
 // What it could not do.
 inline constexpr ErrorCode not_ready{"not_ready"};
 

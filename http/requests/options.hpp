@@ -4,11 +4,13 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "actors/market/domain/ids.hpp"
 #include "http/front/json_body.hpp"
 #include "http/front/rate_limit.hpp"
 #include "http/requests/auth.hpp"
+#include "http/requests/decline_guard.hpp"
 #include "http/requests/origin.hpp"
 #include "http/requests/sign_in_guard.hpp"
 #include "http/requests/validation.hpp"
@@ -56,8 +58,16 @@ struct RouteOptions {
 
   // Prices are read and shown in one.
   [[nodiscard]] const Currency& currency() const { return validation.currency; }
-  std::string gateway = "sandbox";  // or stripe
+  std::string gateway = "sandbox";  // or stripe_intents, or stripe
   std::optional<std::string> stripe_publishable_key;
+  std::vector<std::string> webhook_secrets;  // of Stripe's events; empty: they are not accepted
+  DurationMs webhook_tolerance_ms = 5 * 60'000;
+  bool connect = false;  // sellers are paid through payout accounts
+  std::string connect_country = "us";
+  std::int64_t platform_fee_basis_points = 0;
+  DeclineLimits declines;
+  // With the sandbox every payment is a test, and orders keep the course's shape.
+  [[nodiscard]] bool marks_test_orders() const { return gateway != "sandbox"; }
   bool metrics_are_public = true;  // false: /metrics needs the operator token
 };
 

@@ -56,4 +56,15 @@ bool is_foreign(const OriginRules& rules, const Request& request) {
   return !origin || !is_ours(*origin, request);
 }
 
+bool is_own_url(const OriginRules& rules, const Request& request, std::string_view url) {
+  const auto scheme_end = url.find("://");
+  if (scheme_end == std::string_view::npos) return false;
+  const auto text = url.substr(0, url.find_first_of("/?#", scheme_end + 3));
+  const auto origin = origin_from(text);
+  if (!origin) return false;
+  // A proxy may have rewritten Host.
+  const bool is_callers = request.headers.find("Origin") == text && !is_foreign(rules, request);
+  return is_callers || is_ours(*origin, request) || is_further(rules, text);
+}
+
 }  // namespace usher::http

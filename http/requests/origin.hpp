@@ -18,4 +18,8 @@ struct OriginRules {
 // Of a request that changes something: does it come from a page of somebody else's?
 [[nodiscard]] bool is_foreign(const OriginRules& rules, const Request& request);
 
+// Whether an absolute URL has the request's own origin, or one of the further ones.
+[[nodiscard]] bool is_own_url(const OriginRules& rules, const Request& request,
+                              std::string_view url);
+
 }  // namespace usher::http

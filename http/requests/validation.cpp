@@ -177,8 +177,15 @@ Validated<TicketId> validate_order(const JsonBody& body) {
 Validated<PaymentRequest> validate_payment(const JsonBody& body, const ValidationLimits& limits) {
   Complaints complaints;
   auto token = text_or_number(body, "token");
-  if (token.empty())
+  // Clients that send a token may send other fields, which have always been ignored.
+  if (token.empty() && body.find("paymentMethod")) {
+    token = text_or_number(body, "paymentMethod");
+    if (!token.starts_with("pm_"))
+      complaints.push_back({code::token_required,
+                            "PaymentMethod must be an id that starts with pm_", "paymentMethod"});
+  } else if (token.empty()) {
     complaints.push_back({code::token_required, "Token must be provided", "token"});
+  }
   // What an order is told of its payment is kept for ever.
   if (is_card_number(token))
     complaints.push_back(

@@ -16,9 +16,9 @@
 namespace usher::http {
 
 // Every field that a route reads from a body.
-inline constexpr std::array<std::string_view, 10> body_names = {
-    "email", "password", "title",   "price",  "ticketId",
-    "token", "orderId",  "verdict", "charge", "note"};
+inline constexpr std::array<std::string_view, 14> body_names = {
+    "email",   "password", "title", "price",         "ticketId",  "token",     "orderId",
+    "verdict", "charge",   "note",  "paymentMethod", "challenge", "returnUrl", "country"};
 
 struct ValidationLimits {
   std::size_t password_length_min = 4;   // characters
@@ -60,7 +60,7 @@ enum class OfferRule { create, update };  // they differ in a text
 [[nodiscard]] Validated<TicketId> validate_order(const JsonBody& body);
 
 struct PaymentRequest {
-  std::string token;
+  std::string token;  // or a payment method
   OrderId order;
 };
 [[nodiscard]] Validated<PaymentRequest> validate_payment(const JsonBody& body,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <asio/awaitable.hpp>
+#include <atomic>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -24,6 +25,12 @@
 
 namespace usher::http {
 
+struct PaymentCounters {
+  std::atomic<std::uint64_t> webhooks{0};
+  std::atomic<std::uint64_t> webhooks_rejected{0};
+  std::atomic<std::uint64_t> limited{0};  // by the decline limits
+};
+
 struct Context {
   Context(Market& the_market, RouteOptions the_options, RouteServices the_services);
 
@@ -39,6 +46,8 @@ struct Context {
   RateLimiter sign_ups;
   const std::shared_ptr<SignInGuard> sign_in_guard;  // password workers outlive their request
   const std::shared_ptr<SessionVersions> session_versions;  // so do event streams
+  DeclineGuard declines{options.declines, services.tell_of_guess};
+  PaymentCounters payment_counters;
 
   // By its signature alone: http/routes/sessions.hpp asks whether it has ended.
   [[nodiscard]] std::optional<Session> claimed_session(const Request& request) const {
@@ -84,6 +93,11 @@ void add_user_routes(Routes& routes);
 void add_ticket_routes(Routes& routes);
 void add_order_routes(Routes& routes);
 void add_payment_routes(Routes& routes);
+void add_payment_webhook_routes(Routes& routes);
+void add_refund_routes(Routes& routes);
+void add_seller_account_routes(Routes& routes);
+void add_seller_sales_routes(Routes& routes);
+void add_reconciliation_routes(Routes& routes);
 void add_event_routes(Routes& routes);
 void add_operation_routes(Routes& routes);
 void add_docs_routes(Routes& routes);

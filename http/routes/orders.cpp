@@ -24,10 +24,11 @@ constexpr const char* never_stored = "private, no-store";
 
 Response order_response(const Context& context, int status, const OrderId& id, Version version,
                         const Order::State& order) {
-  auto response = json_response(status, json_of([&](JsonWriter& json) {
-                                  write_order(json, id, version, order, context.market.now(),
-                                              context.options.currency());
-                                }));
+  auto response =
+      json_response(status, json_of([&](JsonWriter& json) {
+                      write_order(json, id, version, order, context.market.now(),
+                                  context.options.currency(), context.options.marks_test_orders());
+                    }));
   response.header("ETag", order_etag(version, order));
   response.header("Cache-Control", never_stored);
   return response;
@@ -55,7 +56,8 @@ asio::awaitable<Response> list_orders(Context& context, const Request& request) 
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
   auto response =
-      json_response(200, json_array(page->rows, context.market.now(), context.options.currency()));
+      json_response(200, json_array(page->rows, context.market.now(), context.options.currency(),
+                                    context.options.marks_test_orders()));
   response.header("ETag", list_etag(*page));
   response.header("Cache-Control", never_stored);
   add_next_link(response, request, "/api/orders", scope, page->next, limits);

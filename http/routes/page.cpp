@@ -59,8 +59,10 @@ asio::awaitable<Response> page_with_state(std::shared_ptr<Context> context, cons
 
 const std::vector<std::string>& page_paths() {
   static const std::vector<std::string> paths = {
-      "/",       "/tickets/new", "/tickets/:id", "/tickets/:id/edit", "/my-tickets",   "/selling",
-      "/orders", "/orders/:id",  "/auth/signin", "/auth/signup",      "/auth/signout", "/operator",
+      "/",           "/tickets/new", "/tickets/:id", "/tickets/:id/edit",
+      "/my-tickets", "/selling",     "/sales",       "/orders",
+      "/orders/:id", "/auth/signin", "/auth/signup", "/auth/signout",
+      "/operator",
   };
   return paths;
 }

@@ -200,6 +200,11 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   add_ticket_routes(routes);
   add_order_routes(routes);
   add_payment_routes(routes);
+  add_payment_webhook_routes(routes);
+  add_refund_routes(routes);
+  add_seller_account_routes(routes);
+  add_seller_sales_routes(routes);
+  add_reconciliation_routes(routes);
   add_event_routes(routes);
   add_operation_routes(routes);
   add_docs_routes(routes);
@@ -217,6 +222,7 @@ void finish_refusal(const Context& context, const Request& request, Response& re
 
 void hear_of_guess(Context& context, std::string_view news) {
   context.sign_in_guard->hear(news, context.steady_now());
+  context.declines.hear(news, context.market.now());
 }
 
 std::optional<std::string> sign_ins_to_keep(Context& context) {

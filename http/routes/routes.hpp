@@ -18,7 +18,9 @@
 
 namespace usher {
 class FeedNames;
-}
+class PaymentGateway;
+class Reconciler;
+}  // namespace usher
 
 namespace usher::http {
 
@@ -44,6 +46,9 @@ struct RouteServices {
   std::function<TimeMs()> steady_now_ms;  // null: the machine's; tests have their own
   // To hear_of_guess on all other nodes. Null: this node is alone.
   std::function<void(const std::string& news)> tell_of_guess;
+  // The market's gateway. May be null unless RouteOptions::connect is set.
+  PaymentGateway* gateway = nullptr;
+  Reconciler* reconciler = nullptr;  // null: this node cannot reconcile
 };
 
 // Of a request: the user whom the client acts for, percent-encoded. 401 when the session is

@@ -14,6 +14,7 @@
 #include "http/routes/queries.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/problem.hpp"
+#include "http/views/sale_view.hpp"
 #include "service/ask.hpp"
 
 namespace usher::http {
@@ -57,11 +58,13 @@ void write_payment(JsonWriter& json, const Context& context, const OrderId& id,
   json.field("orderStatus", usher::http::name_of(order.status));
   json.field("since", iso_time(payment.at));
   json.field("ageMs", context.market.now() - payment.at);
-  json.key("amount").raw(to_decimal(order.ticket.price, context.options.currency()));
+  json.key("amount").raw(to_decimal(order.total(), context.options.currency()));
   json.field("currency", context.options.currency().code);
   json.field("userId", order.buyer.text);
   json.field("ticketId", order.ticket.id.hex());
   if (shows_charge) json.field("charge", payment.detail);
+  if (payment.status == Order::PaymentStatus::captured)
+    write_sale_status(json, order, context.options.marks_test_orders());
   json.end_object();
 }
 
@@ -85,7 +88,7 @@ asio::awaitable<Response> list_unsettled(Context& context, const Request& reques
   std::vector<std::pair<const UnsettledRow*, const Order::Payment*>> doubtful;
   for (const auto& row : page->rows)
     for (const auto& payment : row.state.payments)
-      if (payment.is_in_doubt(row.kind)) doubtful.emplace_back(&row, &payment);
+      if (row.state.is_unsettled(payment, row.kind)) doubtful.emplace_back(&row, &payment);
   auto response = private_json(200, json_of([&](JsonWriter& json) {
                                  json.array(doubtful, [&](JsonWriter& one, const auto& each) {
                                    write_payment(one, context, each.first->order, each.first->state,
@@ -131,7 +134,7 @@ tl::expected<Settlement, Complaints> read_settlement(const Request& request, con
     complaints.push_back({code::invalid_settlement, "Charge must be one word", "charge"});
   if (verdict == Order::Verdict::captured && charge.empty())
     complaints.push_back(
-        {code::invalid_settlement, "The gateway's name of the charge must be provided", "charge"});
+        {code::invalid_settlement, "The gateway's charge id must be provided", "charge"});
   if (charge.size() > charge_bytes_max)
     complaints.push_back({code::invalid_settlement, "Charge is too long", "charge"});
   settlement.command.note = body.text("note").value_or("");

@@ -15,6 +15,7 @@
 #include "http/routes/listing.hpp"
 #include "http/routes/preconditions.hpp"
 #include "http/routes/queries.hpp"
+#include "http/routes/seller_account.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/conditional.hpp"
 #include "http/views/json_views.hpp"
@@ -153,6 +154,11 @@ asio::awaitable<Response> post_ticket(Context& context, const Request& request) 
   if (!session) co_return session.error();
   const auto offered = validate_offer(*body, context.options.validation, OfferRule::create);
   if (!offered) co_return problem(offered.error());
+  if (context.options.connect) {
+    auto checking = refuse_unready_seller(context, session->user);
+    const auto refusal = co_await std::move(checking);
+    if (refusal) co_return *refusal;
+  }
   auto key = key_of(request, context.options.idempotency_key_length_max);
   if (!key) co_return problem(Complaints{key.error()});
 

@@ -108,6 +108,12 @@ struct TellOrder : Teller {
   void operator()(const Order::Refunded&) const {}
   void operator()(const Order::RefundRefused&) const {}
   void operator()(const Order::OperatorSettled&) const {}
+  void operator()(const Order::IntentChanged&) const {}
+  void operator()(const Order::RefundChanged&) const {}
+  void operator()(const Order::DisputeChanged&) const {}
+  void operator()(const Order::TransferReversed&) const {}
+  void operator()(const Order::TicketReturned&) const {}
+  void operator()(const Order::RecheckScheduled&) const {}
 };
 
 }  // namespace

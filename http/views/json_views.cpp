@@ -4,6 +4,7 @@
 
 #include "base/hex.hpp"
 #include "http/front/json.hpp"
+#include "http/views/sale_view.hpp"
 
 namespace usher::http {
 namespace {
@@ -64,6 +65,24 @@ struct WriteOrderEvent {
     json.field("event", "settled_by_operator").field("verdict", http::name_of(e.verdict));
     json.field("paymentId", e.payment.hex());
   }
+  void operator()(const Order::IntentChanged& e) const {
+    with_payment("intent_changed", e.payment);
+  }
+  void operator()(const Order::RefundChanged& e) const {
+    with_payment("refund_changed", e.payment);
+    json.field("status", status_name(e.refund.status));
+  }
+  void operator()(const Order::DisputeChanged& e) const {
+    with_payment("dispute_changed", e.payment);
+    json.field("status", status_name(e.dispute.status));
+  }
+  void operator()(const Order::TransferReversed& e) const {
+    with_payment("transfer_reversed", e.payment);
+  }
+  void operator()(const Order::TicketReturned&) const { json.field("event", "ticket_returned"); }
+  void operator()(const Order::RecheckScheduled& e) const {
+    with_payment("recheck_scheduled", e.payment);
+  }
 };
 
 // What is shown of an order.
@@ -78,7 +97,6 @@ struct OrderShown {
 };
 
 void write_shown(JsonWriter& json, const OrderShown& order, const Currency& currency) {
-  json.begin_object();
   json.field("userId", order.buyer.text);
   json.field("status", http::name_of(order.status));
   json.field("expiresAt", iso_time(order.deadline));
@@ -91,7 +109,6 @@ void write_shown(JsonWriter& json, const OrderShown& order, const Currency& curr
   json.end_object();
   json.field("version", outside(order.version));
   json.field("id", order.id.hex());
-  json.end_object();
 }
 
 }  // namespace
@@ -135,19 +152,24 @@ void write_ticket(JsonWriter& json, const TicketId& id, Version version,
 }
 
 void write_order(JsonWriter& json, const OrderId& id, Version version, const Order::State& order,
-                 TimeMs now, const Currency& currency) {
+                 TimeMs now, const Currency& currency, bool marks_test) {
+  json.begin_object();
   write_shown(json,
               OrderShown{id, version, order.buyer, order.status, order.deadline,
                          order.has_ended() ? 0 : order.deadline - now, order.ticket},
               currency);
+  write_sale_status(json, order, marks_test);
+  json.end_object();
 }
 
 void write_reservation(JsonWriter& json, const Reservation& reservation, TimeMs now,
                        const Currency& currency) {
+  json.begin_object();
   write_shown(json,
               OrderShown{reservation.order, 1, reservation.buyer, Order::Status::created,
                          reservation.deadline, reservation.deadline - now, reservation.ticket},
               currency);
+  json.end_object();
 }
 
 void write_entry(JsonWriter& json, const TicketId& id, const HistoryEntry<Ticket>& entry,
@@ -181,10 +203,11 @@ std::string json_array(const std::vector<TicketRow>& rows, const Currency& curre
   return out;
 }
 
-std::string json_array(const std::vector<OrderRow>& rows, TimeMs now, const Currency& currency) {
+std::string json_array(const std::vector<OrderRow>& rows, TimeMs now, const Currency& currency,
+                       bool marks_test) {
   std::string out;
   JsonWriter{out}.array(rows, [&](JsonWriter& json, const OrderRow& row) {
-    write_order(json, row.id, row.version, row.state, now, currency);
+    write_order(json, row.id, row.version, row.state, now, currency, marks_test);
   });
   return out;
 }

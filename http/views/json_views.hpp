@@ -23,7 +23,7 @@ void write_ticket(JsonWriter& json, const TicketId& id, Version version,
                   const Ticket::State& ticket, const Currency& currency);
 // `now`: for the time that is left.
 void write_order(JsonWriter& json, const OrderId& id, Version version, const Order::State& order,
-                 TimeMs now, const Currency& currency);
+                 TimeMs now, const Currency& currency, bool marks_test = false);
 
 // The order that it has made, at version 0.
 void write_reservation(JsonWriter& json, const Reservation& reservation, TimeMs now,
@@ -38,6 +38,6 @@ void write_entry(JsonWriter& json, const OrderId& id, const HistoryEntry<Order>&
 
 [[nodiscard]] std::string json_array(const std::vector<TicketRow>& rows, const Currency& currency);
 [[nodiscard]] std::string json_array(const std::vector<OrderRow>& rows, TimeMs now,
-                                     const Currency& currency);
+                                     const Currency& currency, bool marks_test = false);
 
 }  // namespace usher::http

@@ -25,6 +25,10 @@ std::string config_json(const RouteOptions& options) {
     json.field("currencyDecimals", options.currency().decimals);
     json.field("gateway", options.gateway);
     json.field("stripePublishableKey", options.stripe_publishable_key);
+    if (options.connect) {
+      json.field("connect", true);
+      json.field("platformFeeBasisPoints", options.platform_fee_basis_points);
+    }
     json.field("orderLifetimeMs", options.order_lifetime_ms);
     json.key("priceMin").raw(price(validation.price_minor_min));
     json.key("priceMax").raw(price(validation.price_minor_max));

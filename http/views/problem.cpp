@@ -44,6 +44,19 @@ ErrorAnswer answer_to(Rejection rejection) {
       return {400, code::payment_settled, "The payment has already been settled differently"};
     case Rejection::email_in_use:
       return {400, code::email_in_use, "Email in use"};
+    case Rejection::order_not_paid:
+      return {400, code::not_refundable, "Only a paid order can be refunded"};
+    case Rejection::ticket_not_in_order:
+      return {400, code::invalid_refund, "A ticket is not part of this order"};
+    case Rejection::payment_disputed:
+      return {400, code::payment_disputed, "A disputed payment cannot be refunded"};
+    case Rejection::too_many_refunds:
+      return {400, code::too_many_refunds, "Too many refunds were attempted for this payment"};
+    case Rejection::seller_not_ready:
+      return {400, code::seller_not_ready, "The seller cannot receive payments yet"};
+    case Rejection::payment_mismatch:
+      return {409, code::payment_mismatch,
+              "The payment service's reply does not match this payment"};
   }
   return answer_to_runtimes(rejection, name_of(rejection));
 }

@@ -13,84 +13,20 @@
 #include <vector>
 
 #include "actors/market/payments/payment_gateway.hpp"
+#include "tests/actors/stripe_stand_in.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/kept_port.hpp"
 
 namespace stripe_gateway_test {
 
 using namespace usher;
+using namespace usher::testing::scripted_stripe;
 using usher::testing::eventually;
 using usher::testing::KeptPort;
 
 namespace {
 
-struct Asked {
-  std::string path, authorization, idempotency_key;
-  httplib::Params form;
-};
-
-// What it is asked, and what it answers the first, second, ... time; the last answer stays.
-class StandIn {
- public:
-  using Answer = std::function<void(httplib::Response&)>;
-
-  explicit StandIn(std::vector<Answer> answers)
-      : StandIn(std::make_unique<httplib::Server>(), std::move(answers), "http://127.0.0.1:") {}
-  StandIn(std::unique_ptr<httplib::Server> server, std::vector<Answer> answers, std::string scheme)
-      : server_(std::move(server)), answers_(std::move(answers)) {
-    const auto answer = [this](const httplib::Request& request, httplib::Response& response) {
-      std::size_t at = 0;
-      {
-        const std::lock_guard lock{mutex_};
-        asked_.push_back({request.path, request.get_header_value("Authorization"),
-                          request.get_header_value("Idempotency-Key"), request.params});
-        at = std::min(asked_.size(), answers_.size()) - 1;
-      }
-      answers_[at](response);
-    };
-    server_->Post(R"(/v1/.*)", answer).Get(R"(/v1/.*)", answer);
-    address_ = std::move(scheme) + std::to_string(server_->bind_to_any_port("127.0.0.1"));
-    thread_ = std::thread{[this] { server_->listen_after_bind(); }};
-    while (!server_->is_running()) std::this_thread::yield();
-  }
-  ~StandIn() {
-    server_->stop();
-    thread_.join();
-  }
-  StandIn(const StandIn&) = delete;
-  StandIn& operator=(const StandIn&) = delete;
-
-  [[nodiscard]] const std::string& address() const { return address_; }
-  [[nodiscard]] std::vector<Asked> asked() const {
-    const std::lock_guard lock{mutex_};
-    return asked_;
-  }
-
- private:
-  std::unique_ptr<httplib::Server> server_;
-  std::vector<Answer> answers_;
-  std::string address_;
-  std::thread thread_;
-  mutable std::mutex mutex_;
-  std::vector<Asked> asked_;
-};
-
-StandIn::Answer says(int status, std::string json) {
-  return [status, json = std::move(json)](httplib::Response& response) {
-    response.status = status;
-    response.set_content(json, "application/json");
-  };
-}
-
 const StandIn::Answer charged = says(200, R"({"id":"ch_1","paid":true,"captured":true})");
-
-StripeOptions options_for(const std::string& address) {
-  StripeOptions options;
-  options.base_url = address;
-  options.secret_key = "sk_test_secret";
-  options.backoff_ms = 1;
-  return options;
-}
 
 const PaymentId payment = *PaymentId::parse("65a1f0c2b3d4e5f60718293a");
 const Order::ChargeCard ten_dollars{payment, Money{1'000}, "tok_visa", 1'700'000'000'000, false};
@@ -289,6 +225,22 @@ TEST_CASE(
     CHECK(std::holds_alternative<Unknown>(
         make_stripe_gateway(options_for(stripe.address()))->look_up(ten_dollars)));
   }
+}
+
+TEST_CASE("without search, a look-up reads any number of pages and resumes after a failure") {
+  std::vector<StandIn::Answer> script{says(400, "{}")};
+  for (int page = 1; page <= 15; ++page)
+    script.push_back(
+        says(200, R"({"has_more":true,"data":[{"id":"ch_)" + std::to_string(page) + R"("}]})"));
+  script.push_back(says(429, "{}"));
+  script.push_back(says(400, "{}"));
+  script.push_back(says(
+      200, R"({"data":[{"id":"ch_ours","metadata":{"payment":")" + payment.hex() + R"("}}]})"));
+  const StandIn server{script};
+  const auto gateway = make_stripe_gateway(options_for(server.address()));
+  CHECK(std::holds_alternative<Unknown>(gateway->look_up(ten_dollars)));
+  CHECK(std::holds_alternative<Order::Captured>(gateway->look_up(ten_dollars)));
+  CHECK(server.asked().back().form.find("starting_after")->second == "ch_15");
 }
 
 TEST_CASE("a redirect is not followed: the key and the card go nowhere else") {

@@ -258,3 +258,48 @@ tests:
             exp_annotations:
               summary: "No consumer is keeping up with the subscription paused of mail"
               action: "Check that the service is running; its events are retained. If it has been retired, delete the subscription."
+
+  # Payments. Node b has the result of an older reconciliation, which must not fire.
+  - interval: 1m
+    input_series:
+      - {series: 'usher_gateway_anomalies_total{instance="a"}', values: '0x5 1x10'}
+      - {series: 'usher_payment_webhooks_rejected_total{instance="a"}', values: '0x5 1x10'}
+      - {series: 'usher_payment_webhooks_total{instance="a"}', values: '7x15'}
+      - {series: 'usher_reconcile_differences{instance="a"}', values: '0x5 2x10'}
+      - {series: 'usher_reconcile_completed_seconds{instance="a"}', values: '200x15'}
+      - {series: 'usher_reconcile_differences{instance="b"}', values: '1x15'}
+      - {series: 'usher_reconcile_completed_seconds{instance="b"}', values: '100x15'}
+      - {series: 'usher_reconcile_failures_total{instance="a"}', values: '0x5 3x10'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: UsherGatewayAnomalies, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UsherGatewayAnomalies
+        exp_alerts:
+          - exp_labels: {severity: page, instance: a}
+            exp_annotations:
+              summary: "The gateway sent a a malformed or mismatched reply"
+              action: "No order was changed. The log names the payment; run `usher payments reconcile`."
+      - {eval_time: 4m, alertname: UsherPaymentWebhooksRejected, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UsherPaymentWebhooksRejected
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: a}
+            exp_annotations:
+              summary: "a rejects every event from Stripe"
+              action: "Check STRIPE_WEBHOOK_SECRET and the node's clock."
+      - {eval_time: 4m, alertname: UsherPaymentsDiffer, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UsherPaymentsDiffer
+        exp_alerts:
+          - exp_labels: {severity: page, instance: a}
+            exp_annotations:
+              summary: "The latest reconciliation, on a, found differences"
+              action: "`usher payments reconcile` lists them (docs/payments.md)."
+      - {eval_time: 4m, alertname: UsherReconciliationFails, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UsherReconciliationFails
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: a}
+            exp_annotations:
+              summary: "a cannot reconcile payments"
+              action: "Run `usher payments reconcile` to see why."

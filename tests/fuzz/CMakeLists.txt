@@ -7,6 +7,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   set(parsed_by_http front/accept front/ascii front/base64 front/errors front/etag front/json
                      front/protocol/framing front/sse/public_event
                      front/json_body front/message front/rate_limit front/text requests/auth
+                     requests/refund_request views/sale_view
                      requests/email requests/validation routes/listing views/conditional
                      views/json_views views/problem)
   list(TRANSFORM parsed_by_http PREPEND ${CMAKE_SOURCE_DIR}/http/)
@@ -16,6 +17,11 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
        ${CMAKE_SOURCE_DIR}/actors/market/codec/*.cpp
        ${CMAKE_SOURCE_DIR}/actors/runtime/model/*.cpp ${CMAKE_SOURCE_DIR}/actors/runtime/codec/*.cpp
        ${CMAKE_SOURCE_DIR}/actors/runtime/routing/ask_frames.cpp
+       ${CMAKE_SOURCE_DIR}/actors/market/payments/currency_scale.cpp
+       ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_amounts.cpp
+       ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_json.cpp
+       ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_objects.cpp
+       ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_webhook.cpp
        ${CMAKE_SOURCE_DIR}/config/*.cpp ${CMAKE_SOURCE_DIR}/consensus/*.cpp
        ${CMAKE_SOURCE_DIR}/persistence/wal/acked_file.cpp
        ${CMAKE_SOURCE_DIR}/persistence/checksum.cpp ${CMAKE_SOURCE_DIR}/persistence/journal/record_codec.cpp)

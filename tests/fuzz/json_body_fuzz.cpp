@@ -3,6 +3,7 @@
 #include <cstdlib>
 
 #include "http/front/text.hpp"
+#include "http/requests/refund_request.hpp"
 #include "http/requests/validation.hpp"
 
 namespace {
@@ -62,5 +63,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_offer(*body, limits);
   demand_complaints(validate_order(*body));
   demand_complaints(validate_payment(*body, limits));
+  const auto refund = read_refund_request(request);
+  demand(refund ? refund->tickets.size() <= refund_tickets_max : refund.error().status == 400);
   return 0;
 }

@@ -38,6 +38,9 @@ LIMITS = {
     # A gateway that answers with poison a good part of the time: gateway.py.
     "payments.gateway": "stripe",
     "payments.workers": "4",
+    "payments.declines_per_buyer_max": "0",
+    "payments.declines_per_address_max": "0",
+    "payments.reconcile_every": "0s",
     "payments.stripe_timeout": "500ms",
     "payments.wait": "2s",
     "payments.settle_retry_min": "100ms",

@@ -1,0 +1,218 @@
+#include "http/views/sale_view.hpp"
+
+#include <algorithm>
+#include <limits>
+
+#include "http/views/json_views.hpp"
+
+namespace usher::http {
+namespace {
+
+std::string_view refund_source(Refund::Origin origin) {
+  switch (origin) {
+    case Refund::Origin::seller:
+      return "seller";
+    case Refund::Origin::shop_operator:
+    case Refund::Origin::manual:
+      return "operator";
+    case Refund::Origin::dashboard:
+      return "gateway";
+    case Refund::Origin::automatic:
+      break;
+  }
+  return "automatic";
+}
+
+std::string_view attempt_status(const Order::Payment& payment) {
+  switch (payment.status) {
+    case Order::PaymentStatus::started:
+      return payment.is_challenged() ? "requires_action" : "processing";
+    case Order::PaymentStatus::captured:
+      return "succeeded";
+    case Order::PaymentStatus::refund_due:
+      return "refund_due";
+    case Order::PaymentStatus::refunded:
+      return "refunded";
+    case Order::PaymentStatus::refund_refused:
+      return "refund_refused";
+    case Order::PaymentStatus::declined:
+    case Order::PaymentStatus::written_off:
+      break;
+  }
+  return "declined";
+}
+
+std::string_view item_status(const TicketReturn* returned) {
+  if (!returned) return "valid";
+  return returned->relisted ? "relisted" : "void";
+}
+
+// The captured payment, otherwise the latest attempt; null if there is none.
+const Order::Payment* shown_payment(const Order::State& order) {
+  if (const auto* captured = order.captured_payment()) return captured;
+  return order.payments.empty() ? nullptr : &order.payments.back();
+}
+
+void write_attempt(JsonWriter& json, const Order::Payment& payment, SaleViewer viewer) {
+  json.begin_object().field("id", payment.id.hex()).field("status", attempt_status(payment));
+  if (viewer.is_buyer && payment.is_challenged())
+    json.field("clientSecret", payment.intent.client_secret);
+  if ((viewer.is_buyer || viewer.is_operator) && payment.status == Order::PaymentStatus::declined) {
+    json.field("reason", payment.detail);
+    if (!payment.code.empty()) json.field("code", payment.code);
+  }
+  json.end_object();
+}
+
+void write_disputes(JsonWriter& json, const Order::State& order, const Currency& currency) {
+  json.begin_array();
+  for (const Order::Payment& payment : order.payments) {
+    for (const Dispute& dispute : payment.disputes) {
+      json.begin_object()
+          .field("id", dispute.reference)
+          .field("status", status_name(dispute.status));
+      json.key("amount").raw(to_decimal(dispute.amount, currency));
+      json.field("reason", dispute.reason).end_object();
+    }
+  }
+  json.end_array();
+}
+
+void write_sum(JsonWriter& json, const SellerTotals::Sum& sum, const Currency& currency) {
+  const auto money = [&](const char* name, Money amount) {
+    json.key(name).raw(to_decimal(amount, currency));
+  };
+  json.begin_object().field("count", sum.count);
+  money("sales", sum.amounts.gross);
+  money("fees", sum.amounts.fee);
+  money("refunds", sum.amounts.refunded);
+  money("disputes", sum.amounts.charged_back);
+  money("owed", sum.amounts.owed);
+  money("net", sum.amounts.net);
+  json.end_object();
+}
+
+}  // namespace
+
+std::string_view status_name(Refund::Status status) {
+  switch (status) {
+    case Refund::Status::requested:
+      return "requested";
+    case Refund::Status::pending:
+      return "pending";
+    case Refund::Status::succeeded:
+      return "succeeded";
+    case Refund::Status::failed:
+      break;
+  }
+  return "failed";
+}
+
+std::string_view status_name(Dispute::Status status) {
+  switch (status) {
+    case Dispute::Status::inquiry:
+      return "inquiry";
+    case Dispute::Status::open:
+      return "open";
+    case Dispute::Status::lost:
+      return "lost";
+    case Dispute::Status::won:
+      break;
+  }
+  return "won";
+}
+
+void write_refund(JsonWriter& json, const Refund& refund, const Currency& currency) {
+  json.begin_object();
+  json.field("id", refund.origin == Refund::Origin::dashboard ? refund.reference : refund.id.hex());
+  json.field("status", status_name(refund.status));
+  json.key("amount").raw(to_decimal(refund.amount, currency));
+  json.key("ticketIds").array(refund.tickets, [](JsonWriter& out, const TicketId& id) {
+    out.text(id.hex());
+  });
+  json.field("source", refund_source(refund.origin)).field("createdAt", iso_time(refund.at));
+  if (!refund.failure.empty()) json.field("reason", refund.failure);
+  json.end_object();
+}
+
+void write_refunds(JsonWriter& json, const Order::State& order, const Currency& currency) {
+  json.begin_array();
+  for (const Order::Payment& payment : order.payments)
+    for (const Refund& refund : payment.refunds) write_refund(json, refund, currency);
+  json.end_array();
+}
+
+void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, SaleViewer viewer,
+                const Currency& currency) {
+  const auto money = [&](const char* name, Money amount) {
+    json.key(name).raw(to_decimal(amount, currency));
+  };
+  const Order::Payment* payment = shown_payment(order);
+  const SaleAmounts amounts = order.amounts();
+  json.begin_object().field("orderId", id.hex()).field("orderStatus", http::name_of(order.status));
+  json.field("createdAt", iso_time(order.placed_at))
+      .field("holdUntil", iso_time(order.hold_until()));
+  json.field("currency", currency.code).field("test", payment && payment->is_test());
+  json.key("items").begin_array();
+  for (const LineItem& item : order.items()) {
+    json.begin_object().field("ticketId", item.ticket.hex()).field("title", item.title);
+    money("price", item.price);
+    json.field("status",
+               order.captured_payment() ? item_status(order.find_return(item.ticket)) : "unpaid")
+        .end_object();
+  }
+  json.end_array();
+  money("total", order.total());
+  money("refunded", amounts.refunded);
+  money("disputed", amounts.charged_back);
+  money("owed", amounts.owed);
+  if (viewer.is_seller) {
+    money("fee", amounts.fee);
+    money("net", amounts.net);
+  }
+  if (payment)
+    write_attempt(json.key("payment"), *payment, viewer);
+  else
+    json.key("payment").null();
+  write_refunds(json.key("refunds"), order, currency);
+  write_disputes(json.key("disputes"), order, currency);
+  json.end_object();
+}
+
+void write_sale_status(JsonWriter& json, const Order::State& order, bool marks_test) {
+  const Order::Payment* payment = order.captured_payment();
+  if (!payment) return;
+  if (marks_test && payment->is_test()) json.field("test", true);
+  if (!payment->refunds.empty())
+    json.field("refundStatus", status_name(payment->refunds.back().status));
+  if (!payment->disputes.empty())
+    json.field("disputeStatus", status_name(payment->disputes.back().status));
+  if (const auto* returned = order.find_return(order.ticket.id))
+    json.field("ticketStatus", item_status(returned));
+}
+
+void SellerTotals::add(const Order::State& order) {
+  // The sandbox accepts prices up to 2^53, so a sum could overflow.
+  constexpr std::int64_t sum_max = std::numeric_limits<std::int64_t>::max() / 2;
+  const Order::Payment* payment = order.captured_payment();
+  if (!payment) return;
+  Sum& sum = payment->is_test() ? test : live;
+  const SaleAmounts amounts = order.amounts();
+  ++sum.count;
+  for (const auto part : {&SaleAmounts::gross, &SaleAmounts::refunded, &SaleAmounts::charged_back,
+                          &SaleAmounts::owed, &SaleAmounts::fee, &SaleAmounts::net}) {
+    std::int64_t& total = (sum.amounts.*part).minor;
+    total = std::min(total + (amounts.*part).minor, sum_max);
+  }
+}
+
+std::string totals_json(const SellerTotals& totals, const Currency& currency) {
+  return json_of([&](JsonWriter& json) {
+    json.begin_object().field("currency", currency.code);
+    write_sum(json.key("live"), totals.live, currency);
+    write_sum(json.key("test"), totals.test, currency);
+    json.end_object();
+  });
+}
+
+}  // namespace usher::http

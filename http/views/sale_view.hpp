@@ -1,0 +1,44 @@
+// The money of an order as JSON: its payment, refunds and disputes, and a seller's totals.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+#include "actors/market/domain/order.hpp"
+#include "base/json_writer.hpp"
+
+namespace usher::http {
+
+// One person can be buyer and seller.
+struct SaleViewer {
+  bool is_buyer = false;     // sees the client secret and why a card was declined
+  bool is_seller = false;    // or the operator: sees the fee and the net amount
+  bool is_operator = false;  // also sees why a card was declined
+};
+
+[[nodiscard]] std::string_view status_name(Refund::Status status);
+[[nodiscard]] std::string_view status_name(Dispute::Status status);
+
+void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, SaleViewer viewer,
+                const Currency& currency);
+void write_refund(JsonWriter& json, const Refund& refund, const Currency& currency);
+void write_refunds(JsonWriter& json, const Order::State& order, const Currency& currency);
+
+// The fields that an order gains after its sale: refundStatus, disputeStatus, ticketStatus, and
+// `test` if `marks_test` is set. Each is left out until it applies.
+void write_sale_status(JsonWriter& json, const Order::State& order, bool marks_test);
+
+// Test payments are added up apart from real ones.
+struct SellerTotals {
+  struct Sum {
+    std::size_t count = 0;
+    SaleAmounts amounts;
+  };
+  Sum live, test;
+
+  void add(const Order::State& order);
+};
+[[nodiscard]] std::string totals_json(const SellerTotals& totals, const Currency& currency);
+
+}  // namespace usher::http

@@ -1,0 +1,201 @@
+// The requests of the PaymentIntents gateway, and what it makes of Stripe's replies.
+#include <doctest/doctest.h>
+
+#include "actors/market/payments/stripe_objects.hpp"
+#include "tests/actors/stripe_stand_in.hpp"
+
+namespace stripe_intents_test {
+
+using namespace usher;
+using namespace usher::testing::scripted_stripe;
+using stripe::Json;
+using Endpoint = GatewayEndpoint;
+using Status = IntentReport::Status;
+
+namespace {
+
+const OrderId order_id = OrderId::mint(1'000, 1, 1);
+const PaymentId payment_id = PaymentId::mint(1'000, 1, 2);
+const RefundId refund_id = RefundId::mint(1'000, 1, 3);
+
+Order::GatewayCall call_to(Endpoint endpoint) {
+  Order::GatewayCall request{endpoint, {}, Money{2'000}, "Concert", refund_id, order_id};
+  request.payment.id = payment_id;
+  request.payment.token = "pm_1";
+  request.payment.detail = "ch_1";
+  request.payment.intent.id = "pi_1";
+  request.payment.terms = {PaymentMode::test, true, 0, "acct_1", Money{100}};
+  request.payment.refunds = {{.id = refund_id, .reverses_transfer = true}};
+  return request;
+}
+
+Json object(const char* type, const char* id, const char* status) {
+  return {
+      {"object", type},
+      {"id", id},
+      {"status", status},
+      {"amount", 2'000},
+      {"currency", "usd"},
+      {"charge", "ch_1"},
+      {"metadata",
+       {{"order", order_id.hex()}, {"payment", payment_id.hex()}, {"refund", refund_id.hex()}}}};
+}
+Json with(Json json, const char* name, Json value) {
+  json[name] = std::move(value);
+  return json;
+}
+Json intent(const char* status) {
+  Json json = object("payment_intent", "pi_1", status);
+  json.update(
+      {{"amount_received", 2'000}, {"latest_charge", "ch_1"}, {"client_secret", "pi_1_secret"}});
+  return json;
+}
+StandIn::Answer ok(const Json& body) { return says(200, body.dump()); }
+StandIn::Answer fails(int status, const char* type, const char* code, const Json& state = {}) {
+  return says(status,
+              Json{{"error", {{"type", type}, {"code", code}, {"payment_intent", state}}}}.dump());
+}
+
+struct Outcome {
+  GatewayReply reply;
+  std::vector<Asked> asked;
+
+  template <class Report>
+  Report report() const {
+    return std::get<Report>(std::get<GatewayReport>(reply));
+  }
+  template <class Reply>
+  bool is() const {
+    return std::holds_alternative<Reply>(reply);
+  }
+  std::string sent(const char* name) const {
+    const auto found = asked.back().form.find(name);
+    return found == asked.back().form.end() ? "(absent)" : found->second;
+  }
+};
+Outcome perform(const Order::GatewayCall& request, std::vector<StandIn::Answer> answers) {
+  const StandIn server{std::move(answers)};
+  auto reply = make_stripe_gateway(options_for(server.address()))->perform(request);
+  return {std::move(reply), server.asked()};
+}
+Outcome perform(Endpoint endpoint, StandIn::Answer answer) {
+  return perform(call_to(endpoint), {std::move(answer)});
+}
+
+}  // namespace
+
+TEST_CASE("a new intent names its order, ticket, seller and fee, and is not confirmed") {
+  const auto made = perform(Endpoint::create_intent, ok(intent("requires_payment_method")));
+  CHECK(made.report<IntentReport>().status == Status::unconfirmed);
+  CHECK(made.asked.at(0).version == "2026-12-16.endive");
+  CHECK(made.asked.at(0).idempotency_key == "usher-intent-" + payment_id.hex());
+  CHECK(made.sent("description") == "Concert (order " + order_id.hex() + ")");
+  CHECK(made.sent("transfer_data[destination]") == "acct_1");
+  CHECK(made.sent("application_fee_amount") == "100");
+  CHECK(made.sent("confirm") == "(absent)");
+}
+
+TEST_CASE("a long title is cut between characters to fit Stripe's metadata") {
+  auto request = call_to(Endpoint::create_intent);
+  request.title = std::string(499, 'a') + "\u6625";
+  CHECK(perform(request, {ok(intent("requires_payment_method"))}).sent("metadata[ticket]") ==
+        std::string(499, 'a'));
+}
+
+TEST_CASE("a card token becomes a payment method before the intent is confirmed") {
+  auto request = call_to(Endpoint::confirm_intent);
+  request.payment.token = "tok_visa";
+  const auto confirmed =
+      perform(request, {says(200, R"({"id":"pm_9"})"), ok(intent("requires_action"))});
+  CHECK(confirmed.sent("payment_method") == "pm_9");
+  CHECK(confirmed.asked.at(0).idempotency_key != confirmed.asked.at(1).idempotency_key);
+  CHECK(confirmed.report<IntentReport>().client_secret == "pi_1_secret");
+}
+
+TEST_CASE("an unexpected-state error reveals the success behind it") {
+  const char* const code = "payment_intent_unexpected_state";
+  for (const auto endpoint : {Endpoint::confirm_intent, Endpoint::cancel_intent}) {
+    const auto told =
+        perform(endpoint, fails(400, "invalid_request_error", code, intent("succeeded")));
+    CHECK(told.report<IntentReport>().charge == "ch_1");
+    const auto fetched = perform(
+        call_to(endpoint), {fails(400, "invalid_request_error", code), ok(intent("succeeded"))});
+    CHECK(fetched.report<IntentReport>().status == Status::succeeded);
+  }
+}
+
+TEST_CASE("only an error about the card declines a confirmation") {
+  const auto confirm = [](StandIn::Answer answer) {
+    return perform(Endpoint::confirm_intent, std::move(answer));
+  };
+  CHECK(confirm(fails(402, "card_error", "expired_card")).report<RefusalReport>().code ==
+        "expired_card");
+  CHECK(confirm(fails(500, "api_error", "")).is<Unknown>());
+  CHECK(confirm(fails(409, "invalid_request_error", "idempotency_key_in_use")).is<Unknown>());
+  CHECK(confirm(fails(400, "idempotency_error", "")).is<Unknown>());
+  CHECK(confirm(fails(429, "invalid_request_error", "lock_timeout")).is<Throttled>());
+  CHECK(confirm(fails(401, "invalid_request_error", "")).is<Misconfigured>());
+}
+
+TEST_CASE("an intent that is malformed or not this payment's is an anomaly") {
+  const Json paid = intent("succeeded");
+  for (const Json& wrong :
+       {intent("levitating"), with(paid, "currency", "eur"), with(paid, "amount_received", 1'999),
+        with(paid, "amount", "2000"), with(paid, "metadata", nullptr),
+        with(paid, "latest_charge", nullptr), with(paid, "object", "charge"), Json::array()})
+    CHECK_MESSAGE(perform(Endpoint::retrieve_intent, ok(wrong)).is<Anomaly>(), wrong.dump());
+}
+
+TEST_CASE("a refund takes back the transfer and returns the fee") {
+  const Json refund = object("refund", "re_1", "pending");
+  const auto made = perform(Endpoint::create_refund, ok(refund));
+  CHECK(made.sent("reverse_transfer") == "true");
+  CHECK(made.sent("refund_application_fee") == "true");
+  CHECK(made.report<RefundsReport>().refunds.at(0).status == Refund::Status::pending);
+  CHECK(perform(Endpoint::create_refund, ok(with(refund, "charge", "ch_2"))).is<Anomaly>());
+  CHECK(perform(Endpoint::create_refund, fails(400, "invalid_request_error", "charge_disputed"))
+            .report<RefusalReport>()
+            .reason == "charge_disputed");
+}
+
+TEST_CASE("disputes are listed across pages, and an unknown status is an anomaly") {
+  const auto page = [](const char* id, const char* status, bool has_more) {
+    return ok({{"data", Json::array({object("dispute", id, status)})}, {"has_more", has_more}});
+  };
+  const auto listed =
+      perform(call_to(Endpoint::list_disputes),
+              {page("du_2", "lost", true), page("du_1", "warning_under_review", false)});
+  CHECK(listed.sent("starting_after") == "du_2");
+  CHECK(listed.report<DisputesReport>().disputes.at(0).status == Dispute::Status::inquiry);
+  CHECK(listed.report<DisputesReport>().disputes.at(1).status == Dispute::Status::lost);
+  CHECK(perform(Endpoint::list_disputes, page("du_1", "new", false)).is<Anomaly>());
+  CHECK(perform(Endpoint::list_disputes, page("du_1", "lost", true)).is<Anomaly>());  // endless
+}
+
+TEST_CASE("a reversal takes only what is not reversed yet") {
+  const auto reverse_after = [](int reversed) {
+    return perform(call_to(Endpoint::reverse_transfer),
+                   {says(200, R"({"id":"ch_1","transfer":"tr_1"})"),
+                    ok(with(object("transfer", "tr_1", ""), "amount_reversed", reversed)),
+                    ok(with(object("transfer_reversal", "trr_1", ""), "amount", 1'500))});
+  };
+  const auto rest = reverse_after(500);
+  CHECK(rest.sent("amount") == "1500");
+  CHECK(rest.report<ReversalReport>().reversed == Money{2'000});
+  CHECK(reverse_after(2'000).asked.size() == 2);
+}
+
+TEST_CASE("a seller's account is created under one key, and only a web link is passed on") {
+  const StandIn server{{says(200, R"({"id":"acct_1","url":"javascript:1"})")}};
+  const auto gateway = make_stripe_gateway(options_for(server.address()));
+  for (const char* user : {"ada", "ada", "bob"})
+    CHECK(gateway->admin()->create_account({{user}, "a@example.com", "de"}).value() == "acct_1");
+  const auto asked = server.asked();
+  CHECK(Json::parse(asked[0].body).at("identity").at("country") == "de");
+  CHECK(asked[0].idempotency_key == asked[1].idempotency_key);
+  CHECK(asked[0].idempotency_key != asked[2].idempotency_key);
+  CHECK_FALSE(gateway->admin()->is_account_ready("acct_1").has_value());
+  CHECK_FALSE(gateway->admin()->onboarding_link("acct_1", "https://shop.example").has_value());
+}
+
+}  // namespace stripe_intents_test

@@ -1,0 +1,119 @@
+// Access and validation of the payment, refund and seller routes. The fake market has no payment
+// service, so a request that passes gets 503; web/e2e/payments follows such requests to their end.
+#include "http/views/sale_view.hpp"
+#include "tests/support/api_client.hpp"
+
+namespace sale_routes_test {
+
+using namespace usher;
+using namespace usher::test;
+
+namespace {
+
+struct PaidOrder {
+  ApiClient api{strict_options()};
+  std::string order = api.reserve("bob", api.offer("ada"));
+  std::string path = "/api/orders/" + order;
+  PaidOrder() { api.pay("bob", order); }
+};
+
+}  // namespace
+
+TEST_CASE_FIXTURE(PaidOrder, "a sale is shown to its buyer, its seller and the operator") {
+  CHECK(api.get(path + "/payment").status == 401);
+  CHECK(api.get(path + "/payment", {api.as("eve")}).status == 401);
+  const auto of_buyer = api.get(path + "/payment", {api.as("bob")}).json();
+  CHECK(of_buyer.at("payment").at("status") == "succeeded");
+  CHECK_FALSE(of_buyer.contains("net"));
+  for (const auto& who : {api.as("ada"), api.as_operator()})
+    CHECK(api.get(path + "/payment", {who}).json().at("net") == 20);
+}
+
+TEST_CASE_FIXTURE(PaidOrder, "a refund needs the seller and a body that is fully understood") {
+  const auto refund = [&](const std::string& body, const char* who = "ada") {
+    return api.send("POST", path + "/refunds", body, {api.as(who)});
+  };
+  const auto tickets = [](std::size_t count) {
+    return Json{{"ticketIds", std::vector<std::string>(count, unknown_id)}}.dump();
+  };
+  CHECK(refund("{}", "bob").status == 401);
+  for (const auto& body : std::vector<std::string>{"[]", R"({"amount":5})", R"({"relist":"yes"})",
+                                                   R"({"ticketIds":[7]})", R"({"ticketIds":null})",
+                                                   tickets(0), tickets(101)})
+    CHECK_MESSAGE(refund(body).codes() == Errors{"invalid_refund"}, body);
+  CHECK(refund(tickets(100)).status == 503);
+}
+
+TEST_CASE("a payment method is accepted in place of a token, and a card number is not") {
+  ApiClient api;
+  const auto order = api.reserve("bob", api.offer("ada"));
+  const auto pay = [&](const Json& method) {
+    return api
+        .post("/api/payments", {{"orderId", order}, {"paymentMethod", method}}, {api.as("bob")})
+        .status;
+  };
+  CHECK(pay("4242424242424242") == 400);
+  CHECK(pay(Json::object()) == 400);
+  CHECK(pay("pm_card_visa") == 201);
+}
+
+TEST_CASE("past the decline limit a new card gets 429, and a repeat gets its first outcome") {
+  auto options = strict_options();
+  options.declines.per_buyer_max = 1;
+  ApiClient api{options};
+  const Json first{{"orderId", api.reserve("bob", api.offer("ada"))}, {"token", "tok_visa"}};
+  const HeaderList keyed{api.as("bob"), {"Idempotency-Key", "k"}};
+  REQUIRE(api.post("/api/payments", first, keyed).status == 201);
+  api.context->declines.count({}, {"bob"}, "card_declined", api.market.now());
+  const auto limited = api.pay("bob", api.reserve("bob", api.offer("ada")));
+  CHECK(limited.status == 429);
+  CHECK(limited.header("Retry-After") == "3600");
+  CHECK(api.post("/api/payments", first, keyed).status == 201);
+  CHECK(api.market.charges == 1);
+}
+
+TEST_CASE("a webhook needs a configured secret and a valid signature") {
+  CHECK(ApiClient{}.send("POST", "/api/payments/webhook", "{}").status == 404);
+  auto options = strict_options();
+  options.webhook_secrets = {"whsec_x"};
+  ApiClient api{options};
+  CHECK(api.send("POST", "/api/payments/webhook", "{}").codes() == Errors{"invalid_signature"});
+  CHECK(api.context->payment_counters.webhooks_rejected == 1);
+}
+
+TEST_CASE("onboarding returns only to this site") {
+  auto options = strict_options();
+  options.connect = true;
+  ApiClient api{options};
+  const auto onboard = [&](const std::string& url, const char* country = "DE") {
+    return api
+        .post("/api/seller/onboarding", {{"returnUrl", url}, {"country", country}},
+              {api.as("ada"), {"Host", "shop.example"}})
+        .status;
+  };
+  for (const char* url : {"", "/sales", "https://other.example/",
+                          "https://shop.example@other.example/", "javascript://shop.example/"})
+    CHECK_MESSAGE(onboard(url) == 400, url);
+  CHECK(onboard("https://shop.example/" + std::string(2'000, 'a')) == 400);
+  CHECK(onboard("https://shop.example/sales", "Germany") == 400);
+  CHECK(onboard("https://shop.example/sales") == 503);
+}
+
+TEST_CASE("test payments are marked and stay out of the real totals") {
+  http::SellerTotals totals;
+  for (const auto mode : {PaymentMode::sandbox, PaymentMode::test, PaymentMode::live}) {
+    Order::State order;
+    order.status = Order::Status::complete;
+    order.ticket.price = Money{500};
+    order.payments = {{{}, Order::PaymentStatus::captured, "pm_1", "ch_1", 0, {}, {mode}}};
+    totals.add(order);
+    const auto mark =
+        json_of([&](JsonWriter& json) { http::write_sale_status(json, order, true); });
+    CHECK(mark.empty() == (mode == PaymentMode::live));
+  }
+  const auto json = Json::parse(http::totals_json(totals, *find_currency("jpy")));
+  CHECK(json.at("live").at("net") == 500);
+  CHECK(json.at("test").at("net") == 1'000);
+}
+
+}  // namespace sale_routes_test
