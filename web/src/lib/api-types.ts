@@ -1555,9 +1555,9 @@ export interface components {
                 status: "processing" | "requires_action" | "succeeded" | "declined" | "refund_due" | "refunded" | "refund_refused";
                 /** @description Shown to the buyer during a challenge. */
                 clientSecret?: string;
-                /** @description Shown to the buyer after a decline. */
+                /** @description Shown to the buyer and the operator after a decline. */
                 code?: string;
-                /** @description Shown to the buyer after a decline. */
+                /** @description Shown to the buyer and the operator after a decline. */
                 reason?: string;
             } | null;
             refunds: components["schemas"]["Refund"][];
