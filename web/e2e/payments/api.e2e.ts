@@ -256,7 +256,7 @@ describe('refunds and disputes', () => {
     for (const by of [buyer, await shop.person()]) expect((await refund({}, by)).status).toBe(401);
     for (const body of [{ ticketIds: [] }, { ticketIds: ticketId }, { ticketIds: ['0'.repeat(24)] }, { relist: 'yes' }]) expect((await refund(body)).status).toBe(400);
     expect((await (await Purchase.ordered(shop)).refund()).code).toBe('not_refundable');
-    const repeat = () => refund({ ticketIds: [ticketId] }, seller, { 'Idempotency-Key': 'one refund' });
+    const repeat = () => refund({ ticketIds: [ticketId] }, seller, { 'Idempotency-Key': 'one-refund' });
     const { body } = await repeat();
     await expect.poll(refunds).toEqual(['succeeded']);
     expect(await repeat()).toMatchObject({ status: 201, body: { id: body.id, amount: 20 } });
