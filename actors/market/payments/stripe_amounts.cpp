@@ -39,9 +39,13 @@ int digits_or(const auto& table, std::string_view code, int usual) {
 }
 
 // A shop may count in another unit than ISO 4217 does, so the currency is looked up again.
-int decimals_at_stripe(const Currency& currency) {
+int iso_decimals(const Currency& currency) {
   const Currency* standard = find_currency(currency.code);
-  return digits_or(decimals_other, currency.code, (standard ? *standard : currency).decimals);
+  return (standard ? *standard : currency).decimals;
+}
+
+int decimals_at_stripe(const Currency& currency) {
+  return digits_or(decimals_other, currency.code, iso_decimals(currency));
 }
 
 // Rounds down.
@@ -72,7 +76,8 @@ AmountLimits stripe_limits(const Currency& currency) {
   const std::int64_t most = in_shop_unit(power_of_ten(digits) - 1, currency);
   AmountLimits limits;
   // The last of three decimals must be zero.
-  limits.step = std::max<std::int64_t>(in_shop_unit(decimals == 3 ? 10 : 1, currency), 1);
+  limits.step = std::max(in_shop_unit(decimals == 3 ? 10 : 1, currency),
+                         power_of_ten(currency.decimals - iso_decimals(currency)));
   limits.min = Money{std::max(in_shop_unit(least, currency), limits.step)};
   limits.max = Money{most - most % limits.step};
   return limits;
