@@ -9,6 +9,7 @@
 #include <unicode/utf8.h>
 
 #include <algorithm>
+#include <vector>
 
 #include "base/hex.hpp"
 
@@ -49,9 +50,32 @@ const icu::IDNA& idna() {
   return *instance;
 }
 
+// ICU orders combining marks by insertion, which is quadratic in the length of a run. Long text is
+// therefore decomposed and sorted first. Its normal form stays the same.
+icu::UnicodeString presorted(const icu::UnicodeString& text, const icu::Normalizer2& form) {
+  constexpr std::int32_t unsorted_length_max = 256;
+  if (text.length() <= unsorted_length_max) return text;
+  std::vector<UChar32> points;
+  icu::UnicodeString parts;
+  for (std::int32_t at = 0; at < text.length(); at = text.moveIndex32(at, 1)) {
+    if (!form.getDecomposition(text.char32At(at), parts)) parts.setTo(text.char32At(at));
+    for (std::int32_t part = 0; part < parts.length(); part = parts.moveIndex32(part, 1))
+      points.push_back(parts.char32At(part));
+  }
+  const auto is_mark = [&](UChar32 c) { return form.getCombiningClass(c) != 0; };
+  for (auto end = points.begin(); end != points.end();) {
+    const auto begin = std::find_if(end, points.end(), is_mark);
+    end = std::find_if_not(begin, points.end(), is_mark);
+    std::stable_sort(begin, end, [&](UChar32 a, UChar32 b) {
+      return form.getCombiningClass(a) < form.getCombiningClass(b);
+    });
+  }
+  return icu::UnicodeString::fromUTF32(points.data(), static_cast<std::int32_t>(points.size()));
+}
+
 icu::UnicodeString normal_form(const icu::UnicodeString& text) {
   UErrorCode status = U_ZERO_ERROR;
-  auto normal = form_c().normalize(text, status);
+  auto normal = form_c().normalize(presorted(text, form_c()), status);
   return U_SUCCESS(status) ? normal : text;
 }
 
@@ -218,7 +242,7 @@ std::string folded(std::string_view text) {
   UErrorCode status = U_ZERO_ERROR;
   auto given = utf16(text);
   given.findAndReplace(icu::UnicodeString{acute_accent}, icu::UnicodeString{u'\''});
-  auto parts = form_kd().normalize(given, status);
+  auto parts = form_kd().normalize(presorted(given, form_kd()), status);
   if (U_FAILURE(status)) return in_lower_ascii(text);
   parts.foldCase(U_FOLD_CASE_DEFAULT);
   icu::UnicodeString kept;

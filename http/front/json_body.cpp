@@ -10,8 +10,11 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "base/byte_order_mark.hpp"
+#include "base/hex.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/errors.hpp"
+#include "http/front/text.hpp"
 
 namespace usher::http {
 namespace {
@@ -107,20 +110,21 @@ class FieldReader {
     return true;
   }
   void set(JsonField field) {
+    current_ = nullptr;
     if (!names_.empty() && std::find(names_.begin(), names_.end(), name_) == names_.end()) return;
     for (auto& [name, known] : body_.fields)
       if (name == name_) {
         known = std::move(field);
+        current_ = &known;
         return;
       }
     // No route has more fields than this.
-    if (body_.fields.size() < fields_max) body_.fields.emplace_back(name_, std::move(field));
+    if (body_.fields.size() < fields_max)
+      current_ = &body_.fields.emplace_back(name_, std::move(field)).second;
   }
-  // Something was met inside a field: if that is an array, it is not empty.
+  // Runs once per array element, so it must not compare names, which can be long.
   void mark_array() {
-    if (top_is_array_ || body_.fields.empty()) return;
-    for (auto& [name, field] : body_.fields)
-      if (name == name_ && field.kind == Kind::empty_array) field.kind = Kind::array;
+    if (current_ != nullptr && current_->kind == Kind::empty_array) current_->kind = Kind::array;
   }
 
   static constexpr std::size_t fields_max = 64;
@@ -133,6 +137,7 @@ class FieldReader {
   bool top_is_array_ = false;
   std::string name_;
   JsonBody body_;
+  JsonField* current_ = nullptr;  // the field of body_ being read; null if it is ignored
   BodyError error_{400, {code::malformed_json, "Malformed JSON"}};
 };
 
@@ -167,6 +172,24 @@ ContentType content_type_of(const Request& request) {
 bool is_plain(const Request& request) {
   const auto codings = request.headers.joined("Content-Encoding");
   return !codings || trimmed(*codings).empty() || equal_without_case(trimmed(*codings), "identity");
+}
+
+// Names the encoding when that is why a body did not parse.
+BodyError with_encoding_cause(BodyError error, std::string_view body) {
+  if (error.complaint.code != code::malformed_json) return error;
+  if (looks_like_utf16(body)) {
+    error.complaint.message = "Malformed JSON: the body is UTF-16; send it as UTF-8";
+    return error;
+  }
+  for (std::string_view rest = body; !rest.empty();) {
+    const std::size_t offset = body.size() - rest.size();
+    if (take_code_point(rest) != no_code_point) continue;
+    error.complaint.message =
+        "Malformed JSON: the body is not valid UTF-8 (byte 0x" + to_hex(body.substr(offset, 1)) +
+        " at offset " + std::to_string(offset) + "); convert Latin-1 and other encodings to UTF-8";
+    break;
+  }
+  return error;
 }
 
 }  // namespace
@@ -228,9 +251,10 @@ tl::expected<JsonBody, BodyError> parse_body(const Request& request, const BodyR
                   {code::unsupported_charset, "Only the charset UTF-8 is supported"}}};
   FieldReader reader{rules};
   // The parser takes a NUL for the end of its input; in JSON text there is no such byte.
-  if (request.body.find('\0') != std::string::npos) return tl::unexpected{reader.error()};
-  if (!WideJson::sax_parse(request.body, &reader)) return tl::unexpected{reader.error()};
-  return reader.take();
+  if (request.body.find('\0') == std::string::npos && WideJson::sax_parse(request.body, &reader))
+    return reader.take();
+  if (!rules.json_only) return tl::unexpected{reader.error()};
+  return tl::unexpected{with_encoding_cause(reader.error(), request.body)};
 }
 
 }  // namespace usher::http

@@ -1,5 +1,6 @@
 #include "http/requests/validation.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/text.hpp"
@@ -13,6 +14,17 @@ namespace usher::http {
 namespace {
 
 constexpr std::size_t account_name_bytes_max = 399;  // what the name of a stream has room for
+
+// The largest value of accounts.password_length_max. Sign-in cannot use the configured value, which
+// may have been higher when the account was created.
+constexpr std::size_t any_password_length_max = 1'024;
+
+// A constant-time check that runs before normalization. One normalized character comes from at most
+// four code points of at most four bytes each.
+bool cannot_fit(std::string_view text, std::size_t characters_max) {
+  constexpr std::size_t bytes_per_character_max = 16;
+  return text.size() > bytes_per_character_max * characters_max;
+}
 
 // Text of a field for which numbers are taken as text and everything else is wrong.
 std::string text_or_number(const JsonBody& body, std::string_view name) {
@@ -76,11 +88,27 @@ std::string checked_title(const JsonBody& body, const ValidationLimits& limits,
     complaints.push_back({code::title_required, "Title is required", "title"});
     return title;
   }
-  if (limits.any_title) return title;
+  if (limits.any_title || cannot_fit(title, limits.title_length_max)) return title;
   title = normal_form(title);
   if (const auto found = fault_of_line(title))
     complaints.push_back({code::invalid_title, what_is_wrong(*found), "title"});
   return title;
+}
+
+// Explains an amount in a local notation, such as "19,99", "1 000" or "$5". Returns nullopt for
+// the inputs whose message the contract fixes: words, hexadecimal and surrounding blanks.
+std::optional<std::string> price_notation_error(std::string_view text, const Currency& currency) {
+  const auto price = parse_money(trimmed(text), currency);
+  if (price || price.error() != MoneyError::not_a_number || text.starts_with("0x") ||
+      (is_ascii(text) && std::none_of(text.begin(), text.end(), is_digit)))
+    return std::nullopt;
+  const std::string example = currency.decimals == 0 ? "1234" : "1234.50";
+  if (text.find(',') == std::string_view::npos)
+    return "Price must be a plain number such as " + example +
+           ": digits 0-9 without a currency sign, spaces or thousands separators";
+  return std::string{"Price must not contain a comma: use "} +
+         (currency.decimals == 0 ? "" : "a decimal point and ") +
+         "no thousands separators, as in " + example;
 }
 
 // nullopt and a complaint when it is no price. Numbers are read from the text they were sent as.
@@ -110,6 +138,9 @@ std::optional<Money> checked_price(const JsonBody& body, const ValidationLimits&
                         : "Price must have at most " +
                               std::string{limits.currency.decimals == 2 ? "two" : "three"} +
                               " decimals");
+  if (!price && fits && limits.explains_price_notation)
+    if (auto error = price_notation_error(field->text, limits.currency))
+      return complain(code::invalid_price, *std::move(error));
   if (!price || price->minor <= 0)
     return complain(code::invalid_price, rule == OfferRule::create
                                              ? "Price must be greater than 0"
@@ -135,7 +166,9 @@ Validated<Credentials> validate_sign_up(const JsonBody& body, const ValidationLi
                              account_name(email).text.size() > account_name_bytes_max))
     complaints.push_back(bad_email());
   auto password = trimmed_password(body);
-  const auto length = count_code_points(normal_form(password));
+  const auto length = cannot_fit(password, limits.password_length_max)
+                          ? password.size()
+                          : count_code_points(normal_form(password));
   if (length < limits.password_length_min || length > limits.password_length_max)
     complaints.push_back(must_be_between(code::invalid_password, "password",
                                          limits.password_length_min, limits.password_length_max,
@@ -149,6 +182,8 @@ Validated<Credentials> validate_sign_in(const JsonBody& body) {
   auto password = trimmed_password(body);
   if (password.empty())
     complaints.push_back({code::password_required, "You must supply a password", "password"});
+  if (complaints.empty() && cannot_fit(password, any_password_length_max))
+    complaints.push_back({code::invalid_credentials, "Invalid credentials"});
   return credentials(std::move(email), std::move(password), std::move(complaints));
 }
 

@@ -31,6 +31,7 @@ struct ValidationLimits {
   std::int64_t price_minor_max = 100'000'000;
   std::int64_t price_minor_step = 1;  // a price is a multiple of it
   std::size_t card_token_bytes_max = 512;
+  bool explains_price_notation = false;  // false: "19,99" gets the course's message
 };
 
 template <class T>

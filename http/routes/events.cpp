@@ -45,6 +45,9 @@ std::optional<Complaint> narrow(StreamFilter& filter, const Request& request,
       rest->remove_prefix(comma + 1);
     }
     wanted.emplace_back(*rest);
+    // Every event is matched against this list. Without repeats it is short.
+    std::sort(wanted.begin(), wanted.end());
+    wanted.erase(std::unique(wanted.begin(), wanted.end()), wanted.end());
   }
   for (const auto& subject : wanted)
     if (!is_pattern(subject) || !covers(granted, subject))

@@ -195,4 +195,27 @@ TEST_CASE("characters are named as documents name them") {
   CHECK(code_point_name(0x10FFFF) == "U+10FFFF");
 }
 
+TEST_CASE("long text normalizes like short text") {
+  const std::string piece =
+      text(u8"A\u0301\u0316 \u1E69\u0344 \uD55C\u0F73 \uFB01\uFF9E\U0001D15E.");
+  std::string all, normal, searched;
+  for (int i = 0; i < 100; ++i) {
+    all += piece;
+    normal += normal_form(piece);
+    searched += folded(piece);
+  }
+  CHECK(normal_form(all) == normal);
+  CHECK(folded(all) == searched);
+}
+
+TEST_CASE("a long run of combining marks is put in canonical order") {
+  std::string above, below;
+  for (int i = 0; i < 60'000; ++i) {
+    above += text(u8"\u0301");
+    below += text(u8"\u0316");
+  }
+  CHECK((normal_form("a" + above + below) == text(u8"\u00E1") + below + above.substr(2)));
+  CHECK(folded("a" + above + below) == "a");
+}
+
 }  // namespace text_test
