@@ -52,7 +52,9 @@ TEST_CASE("a token's signature is compared whole, wherever it differs") {
     CAPTURE(at);
     auto wrong = token;
     wrong[at] = wrong[at] == 'A' ? 'B' : 'A';
-    CHECK(lengths_of([&] { CHECK_FALSE(verify_token(auth, wrong, now)); }) == Lengths{mac_bytes});
+    // Once for the key, once for its spelling with a byte order mark.
+    CHECK(lengths_of([&] { CHECK_FALSE(verify_token(auth, wrong, now)); }) ==
+          Lengths{mac_bytes, mac_bytes});
   }
 }
 

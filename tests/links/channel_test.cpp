@@ -73,6 +73,14 @@ TEST_CASE("with the same key two sides understand each other") {
   CHECK(pair.heard_by_dialler == much);
 }
 
+TEST_CASE("a byte order mark before the key does not separate peers") {
+  const std::string bom = "\xef\xbb\xbf";
+  CHECK(Pair(bom + "key", "key").answers.is_open());
+  CHECK(Pair("key", bom + "key").answers.is_open());
+  CHECK(Pair(bom + "key", "other").answers.end() == SecureChannel::End::other_key);
+  CHECK(Pair("other", bom + "key").dials.end() == SecureChannel::End::other_key);
+}
+
 TEST_CASE("all that was said is heard with its last byte, however the bytes arrive") {
   for (const std::size_t piece : {1u, 7u, 16'384u}) {
     CAPTURE(piece);

@@ -7,6 +7,9 @@
 #include <array>
 #include <memory>
 
+#include "actors/runtime/codec/forms.hpp"
+#include "base/byte_order_mark.hpp"
+
 namespace usher {
 namespace {
 
@@ -73,7 +76,7 @@ std::string seal(std::string_view key, std::string_view secret) {
   return is_done ? sealed : std::string{};
 }
 
-std::optional<std::string> unseal(std::string_view key, std::string_view sealed) {
+static std::optional<std::string> unseal_exactly(std::string_view key, std::string_view sealed) {
   if (sealed.size() < nonce_bytes + tag_bytes) return std::nullopt;
   const auto own_key = hmac_of(key, purpose);
   std::string tag{sealed.substr(nonce_bytes, tag_bytes)};
@@ -90,6 +93,16 @@ std::optional<std::string> unseal(std::string_view key, std::string_view sealed)
       EVP_CIPHER_CTX_ctrl(context.get(), EVP_CTRL_GCM_SET_TAG, tag_bytes, bytes_of(tag)) == 1 &&
       EVP_DecryptFinal_ex(context.get(), bytes_of(secret) + size, &size) == 1;
   return is_done ? std::optional{secret} : std::nullopt;
+}
+
+std::optional<std::string> unseal(std::string_view key, std::string_view sealed) {
+  if (auto secret = unseal_exactly(key, sealed)) return secret;
+  return unseal_exactly(with_bom_toggled(key), sealed);
+}
+
+std::string_view key_for_signing(std::string_view key) {
+  constexpr std::uint16_t accepts_both_since = 12;
+  return cluster_version >= accepts_both_since ? without_bom(key) : key;
 }
 
 }  // namespace usher
