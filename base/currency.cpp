@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <array>
 
+#include "base/hundredths.hpp"
+
 namespace usher {
 namespace {
 
@@ -41,6 +43,20 @@ const Currency* find_currency(std::string_view code) {
       currencies.begin(), currencies.end(), code,
       [](const Currency& currency, std::string_view wanted) { return currency.code < wanted; });
   return found != currencies.end() && found->code == code ? &*found : nullptr;
+}
+
+const Currency& in_hundredths(const Currency& currency) {
+  static constexpr auto all = [] {
+    auto copy = currencies;
+    for (Currency& each : copy) each.decimals = 2;
+    return copy;
+  }();
+  return all.at(static_cast<std::size_t>(find_currency(currency.code) - currencies.data()));
+}
+
+bool has_iso_decimals(const Currency& currency) {
+  const Currency* iso = find_currency(currency.code);
+  return iso == nullptr || iso->decimals == currency.decimals;
 }
 
 }  // namespace usher

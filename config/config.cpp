@@ -7,9 +7,11 @@
 #include <sstream>
 #include <utility>
 
+#include "base/byte_order_mark.hpp"
 #include "base/text.hpp"
 #include "config/formats.hpp"
 #include "config/settings.hpp"
+#include "config/toml_guard.hpp"
 
 // Errors are values here as well: parse() returns its error. Only this file sees the library.
 #define TOML_EXCEPTIONS 0
@@ -24,7 +26,23 @@ constexpr std::size_t scrypt_bytes_max = 1 << 30;     // the password workers al
 constexpr std::size_t jwt_key_bytes_min = 32;         // HS256: as long as its hash
 constexpr std::size_t operator_token_bytes_min = 16;  // too long to guess over a network
 
+constexpr std::size_t file_errors_max = 50;  // each costs a search for the nearest key
+
 using Errors = std::vector<ConfigError>;
+
+// Keys of earlier releases and their successors.
+constexpr std::pair<std::string_view, std::string_view> renamed_keys[] = {
+    {"journal.append_queue_max", "actors.asks_in_flight_max"}};
+
+// Like find_setting, but a renamed key finds its successor and adds a warning to `config`.
+const Setting* resolve_setting(const std::string& key, const std::string& where, Config& config) {
+  for (const auto& [old_key, successor] : renamed_keys) {
+    if (key != old_key) continue;
+    config.warnings.push_back(where + ": " + key + " is deprecated; use " + std::string{successor});
+    return find_setting(successor);
+  }
+  return find_setting(key);
+}
 
 std::string join(std::string_view prefix, std::string_view name) {
   return prefix.empty() ? std::string{name} : std::string{prefix} + "." + std::string{name};
@@ -58,69 +76,39 @@ std::string as_written(const toml::node& node) {
   return out.str();
 }
 
+// For a number or a boolean that was written as a string.
+const char* hint_to_unquote(const Setting& setting, const toml::node& node) {
+  const auto text = node.value_exact<std::string>();
+  const bool is_quoted = text && setting.unit != Unit::list &&
+                         !std::holds_alternative<std::string>(raw_from_text(setting, *text));
+  return is_quoted ? "; remove the quotes" : "";
+}
+
 // Walks the file; `prefix` is the section's name.
-void read_table(const toml::table& table, std::string_view prefix, std::string_view name,
-                Config& config, Errors& errors) {
+void read_table(const toml::table& root, const toml::table& table, std::string_view prefix,
+                std::string_view name, Config& config, Errors& errors) {
   for (const auto& [key_node, node] : table) {
+    if (errors.size() >= file_errors_max) return;
     const std::string key = join(prefix, key_node.str());
     const std::string where =
         std::string{name} + ":" + std::to_string(key_node.source().begin.line);
-    if (const Setting* setting = find_setting(key)) {
+    if (const Setting* setting = resolve_setting(key, where, config)) {
+      if (key != setting->key() && root[setting->section][setting->name]) continue;  // superseded
       const std::optional<RawValue> value = raw_value(node);
       if (!value || !assign(config, *setting, *value))
-        errors.push_back({where, key, as_written(node), "allowed: " + setting->allowed()});
+        errors.push_back({where, key, as_written(node),
+                          "allowed: " + setting->allowed() + hint_to_unquote(*setting, node)});
     } else if (const toml::table* section = node.as_table(); section && prefix.empty()) {
       bool is_known = false;
       for (const Setting& each : settings()) is_known = is_known || each.section == key;
       if (is_known || !section->empty())
-        read_table(*section, key, name, config, errors);  // names each unknown key within
+        read_table(root, *section, key, name, config, errors);  // names each unknown key within
       else
         errors.push_back({where, key, "", "there is no such section"});
     } else {
       errors.push_back({where, key, as_written(node), did_you_mean(key)});
     }
   }
-}
-
-struct Refused {
-  std::size_t line;
-  std::string_view why;
-};
-
-// What toml++ 3.3 must not see. Characters that are not ASCII are undefined behaviour in it where
-// TOML allows no such (marzer/tomlplusplus#190): outside of comments and quoted texts, and in texts
-// of several lines. A key of very many parts is taken apart by recursion until the stack ends.
-std::optional<Refused> refuse_before_parsing(std::string_view toml) {
-  constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
-  constexpr std::size_t dots_max = 16;  // of one line, outside of texts; a key has one
-  if (toml.starts_with("\xff\xfe") || toml.starts_with("\xfe\xff"))
-    return Refused{1, "the file is encoded in UTF-16: save it as UTF-8"};
-  if (toml.starts_with(byte_order_mark)) toml.remove_prefix(byte_order_mark.size());
-  const bool has_long_texts =
-      toml.find("\"\"\"") != std::string_view::npos || toml.find("'''") != std::string_view::npos;
-  std::size_t line = 1, dots = 0;
-  char inside = 0;  // a quote, or # for a comment; 0: neither
-  for (std::size_t i = 0; i < toml.size(); ++i) {
-    const char c = toml[i];
-    const bool is_ascii = static_cast<unsigned char>(c) < 0x80;
-    if (!is_ascii && (inside == 0 || has_long_texts) && inside != '#')
-      return Refused{line,
-                     "non-ASCII characters are allowed only in comments and single-line strings"};
-    dots += c == '.' && (inside == 0 || has_long_texts) ? 1 : 0;
-    if (dots > dots_max) return Refused{line, "a setting is section.name: too many dots"};
-    if (c == '\n') {
-      ++line;
-      dots = 0;
-      inside = 0;
-    } else if (inside == 0 && (c == '"' || c == '\'' || c == '#')) {
-      inside = c;
-    } else if (inside == '"' && c == '\\') {
-      if (i + 1 < toml.size() && toml[i + 1] != '\n') ++i;
-    } else if (inside == c && c != '#') {
-      inside = 0;
-    }
-  }
-  return std::nullopt;
 }
 
 // "lifetime = 15m" is what people write, and the library then speaks of integers.
@@ -160,15 +148,24 @@ std::optional<std::string> beginning_of(const std::filesystem::path& file) {
   return content;
 }
 
-// The one line of a file. Whoever names another kind of file learns it now, not by a wrong key.
-tl::expected<std::string, std::string> secret_in(const std::string& file) {
-  auto secret = beginning_of(file);
-  if (!secret || secret->empty()) return tl::unexpected(std::string{"can't be read, or is empty"});
-  for (const char end : {'\n', '\r'})
-    if (secret->ends_with(end)) secret->pop_back();
-  if (secret->empty() || secret->size() > file_bytes_max || secret->find('\n') != std::string::npos)
-    return tl::unexpected(std::string{"must hold the secret on one line, and nothing else"});
-  return *std::move(secret);
+// The file's only non-blank line, without its line ending. A byte order mark on that line is kept.
+// `may_be_binary`: the secret is a key of arbitrary bytes, not text.
+tl::expected<std::string, std::string> secret_in(const std::string& file, bool may_be_binary) {
+  const auto content = beginning_of(file);
+  if (!content || content->empty())
+    return tl::unexpected(std::string{"can't be read, or is empty"});
+  const tl::unexpected<std::string> not_one_line{
+      "must hold the secret on one line, and nothing else"};
+  if (content->size() > file_bytes_max) return not_one_line;
+  std::vector<std::string> lines;
+  std::istringstream in{*content};
+  for (std::string line; lines.size() < 2 && std::getline(in, line);)
+    if (!trimmed(without_bom(line), blanks_and_line_ends).empty()) lines.push_back(line);
+  if (looks_like_utf16(*content) && (!may_be_binary || lines.size() != 1))
+    return tl::unexpected(std::string{"the file is UTF-16: save it as UTF-8"});
+  if (lines.size() != 1) return not_one_line;
+  if (lines.front().ends_with('\r')) lines.front().pop_back();
+  return lines.front();
 }
 
 std::string_view without_quotes(std::string_view text) {
@@ -220,7 +217,7 @@ std::string to_text(std::span<const ConfigError> errors) {
 }
 
 tl::expected<void, ConfigError> apply_override(Config& config, const Override& change) {
-  const Setting* setting = find_setting(change.key);
+  const Setting* setting = resolve_setting(change.key, change.flag, config);
   if (!setting)
     return tl::unexpected{
         ConfigError{change.flag, change.key, change.text, did_you_mean(change.key)}};
@@ -232,7 +229,7 @@ tl::expected<void, ConfigError> apply_override(Config& config, const Override& c
 
 Loaded parse_config(std::string_view toml, std::string_view name,
                     std::span<const Override> overrides) {
-  if (const auto refused = refuse_before_parsing(toml))
+  if (const auto refused = find_unsafe_toml(toml))
     return tl::unexpected{Errors{{std::string{name} + ":" + std::to_string(refused->line), "", "",
                                   std::string{refused->why}}}};
   const toml::parse_result parsed = toml::parse(toml, name);
@@ -244,7 +241,7 @@ Loaded parse_config(std::string_view toml, std::string_view name,
   }
   Config config;
   Errors errors;
-  read_table(parsed.table(), "", name, config, errors);
+  read_table(parsed.table(), parsed.table(), "", name, config, errors);
   for (const Override& change : overrides)
     if (const auto applied = apply_override(config, change); !applied)
       errors.push_back(applied.error());
@@ -344,7 +341,7 @@ tl::expected<Secrets, Errors> secrets_from(const std::function<const char*(const
     auto value = read(variable);
     const auto file = read(variable + "_FILE");
     if (!file) return value;
-    auto found = secret_in(*file);
+    auto found = secret_in(*file, variable == "JWT_KEY");
     if (value) found = tl::unexpected("must not be set together with " + variable);
     if (!found) errors.push_back({"environment", variable + "_FILE", *file, found.error()});
     return found ? std::optional{*found} : std::nullopt;
@@ -355,14 +352,15 @@ tl::expected<Secrets, Errors> secrets_from(const std::function<const char*(const
   // Sessions are signed with all of it.
   const auto find_word = [&](const char* variable) {
     auto value = find(variable);
-    if (value) value = std::string{without_quotes(trimmed(*value, blanks_and_line_ends))};
+    if (value)
+      value = std::string{without_quotes(trimmed(without_bom(*value), blanks_and_line_ends))};
     return value && value->empty() ? std::nullopt : value;
   };
   Secrets secrets{find("JWT_KEY"), find_word("STRIPE_KEY"), find_word("USHER_OPERATOR_TOKEN")};
   std::istringstream webhook_secrets{find_word("STRIPE_WEBHOOK_SECRET").value_or("")};
   for (std::string secret; std::getline(webhook_secrets, secret, ',');)
     secrets.stripe_webhook_secrets.emplace_back(trimmed(secret, blanks_and_line_ends));
-  if (secrets.jwt_key && trimmed(*secrets.jwt_key, blanks_and_line_ends).empty())
+  if (secrets.jwt_key && trimmed(without_bom(*secrets.jwt_key), blanks_and_line_ends).empty())
     errors.push_back(
         {"environment", "JWT_KEY", "", "must not be blank: anyone could forge a session"});
   if (!errors.empty()) return tl::unexpected(std::move(errors));
@@ -371,6 +369,20 @@ tl::expected<Secrets, Errors> secrets_from(const std::function<const char*(const
 
 tl::expected<Secrets, Errors> secrets_from_environment() {
   return secrets_from([](const char* variable) -> const char* { return std::getenv(variable); });
+}
+
+std::optional<std::string> jwt_key_warning(const Secrets& secrets) {
+  if (!secrets.jwt_key) return std::nullopt;
+  const std::string_view key = without_bom(*secrets.jwt_key);
+  if (looks_like_utf16(key))
+    return "JWT_KEY looks like UTF-16 and is used byte for byte; saving it as UTF-8 changes the "
+           "key";
+  if (trimmed(key, blanks_and_line_ends) != key)
+    return "JWT_KEY starts or ends with whitespace, which is part of the key";
+  if (key != *secrets.jwt_key)
+    return "JWT_KEY starts with a byte order mark. Sessions and peers are accepted with or without "
+           "it; remove it once no node runs release 0.2.0";
+  return std::nullopt;
 }
 
 Errors check_secrets(const Config& config, const Secrets& secrets, bool production) {

@@ -97,6 +97,7 @@ inline constexpr int stripe_attempts_max = 3;
 struct PaymentSettings {
   std::string gateway = "sandbox";  // sandbox, stripe_intents, stripe
   std::string currency = "usd";
+  bool hundredths = false;
   std::string stripe_base_url = "https://api.stripe.com";
   std::string stripe_publishable_key;  // no secret: the page carries it
   std::int64_t stripe_timeout_ms = 10'000;
@@ -250,6 +251,7 @@ struct Config {
   BackupSettings backup;
   RateSettings rate;
   ClusterSettings cluster;
+  std::vector<std::string> warnings;  // about deprecated keys; logged at start-up
 };
 
 // One thing that is wrong, for the person who wrote it.
@@ -302,6 +304,10 @@ struct Secrets {
 // For tests: `lookup` answers as getenv does.
 [[nodiscard]] tl::expected<Secrets, std::vector<ConfigError>> secrets_from(
     const std::function<const char*(const char* variable)>& lookup);
+
+// Describes invisible bytes in JWT_KEY. They are kept, because existing sessions and peers use
+// them.
+[[nodiscard]] std::optional<std::string> jwt_key_warning(const Secrets& secrets);
 
 // What the gateway and a cluster need and, with `production`, what a node that faces strangers
 // needs: JWT_KEY of at least 32 bytes, secure cookies, tokens that end, a gateway that takes real

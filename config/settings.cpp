@@ -205,6 +205,9 @@ std::vector<Setting> all_settings() {
            "the lower-case ISO 4217 code of a currency with 0, 2 or 3 decimals, such as usd",
            "Currency of all prices. Fixed when the data directory is created; a different value is "
            "rejected."),
+      flag(SETTING(payments, hundredths),
+           "Store prices in hundredths even if the currency has 0 or 3 decimals. Automatic for "
+           "data from release 0.1.0; set it on empty nodes that join such a shop."),
       text(SETTING(payments, stripe_base_url), is_base_url,
            "http:// or https://, a host and an optional port, without a path",
            "Base URL of the Stripe API. May point to a test server."),

@@ -165,6 +165,8 @@ std::string toml_value(const Setting& setting, const Config& config) {
 }
 
 std::string nearest_key(std::string_view wrong) {
+  constexpr std::size_t key_bytes_max = 80;  // a longer key is not a typo
+  if (wrong.size() > key_bytes_max) return {};
   const auto last_part = [](std::string_view key) { return key.substr(key.rfind('.') + 1); };
   std::string nearest;
   std::size_t fewest = wrong.size() / 3 + 1;  // more edits than this is another word

@@ -174,10 +174,11 @@ struct OpenShop {
   std::unique_ptr<Journal> journal;
 };
 
-tl::expected<OpenShop, std::string> open_shop(const Checked& checked, const Clock& clock,
+// Turns payments.hundredths on if the store needs it.
+tl::expected<OpenShop, std::string> open_shop(Checked& checked, const Clock& clock,
                                               const std::filesystem::path& data,
                                               UnfinishedDirectory& unfinished) {
-  const Config& config = checked.sized.config;
+  Config& config = checked.sized.config;
   const RocksdbOptions store_options = store_options_of(checked.sized);
   if (const auto forced = finish_forcing(data, store_options, begin_restored_shop); !forced)
     return tl::unexpected{forced.error()};
@@ -187,14 +188,18 @@ tl::expected<OpenShop, std::string> open_shop(const Checked& checked, const Cloc
   if ((*store)->is_new()) unfinished.remove_unless_completed();
   auto key = signing_key(checked.secrets, data, unfinished);
   if (!key) return tl::unexpected{key.error()};
-  const Currency& currency = currency_of(config);
-  if (const auto readable = check_currency(**store, currency); !readable)
-    return tl::unexpected{readable.error()};
+  const auto hundredths = needs_hundredths(**store, currency_of(config));
+  if (!hundredths) return tl::unexpected{hundredths.error()};
+  if (*hundredths && !std::exchange(config.payments.hundredths, true))
+    log::warn(
+        "this data directory stores prices in hundredths, as release 0.1.0 did; continuing with "
+        "payments.hundredths = true (see docs/upgrading.md)",
+        {{"currency", config.payments.currency}});
   JournalOptions options;
   options.shard_count = static_cast<ShardNumber>(config.journal.shard_count);
   options.clock_us = [&clock] { return clock.now_us(); };
   options.application = TicketShop::application();
-  options.label = label_of(currency);
+  options.label = label_of(currency_of(config));
   auto journal = Journal::open(**store, options);
   if (!journal) return tl::unexpected{journal.error()};
   return OpenShop{*std::move(store), *std::move(key), *std::move(journal)};
@@ -249,6 +254,8 @@ int serve(const ServeArguments& arguments) {
   if (!checked) return fail(checked.error().why, checked.error().status);
   const Config& config = checked->sized.config;
   log_start(arguments, checked->sized);
+  for (const auto& warning : config.warnings) log::warn(warning);
+  if (const auto warning = jwt_key_warning(checked->secrets)) log::warn(*warning);
   if (const auto usable = check_directory(arguments); !usable) return fail(usable.error());
 
   const bool is_alone = !config.cluster.is_on();

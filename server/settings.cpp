@@ -7,6 +7,7 @@
 
 #include "actors/market/payments/currency_scale.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
+#include "base/hundredths.hpp"
 
 namespace usher::cli {
 
@@ -125,7 +126,8 @@ http::EventStreamOptions stream_options(const Config& config) {
 }
 
 const Currency& currency_of(const Config& config) {
-  return *find_currency(config.payments.currency);
+  const Currency& currency = *find_currency(config.payments.currency);
+  return config.payments.hundredths ? in_hundredths(currency) : currency;
 }
 
 static void limit_prices(http::ValidationLimits& prices, const Config& config,
@@ -196,6 +198,7 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   options.validation.password_length_max = config.accounts.password_length_max;
   options.validation.title_length_max = config.tickets.title_length_max;
   options.validation.any_title = config.tickets.titles == "any";
+  options.validation.explains_price_notation = config.api.strict;
   options.validation.currency = currency_of(config);
   limit_prices(options.validation, config, amounts);
   options.pages.rows_default = config.readers.page_limit_default;

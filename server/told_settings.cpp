@@ -10,13 +10,16 @@
 #include "base/hex.hpp"
 #include "config/settings.hpp"
 #include "config/units.hpp"
+#include "server/label.hpp"
+#include "server/settings.hpp"
 
 namespace usher::cli {
 
 std::vector<Agreement> agreements_of(const Config& config, const Secrets& secrets) {
   // Both Stripe gateways can finish each other's payments, so nodes can switch one at a time.
   const std::string provider = config.payments.uses_stripe() ? "stripe" : "sandbox";
-  std::vector<Agreement> all = {{"payments.currency", config.payments.currency},
+  const std::string currency = label_of(currency_of(config)).substr(label_prefix.size());
+  std::vector<Agreement> all = {{"payments.currency", currency},
                                 {"payments.gateway", provider},
                                 {"orders.lifetime", duration_text(config.orders.lifetime_ms)}};
   if (config.payments.uses_stripe() && secrets.stripe_key) {

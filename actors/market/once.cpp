@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "actors/market/kept_deadline.hpp"
+#include "base/text.hpp"
 
 namespace usher {
 namespace {
@@ -118,7 +119,10 @@ class Offering final : public Making<Ticket, Offered> {
     market_.ask(id, Ticket::Create{listing_}, before(deadline_, market_), std::move(on_answer));
   }
   std::optional<Offered> recognised(const TicketId& id, const Ticket::State& first) const override {
-    if (first.listing != listing_) return std::nullopt;
+    // Release 0.1.0 and tickets.titles = "any" store the title without normalizing it.
+    if (first.listing.owner != listing_.owner || first.listing.price != listing_.price ||
+        normal_form(first.listing.title) != normal_form(listing_.title))
+      return std::nullopt;
     return Offered{id, first};
   }
 

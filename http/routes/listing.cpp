@@ -82,12 +82,14 @@ std::string cursor_in(const ListScope& scope, std::string_view place) {
 
 Complaints unknown_parameters(const Request& request,
                               std::initializer_list<std::string_view> known) {
-  constexpr std::size_t complaints_max = 10;  // each is longer than what it is about
+  constexpr std::size_t complaints_max = 10;   // each is longer than what it is about
+  constexpr std::size_t name_bytes_max = 100;  // longer names are reported truncated
   Complaints complaints;
   const auto& query = request.query;
   for (auto each = query.begin(); each != query.end() && complaints.size() < complaints_max;
        ++each) {
-    const std::string name = normal_form(each->first);  // what is no UTF-8 would be no JSON either
+    // Normalizing also replaces invalid UTF-8, which JSON cannot carry.
+    const std::string name = normal_form(each->first.substr(0, name_bytes_max));
     const auto is_same = [&](const auto& other) { return other.first == each->first; };
     if (name.starts_with('_') || name.empty()) continue;
     if (std::find(known.begin(), known.end(), name) == known.end())
@@ -99,6 +101,15 @@ Complaints unknown_parameters(const Request& request,
 }
 
 namespace {
+
+// Release 0.1.0 issued the bare row key in hex. Every row key ends with a creation time (8 bytes
+// with the sign bit flipped) and an id (12 bytes).
+bool is_bare_row_key(std::string_view cursor) {
+  constexpr std::size_t suffix_digits = 2 * (8 + 12);
+  return cursor.size() >= suffix_digits &&
+         cursor.substr(cursor.size() - suffix_digits).starts_with("80000") &&
+         from_hex(cursor).has_value();
+}
 
 Validated<PageRequest> page_in(const Request& request, const PageLimits& limits,
                                const ListScope& scope) {
@@ -113,6 +124,11 @@ Validated<PageRequest> page_in(const Request& request, const PageLimits& limits,
   if (!after) return page;
   const bool fits = !after->empty() && after->size() <= limits.cursor_bytes_max &&
                     std::all_of(after->begin(), after->end(), is_visible);
+  if (fits && is_bare_row_key(*after)) {
+    if (scope.history != 0) return refuse(gone_cursor, "after", code::history_gone);
+    page.after = std::string{*after};
+    return page;
+  }
   const auto dot = after->find('.');
   const auto place = dot == std::string::npos ? std::string_view{} : after->substr(dot + 1);
   const std::string cursor = cursor_in(scope, place);

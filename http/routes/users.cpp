@@ -181,6 +181,17 @@ asio::awaitable<Response> sign_up(Context& context, const Request& request) {
   co_return co_await std::move(repeating);
 }
 
+// The one account that a sign-in is for. Release 0.1.0 kept non-ASCII spellings of an address
+// apart, so an account stored under the typed spelling takes precedence over the normalized name.
+asio::awaitable<Answered<Email>> sign_in_name(Context& context, const Credentials& credentials) {
+  if (credentials.former_account == credentials.account) co_return credentials.account;
+  auto looking = get<Account>(context.market, credentials.former_account, context.deadline());
+  const auto former = co_await std::move(looking);
+  if (former) co_return credentials.former_account;
+  if (is(former.error(), Rejection::not_found)) co_return credentials.account;
+  co_return tl::unexpected{former.error()};
+}
+
 // POST /api/users/signin {email, password}  ->  200 | 400 | 429 | 503
 asio::awaitable<Response> sign_in(Context& context, const Request& request) {
   Market& market = context.market;
@@ -191,25 +202,26 @@ asio::awaitable<Response> sign_in(Context& context, const Request& request) {
   const auto credentials = validate_sign_in(*body);
   if (!credentials) co_return problem(credentials.error());
 
+  auto naming = sign_in_name(context, *credentials);
+  const auto name = co_await std::move(naming);
+  if (!name) co_return problem(name.error());
+
   // How many hashes are made follows from what was typed, whatever accounts there are: the time
   // tells nobody which addresses are known. Against an empty hash it takes as long.
-  const auto names = names_of(*credentials);
   const auto passwords = passwords_of(*credentials);
-  const auto tried = std::make_shared<SignInTry>(SignInTry{
-      context.sign_in_guard, names.front().text, request.client, context.services.steady_now_ms});
+  const auto tried = std::make_shared<SignInTry>(
+      SignInTry{context.sign_in_guard, name->text, request.client, context.services.steady_now_ms});
   if (!tried->may_go_on()) co_return too_many_requests(*tried->pause_s);
-  for (const auto& name : names) {
-    auto looking = get<Account>(market, name, context.deadline());
-    const auto account = co_await std::move(looking);
-    if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
-    for (const auto& password : passwords) {
-      auto hash = account ? std::optional{account->state->password_hash} : std::nullopt;
-      auto verifying = verify_password(market, tried, password, std::move(hash));
-      const auto verified = co_await std::move(verifying);
-      if (!verified) co_return problem(verified.error());
-      if (tried->pause_s) co_return too_many_requests(*tried->pause_s);
-      if (*verified) co_return begin_session(context, 200, *account->state);
-    }
+  auto looking = get<Account>(market, *name, context.deadline());
+  const auto account = co_await std::move(looking);
+  if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
+  for (const auto& password : passwords) {
+    auto hash = account ? std::optional{account->state->password_hash} : std::nullopt;
+    auto verifying = verify_password(market, tried, password, std::move(hash));
+    const auto verified = co_await std::move(verifying);
+    if (!verified) co_return problem(verified.error());
+    if (tried->pause_s) co_return too_many_requests(*tried->pause_s);
+    if (*verified) co_return begin_session(context, 200, *account->state);
   }
   co_return error_response(400, code::invalid_credentials, "Invalid credentials");
 }

@@ -60,27 +60,41 @@ TEST_CASE("limits that leave no price are refused at the start") {
   CHECK(cli::fault_of_prices(config, stripe_limits(*find_currency("kwd"))));
 }
 
-TEST_CASE("a directory from before there were labels holds hundredths, so it opens in no yen") {
+TEST_CASE("a directory from before there were labels holds hundredths in any currency") {
   const auto disk = std::make_shared<MemoryDisk>();
   MemoryStore store{disk};
   const Currency &jpy = *find_currency("jpy"), &kwd = *find_currency("kwd");
   const Currency& eur = *find_currency("eur");
-  for (const auto& currency : {jpy, kwd, eur, usd}) CHECK(cli::check_currency(store, currency));
+  for (const auto& currency : {jpy, kwd, eur, usd})
+    CHECK_FALSE(cli::needs_hundredths(store, currency).value());
   JournalOptions options;
   options.shard_count = 4;
   options.clock_us = [] { return CommitStamp{}; };
   options.application = {"tickets"};
   REQUIRE(Journal::open(store, options));
-  CHECK(cli::check_currency(store, usd));
-  CHECK(cli::check_currency(store, eur));
-  CHECK_FALSE(cli::check_currency(store, jpy));
-  CHECK_FALSE(cli::check_currency(store, kwd));
-  options.label = cli::label_of(usd);
+  CHECK_FALSE(cli::needs_hundredths(store, eur).value());
+  CHECK(cli::needs_hundredths(store, jpy).value());
+  CHECK(cli::needs_hundredths(store, kwd).value());
+  options.label = cli::label_of(in_hundredths(jpy));
+  CHECK(cli::currency_of_label(options.label) == &in_hundredths(jpy));
   REQUIRE(Journal::open(store, options));
-  CHECK(cli::check_currency(store, usd));
+  CHECK(cli::needs_hundredths(store, jpy).value());
   // From here on the journal compares.
-  options.label = cli::label_of(eur);
-  CHECK_FALSE(Journal::open(store, options));
+  for (const auto& other : {jpy, eur}) {
+    options.label = cli::label_of(other);
+    CHECK_FALSE(Journal::open(store, options));
+  }
+}
+
+TEST_CASE("prices in hundredths are charged in Stripe's unit") {
+  const auto legacy = [](const char* code) { return in_hundredths(*find_currency(code)); };
+  CHECK(stripe_amount(Money{150'000}, legacy("jpy")) == 1'500);
+  CHECK(stripe_amount(Money{150'000}, legacy("isk")) == 150'000);
+  CHECK(stripe_amount(Money{1'999}, legacy("kwd")) == 19'990);
+  CHECK(stripe_limits(legacy("jpy")).min.minor == 5'000);
+  CHECK(stripe_limits(legacy("jpy")).step == 100);
+  CHECK(stripe_limits(legacy("isk")).step == 100);
+  CHECK(stripe_limits(legacy("kwd")).step == 1);
 }
 
 }  // namespace prices_test

@@ -446,7 +446,8 @@ TEST_CASE("--production refuses what only suits a laptop") {
 TEST_CASE(
     "characters other than ASCII stand in comments and texts only: toml++ 3.3 trips on them") {
   const std::string refusal =
-      "non-ASCII characters are allowed only in comments and single-line strings";
+      "non-ASCII character outside a string or comment, or right after a line continuation; look "
+      "for curly quotes and non-breaking spaces";
   for (const std::string text :
        {"[log]\nlevel = \"info\" \u00a7", "[log]\n\u00e9 = 1", "[log]\nlevel = 1.\u054d",
         "[web]\nfolder = \"\"\"\\\n\u00a7\"\"\"", "# ok\n[web]\u00a7",
@@ -472,6 +473,73 @@ TEST_CASE("a file of a megabyte that goes as deep as it can is an error, not a c
   while (dotted_table.size() < size) dotted_table += ".a";
   for (const std::string& text : {dotted + "a=1", "a=" + arrays, "a=" + tables, dotted_table + "]"})
     CHECK_FALSE(parse_config(text, "deep.toml").has_value());
+}
+
+TEST_CASE("multi-line strings do not affect how the rest of a file is read") {
+  std::string proxies = "\n# " + std::string(40, '.') + "\n[server]\ntrusted_proxies = [";
+  for (int i = 1; i <= 8; ++i) proxies += "\"10.0.0." + std::to_string(i) + "\", ";
+  const std::map<std::string, std::string> values = {
+      {"\"\"\"dist\"\"\"", "dist"},
+      {"'''\njos\u00e9\\'''", "jos\u00e9\\"},
+      {"\"\"\"a\\\n  b # \u00e9\\\"\"\"\"\"", "ab # \u00e9\"\""},
+      {"'\u00e9' # \"\"\"", "\u00e9"},
+      {"\"\"", ""}};
+  for (const auto& value : values) {
+    CAPTURE(value.first);
+    const std::string start = "[web]\nfolder = " + value.first;
+    const Config config = parsed(start + proxies + "]");
+    CHECK(config.web.folder == value.second);
+    CHECK(config.server.trusted_proxies.size() == 8);
+    CHECK(complaint(start + "\na" + std::string(17, '.')).find("too many dots") !=
+          std::string::npos);
+  }
+}
+
+TEST_CASE("a renamed key sets its successor and warns; the successor wins") {
+  const std::string old = "[journal]\nappend_queue_max = 7\n";
+  CHECK(parsed(old).actors.asks_in_flight_max == 7);
+  CHECK(parsed(old).warnings.at(0) ==
+        "usher.toml:2: journal.append_queue_max is deprecated; use actors.asks_in_flight_max");
+  CHECK(parsed(old + "[actors]\nasks_in_flight_max = 9").actors.asks_in_flight_max == 9);
+  CHECK(parsed("", {{"--set", "journal.append_queue_max", "8"}}).actors.asks_in_flight_max == 8);
+  CHECK(parsed("").warnings.empty());
+}
+
+TEST_CASE("a quoted number or boolean is refused with the fix") {
+  CHECK(complaint("[limits]\nconnections_max = '12000'").ends_with("; remove the quotes"));
+  CHECK(complaint("[auth]\ncookie_secure = 'true'").ends_with("; remove the quotes"));
+}
+
+TEST_CASE("at most 50 errors of a file are reported") {
+  std::string toml;
+  for (int i = 0; i < 60; ++i) toml += "k" + std::to_string(i) + " = 1\n";
+  CHECK(parse_config(toml, "f").error().size() == 50);
+}
+
+TEST_CASE("blank lines and a byte order mark do not change a secret") {
+  for (const std::string text :
+       {"hush\n\n", "hush\r\n\r\n", "\nhush\n \t\n", "\xef\xbb\xbfhush\r\n"}) {
+    CAPTURE(text);
+    const SecretFile file{text};
+    CHECK(secrets_of({{"STRIPE_KEY_FILE", file.path()}}).stripe_key == "hush");
+    CHECK(secrets_of({{"USHER_OPERATOR_TOKEN_FILE", file.path()}}).operator_token == "hush");
+    // Peers of release 0.2.0 need the mark.
+    const bool has_bom = text.front() == '\xef';
+    const Secrets secrets = secrets_of({{"JWT_KEY_FILE", file.path()}});
+    CHECK(secrets.jwt_key.value() == std::string{has_bom ? "\xef\xbb\xbfhush" : "hush"});
+    CHECK(jwt_key_warning(secrets).has_value() == has_bom);
+  }
+  CHECK_FALSE(find_secrets({{"JWT_KEY", "\xef\xbb\xbf"}}));
+  CHECK(jwt_key_warning(secrets_of({{"JWT_KEY", "hush "}})));
+}
+
+TEST_CASE("a secret file in UTF-16 is refused with the cause") {
+  const SecretFile file{std::string{"\xff\xfeh\0i\0\r\0\n\0", 10}};
+  for (const char* variable : {"JWT_KEY_FILE", "STRIPE_KEY_FILE"}) {
+    const FoundSecrets found = find_secrets({{variable, file.path()}});
+    REQUIRE_FALSE(found);
+    CHECK(found.error().front().allowed == "the file is UTF-16: save it as UTF-8");
+  }
 }
 
 }  // namespace config_test

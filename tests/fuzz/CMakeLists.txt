@@ -1,11 +1,20 @@
 # One program per parser of outside bytes. With USHER_FUZZ and clang: libFuzzer targets, which run
 # until they are stopped: ./dev fuzz framing
 # Otherwise: the same properties over the corpus and seeded mutations of it, as ctest fuzz_NAME.
+
+# One input may take this long. Typical inputs take microseconds; the limit catches quadratic work.
+set(input_seconds 2)
+if(USHER_ASAN)
+  set(input_seconds 10)
+endif()
+# Parsers of text also get inputs as large as a request body.
+set(with_large_inputs config cookie_jwt ids_cursors json_body)
+
 if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   # What is fuzzed has to be instrumented, or libFuzzer is blind. Only these files: Clang 14 can't
   # compile asio's coroutines, and no parser has any.
   set(parsed_by_http front/accept front/ascii front/base64 front/errors front/etag front/json
-                     front/protocol/framing front/sse/public_event
+                     front/protocol/framing front/sse/public_event front/fields front/next_link
                      front/json_body front/message front/rate_limit front/text requests/auth
                      requests/refund_request views/sale_view
                      requests/email requests/validation routes/listing views/conditional
@@ -15,6 +24,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   file(GLOB read_back CONFIGURE_DEPENDS
        ${CMAKE_SOURCE_DIR}/base/*.cpp ${CMAKE_SOURCE_DIR}/actors/market/domain/*.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/codec/*.cpp
+       ${CMAKE_SOURCE_DIR}/actors/market/workers/sealing.cpp
        ${CMAKE_SOURCE_DIR}/actors/runtime/model/*.cpp ${CMAKE_SOURCE_DIR}/actors/runtime/codec/*.cpp
        ${CMAKE_SOURCE_DIR}/actors/runtime/routing/ask_frames.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/payments/currency_scale.cpp
@@ -36,6 +46,7 @@ else()
   set(fuzzed usher_http usher_config usher_consensus)
   add_library(usher_fuzz_replay OBJECT replay_main.cpp)
   target_link_libraries(usher_fuzz_replay PRIVATE usher_flags)
+  target_compile_definitions(usher_fuzz_replay PRIVATE USHER_FUZZ_INPUT_SECONDS=${input_seconds})
 endif()
 
 file(GLOB fuzzers CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_fuzz.cpp)
@@ -45,10 +56,13 @@ foreach(source IN LISTS fuzzers)
   set(corpus ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name})
   if(TARGET usher_fuzzed)
     add_executable(${target} ${source})
-    set(arguments -runs=20000 -seed=1 ${corpus})
+    set(arguments -runs=20000 -seed=1 -timeout=${input_seconds} ${corpus})
   else()
     add_executable(${target} ${source} $<TARGET_OBJECTS:usher_fuzz_replay>)
     set(arguments ${corpus})
+    if(name IN_LIST with_large_inputs)
+      list(APPEND arguments --large)
+    endif()
   endif()
   target_link_libraries(${target} PRIVATE ${fuzzed})
   add_test(NAME fuzz_${name} COMMAND ${target} ${arguments})

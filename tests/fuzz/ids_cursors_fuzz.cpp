@@ -39,6 +39,8 @@ void check_paging(const std::string& text) {
     const auto history = read_history_page(request, limits);
     if (history) demand(history->limit >= 1 && history->limit <= limits.rows_max);
   }
+  request.query = {{text, "1"}};
+  for (const auto& complaint : unknown_parameters(request, {})) demand(is_utf8(complaint.message));
   // A link is one line, and its value comes back.
   const auto link = next_link("/p", {{"q", text}});
   for (const char c : link) demand(is_visible(c) || c == ' ');

@@ -3,6 +3,7 @@
 #include <cstdlib>
 
 #include "http/front/text.hpp"
+#include "http/requests/error_codes.hpp"
 #include "http/requests/refund_request.hpp"
 #include "http/requests/validation.hpp"
 
@@ -20,7 +21,8 @@ void demand_complaints(const Validated<T>& result) {
   if (result) return;
   demand(!result.error().empty());
   for (const auto& complaint : result.error())
-    demand(!complaint.message.empty() && !complaint.field.empty());
+    demand(!complaint.message.empty() &&
+           (!complaint.field.empty() || complaint.code == code::invalid_credentials));
 }
 
 void check_credentials(const JsonBody& body, const ValidationLimits& limits) {
@@ -57,7 +59,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     return 0;
   }
   demand(is_utf8(request.body));
-  const ValidationLimits limits{.title_length_max = 10, .price_minor_max = 1'000'000};
+  const ValidationLimits limits{
+      .title_length_max = 10, .price_minor_max = 1'000'000, .explains_price_notation = true};
   for (const auto& [name, field] : body->fields) demand(is_utf8(field.as_text().value_or("")));
   check_credentials(*body, limits);
   check_offer(*body, limits);

@@ -1,10 +1,13 @@
 // Runs a fuzz target without libFuzzer: every file of the corpus folder, then seeded mutations of
 // them. The same inputs on every machine; a broken property aborts, after the input was written to
-// standard error in hex.
+// standard error in hex. So does an input that exceeds the CPU time limit.
+#include <sys/time.h>
+
 #include <algorithm>
 #include <csignal>
 #include <cstdint>
 #include <cstdio>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -18,6 +21,8 @@ namespace {
 
 constexpr int mutations = 5'000;
 constexpr std::size_t input_bytes_max = 4'096;
+constexpr int large_inputs = 20;
+constexpr std::size_t large_input_bytes = 256 * 1024;  // the default of limits.body_bytes_max
 
 std::string current;
 
@@ -28,7 +33,28 @@ void show_input(int) {
   std::signal(SIGABRT, SIG_DFL);
 }
 
+void exceed_time_limit(int) {
+  std::fputs("one input exceeded the CPU time limit\n", stderr);
+  std::abort();
+}
+
+// Repeats every two-byte UTF-8 character, which turns a few combining marks into long runs.
+std::string with_long_runs(const std::string& text) {
+  const auto starts_pair = [](char c) { return (c & 0xE0) == 0xC0; };
+  const auto pairs = static_cast<std::size_t>(std::count_if(text.begin(), text.end(), starts_pair));
+  std::string out;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    if (starts_pair(text[at]))
+      for (auto n = large_input_bytes / 2 / pairs; n > 0; --n) out.append(text, at, 2);
+    out += text[at];
+  }
+  return out;
+}
+
 void run(std::string input) {
+  // CPU time, so that a loaded machine cannot trigger it.
+  const itimerval limit{{0, 0}, {USHER_FUZZ_INPUT_SECONDS, 0}};
+  ::setitimer(ITIMER_PROF, &limit, nullptr);
   current = std::move(input);
   LLVMFuzzerTestOneInput(reinterpret_cast<const std::uint8_t*>(current.data()), current.size());
 }
@@ -54,6 +80,20 @@ class Mutator {
     auto text = any();
     for (auto steps = 1 + below(4); steps > 0; --steps) mutate(text);
     text.resize(std::min(text.size(), input_bytes_max));
+    return text;
+  }
+
+  // A corpus entry in which two short pieces are repeated up to the size of the largest body.
+  std::string next_large() {
+    auto text = any();
+    auto at = text.size();
+    for (int pieces = 0; pieces < 2 && at > 0; ++pieces) {
+      at = below(at);
+      const auto piece = text.substr(at, 1 + below(4));
+      std::string repeated;
+      while (repeated.size() < large_input_bytes / 2) repeated += piece;
+      text.insert(at, repeated);
+    }
     return text;
   }
 
@@ -92,7 +132,9 @@ class Mutator {
 }  // namespace
 
 int main(int argc, char** argv) {
-  if (argc != 2) return 2;
+  const bool runs_large = argc == 3 && std::string{argv[2]} == "--large";
+  if (argc != 2 && !runs_large) return 2;
+  std::signal(SIGPROF, exceed_time_limit);
   std::signal(SIGABRT, show_input);
   const auto corpus = corpus_of(argv[1]);
   if (corpus.empty()) {
@@ -103,6 +145,10 @@ int main(int argc, char** argv) {
   for (const auto& input : corpus) run(input);
   Mutator mutator{corpus};
   for (int i = 0; i < mutations; ++i) run(mutator.next());
+  if (runs_large) {
+    for (const auto& input : corpus) run(with_long_runs(input));
+    for (int i = 0; i < large_inputs; ++i) run(mutator.next_large());
+  }
   std::printf("%zu inputs of the corpus and %d mutations\n", corpus.size(), mutations);
   return 0;
 }

@@ -171,14 +171,14 @@ TEST_CASE("POST /signin: the pause is a 429 with Retry-After, also for the right
   CHECK(sign_in("secret", here).status == 200);
 }
 
-// An address in quotes has two spellings. The second hash waited behind the first ones of a whole
+// A password in NFD has two spellings. The second hash waited behind the first ones of a whole
 // burst, and all of these were checked before one was counted.
 TEST_CASE("POST /signin: a guess counts with its first wrong hash, and once") {
   auto options = course_options();
   options.sign_in_pauses = pauses;
   ApiClient api{options};
   const auto guess = [&] {
-    return api.post("/api/users/signin", {{"email", R"("ada"@example.com)"}, {"password", "p"}})
+    return api.post("/api/users/signin", {{"email", "ada@example.com"}, {"password", "e\u0301"}})
         .status;
   };
   CHECK(guess() == 400);
