@@ -36,7 +36,7 @@ fuzz() {  # NAME [libFuzzer arguments]
   cmake --build build/fuzz -j "${jobs:?}" --target "${name}_fuzz" >&2
   mkdir -p "build/fuzz/found/$name"  # what is new goes there, not to the kept corpus
   exec_there "$PWD/build/fuzz/tests/fuzz/${name}_fuzz" "$PWD/build/fuzz/found/$name" \
-    "$PWD/tests/fuzz/corpus/$name" "$@"
+    "$PWD/tests/fuzz/corpus/$name" -timeout=2 "$@"
 }
 
 soak() {

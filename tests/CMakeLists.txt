@@ -79,6 +79,7 @@ foreach(folder explore consensus replicas integration cluster sim blog fuzz soak
 endforeach()
 
 add_subdirectory(docs)
+add_subdirectory(compat)
 
 # `--seeds -4` was tried for ever.
 foreach(program usher-sim usher-explore usher-consensus-sim)

@@ -1,0 +1,137 @@
+"""Runs an usher binary of any release and talks to it over HTTP."""
+import contextlib
+import http.client
+import json
+import os
+import re
+import socket
+import subprocess
+import tempfile
+import time
+from dataclasses import dataclass, field
+from email.message import Message
+from pathlib import Path
+from typing import Any, Callable, Iterator
+
+JWT_KEY = "the-key-of-the-compatibility-fixtures"
+OPERATOR = {"Authorization": "Bearer operator-of-the-fixtures"}
+SECRETS = {"JWT_KEY": JWT_KEY, "STRIPE_KEY": "sk_test_fixtures",
+           "USHER_OPERATOR_TOKEN": "operator-of-the-fixtures"}
+SMALL = {"journal.shard_count": "4", "accounts.scrypt_n": "1024", "orders.lifetime": "1d"}
+TIMEOUT_S = 60
+
+
+def eventually(what: str, probe: Callable[[], Any]) -> Any:
+    deadline = time.monotonic() + TIMEOUT_S
+    while not (found := probe()):
+        assert time.monotonic() < deadline, f"timed out waiting for {what}"
+        time.sleep(0.02)
+    return found
+
+
+@dataclass
+class Answer:
+    status: int
+    headers: Message
+    text: str
+
+    @property
+    def json(self) -> Any:
+        return json.loads(self.text)
+
+    @property
+    def session(self) -> dict[str, str]:
+        return {"Cookie": self.headers["Set-Cookie"].split(";")[0]}
+
+    @property
+    def next_path(self) -> str:
+        return str(re.findall(r"<(?:http://[^/]+)?([^>]+)>", self.headers["Link"])[0])
+
+
+class Node:
+    def __init__(self, process: subprocess.Popen[bytes], log_file: Path) -> None:
+        self.process = process
+        self.log_file = log_file
+        self.port = int(eventually("the node to listen", self._announced_port)[1])
+
+    def _announced_port(self) -> re.Match[str] | None:
+        assert self.process.poll() is None, f"the node exited:\n{self.log()}"
+        return re.search(r"Usher serves http://127\.0\.0\.1:(\d+)\s", self.log())
+
+    def log(self) -> str:
+        return self.log_file.read_text(errors="replace")
+
+    def call(self, method: str, path: str, body: Any = None,
+             headers: dict[str, str] | None = None, expect: int | None = None) -> Answer:
+        if body is not None and not isinstance(body, bytes):
+            body = json.dumps(body, ensure_ascii=False).encode()
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=TIMEOUT_S)
+        with contextlib.closing(connection):
+            connection.request(method, path, body, {
+                "Content-Type": "application/json", "Accept": "application/json",
+                **(headers or {})})
+            response = connection.getresponse()
+            answer = Answer(response.status, response.headers, response.read().decode())
+        assert expect in (None, answer.status), f"{method} {path}: {answer.status} {answer.text}"
+        return answer
+
+    def get(self, path: str, headers: dict[str, str] | None = None) -> Answer:
+        return self.call("GET", path, None, headers, 200)
+
+    def post(self, path: str, body: Any, headers: dict[str, str] | None = None,
+             expect: int = 201) -> Answer:
+        return self.call("POST", path, body, headers, expect)
+
+    def wait_until_ready(self) -> None:
+        eventually("/readyz", lambda: self.call("GET", "/readyz").status == 200)
+
+
+@dataclass
+class Program:
+    binary: Path
+    folder: Path  # the working directory
+    environment: dict[str, str] = field(default_factory=dict)
+
+    def _full_environment(self) -> dict[str, str]:
+        return {"PATH": os.environ["PATH"], **SECRETS, **self.environment}
+
+    def run(self, *arguments: str) -> str:
+        done = subprocess.run([str(self.binary), *arguments], cwd=self.folder, text=True,
+                              env=self._full_environment(), capture_output=True, timeout=TIMEOUT_S)
+        assert done.returncode == 0, f"{arguments}: {done.stdout}{done.stderr}"
+        return done.stdout
+
+    @contextlib.contextmanager
+    def serve(self, data: str, settings: dict[str, str], *arguments: str) -> Iterator[Node]:
+        command = [str(self.binary), "serve", "--data", data, "--listen", "127.0.0.1:0",
+                   "--web", "", *arguments, *(f"--set={k}={v}" for k, v in settings.items())]
+        with tempfile.NamedTemporaryFile("ab") as log, subprocess.Popen(
+                command, cwd=self.folder, env=self._full_environment(),
+                stdout=log, stderr=log) as process:
+            try:
+                yield Node(process, Path(log.name))
+            except AssertionError:
+                print(f"log of {data}:\n{Path(log.name).read_text(errors='replace')[-3000:]}")
+                raise
+            finally:
+                process.terminate()
+
+
+def cluster_settings(size: int) -> list[dict[str, str]]:
+    """One set of settings per node, with free peer ports and timers that tolerate load."""
+    with contextlib.ExitStack() as stack:
+        sockets = [stack.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(size)]
+        peers = ",".join(f"127.0.0.1:{each.getsockname()[1]}" for each in sockets)
+    return [{"cluster.first_nodes": peers, "cluster.node": str(number), "cluster.election": "1s",
+             "cluster.leader_wait": "10s"} for number in range(1, size + 1)]
+
+
+@contextlib.contextmanager
+def serve_cluster(programs: list[Program], settings: dict[str, str]) -> Iterator[list[Node]]:
+    """Runs one node per program, on the directories node1, node2 and so on."""
+    with contextlib.ExitStack() as stack:
+        nodes = [stack.enter_context(program.serve(f"node{own['cluster.node']}", settings | own))
+                 for program, own in zip(programs, cluster_settings(len(programs)))]
+        for node in nodes:
+            node.wait_until_ready()
+        yield nodes

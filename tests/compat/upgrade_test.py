@@ -1,0 +1,197 @@
+"""What a release stored opens whole, and programs written against it keep working."""
+import json
+import os
+import tarfile
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+import surface
+from charges_stub import serve_charges
+from program import OPERATOR, SMALL, Program, cluster_settings, eventually, serve_cluster
+from record import PASSWORD
+
+BINARY = Path(os.environ["USHER_BIN"])
+RELEASES = sorted((Path(__file__).parent / "releases").iterdir())
+needs_raft = unittest.skipUnless((BINARY.parent / "libusher_raft.so").exists(), "no Raft core")
+
+
+def known_fields(new, old):
+    """`new` without the object fields that were added since `old` was recorded."""
+    if isinstance(new, dict) and isinstance(old, dict):
+        return {name: known_fields(new[name], old[name]) for name in new if name in old}
+    if isinstance(new, list) and isinstance(old, list) and len(new) == len(old):
+        return list(map(known_fields, new, old))
+    return new
+
+
+class ReleaseCase(unittest.TestCase):
+    maxDiff = None
+    release = RELEASES[0]
+
+    def setUp(self):
+        self.program = Program(BINARY, Path(self.enterContext(tempfile.TemporaryDirectory())))
+        self.charges = self.enterContext(serve_charges())
+        self.settings = SMALL | self.charges.settings
+        if self.release.name == "0.1.0":  # it did not check prices against the gateway's limits
+            self.settings["payments.amounts"] = "any"
+
+    def unpack(self, name):
+        """Also sets the program's clock to the time of the recording, so fixtures never expire."""
+        with tarfile.open(self.release / f"{name}.tar.xz") as archive:
+            archive.extractall(self.program.folder)
+        self.recorded = json.loads((self.release / f"{name}.json").read_text())
+        self.user, self.orders = self.recorded["user"], self.recorded["orders"]
+        self.program.environment = {
+            "LD_PRELOAD": os.environ["USHER_OTHER_CLOCK"],
+            "USHER_TEST_CLOCK_AHEAD_S": str(self.recorded["time"] + 2 - int(time.time()))}
+
+    def listed(self, name):
+        names = set((self.release / name).read_text().splitlines())
+        self.assertGreater(len(names), 10)
+        return names
+
+    def replay(self, node, restored=False):
+        for old in self.recorded["exchanges"]:
+            with self.subTest(path=old["path"], body=old["body"]):
+                new = node.call(old["method"], old["path"], old["body"], self.user | old["headers"])
+                if restored and "after=" in old["path"] and new.status == 410:
+                    continue  # a restore invalidates cursors
+                self.assertEqual(new.status, old["status"], new.text)
+                self.assertEqual(known_fields(new.json, old["answer"]), old["answer"])
+
+    def pay(self, node, order):
+        body = {"orderId": self.orders[order], "token": "tok_visa"}
+        return node.post("/api/payments", body, self.user).json["id"]
+
+
+class EveryRelease(ReleaseCase):
+    def id(self):
+        return f"{super().id()} [{self.release.name}]"
+
+    __str__ = id
+
+    def test_the_version_number_is_not_lower(self):
+        numbers = [list(map(int, version.split(".")))
+                   for version in (self.program.run("version").split()[1], self.release.name)]
+        self.assertGreaterEqual(*numbers)
+
+    def test_every_command_and_flag_exists(self):
+        self.assertEqual(self.listed("flags.txt") - surface.commands_and_flags(self.program), set())
+
+    def test_every_shipped_settings_file_starts_a_node(self):
+        for name in ("usher", "course", "production"):  # usher.toml lists every setting
+            file = str(self.release / f"{name}.toml")
+            with self.program.serve(name, self.charges.settings, "--config", file) as node:
+                node.wait_until_ready()
+
+    def assert_routes(self, node, routes):
+        for method, path in map(str.split, routes):
+            allowed = node.call("OPTIONS", path.replace("{}", "1")).headers.get("Allow", "")
+            self.assertIn(method, allowed, path)
+
+    def test_a_data_directory_gives_the_same_answers_routes_and_metrics(self):
+        self.unpack("shop")
+        self.program.run("verify", "data")
+        with self.program.serve("data", self.settings) as node:
+            self.replay(node)
+            self.assert_routes(node, [r for r in self.listed("routes.txt") if "cluster" not in r])
+            self.assert_metrics(node, "metrics.txt")
+        self.program.run("verify", "data")
+
+    def assert_metrics(self, node, file):
+        served = surface.metrics(node)
+        for name in self.listed(file) - served:  # some are collected periodically
+            eventually(f"the metric {name}", lambda: name in surface.metrics(node))
+
+    def test_a_backup_restores_and_rebuilds(self):
+        self.unpack("shop")
+        self.program.run("restore", "data.backups", "restored")
+        self.program.run("verify", "restored")
+        self.program.run("rebuild", "restored")
+        with self.program.serve("restored", self.settings) as node:
+            self.replay(node, restored=True)
+
+    def test_unfinished_orders_and_refunds_finish(self):
+        self.unpack("shop")
+        self.charges.accepted_tokens.add("tok_started")
+        refund = self.recorded["payments"].get("refund_due")
+        self.charges.refund_status[f"ch_{refund}"] = "succeeded"
+        with self.program.serve("data", self.settings) as node:
+            self.pay(node, "reserved")
+            self.pay(node, "declined")
+            path = f"/api/orders/{self.orders['started']}"
+            eventually("payment", lambda: node.get(path, self.user).json["status"] == "complete")
+            unsettled = "/api/admin/payments/unsettled"
+            eventually("refund", lambda: "refund_due" not in node.get(unsettled, OPERATOR).text)
+        self.assertEqual(list(self.charges.amounts.values()), [150_000] * 3)
+        self.program.run("verify", "data")
+
+    def test_prices_keep_their_value_in_currencies_without_two_decimals(self):
+        for currency, at_stripe in {"jpy": 1500, "kwd": 1_500_000, "isk": 150_000}.items():
+            self.unpack(currency)
+            settings = self.settings | {"payments.currency": currency}
+            with self.program.serve(currency, settings) as node:
+                self.replay(node)
+            with self.program.serve(currency, settings) as node:
+                self.assertEqual(self.charges.amounts[self.pay(node, "reserved")], at_stripe)
+            self.assertIn('"title":"paid","price":1500,', self.program.run("export", currency))
+
+    @needs_raft
+    def test_a_cluster_gives_the_same_answers_on_every_node(self):
+        self.unpack("cluster")
+        with serve_cluster([self.program] * 3, SMALL) as nodes:
+            for node in nodes:
+                self.replay(node)
+            self.pay(nodes[2], "reserved")
+            self.assert_routes(nodes[0], self.listed("routes.txt"))
+            self.assert_metrics(nodes[0], "cluster_metrics.txt")
+        self.program.run("verify", "node1", "--against", "node2")
+
+
+class FirstRelease(ReleaseCase):
+    def test_a_renamed_setting_warns_and_names_its_successor(self):
+        with self.program.serve("data", {}, "--config", str(self.release / "usher.toml")) as node:
+            warning = "journal.append_queue_max is deprecated; use actors.asks_in_flight_max"
+            eventually("the warning", lambda: warning in node.log())
+
+    def test_an_old_spelling_never_enters_a_newer_account(self):
+        self.unpack("shop")
+        with self.program.serve("data", self.settings) as node:
+            def send(route, email, password, status):
+                body = {"email": email, "password": password}
+                return node.post(f"/api/users/{route}", body, expect=status).json
+
+            for old, new, password in [
+                    ("M\u00dcLLER@example.com", "m\u00fcller@example.com", PASSWORD),
+                    ("jose\u0301@example.com", "jos\u00e9@example.com", "newcomer"),
+                    ("anna@xn--bcher-kva.example", "anna@b\u00fccher.example", "newcomer")]:
+                owner = send("signin", old, PASSWORD, 200)
+                send("signup", old, password, 400)
+                newcomer = send("signup", new, password, 201)
+                self.assertEqual(send("signin", old, PASSWORD, 200), owner)
+                self.assertEqual(send("signin", new, password, 200), newcomer)
+                send("signin", old, "newcomer", 400)
+
+    @needs_raft
+    def test_a_node_that_counts_in_yen_cannot_peer_with_one_that_counts_in_hundredths(self):
+        self.unpack("jpy")
+        one, two = (SMALL | {"payments.currency": "jpy"} | own for own in cluster_settings(2))
+        with self.program.serve("jpy", one), self.program.serve("empty", two) as node:
+            eventually("the refusal", lambda: "payments.hundredths" in node.log())
+
+
+def load_tests(loader, _tests, _pattern):
+    suite = loader.loadTestsFromTestCase(FirstRelease)
+    for release in RELEASES:
+        for test in loader.loadTestsFromTestCase(EveryRelease):
+            test.release = release
+            if "a_cluster" not in test.id() or (release / "cluster.json").exists():
+                suite.addTest(test)
+    return suite
+
+
+if __name__ == "__main__":
+    result = unittest.main(exit=False).result
+    raise SystemExit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)
