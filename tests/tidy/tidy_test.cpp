@@ -94,9 +94,10 @@ TEST_CASE("comments name files that exist") {
 TEST_CASE("every metric is documented, and every documented one is there") {
   std::vector<File> sources;
   for (const File& file : repository())
-    if (file.path == "server/node_figures.cpp" || file.path == "http/front/metrics.cpp")
+    if ((is_below(file.path, "server") && file.path.ends_with("_figures.cpp")) ||
+        file.path == "http/front/metrics.cpp")
       sources.push_back(file);
-  REQUIRE(sources.size() == 2);
+  REQUIRE(sources.size() >= 3);
   check_all([&](const File& file) {
     return file.path == "docs/metrics.md" ? undocumented_metrics(file, sources) : Offences{};
   });
