@@ -8,6 +8,7 @@ add_test(NAME docs_pages COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DI
 set_tests_properties(docs_pages PROPERTIES TIMEOUT 60)
 
 if(TARGET usher)
+  add_custom_target(docs_tests DEPENDS usher)  # for ./dev test docs
   add_test(NAME docs_commands
            COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/commands_test.py $<TARGET_FILE:usher>)
   set_tests_properties(docs_commands PROPERTIES TIMEOUT 900 SKIP_RETURN_CODE 77)

@@ -64,6 +64,14 @@ class Manual(unittest.TestCase):
         for page, heading in cited:
             self.assertIn(heading, headings(ROOT / "docs" / page))
 
+    def test_the_symptoms_in_the_runbook_are_real_messages_and_alerts(self):
+        sources = [file for file in files(".cpp", "alerts.yml")
+                   if not file.is_relative_to(ROOT / "tests")]
+        text = re.sub(rb'"\s+"', b"", b"".join(file.read_bytes() for file in sources))
+        quoted = re.findall(r"(?m)^\| `([^`]+)`", prose(ROOT / "docs/runbook.md"))
+        self.assertTrue(quoted)
+        self.assertEqual([message for message in quoted if message.encode() not in text], [])
+
     def test_the_index_leads_from_every_cited_decision_to_its_text(self):
         folder = ROOT / "docs/decisions"
         index = dict(re.findall(r"(?m)^\| (\d+) \|.*\]\((.+)\)", prose(folder / "README.md")))
