@@ -65,7 +65,7 @@ class Manual(unittest.TestCase):
             self.assertIn(heading, headings(ROOT / "docs" / page))
 
     def test_the_symptoms_in_the_runbook_are_real_messages_and_alerts(self):
-        sources = [file for file in files(".cpp", "alerts.yml")
+        sources = [file for file in files(".cpp", ".hpp", "alerts.yml")
                    if not file.is_relative_to(ROOT / "tests")]
         text = re.sub(rb'"\s+"', b"", b"".join(file.read_bytes() for file in sources))
         quoted = re.findall(r"(?m)^\| `([^`]+)`", prose(ROOT / "docs/runbook.md"))
