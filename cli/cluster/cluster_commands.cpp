@@ -31,11 +31,11 @@ std::string text_of_node(const Json& node, const Json& status) {
       status.at("shards").dump() + " shards";
   if (node.at("behind") != 0) text += ", " + node.at("behind").dump() + " entries behind";
   if (const int version = node.value("version", 0); version > status.value("version", 0))
-    text += ", speaks version " + std::to_string(version);
+    text += ", supports protocol version " + std::to_string(version);
   text += "\n";
   const Json others = node.value("otherSettings", Json::object());
   for (const auto& [name, value] : others.items())
-    text += "        has other settings than the node that was asked: " + name + " = " +
+    text += "        setting differs from the queried node: " + name + " = " +
             value.get<std::string>() + "\n";
   return text;
 }
@@ -51,23 +51,22 @@ std::string text_of_cluster(const Json& status) {
   for (const auto& node : status.at("nodes")) text += text_of_node(node, status);
   for (const auto& knocking : status.value("knocking", Json::array())) {
     const auto from = knocking.get<std::string>();
-    text += from + "  knocks: `usher cluster add " + from + "`\n";
+    text += from + "  is waiting to join: `usher cluster add " + from + "`\n";
   }
-  if (status.value("isBalanced", false)) text += "each node is to lead its share\n";
+  if (status.value("isBalanced", false)) text += "leadership balancing is enabled\n";
   for (const auto& moved : status.value("moved", Json::array()))
-    text += "shard " + moved.at("shard").dump() + " was moved to node " + moved.at("node").dump() +
+    text += "shard " + moved.at("shard").dump() + " is pinned to node " + moved.at("node").dump() +
             "\n";
   for (const auto& zone : status.value("vitalZones", Json::array()))
-    text += "without zone " + zone.get<std::string>() + " there would be no majority\n";
+    text += "without zone " + zone.get<std::string>() + " there would be no quorum\n";
   if (const auto missing = status.at("shardsWithoutLeader").dump(); missing != "0")
-    text +=
-        missing + " shards have no leader; only a leader tells votes, so theirs are not counted\n";
+    text += missing + " shards have no leader; their voters are not counted\n";
   else if (!are_all_votes_told(status))
-    text += "not all votes are counted yet: leaders tell them once a second\n";
+    text += "voter counts are incomplete: leaders report them once a second\n";
   if (!status.value("hasMajority", true))
     text +=
-        "NO MAJORITY: nothing is sold until more nodes are back. If they are lost for good: "
-        "`usher cluster force`\n";
+        "NO MAJORITY: this node cannot serve until it reaches more nodes. If they are permanently "
+        "lost, run `usher cluster force`\n";
   return text;
 }
 
@@ -79,10 +78,9 @@ std::string text_of_request(const Json& request) {
     text += line.at("time").get<std::string>() + "  node " + line.at("node").dump() + "  " +
             line.at("level").get<std::string>() + "  " + what + "\n";
   }
-  if (text.empty())
-    text = "no node remembers it: they keep their newest lines, so look for it in their logs\n";
+  if (text.empty()) text = "no node has this request in memory: search their log files\n";
   for (const auto& node : request.at("silent"))
-    text += "node " + node.dump() + " can't be asked: look for it in its log\n";
+    text += "node " + node.dump() + " is unreachable: search its log file\n";
   return text;
 }
 
@@ -98,7 +96,7 @@ Answer shown(const Answer& answer, const std::string& node, bool json, const Tex
   try {
     return text_of(Json::parse(*answer));
   } catch (const Json::exception&) {
-    return tl::unexpected(node + " answered what is no cluster");
+    return tl::unexpected(node + " returned no cluster status");
   }
 }
 
@@ -121,7 +119,7 @@ int follow(const Changing& changing, const std::string& first, Goal goal) {
     if (!changing.json && std::exchange(said, line) != line) out.print(line);
     if (left.empty()) return out.finish(0);
     if (Clock::now() > deadline)
-      return out.finish(fail("it goes on, but is not done in time: " + left));
+      return out.finish(fail("timed out waiting; the change is still in progress: " + left));
   }
 }
 
@@ -129,12 +127,12 @@ int follow(const Changing& changing, const std::string& first, Goal goal) {
 int report(const Changing& changing, const Answer& answer, std::optional<Goal::Kind> goal,
            const TextOf& text_of) {
   const bool waits = goal && changing.wait_ms_max > 0;
-  const char* end = goal && !waits ? "; `usher cluster status` shows how far it is\n" : "\n";
+  const char* end = goal && !waits ? "; follow the progress with `usher cluster status`\n" : "\n";
   const Answer text = shown(answer, changing.node, changing.json,
                             [&](const Json& changed) { return text_of(changed) + end; });
   if (!text || !waits) return print(text);
   const auto changed = Json::parse(*answer, nullptr, /*allow_exceptions=*/false);
-  if (!changed.is_object()) return fail(changing.node + " answered what is no cluster");
+  if (!changed.is_object()) return fail(changing.node + " returned no cluster status");
   return follow(changing, *text,
                 Goal{*goal, changed.value("node", 0u), changed.value("shard", 0u)});
 }
@@ -152,7 +150,7 @@ tl::expected<ClusterSeen, std::string> look_at_cluster(const std::string& node) 
   const auto answer = ask_cluster(node);
   if (!answer) return tl::unexpected(answer.error());
   auto seen = cluster_in(*answer);
-  if (!seen) return tl::unexpected(node + " answered what is no cluster");
+  if (!seen) return tl::unexpected(node + " returned no cluster status");
   return *std::move(seen);
 }
 
@@ -168,23 +166,24 @@ int explain_request(const std::string& address, const std::string& id, bool json
 int add_node(const Changing& changing, const std::string& added) {
   return report(changing, post(changing, "/nodes", {{"address", added}}), Goal::Kind::joined,
                 [&](const Json& answer) {
-                  return added + " is " + node_in(answer) + ", and gets the data from the others";
+                  return added + " was added as " + node_in(answer) +
+                         " and will copy the data from its peers";
                 });
 }
 
 int replace_node(const Changing& changing, std::uint16_t number) {
   return report(
       changing, post(changing, path_of(number) + "/replace"), Goal::Kind::joined,
-      [](const Json& answer) { return node_in(answer) + " gets the data from the others"; });
+      [](const Json& answer) { return node_in(answer) + " will copy the data from its peers"; });
 }
 
 int drain_node(const Changing& changing, std::uint16_t number) {
   const std::string path = path_of(number) + "/drain";
   if (changing.undo)
     return report(changing, delete_of_cluster(changing.node, path), std::nullopt,
-                  [](const Json& answer) { return node_in(answer) + " leads its share again"; });
+                  [](const Json& answer) { return node_in(answer) + " may lead shards again"; });
   return report(changing, post(changing, path), Goal::Kind::drained, [](const Json& answer) {
-    return node_in(answer) + " gives what it leads to the others";
+    return node_in(answer) + " will transfer its shard leadership";
   });
 }
 
@@ -193,30 +192,30 @@ int remove_node(const Changing& changing, std::uint16_t number) {
   if (changing.wait_ms_max > 0)
     if (const auto seen = look_at_cluster(changing.node); seen && seen->asked == number)
       return fail("nothing was changed: node " + std::to_string(number) +
-                  " can't tell when it has gone. With --wait, name another one as --node");
+                  " cannot confirm its own removal. With --wait, pass another node as --node");
   return report(changing, delete_of_cluster(changing.node, path_of(number)), Goal::Kind::gone,
                 [](const Json& answer) {
-                  return node_in(answer) + " leaves, and ends when the others can do without it";
+                  return node_in(answer) +
+                         " is marked for removal and exits once the removal is complete";
                 });
 }
 
 int balance_leads(const Changing& changing) {
   if (changing.undo)
     return report(changing, delete_of_cluster(changing.node, "/balance"), std::nullopt,
-                  [](const Json&) { return "the nodes decide again who leads"; });
+                  [](const Json&) { return "leader placement is automatic again"; });
   return report(changing, post(changing, "/balance"), Goal::Kind::balanced,
-                [](const Json&) { return "each node leads its share from now on"; });
+                [](const Json&) { return "leadership balancing is enabled"; });
 }
 
 int move_shard(const Changing& changing, const std::string& shard, std::uint16_t to) {
   const std::string path = "/shards/" + percent_encoded(shard) + "/move";
   if (changing.undo)
-    return report(
-        changing, delete_of_cluster(changing.node, path), std::nullopt,
-        [](const Json& answer) { return shard_in(answer) + " is led as the others are"; });
+    return report(changing, delete_of_cluster(changing.node, path), std::nullopt,
+                  [](const Json& answer) { return shard_in(answer) + " is no longer pinned"; });
   return report(changing, post(changing, path, {{"node", to}}), Goal::Kind::moved,
                 [](const Json& answer) {
-                  return node_in(answer) + " leads " + shard_in(answer) + " from now on";
+                  return node_in(answer) + " is now the preferred leader of " + shard_in(answer);
                 });
 }
 
@@ -224,9 +223,9 @@ int force_node(const Changing& changing, bool accepts_loss) {
   return report(changing, post(changing, "/force", {{"acceptLoss", accepts_loss}}), std::nullopt,
                 [](const Json& answer) {
                   return answer.at("loss").get<std::string>() +
-                         ".\nIt ends now, and sells alone when it is started again. Then start "
-                         "each other node with an empty data directory, and say `usher cluster "
-                         "replace`; or `usher cluster remove` it";
+                         ".\nThe node exits now and serves alone after a restart. Then start each "
+                         "other node with an empty data directory and run `usher cluster replace`, "
+                         "or drop it with `usher cluster remove`";
                 });
 }
 

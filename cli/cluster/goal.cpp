@@ -21,7 +21,7 @@ std::string left_to_balance(const ClusterSeen& seen) {
     if (!node.is_connected) return name_of(node.number) + " is not connected";
     missing += seen.shards / members - std::min(node.leads, seen.shards / members);
   }
-  return missing == 0 ? "" : some_of(missing, seen.shards) + " leads have to move yet";
+  return missing == 0 ? "" : some_of(missing, seen.shards) + " shards still have to change leader";
 }
 
 std::string left_to_drain(const NodeSeen& node, const ClusterSeen& seen) {
@@ -30,7 +30,7 @@ std::string left_to_drain(const NodeSeen& node, const ClusterSeen& seen) {
     return other.number != node.number && other.state == "member" && other.is_connected;
   });
   return name_of(node.number) + " leads " + some_of(node.leads, seen.shards) + " shards" +
-         (has_heir ? "" : ", and no member is connected that could lead instead");
+         (has_heir ? "" : ", and no connected member can take over");
 }
 
 }  // namespace
@@ -40,16 +40,16 @@ std::string Goal::what_is_left(const ClusterSeen& seen) {
   const auto node = std::find_if(seen.nodes.begin(), seen.nodes.end(),
                                  [&](const NodeSeen& each) { return each.number == node_; });
   const std::string name = name_of(node_);
-  if (node == seen.nodes.end()) return kind_ == Kind::gone ? "" : name + " is not shown";
+  if (node == seen.nodes.end()) return kind_ == Kind::gone ? "" : name + " is not a member";
   if (kind_ == Kind::gone)
     return node->votes_in > 0
                ? name + " votes in " + some_of(node->votes_in, seen.shards) + " shards"
-               : "not all nodes have let " + name + " go yet";
+               : "waiting for all voters to confirm the removal of " + name;
   if (kind_ == Kind::drained) return left_to_drain(*node, seen);
   if (!node->is_connected) return name + " is not connected";
   if (kind_ == Kind::joined) return left_to_join(*node, seen);
   const bool leads = shard_ < seen.leaders.size() && seen.leaders[shard_] == node_;
-  return leads ? "" : name + " does not lead it yet";
+  return leads ? "" : name + " does not lead the shard yet";
 }
 
 std::string Goal::left_to_join(const NodeSeen& node, const ClusterSeen& seen) {
@@ -59,7 +59,7 @@ std::string Goal::left_to_join(const NodeSeen& node, const ClusterSeen& seen) {
   }
   const std::string name = name_of(node_);
   if (node.applied < *entries_)
-    return name + " has " + some_of(node.applied, *entries_) + " entries of the log";
+    return name + " has " + some_of(node.applied, *entries_) + " log entries";
   if (node.state == "learner" || (node.state != "joining" && node.votes_in == seen.shards))
     return {};
   return name + " is joining, and votes in " + some_of(node.votes_in, seen.shards) + " shards";

@@ -54,14 +54,13 @@ std::string run_program(std::vector<std::string> words, int output, Steady::time
   while (::waitpid(pid, &status, WNOHANG) != pid) {
     if (Steady::now() > deadline) {
       ::kill(pid, SIGTERM);
-      return "the command has not ended in time";
+      return "the command timed out";
     }
     std::this_thread::sleep_for(milliseconds{20});
   }
   if (WIFEXITED(status) && WEXITSTATUS(status) == 0) return {};
-  return WIFEXITED(status)
-             ? "the command has ended with status " + std::to_string(WEXITSTATUS(status))
-             : "the command was ended by signal " + std::to_string(WTERMSIG(status));
+  return WIFEXITED(status) ? "the command exited with status " + std::to_string(WEXITSTATUS(status))
+                           : "the command was killed by signal " + std::to_string(WTERMSIG(status));
 }
 
 class Roll {
@@ -72,8 +71,8 @@ class Roll {
     if (!look()) return refuse(complaint_);
     if (!next_from(rolling_.from))
       return refuse("--from " + std::to_string(rolling_.from) +
-                    ": no node has that number, or a later one");
-    say("looking whether the cluster can do without a node\n");
+                    ": no node has this or a higher number");
+    say("checking that a node can be stopped safely\n");
     if (!wait_until_whole(Steady::now() + milliseconds{rolling_.wait_ms_max}, nullptr))
       return give_up(rolling_.from, complaint_);
     whole_ = seen_;
@@ -104,7 +103,7 @@ class Roll {
     if (restarted)
       for (const NodeSeen& node : seen_.nodes)
         if (node.number == restarted->number && node.starts == restarted->starts)
-          return "node " + std::to_string(node.number) + " was not started again yet";
+          return "node " + std::to_string(node.number) + " has not restarted yet";
     return wholeness_.missing(seen_);
   }
 
@@ -115,7 +114,7 @@ class Roll {
       const bool is_whole = complaint_.empty();
       calm = is_whole ? calm + 1 : 0;
       if (is_whole && (restarted || looks == 1 || calm == looks_of_calm)) return true;
-      if (is_whole) complaint_ = "all nodes have only just come back";
+      if (is_whole) complaint_ = "waiting for the cluster to stay healthy";
       if (Steady::now() > deadline) return false;
       if (looks % looks_per_remark == 0) say("  still waiting: " + complaint_ + "\n");
       std::this_thread::sleep_for(look_interval);
@@ -140,14 +139,13 @@ class Roll {
     if (!complaint_.empty() || !wait_until_whole(deadline, &node)) return false;
     if (const auto other = started_again(whole_, seen_, node.number); other != 0) {
       complaint_ = "node " + std::to_string(other) +
-                   " was started again meanwhile, and not by this command: it has failed, or "
-                   "somebody else restarts nodes, too";
+                   " restarted unexpectedly: it crashed, or another restart is in progress";
       return false;
     }
     whole_ = seen_;
     const auto took = std::chrono::duration_cast<std::chrono::seconds>(Steady::now() - begun);
     restarted_.push_back({{"node", node.number}, {"seconds", took.count()}});
-    say("  it is back, and has all data, after " + std::to_string(took.count()) + " s\n");
+    say("  restarted and caught up after " + std::to_string(took.count()) + " s\n");
     return true;
   }
 
@@ -158,8 +156,7 @@ class Roll {
 
   int give_up(std::uint64_t node, const std::string& why) {
     report({{"done", false}, {"error", why}, {"from", node}});
-    return out_.finish(
-        fail(why + ". When that is mended, go on with: --from " + std::to_string(node)));
+    return out_.finish(fail(why + ". Fix this, then resume with: --from " + std::to_string(node)));
   }
 
   void report(Json end) {

@@ -57,7 +57,7 @@ auto read_records(const std::string& node, const std::string& path, Read read) {
     else
       fail(answer.error());
   } catch (const Json::exception&) {
-    fail(node + " answered what are no records");
+    fail(node + " returned an invalid records response");
   }
   return found;
 }
@@ -99,14 +99,14 @@ std::optional<std::uint64_t> first_unlike(const Holder& one, const Holder& other
 Nodes all_beside(const std::string& node) {
   const auto answer = ask_cluster(node);
   const auto seen = answer ? cluster_in(*answer) : std::nullopt;
-  if (!seen) return fail(answer ? node + " answered what is no cluster" : answer.error()), Nodes{};
+  if (!seen) return fail(answer ? node + " returned no cluster status" : answer.error()), Nodes{};
   const BaseUrl asked = base_url(completed_url(node)).value_or(BaseUrl{});
   const std::string scheme = asked.is_secure ? "https://" : "http://";
   Nodes all;
   for (const NodeSeen& each : seen->nodes)
     all.push_back(scheme + HostPort{host_of(each.address), asked.at.port}.text());
   if (std::set<std::string>{all.begin(), all.end()}.size() == all.size()) return all;
-  return fail("several nodes are on one machine: name all, --node URL,URL,..."), Nodes{};
+  return fail("several nodes are on one machine: list them all with --node URL,URL,..."), Nodes{};
 }
 
 // Where the others differ from the first, within the first `count` records of a shard. nullopt: one
@@ -160,7 +160,7 @@ bool are_of_one_cluster(const std::vector<Holder>& holders) {
     for (const Holder& other : holders)
       if (one.history != 0 && other.history != 0 && one.history != other.history)
         return fail(one.address + " and " + other.address +
-                    " belong to two clusters: one was forced, or founded anew, without the other"),
+                    " belong to two clusters: one was forced or bootstrapped without the other"),
                false;
   return true;
 }
@@ -169,7 +169,8 @@ std::string text_of(const Comparison& comparison, bool is_clean) {
   const auto& [nodes, compared, not_on_all, differences] = comparison;
   if (is_clean)
     return std::to_string(nodes) + " nodes hold the same " + std::to_string(compared) + " records" +
-           (not_on_all == 0 ? "" : "; " + std::to_string(not_on_all) + " were not on all yet") +
+           (not_on_all == 0 ? ""
+                            : "; " + std::to_string(not_on_all) + " were not on all nodes yet") +
            "\n";
   std::string text;
   for (const auto& [shard, one, other, offset] : differences)
@@ -200,7 +201,7 @@ int verify_nodes(const std::vector<std::string>& nodes, bool json) {
     auto holder = holder_at(node);
     if (!holder) return 1;
     if (!named.insert(holder->node).second)
-      return fail(node + " is " + node_label(holder->node) + ", which was named before");
+      return fail(node + " is " + node_label(holder->node) + ", which is listed twice");
     holders.push_back(*std::move(holder));
   }
   if (holders.empty()) return 1;

@@ -14,7 +14,7 @@ std::string not_there(const ClusterSeen& seen) {
     const std::string name = "node " + std::to_string(node.number);
     if (node.state == "leaving") return name + " is leaving";
     if (!node.is_connected) return name + " is not connected";
-    if (node.starts == 0) return name + " was not heard yet";
+    if (node.starts == 0) return name + " has not reported its state yet";
     if (node.state != "learner" && node.votes_in < seen.shards)
       return name + " votes in " + std::to_string(node.votes_in) + " of " +
              std::to_string(seen.shards) + " shards";
@@ -68,7 +68,7 @@ std::string Wholeness::missing(const ClusterSeen& seen) {
   for (const NodeSeen& node : seen.nodes)
     if (node.applied < wanted)
       return "node " + std::to_string(node.number) + " lacks " +
-             std::to_string(wanted - node.applied) + " entries of the log";
+             std::to_string(wanted - node.applied) + " log entries";
   return {};
 }
 

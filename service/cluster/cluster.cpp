@@ -116,9 +116,9 @@ tl::expected<void, std::string> check_is_no_old_copy(const fs::path& data) {
   const fs::path mark = mark_of_old_copy(data);
   if (std::error_code ignored; !fs::exists(mark, ignored)) return {};
   return tl::unexpected(
-      "this data directory is an old copy, as an earlier start has heard: go on as for a lost "
-      "disk (docs/cluster.md). If the right one was put back over it, or this is the best that is "
-      "left of all nodes, remove " +
+      "an earlier start found that this data directory is an old copy. Start with an empty one and "
+      "run `usher cluster replace`. If the current data was put back, or this is the best "
+      "remaining copy and all other nodes are stopped, remove " +
       mark.string());
 }
 
@@ -129,9 +129,9 @@ tl::expected<void, std::string> check_is_mended(const fs::path& data, const Stor
   const auto damage = store.damage();
   if (!damage) return remove_file(mark);
   return tl::unexpected("the data of this node is damaged: " + *damage +
-                        ". Start it with an empty directory and say `usher cluster replace`, as "
-                        "after a lost disk. If the others can't do without it, remove " +
-                        mark.string() + ": it then serves what it can read");
+                        ". Start it with an empty data directory and run `usher cluster replace`. "
+                        "If the quorum depends on this node, remove " +
+                        mark.string() + " to serve the data that is still readable");
 }
 
 // As the directory has it; a directory that has none is new to clusters.
@@ -145,12 +145,12 @@ tl::expected<Membership, std::string> membership_of(const fs::path& data, const 
   const bool is_free = (*stored)->standing.phase == Phase::unfounded;
   if (!is_free && ((*stored)->cluster != name || (*stored)->node != self ||
                    (*stored)->standing.stores.size() != nodes))
-    return tl::unexpected("this data directory belongs to node " + std::to_string((*stored)->node) +
-                          " of " + std::to_string((*stored)->standing.stores.size()) +
-                          " of the cluster " + (*stored)->cluster + ", and [cluster] says node " +
-                          std::to_string(self) + " of " + std::to_string(nodes) + " of " + name +
-                          ". cluster.first_nodes stays as it was when the cluster was founded, "
-                          "whoever came or left since");
+    return tl::unexpected(
+        "this data directory belongs to node " + std::to_string((*stored)->node) + " of " +
+        std::to_string((*stored)->standing.stores.size()) + " of the cluster " +
+        (*stored)->cluster + ", but [cluster] configures node " + std::to_string(self) + " of " +
+        std::to_string(nodes) + " of " + name +
+        ". cluster.first_nodes must keep listing the initial nodes, even after membership changes");
   membership.standing = (*stored)->standing;
   return membership;
 }
@@ -173,12 +173,11 @@ tl::expected<Membership, std::string> join(const ClusterOptions& cluster, const 
     if (is_removed(**stored)) return tl::unexpected(words_for_removed((*stored)->node));
     if ((*stored)->cluster == cluster.name) return **stored;
     return tl::unexpected("this data directory belongs to the cluster " + (*stored)->cluster +
-                          ", and cluster.name is " + cluster.name);
+                          ", but cluster.name is " + cluster.name);
   }
   if (!contents.empty())
-    return tl::unexpected(
-        std::string{"this data directory holds data, and a further node of a cluster begins with "
-                    "an empty one"});
+    return tl::unexpected(std::string{
+        "this data directory holds data, but a joining node must start with an empty one"});
   const StoreId store = *stored ? (*stored)->standing.store : new_store_id();
   Membership membership{cluster.name, 0, {store, Phase::unfounded, {}, {}}};
   // Before anybody hears of this store.
@@ -231,7 +230,7 @@ tl::expected<std::shared_ptr<consensus::ConsensusCore>, std::string> make_core(
   options.heartbeat_ticks = static_cast<std::uint32_t>(cluster.heartbeat_ms / core_tick_ms);
   options.election_ticks = static_cast<std::uint32_t>(cluster.election_ms / core_tick_ms);
   options.on_failure = [](std::string_view why) {
-    log::error("the core of consensus has failed, so the node ends", {{"why", why}});
+    log::error("exiting after a failure of the consensus library", {{"why", why}});
     log::stop();
   };
   auto core = consensus::make_core(consensus::CoreKind::cluster, std::move(options));
@@ -246,8 +245,9 @@ std::vector<ClusterFault> faults_of(const ClusterOptions& cluster, const fs::pat
   if (!cluster.is_on()) return faults;
   if (version_of(cluster) < link_version_min || version_of(cluster) > newest_link_version())
     faults.push_back({"version_max", std::to_string(cluster.version_max),
-                      "this program speaks versions " + std::to_string(link_version_min) + " to " +
-                          std::to_string(newest_link_version()) + "; 0: the newest"});
+                      "this release supports protocol versions " +
+                          std::to_string(link_version_min) + " to " +
+                          std::to_string(newest_link_version()) + "; 0 selects the newest"});
   if (!is_zone_name(cluster.zone))
     faults.push_back({"zone", cluster.zone,
                       "at most 64 letters, digits, and . _ -, beginning with a letter or digit"});
@@ -255,17 +255,20 @@ std::vector<ClusterFault> faults_of(const ClusterOptions& cluster, const fs::pat
     const std::string at = own_address(cluster);
     const auto numbers = resolve(at, Names::not_looked_up);
     if (at.empty() || (numbers && numbers->front().is_any()))
-      faults.push_back({cluster.advertise.empty() ? "listen" : "advertise", at,
-                        "the others must find this node there, or at cluster.advertise"});
+      faults.push_back(
+          {cluster.advertise.empty() ? "listen" : "advertise", at,
+           "must be an address that peers can reach; otherwise set cluster.advertise"});
     return faults;
   }
   const auto nodes = cluster.first_nodes.size();
   if (nodes > nodes_max)
     faults.push_back({"first_nodes", std::to_string(nodes) + " nodes", "at most 9"});
   if (std::set<std::string>{cluster.first_nodes.begin(), cluster.first_nodes.end()}.size() != nodes)
-    faults.push_back({"first_nodes", cluster.first_nodes.front() + ", ...", "each node once"});
+    faults.push_back({"first_nodes", cluster.first_nodes.front() + ", ...",
+                      "each address may appear only once"});
   if (cluster.node > nodes)
-    faults.push_back({"node", std::to_string(cluster.node), "is no place in the list of nodes"});
+    faults.push_back(
+        {"node", std::to_string(cluster.node), "exceeds the length of cluster.first_nodes"});
   const auto stored = read_membership(data);
   const bool is_founded = stored && *stored && (*stored)->standing.phase == Phase::founded;
   // Who says which node it is can wait for the names of the others: those of containers are there
@@ -279,14 +282,13 @@ std::vector<ClusterFault> faults_of(const ClusterOptions& cluster, const fs::pat
   if (!self)
     faults.push_back(
         {"node", "0",
-         "this node's place in cluster.first_nodes is not clear, say it: " + self.error()});
+         "cannot find this node in cluster.first_nodes, so set its position: " + self.error()});
   if (self && hides_from_others(cluster, *self)) {
     const std::string& own = cluster.first_nodes[*self - 1u];
-    faults.push_back({"listen", "",
-                      own +
-                          " leads to this machine alone (/etc/hosts?), where no other node can "
-                          "reach it: say " +
-                          HostPort{"0.0.0.0", host_port(own).value_or(HostPort{}).port}.text()});
+    faults.push_back(
+        {"listen", "",
+         own + " resolves to loopback (check /etc/hosts), which peers cannot reach: use " +
+             HostPort{"0.0.0.0", host_port(own).value_or(HostPort{}).port}.text()});
   }
   return faults;
 }
@@ -297,9 +299,8 @@ std::optional<std::string> why_not_alone(const fs::path& data) {
   if (!*stored || (*stored)->standing.phase == Phase::unfounded) return std::nullopt;
   return "this data directory belongs to node " + std::to_string((*stored)->node) +
          " of the cluster " + (*stored)->cluster +
-         ": start it with the settings of that cluster. Alone it would acknowledge what the others "
-         "never "
-         "hear of (docs/cluster.md says how to leave a cluster for good)";
+         ": start it with that cluster's settings. A standalone node would accept writes that its "
+         "peers never see. To leave the cluster, restore a backup into a new directory";
 }
 
 tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
@@ -365,13 +366,14 @@ tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
     const auto kept = write_membership(data, membership);
     part.history_ = history_of(standing);
     if (kept) return true;
-    log::error("who belongs to the cluster can't be kept", {{"why", kept.error()}});
+    log::error("failed to persist cluster membership", {{"why", kept.error()}});
     part.has_failed_.store(true);
     return false;
   };
   options.speak = [](std::uint16_t version) { cluster_version = version; };
   options.condemn = [&part = *part](const std::string& why) {
-    log::error("this node ends, as another process takes part in its name", {{"why", why}});
+    log::error("exiting because another process or cluster is active under this node's identity",
+               {{"why", why}});
     const std::lock_guard lock{part.mutex_};
     part.objection_ = why;
     part.has_failed_.store(true);
@@ -398,7 +400,7 @@ Cluster ClusterPart::members() const { return {self_, first_nodes_, links_.get()
 
 bool ClusterPart::has(const tl::expected<void, std::string>& kept) {
   if (kept) return true;
-  log::error("what the cluster relies on can't be kept", {{"why", kept.error()}});
+  log::error("failed to persist cluster state", {{"why", kept.error()}});
   has_failed_.store(true);
   return false;
 }
@@ -455,7 +457,7 @@ void ClusterPart::tell_when_joined(const Runtime& runtime) {
   const std::uint64_t now = links_->cuts() + 1;
   if (not_ready_because(runtime)) return;
   told_ = now;
-  log::info("this node takes part in its cluster", {{"node", self_}});
+  log::info("this node has caught up with its cluster", {{"node", self_}});
 }
 
 // Also while nobody asks: once it is cut off it can't find out how old its stale reads are.
@@ -496,8 +498,7 @@ void ClusterPart::stand_aside_if_damaged(const Journal& journal) {
   if (!ends_anyway &&
       !can_be_spared(self_, votes_in_all(), links_->are_connected(), journal.shard_count()))
     return;
-  log::error("this node ends, and leaves to the others what it can't read",
-             {{"why", failed.first}});
+  log::error("exiting after a disk read error; peers will take over", {{"why", failed.first}});
   (void)has(replace_file(mark_of_damage(data_), failed.first + '\n'));
   has_failed_.store(true);
 }
@@ -505,7 +506,7 @@ void ClusterPart::stand_aside_if_damaged(const Journal& journal) {
 // Who stays says so when none of its shards counts a leaving node any more.
 void ClusterPart::let_go_of_leavers(const Runtime& runtime) {
   if (links_->is_removed() && !std::exchange(is_removal_told_, true))
-    log::warn(words_for_removed(self_) + ". So this one ends");
+    log::warn(words_for_removed(self_) + ". Exiting");
   if (!has_started_) return;
   for (const NodeNumber node :
        to_let_go(links_->standing(), self_, runtime.journal.store(), runtime.journal.shard_count()))
@@ -523,13 +524,13 @@ std::optional<std::string> ClusterPart::not_ready_because(const Runtime& runtime
   if (auto why = links_->not_joined_because()) return why;
   const auto missing = shards_without_leader(runtime);
   if (const NodeNumber missed = runtime.gauges.missed_node; missed != 0 && missing > 0)
-    return "This node can't reach " + name_of(missed) + ", as others can, and has no leader for " +
-           std::to_string(missing) + " shards";
-  if (runtime.gauges.is_disk_in_the_way) return "The disk of this node is slow, or hangs";
+    return "This node can't reach " + name_of(missed) +
+           ", although its peers can, and has no leader for " + std::to_string(missing) + " shards";
+  if (runtime.gauges.is_disk_in_the_way) return "The disk of this node is slow or unresponsive";
   if (std::cmp_equal(missing, runtime.leaders.size()))
     if (const NodeNumber needed = missing_second(links_->standing(), links_->are_connected()))
-      return "No shard has a leader, as " + name_of(needed) +
-             " had its votes when it went: start it again, or `usher cluster force`";
+      return "No shard has a leader because " + name_of(needed) +
+             " is a voter and is down: restart it, or run `usher cluster force`";
   // Else, from then on, a shard without a leader is without one for all nodes: to take this one
   // from a balancer would help nobody.
   if (joined_->whole.load() == now) return std::nullopt;
@@ -540,7 +541,7 @@ std::optional<std::string> ClusterPart::not_ready_because(const Runtime& runtime
                                    if (has_all) joined->whole.store(now);
                                    joined->is_asked.store(false);
                                  });
-  return "This node does not have yet all that the others have";
+  return "This node is still catching up with its peers";
 }
 
 tl::expected<NodePlace, std::string> take_place(const ClusterOptions& options,
@@ -552,7 +553,7 @@ tl::expected<NodePlace, std::string> take_place(const ClusterOptions& options,
     return NodePlace{std::make_unique<ActorThreads>(scheduler_threads), nullptr};
   }
   if (options.key.empty())
-    return tl::unexpected(std::string{"JWT_KEY must be set, and the same on all nodes"});
+    return tl::unexpected(std::string{"JWT_KEY must be set to the same value on all nodes"});
   if (const auto faults = faults_of(options, data); !faults.empty())
     return tl::unexpected(std::string{faults.front().option} + " = " + faults.front().value + ": " +
                           faults.front().why);

@@ -39,10 +39,10 @@ void write_placement(JsonWriter& json, const Standing& standing, const Runtime& 
 }
 
 std::string what_may_be_lost(NodeNumber self, const Journal& journal) {
-  const std::string newest = ", the newest of " + http::iso_time(journal.newest_stamp() / 1'000);
+  const std::string newest = ", the newest from " + http::iso_time(journal.newest_stamp() / 1'000);
   return name_of(self) + " has " + std::to_string(journal.feed_end()) + " records" +
          (journal.feed_end() > 0 ? newest : "") +
-         ". Whatever the others have acknowledged beyond these is lost";
+         ". Any later writes that other nodes acknowledged will be lost";
 }
 
 }  // namespace
@@ -86,20 +86,20 @@ ClusterWorries ClusterPart::worries() const {
 std::optional<std::string> ClusterPart::why_not_force(const Runtime& runtime) const {
   const Standing standing = links_->standing();
   const std::vector<bool> are_there = links_->are_connected();
-  if (standing.phase != Phase::founded) return "the cluster is not founded yet";
+  if (standing.phase != Phase::founded) return "the cluster is not bootstrapped yet";
   if (is_majority(standing, are_there) && shards_without_leader(runtime) == 0)
-    return "most nodes are connected, so nothing has to be forced: remove or replace the others";
+    return "the cluster has a quorum, so force is not needed: remove or replace the missing nodes";
   if (standing.version < link_version_of_placement)
     return "the cluster was not upgraded to version " + std::to_string(link_version_of_placement) +
-           ": back this node up, and restore that on all";
+           ": back up this node and restore the backup on all nodes";
   if (steady_us_of_machine() - had_majority_us_ < alone_seconds_min * 1'000'000)
-    return "the others may be back in a moment: repeat this when they have been away for " +
+    return "the other nodes may reconnect: retry when they have been unreachable for " +
            std::to_string(alone_seconds_min) + " seconds";
   const std::lock_guard lock{mutex_};
-  if (shown_.empty()) return "this node has only just begun: repeat this";
+  if (shown_.empty()) return "this node is still starting: retry shortly";
   for (NodeNumber node = 1; node <= shown_.size(); ++node)
     if (are_there[node - 1u] && shown_[node - 1u].applied > shown_[self_ - 1u].applied)
-      return name_of(node) + " is there, too, and has more: force that one";
+      return name_of(node) + " is connected and has more data: force that node instead";
   return std::nullopt;
 }
 
@@ -111,9 +111,8 @@ tl::expected<std::string, std::string> ClusterPart::force(const Runtime& runtime
   if (auto why = why_not_force(runtime)) return tl::unexpected(*std::move(why));
   if (!accepts_loss)
     return tl::unexpected(loss +
-                          ", and if they still run somewhere, there will be two shops that sell "
-                          "the same tickets. If they are gone for good, accept the loss: "
-                          "--accept-loss");
+                          ". If those nodes are still running, two clusters will sell the same "
+                          "tickets. If they are permanently gone, confirm with --accept-loss");
   const Membership alone{name_, self_, forced(links_->standing(), self_, new_store_id)};
   if (auto kept = write_membership(data_, alone, Belonging::forced); !kept) {
     // It may be there all the same, and the next start would obey it, whenever that is.
@@ -122,7 +121,7 @@ tl::expected<std::string, std::string> ClusterPart::force(const Runtime& runtime
     if (std::error_code unknown; !std::filesystem::exists(note, unknown) && !unknown)
       return tl::unexpected(std::move(kept.error()));
   }
-  log::warn("an operator forces this node to go on without the others", {{"loss", loss}});
+  log::warn("an operator forced this node to continue without its peers", {{"loss", loss}});
   is_forced_ = true;
   return loss;
 }

@@ -74,9 +74,10 @@ tl::expected<NodeChange, Response> read_change(const Request& request, What what
   if (what != What::move && what != What::unmove) return change;
   const auto shard = shard_in(request, shards, options);
   if (!shard)
-    return tl::unexpected(http::error_response(
-        409, "there is no such shard: name one from 0 to " + std::to_string(shards.count() - 1) +
-                 (options.slot_of ? ", or " + options.ids : "")));
+    return tl::unexpected(
+        http::error_response(409, "there is no such shard: use a number from 0 to " +
+                                      std::to_string(shards.count() - 1) +
+                                      (options.slot_of ? ", or " + options.ids : "")));
   change.shard = *shard;
   if (what == What::unmove) return change;
   return read_node(request).map([&](NodeNumber node) {

@@ -31,7 +31,7 @@ tl::expected<void, std::string> finish_forcing(const std::filesystem::path& data
   if (!*forced) return {};
   const auto store = RocksdbStore::open(data, options);
   if (!store) return tl::unexpected(store.error());
-  log::warn("this node was forced: it begins a new cluster with what it has, and a new history",
+  log::warn("this node was forced: starting a new cluster and history from its data",
             {{"node", (*forced)->node}});
   cluster_version = (*forced)->standing.version;  // older programs may join it
   // The note goes last, and before anything is said in the new cluster: all else may be done twice.

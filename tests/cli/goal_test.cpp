@@ -28,7 +28,7 @@ TEST_CASE("a node has joined when it has what there was at first, and its votes"
   node = {3, "", "joining", false};
   CHECK(goal.what_is_left(seen) == "node 3 is not connected");
   node.is_connected = true, node.applied = 40;
-  CHECK(goal.what_is_left(seen) == "node 3 has 40 of 100 entries of the log");
+  CHECK(goal.what_is_left(seen) == "node 3 has 40 of 100 log entries");
   node.applied = 100, node.votes_in = 1, seen.nodes[0].applied = 500;
   CHECK(goal.what_is_left(seen) == "node 3 is joining, and votes in 1 of 4 shards");
   node.votes_in = 4, node.state = "member";
@@ -42,15 +42,15 @@ TEST_CASE("a drain that has nobody to give the leads to says so") {
   seen.nodes[1].state = "drained";
   seen.nodes[2].is_connected = false;
   CHECK(Goal{Kind::drained, 1}.what_is_left(seen) ==
-        "node 1 leads 4 of 4 shards, and no member is connected that could lead instead");
+        "node 1 leads 4 of 4 shards, and no connected member can take over");
 }
 
 TEST_CASE("leads are where they were to go when the status shows them there") {
   auto seen = three();
   CHECK(Goal{Kind::drained, 1}.what_is_left(seen) == "node 1 leads 4 of 4 shards");
   CHECK(Goal{Kind::drained, 2}.what_is_left(seen) == "");
-  CHECK(Goal{Kind::moved, 2, 3}.what_is_left(seen) == "node 2 does not lead it yet");
-  CHECK(Goal{Kind::balanced, 0}.what_is_left(seen) == "2 of 4 leads have to move yet");
+  CHECK(Goal{Kind::moved, 2, 3}.what_is_left(seen) == "node 2 does not lead the shard yet");
+  CHECK(Goal{Kind::balanced, 0}.what_is_left(seen) == "2 of 4 shards still have to change leader");
   seen.leaders = {1, 1, 3, 2};
   seen.nodes[0].leads = 2, seen.nodes[1].leads = seen.nodes[2].leads = 1;
   CHECK(Goal{Kind::moved, 2, 3}.what_is_left(seen) == "");

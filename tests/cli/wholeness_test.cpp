@@ -34,7 +34,7 @@ TEST_CASE("a cluster can do without a node when all are there, vote everywhere a
   CHECK(missing(seen) == "node 2 is not connected");
   seen = healthy();
   seen.nodes[1].starts = 0;
-  CHECK(missing(seen) == "node 2 was not heard yet");
+  CHECK(missing(seen) == "node 2 has not reported its state yet");
   seen = healthy();
   seen.nodes[2].votes_in = 63;
   CHECK(missing(seen) == "node 3 votes in 63 of 64 shards");
@@ -48,7 +48,7 @@ TEST_CASE("a cluster can do without a node when all are there, vote everywhere a
   CHECK(missing(seen) == "2 shards have no leader");
   seen = healthy();
   seen.nodes[0].applied = 93;
-  CHECK(missing(seen) == "node 1 lacks 7 entries of the log");
+  CHECK(missing(seen) == "node 1 lacks 7 log entries");
 }
 
 TEST_CASE("while much is written, who has what there was a moment ago keeps up") {
@@ -64,7 +64,7 @@ TEST_CASE("while much is written, who has what there was a moment ago keeps up")
     return missing;
   };
   CHECK(look_ten_times(2'000).empty());
-  CHECK(look_ten_times(5'000) == "node 3 lacks 1000 entries of the log");
+  CHECK(look_ten_times(5'000) == "node 3 lacks 1000 log entries");
 }
 
 TEST_CASE("who was away is measured by what there is since it came back") {
@@ -75,7 +75,7 @@ TEST_CASE("who was away is measured by what there is since it came back") {
   CHECK_FALSE(wholeness.missing(seen).empty());
   seen.nodes[2].is_connected = true;
   seen.nodes[0].applied = seen.nodes[1].applied = 200;
-  CHECK(wholeness.missing(seen) == "node 3 lacks 100 entries of the log");
+  CHECK(wholeness.missing(seen) == "node 3 lacks 100 log entries");
 }
 
 // Two operators restarted the nodes at the same time, and for seconds there was no majority. A new

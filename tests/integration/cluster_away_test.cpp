@@ -31,7 +31,7 @@ Environment with_clock_ahead(const std::string& seconds) {
 }
 
 long times_taking_part(const ServerProcess& node) {
-  const std::string log = node.log(), line = "this node takes part in its cluster";
+  const std::string log = node.log(), line = "this node has caught up with its cluster";
   long times = 0;
   for (auto at = log.find(line); at != std::string::npos; at = log.find(line, at + 1)) ++times;
   return times;

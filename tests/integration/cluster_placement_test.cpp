@@ -58,7 +58,7 @@ TEST_CASE("leads go where an operator wants them, fail no request, and stay over
       Json::parse(change(shop[1], {"move", ticket, "--to", "3", "--json"})).at("shard");
   CHECK(status_at(shop[1]).at("leaders").at(shard.get<std::size_t>()) == 3);
   CHECK(has(change(shop[2], {"move", shard.dump(), "--to", "2"}),
-            "node 2 leads shard " + shard.dump()));
+            "node 2 is now the preferred leader of shard " + shard.dump()));
   crowd.stop();
   CHECK(crowd.refused().count == 0);
 
@@ -68,8 +68,8 @@ TEST_CASE("leads go where an operator wants them, fail no request, and stay over
   CHECK(eventually(
       [&] { return status_at(shop[3]).at("leaders").at(shard.get<std::size_t>()) == 2; }));
   CHECK(
-      has(ask_cluster(shop[3], {"status"}).out, "shard " + shard.dump() + " was moved to node 2"));
-  CHECK(has(ask_cluster(shop[1], {"move", "12", "--to", "2"}).err, "name one from 0 to 11"));
+      has(ask_cluster(shop[3], {"status"}).out, "shard " + shard.dump() + " is pinned to node 2"));
+  CHECK(has(ask_cluster(shop[1], {"move", "12", "--to", "2"}).err, "use a number from 0 to 11"));
   CHECK(has(ask_cluster(shop[1], {"move", "1", "--to", "4"}).err, "there is no node 4"));
   CHECK(ask_cluster(shop[1], {"move", "1"}).status == 2);
   CHECK(ask_cluster(shop[1], {"balance", "--undo"}).status == 0);
@@ -142,7 +142,7 @@ TEST_CASE("a zone is lost with half of the nodes, and the shop goes on") {
   // One of the two comes back, and takes the other one's vote.
   shop.start(further_node, in_zone("a"));
   // Any silence of the node that was asked was taken for "done".
-  CHECK(has(ask_cluster(shop[2], {"remove", "2", "--wait", "1m"}).err, "name another one"));
+  CHECK(has(ask_cluster(shop[2], {"remove", "2", "--wait", "1m"}).err, "pass another node"));
   // It is refused until the new leaders have shown who votes, which they do once a second.
   REQUIRE(eventually([&] {
     return ask_cluster(shop[2], {"remove", "1", "--wait", "2m"}).status == 0;
@@ -200,7 +200,7 @@ TEST_CASE("two of three are lost for good: the last one is forced, and the clust
   Shop shop;
   for (const int node : all_nodes) shop.start(node);
   REQUIRE(shop.becomes_ready());
-  CHECK(has(ask_cluster(shop[2], {"force", "--accept-loss"}).err, "most nodes are connected"));
+  CHECK(has(ask_cluster(shop[2], {"force", "--accept-loss"}).err, "the cluster has a quorum"));
   Acknowledged known;
   {
     const Crowd crowd{shop.port(1), 1, known};
@@ -217,11 +217,11 @@ TEST_CASE("two of three are lost for good: the last one is forced, and the clust
     return has(asked.err, "--accept-loss");
   }));
   CHECK(asked.status == 1);
-  CHECK_MESSAGE(has(asked.err, " records, the newest of 20"), asked.err);
+  CHECK_MESSAGE(has(asked.err, " records, the newest from 20"), asked.err);
   CHECK(has(ask_cluster(shop[2], {"status"}).out, "NO MAJORITY"));
   CHECK(ask_cluster(shop[2], {"force", "--accept-loss"}).status == 0);
   CHECK(shop[2].wait() == 3);
-  CHECK(shop[2].logs("an operator forces this node"));
+  CHECK(shop[2].logs("an operator forced this node"));
 
   // A start that has ended just before it was done with that is done again.
   const auto note = shop.data(2) / "cluster.forced", kept = shop.data(2).parent_path() / "note";
@@ -238,7 +238,7 @@ TEST_CASE("two of three are lost for good: the last one is forced, and the clust
   CHECK(shows_all(shop, 2, known));
   CHECK(Client{shop.port(2)}.get(cursor, {{"Accept", "application/json"}}).status == 410);
   shop.start(3);  // it was not lost after all
-  CHECK(shop[2].logs("node 2 and node 3 belong to two clusters of one name"));
+  CHECK(shop[2].logs("node 2 and node 3 belong to two clusters with the same name"));
   shop.kill(3);
   {
     const Crowd crowd{shop.port(2), 2, known};

@@ -65,7 +65,8 @@ TEST_CASE("a node that waits for the others is alive, not ready, and says for wh
   shop.start(1), shop.start(2);
   CHECK(Client{shop.port(1)}.get("/healthz").status == 200);
   CHECK(eventually([&] {
-    return shop.readiness(1).errors() == Errors{"The cluster is not founded yet: without node 3"};
+    return shop.readiness(1).errors() ==
+           Errors{"The cluster is not bootstrapped yet: waiting for node 3"};
   }));
   CHECK(shop.readiness(1).status == 503);
   CHECK(
@@ -93,7 +94,7 @@ TEST_CASE("a cluster that can't be is refused before it begins") {
   const auto hidden = refused_start(folder / "data",
                                     {"--set", "cluster.first_nodes=localhost:4101,192.0.2.1:4101"});
   CHECK(hidden.status == 2);
-  CHECK_MESSAGE(hidden.err.find("leads to this machine alone") != std::string::npos, hidden.err);
+  CHECK_MESSAGE(hidden.err.find("resolves to loopback") != std::string::npos, hidden.err);
   CHECK_FALSE(std::filesystem::exists(folder / "data"));
 }
 
@@ -116,7 +117,7 @@ TEST_CASE("a node that knows its place waits for the names of the others") {
   CHECK(eventually(
       [&] { return node.log().find("not-yet.invalid can't be looked up") != std::string::npos; }));
   CHECK(Client{node.port()}.get("/readyz").errors() ==
-        Errors{"The cluster is not founded yet: without node 2"});
+        Errors{"The cluster is not bootstrapped yet: waiting for node 2"});
 }
 
 TEST_CASE("what one node acknowledges, all show; alone none of them starts any more") {
@@ -239,7 +240,7 @@ TEST_CASE("first nodes that have all lost their disks found no second shop besid
   std::this_thread::sleep_for(std::chrono::seconds{3});  // they would have by now
   for (const int node : {1, 2})
     CHECK(eventually([&] {
-      return shop.readiness(node).errors().at(0).find("founds none") != std::string::npos;
+      return shop.readiness(node).errors().at(0).find("usher cluster replace") != std::string::npos;
     }));
 }
 
@@ -299,7 +300,7 @@ TEST_CASE("an old copy of a data directory is refused, and the right one is take
   CHECK(shop[3].logs("this data directory is an old copy: node"));
   // A service manager started it again and again, and some time it was believed.
   const auto again = refused_start(shop.data(3), shop.part_of(3));
-  CHECK_MESSAGE(again.err.find("as an earlier start has heard") != std::string::npos, again.err);
+  CHECK_MESSAGE(again.err.find("an earlier start found") != std::string::npos, again.err);
   std::filesystem::remove_all(shop.data(3));
   std::filesystem::rename(folder / "right", shop.data(3));
   shop.start(3);
@@ -348,10 +349,10 @@ TEST_CASE("a request is explained by the lines of all nodes that had to do with 
   CHECK(paid.status == 201);
   CHECK(who_wrote("pay", "payment ") > 0);
 
-  CHECK(ask_cluster(shop[1], {"explain", "nobody"}).out.starts_with("no node remembers it"));
+  CHECK(ask_cluster(shop[1], {"explain", "nobody"}).out.starts_with("no node has this request"));
   shop.kill(3);
   CHECK(eventually([&] {
-    return ask_cluster(shop[1], {"explain", request}).out.find("node 3 can't be asked") !=
+    return ask_cluster(shop[1], {"explain", request}).out.find("node 3 is unreachable") !=
            std::string::npos;
   }));
 }
@@ -364,7 +365,7 @@ TEST_CASE("a lost disk is replaced while the others sell") {
   const auto ask = [&](const Arguments& more) { return ask_cluster(shop[1], more); };
   const auto refused = ask({"replace", "3"});
   CHECK(refused.status == 1);
-  CHECK(refused.err.find("node 3 is there") != std::string::npos);
+  CHECK(refused.err.find("node 3 is connected") != std::string::npos);
   shop.kill(3);
   std::filesystem::remove_all(shop.data(3));
   shop.start(3);
@@ -490,7 +491,7 @@ TEST_CASE("nodes that run are compared, and where they hold something else is sa
   const auto one = compare(shop[1].address());
   CHECK(one.status == 1);
   CHECK_MESSAGE(one.err.find("several nodes are on one machine") != std::string::npos, one.err);
-  CHECK(compare(all + "," + shop[2].address()).err.find("named before") != std::string::npos);
+  CHECK(compare(all + "," + shop[2].address()).err.find("listed twice") != std::string::npos);
 }
 
 TEST_CASE("each node killed in turn, then all at once, under load: nothing acknowledged is lost") {

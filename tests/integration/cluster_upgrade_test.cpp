@@ -126,12 +126,12 @@ TEST_CASE("all nodes are restarted, one after the other, and no customer notices
       roll(shop, {"--from", "2", "--", "sh", "-c", "test $(umask) = 0077 || exit 7", "{node}"});
   CHECK(failed.status == 1);
   CHECK_MESSAGE(
-      failed.err.find("status 7. When that is mended, go on with: --from 2") != std::string::npos,
+      failed.err.find("status 7. Fix this, then resume with: --from 2") != std::string::npos,
       failed.err);
   const auto for_program =
       roll(shop, {"--json", "--", "sh", "-c", "echo no JSON; false", "{node}"});
   CHECK(Json::parse(for_program.out) == Json{{"done", false},
-                                             {"error", "the command has ended with status 1"},
+                                             {"error", "the command exited with status 1"},
                                              {"from", 1},
                                              {"restarted", Json::array()}});
   const auto as_typed = roll(shop, {"--", "false", "[ -f a,b ]", "[{host}]", "[]"});
@@ -143,7 +143,7 @@ TEST_CASE("all nodes are restarted, one after the other, and no customer notices
                 names_none.err);
   const auto restarts_nothing = roll(shop, {"--wait", "5s", "--", "true", "{node}"});
   CHECK(restarts_nothing.status == 1);
-  CHECK_MESSAGE(restarts_nothing.err.find("node 1 was not started again yet") != std::string::npos,
+  CHECK_MESSAGE(restarts_nothing.err.find("node 1 has not restarted yet") != std::string::npos,
                 restarts_nothing.err);
   CHECK(roll_under_load(shop, [&](int node) { shop.start(node); }) > 400);
   for (const int node : all_nodes) CHECK(shown(shop[1], node).at("starts") == 2);
@@ -161,7 +161,7 @@ TEST_CASE("all nodes are restarted, one after the other, and no customer notices
   }
   const auto stopped = beside_another.get();
   CHECK(stopped.status == 1);
-  CHECK_MESSAGE(stopped.err.find("node 3 was started again meanwhile") != std::string::npos,
+  CHECK_MESSAGE(stopped.err.find("node 3 restarted unexpectedly") != std::string::npos,
                 stopped.err);
 }
 
@@ -217,8 +217,7 @@ TEST_CASE("nodes are upgraded to the next release and back, and no customer noti
                 verified.err);
   const auto refused = refused_start(shop.data(1), shop.part_of(1));
   CHECK(refused.status == 1);
-  CHECK_MESSAGE(refused.err.find("from which there is no way back") != std::string::npos,
-                refused.err);
+  CHECK_MESSAGE(refused.err.find("cannot be downgraded") != std::string::npos, refused.err);
 }
 
 TEST_CASE("nodes of the last release are upgraded to this one, and no customer notices") {

@@ -80,7 +80,7 @@ TEST_CASE("a file that can't be read is not taken for a lost disk") {
   const auto refused = run_usher({"serve", "--data", data, "--listen", "127.0.0.1:0"});
   CHECK(refused.status == 1);
   CHECK_MESSAGE(refused.err.find("can't read") != std::string::npos, refused.err);
-  CHECK_MESSAGE(refused.err.find("empty directory") == std::string::npos, refused.err);
+  CHECK_MESSAGE(refused.err.find("empty data directory") == std::string::npos, refused.err);
 }
 
 // Who was not root heard that there were none.

@@ -299,7 +299,7 @@ TEST_CASE("given a node is cut off when it is asked, then it does not say yes") 
     REQUIRE_FALSE(*answer);
     CHECK(std::get<Failure>(answer->error().why) ==
           (version == link_version ? Failure::timed_out : Failure::unknown));
-    CHECK(answer->error().detail.ends_with("repeat it"));
+    CHECK(answer->error().detail.ends_with("retry it"));
   }
 }
 
@@ -336,7 +336,7 @@ TEST_CASE("given what would be wrong, then no ballot is held for it") {
   nodes.pass(0);
   const auto answer = nodes.answer(1);
   REQUIRE(answer);
-  CHECK(answer->error().detail == "there is no node 9: they are 1, 2, 3, 4, 5");
+  CHECK(answer->error().detail == "there is no node 9: the nodes are 1, 2, 3, 4, 5");
   CHECK(nodes.standing(1).ballot == 0);
 }
 

@@ -273,9 +273,9 @@ TEST_CASE("neighbouring versions talk, others say which they are") {
     return std::to_string(first) + " to " + std::to_string(last);
   };
   CHECK(mismatch(ours, *too_new) ==
-        "node 1 speaks versions " + range(link_version_min, link_version) +
-            " of the links, node 2 speaks versions " + range(link_version + 1, link_version + 2) +
-            ": upgrade by one version at a time");
+        "node 1 supports protocol versions " + range(link_version_min, link_version) +
+            ", node 2 supports protocol versions " + range(link_version + 1, link_version + 2) +
+            ": upgrade one release at a time");
 }
 
 TEST_CASE("who speaks less than all nodes of a cluster once did is refused, and told why") {
@@ -287,8 +287,8 @@ TEST_CASE("who speaks less than all nodes of a cluster once did is refused, and 
   ours.standing.version = link_version + 1;
   const auto why = mismatch(ours, theirs);
   REQUIRE(why);
-  CHECK(why->starts_with("node 2 speaks version " + std::to_string(link_version)));
-  CHECK(why->find("no way back") != std::string::npos);
+  CHECK(why->starts_with("node 2 supports protocol version " + std::to_string(link_version)));
+  CHECK(why->find("cannot be downgraded") != std::string::npos);
   CHECK(mismatch(theirs, ours) == why);
   // A version that does not know of it gets the greeting that it knows.
   ours.version = link_version_of_versions - 1;
@@ -302,7 +302,7 @@ TEST_CASE("whoever was put into the list of a founded cluster is told how to joi
   further.nodes = 4;
   const auto why = mismatch(member, further);
   REQUIRE(why);
-  CHECK(why->starts_with("node 4 is none of the 3 nodes with which the cluster was founded"));
+  CHECK(why->starts_with("node 4 is not one of the 3 initial nodes"));
   CHECK(mismatch(further, member) == why);
 }
 
@@ -385,11 +385,10 @@ TEST_CASE("a node finds its own place in the list, or says why not") {
   const std::vector<std::string> local = {"127.0.0.1:4101", "127.0.0.1:4102", "127.0.0.1:4103"};
   CHECK(find_own_place(local, "127.0.0.1:4102") == 2);
   CHECK(find_own_place(local, "0.0.0.0:4103") == 3);
-  CHECK(find_own_place(local, "").error() == "several of them are addresses of this machine");
+  CHECK(find_own_place(local, "").error() == "several entries are addresses of this machine");
   const std::vector<std::string> apart = {"192.0.2.1:4100", "127.0.0.1:4100", "192.0.2.3:4100"};
   CHECK(find_own_place(apart, "") == 2);
-  CHECK(find_own_place(apart, "0.0.0.0:4101").error() ==
-        "none of them is an address of this machine");
+  CHECK(find_own_place(apart, "0.0.0.0:4101").error() == "no entry is an address of this machine");
 }
 
 }  // namespace channel_test

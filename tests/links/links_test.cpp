@@ -92,7 +92,8 @@ TEST_CASE(
     const auto peers = first.links().figures().peers;  // none, before the links have begun
     return !peers.empty() && peers[0].has_session;
   }));
-  CHECK(first.links().not_joined_because() == "The cluster is not founded yet: without node 3");
+  CHECK(first.links().not_joined_because() ==
+        "The cluster is not bootstrapped yet: waiting for node 3");
   CHECK_FALSE(first.heard.is_connected_to(2));
   CHECK_FALSE(first.links().send(2, FrameKind::raft, "too early"));
   cluster.start(3);
@@ -208,7 +209,7 @@ TEST_CASE("a node with another key is refused by both, says so once, and harms n
   CHECK(eventually([&] { return cluster[3].heard.logged(why) == 2; }));
   REQUIRE(eventually([&] { return cluster[1].links().figures().strangers > 3; }));
   CHECK(cluster[3].heard.logged(why) == 2);  // once for each of the others
-  CHECK(cluster[1].heard.logged("did not prove its key") == 1);
+  CHECK(cluster[1].heard.logged("failed authentication") == 1);
   CHECK(cluster[1].links().figures().peers[0].sessions == 1);  // with node 2, still the same
   cluster.stop(3);
   cluster.start(3);
@@ -226,7 +227,7 @@ TEST_CASE("settings that differ are refused in one sentence, which both nodes lo
   for (const NodeNumber node : both)
     CHECK(eventually([&] { return cluster[node].heard.logged(why) >= 1; }));
   CHECK(cluster[1].links().not_joined_because() ==
-        "The cluster is not founded yet: without node 2; " + why);
+        "The cluster is not bootstrapped yet: waiting for node 2; " + why);
 }
 
 TEST_CASE("settings that may differ are told, and where they do is said once") {
@@ -238,8 +239,8 @@ TEST_CASE("settings that may differ are told, and where they do is said once") {
   REQUIRE(are_connected(cluster, 1, 2));
   CHECK(cluster[1].links().settings_of(2) == other.settings);
   CHECK(other_settings(one.settings, other.settings) == Settings{{"orders.lifetime", "1m"}});
-  CHECK(cluster[1].heard.logged("node 2 has other settings than this node: orders.lifetime = 1m") ==
-        1);
+  CHECK(cluster[1].heard.logged(
+            "node 2 has different settings from this node: orders.lifetime = 1m") == 1);
   cluster.stop(2);
   other.settings = one.settings;
   cluster.start(2, other);
@@ -307,7 +308,7 @@ TEST_CASE("given a former process that seems to run but answers no ping, then th
   std::atomic<bool> is_condemned{false};
   options.condemn = [&](const std::string&) { is_condemned = true; };
   const Heard& next = nodes.cluster.start(3, options).heard;
-  REQUIRE(eventually([&] { return next.logged("or was started again a moment ago") > 0; }));
+  REQUIRE(eventually([&] { return next.logged("or has just restarted") > 0; }));
   std::this_thread::sleep_for(std::chrono::milliseconds{1'200});  // it would have ended by now
   former = nullptr;
   CHECK(eventually([&] { return next.is_connected_to(1); }));
@@ -432,19 +433,19 @@ TEST_CASE("a node whose disk was lost joins with an empty one when an operator s
                                });
     return answer.get();
   };
-  CHECK(replace(1, 3) == "node 3 is there, with the store that the cluster knows");
-  CHECK(replace(1, 4) == "there is no node 4: they are 1, 2, 3");
+  CHECK(replace(1, 3) == "node 3 is connected and has its data: there is nothing to replace");
+  CHECK(replace(1, 4) == "there is no node 4: the nodes are 1, 2, 3");
   cluster.stop(3);
   REQUIRE(eventually([&] { return !cluster[1].heard.is_connected_to(3); }));
   CHECK(replace(1, 3) ==
-        "node 3 does not knock: start it with an empty data directory, and repeat this");
+        "node 3 has not asked to rejoin: start it with an empty data directory, then retry");
   const StoreId lost = cluster.disks[2].standing.store;
   const Disk old = std::exchange(cluster.disks[2], {});
   cluster.start(3, with_holds_of(3, "1m"));  // it would be given a place, and not be let in
   CHECK(eventually([&] {
     return replace(1, 3) == cluster.ports[2].address() +
-                                " knocks, and is refused: node 1 has 15m and node 3 has 1m as "
-                                "orders.lifetime: it must be the same on all nodes";
+                                " asked to join and was refused: node 1 has 15m and node 3 has 1m "
+                                "as orders.lifetime: it must be the same on all nodes";
   }));
   cluster.stop(3);
   cluster.start(3, with_holds_of(3, "15m"));
@@ -500,7 +501,7 @@ TEST_CASE("a further node knocks, is added, and another one leaves for ever") {
   REQUIRE_FALSE(unfit);
   CHECK(unfit.error().find("payments.currency: it must be the same") != std::string::npos);
   CHECK(change(1, {NodeChange::What::add, 0, address}) ==
-        address + " knocks, and is refused: " + unfit.error());
+        address + " asked to join and was refused: " + unfit.error());
   asked.greeting.agreements.clear();
   std::vector<std::string> others;  // so an operator can ask any of them
   asked.hear_of = [&](const std::string& at) { others.push_back(at); };
@@ -510,7 +511,7 @@ TEST_CASE("a further node knocks, is added, and another one leaves for ever") {
   CHECK(others == std::vector{cluster.ports[0].address(), cluster.ports[1].address(),
                               cluster.ports[2].address()});
   CHECK(refused.error() ==
-        address + " is no node of this cluster yet: say `usher cluster add " + address + "`");
+        address + " is not a member of this cluster yet: say `usher cluster add " + address + "`");
   CHECK(cluster[1].links().newcomers() == std::vector<std::string>{address});
   asked.at = cluster.ports[2].address();
   CHECK(eventually([&] { return !knock(asked) && !cluster[3].links().newcomers().empty(); }));
@@ -575,8 +576,7 @@ TEST_CASE(
     CHECK(eventually([&] { return cluster[node].links().standing().version == link_version; }));
   cluster.stop(3);
   cluster.start(3, older);
-  CHECK(
-      eventually([&] { return cluster[3].heard.logged("from which there is no way back") >= 2; }));
+  CHECK(eventually([&] { return cluster[3].heard.logged("cannot be downgraded") >= 2; }));
   CHECK_FALSE(cluster[3].heard.is_connected_to(1));
 }
 
@@ -657,7 +657,7 @@ TEST_CASE("who is too slow to prove the key is not said to have another one") {
   const PlainSocket slow{cluster.ports[0].port()};
   slow.write(std::string{"\x16\x03\x01\x01", 4});  // the beginning of a first word
   CHECK(slow.is_closed_by_the_other_side());
-  CHECK(eventually([&] { return node.heard.logged("was not finished in time") == 1; }));
+  CHECK(eventually([&] { return node.heard.logged("did not finish the handshake in time") == 1; }));
   CHECK(node.heard.logged("JWT_KEY") == 0);
 }
 
@@ -689,7 +689,7 @@ TEST_CASE("a session ends when the other side falls silent") {
   Puppet puppet{scene.cluster.ports[0].port(), options.secret};
   REQUIRE(puppet.greet(scene.greeting));
   CHECK(eventually([&] { return node.heard.sessions_with(3) == std::vector<bool>{true, false}; }));
-  CHECK(eventually([&] { return node.heard.logged("has ended: it was silent") == 1; }));
+  CHECK(eventually([&] { return node.heard.logged("has ended: the connection timed out") == 1; }));
 }
 
 // It may know of a further node with the program before, for which there would be no way back.
@@ -761,7 +761,7 @@ TEST_CASE("who sends what is no frame, or one that is too long, is hung up on") 
     CHECK(puppet.is_closed_by_the_other_side());
     CHECK(eventually([&] { return !node.heard.is_connected_to(3); }));
   }
-  CHECK(node.heard.logged("sent what is no frame") == 2);
+  CHECK(node.heard.logged("carried an invalid frame") == 2);
 }
 
 TEST_CASE("whoever has the key, and greets as nobody who belongs here, is told why") {
@@ -774,11 +774,11 @@ TEST_CASE("whoever has the key, and greets as nobody who belongs here, is told w
   };
   Greeting greeting = scene.greeting;
   greeting.node = 1;
-  CHECK(refusal_of(greeting).starts_with("two nodes believe that they are node 1"));
+  CHECK(refusal_of(greeting).starts_with("two nodes claim to be node 1"));
   greeting.node = 9;
-  CHECK(refusal_of(greeting) == "node 9 has no place in this cluster");
+  CHECK(refusal_of(greeting) == "node 9 is not a member of this cluster");
   greeting.node = 10;
-  CHECK(refusal_of(greeting) == "a node must have a place in the list");
+  CHECK(refusal_of(greeting) == "the node number is out of range");
   greeting = scene.greeting;
   greeting.standing.store = 77;
   CHECK(refusal_of(greeting).starts_with("the store of node 3 is not the one"));

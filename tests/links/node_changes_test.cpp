@@ -63,7 +63,7 @@ struct Three {
 TEST_CASE(
     "given three nodes, when one knocks and is added, then it is node 4, and finds them all") {
   Three cluster;
-  CHECK(cluster.change({What::add, 0, at_4}).starts_with("nobody knocks from 10.0.0.4:4100"));
+  CHECK(cluster.change({What::add, 0, at_4}).starts_with("no join request from 10.0.0.4:4100"));
   CHECK(cluster.add(at_4, 44) == "node 4");
   CHECK(store_at(cluster.own, 4) == 44);
   for (NodeNumber node = 1; node <= 4; ++node)
@@ -77,7 +77,8 @@ TEST_CASE("given no majority, then nothing is changed") {
   Three cluster;
   cluster.seen.are_connected[1] = cluster.seen.are_connected[2] = false;
   CHECK(cluster.add(at_4, 44).starts_with("too few nodes are connected"));
-  CHECK(cluster.change({What::remove, 2}).ends_with("\"Lose two of three, and recover\""));
+  CHECK(cluster.change({What::remove, 2})
+            .ends_with("`usher cluster force` continues with this node's data"));
   CHECK(cluster.own.places.empty());
 }
 
@@ -85,7 +86,7 @@ TEST_CASE("given one of three is dead, when another is to leave, then it is refu
   Three cluster;
   cluster.seen.are_connected[2] = false;
   CHECK(cluster.change({What::remove, 2}) ==
-        "without node 2 only 1 of 2 nodes would be there, which is no majority");
+        "without node 2 only 1 of 2 nodes would be connected, which is not a quorum");
   CHECK(cluster.change({What::remove, 3}) == "node 3");  // the dead one may
   CHECK(cluster.change({What::undrain, 3}).starts_with("node 3 is being removed"));
 }
@@ -134,7 +135,7 @@ TEST_CASE("given a node that dies while it joins, then its cluster never counts 
   CHECK(other.change({What::remove, 4}) == "node 4");
   CHECK(other.add(at_4, 66) == "node 4");  // emptied, before it has gone
   CHECK_FALSE(counts(other.own, 4));
-  CHECK(cluster.change({What::drain, 4}) == "node 4 is joining, and leads nothing yet");
+  CHECK(cluster.change({What::drain, 4}) == "node 4 is still joining and leads no shards");
   CHECK(cluster.change({What::admit, 4}) == "node 4");
   CHECK(counts(cluster.own, 4));
   CHECK_FALSE(is_majority(cluster.own, cluster.seen.are_connected));
@@ -227,7 +228,7 @@ TEST_CASE("given all but one are drained, then somebody has to lead") {
   Three cluster;
   CHECK(cluster.change({What::drain, 1}) == "node 1");
   CHECK(cluster.change({What::drain, 2}) == "node 2");
-  CHECK(cluster.change({What::drain, 3}).starts_with("nobody would be left to lead"));
+  CHECK(cluster.change({What::drain, 3}).starts_with("no node would be left to lead"));
   CHECK(cluster.change({What::undrain, 1}) == "node 1");
   CHECK(cluster.change({What::drain, 3}) == "node 3");
 }
@@ -241,7 +242,7 @@ TEST_CASE("given a node leaves, then it has gone when all who stay have let it g
   cluster.let_go(2);
   CHECK(place_at(cluster.own, 2).role == Role::gone);
   CHECK(store_at(cluster.own, 2) == 0);
-  CHECK(cluster.change({What::replace, 2}) == "there is no node 2: they are 1, 3, 4");
+  CHECK(cluster.change({What::replace, 2}) == "there is no node 2: the nodes are 1, 3, 4");
   // Whoever has its old directory is told so, also by one that had heard nothing.
   const Standing old{12, Phase::founded, {11, 12, 13}, {}};
   CHECK(Founding{1, 3, cluster.own}.refusal(2, old) == words_for_removed(2));
@@ -326,9 +327,9 @@ TEST_CASE("a shard is moved to a node that can lead, until that is undone or lea
     return cluster.change({.what = What::move, .node = to, .shard = shard});
   };
   const WantedHomes& homes = cluster.own.leads.homes;
-  CHECK(move(7, 4) == "there is no node 4: they are 1, 2, 3");
+  CHECK(move(7, 4) == "there is no node 4: the nodes are 1, 2, 3");
   REQUIRE(cluster.change({What::drain, 3}) == "node 3");
-  CHECK(move(7, 3).starts_with("node 3 leads nothing"));
+  CHECK(move(7, 3).starts_with("node 3 cannot lead"));
   CHECK(move(7, 2) == "node 2");
   const Standing before = cluster.own;
   CHECK(move(7, 2) == "node 2");  // once more

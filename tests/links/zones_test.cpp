@@ -142,7 +142,7 @@ TEST_CASE("given three zones, when two nodes come, then the first waits for the 
   Cluster cluster{"abc"};
   cluster.add("a");
   CHECK(cluster.voters() == Nodes{1, 2, 3});
-  CHECK(cluster.say({What::drain, 4}) == "node 4 is a learner, and leads nothing");
+  CHECK(cluster.say({What::drain, 4}) == "node 4 is a learner and leads no shards");
   cluster.add("b");
   CHECK(cluster.voters() == Nodes{1, 2, 3, 4, 5});
   cluster.remove(2);
@@ -184,7 +184,7 @@ TEST_CASE("given a node of the release before, then nobody says what that one co
   const std::vector<bool> all(nodes_max, true);
   CHECK_FALSE(own_change(own, {1, "a", true, all}));
   const auto balanced = change_nodes(own, {What::balance}, {1, all, {}, {}, {}});
-  CHECK(balanced.error().starts_with("not all nodes speak version"));
+  CHECK(balanced.error().starts_with("not all nodes support protocol version"));
 }
 
 }  // namespace zones_test

@@ -555,7 +555,7 @@ TEST_CASE("given a read that does not end, then others lead, and its node ends")
   CHECK(node.objection.empty());
   SUBCASE("ever") {
     scene.pass(static_cast<int>(DiskPatience{}.hangs));
-    CHECK(node.objection.starts_with("the disk hangs: a read does not end"));
+    CHECK(node.objection.starts_with("the disk hangs: a read has not completed"));
   }
   SUBCASE("unless it does") {
     node.store.reads.ended = node.store.reads.begun;

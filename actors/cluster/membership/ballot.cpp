@@ -35,10 +35,10 @@ Ballot::Next Ballot::next(const Founding& founding, const NodesSeen& seen, std::
   if (is_latest && word_ && std::visit(is_settled, *word_)) return {{}, about_};
   if (now_ms >= due_ms_)
     return has_spoken_ ? no(Failure::unknown,
-                            "too few nodes have answered in time, so it may hold or not: repeat it")
+                            "no quorum answered in time; the change may or may not have been "
+                            "applied: retry it")
                        : no(Failure::timed_out,
-                            "too few nodes have answered in time, so nothing has changed: repeat "
-                            "it");
+                            "no quorum answered in time; nothing has changed: retry it");
   const bool may_speak = !has_ballots || founding.is_ballot_known();
   if (is_latest ? word_ || !may_speak : now_ms < again_ms_) return {};
 
@@ -46,8 +46,8 @@ Ballot::Next Ballot::next(const Founding& founding, const NodesSeen& seen, std::
   // Outvoted, its word may have been taken over all the same.
   if (!changed && has_spoken_)
     return no(Failure::unknown,
-              "another change came in between, so this one may hold or not: `usher cluster status` "
-              "shows it. Now " +
+              "a concurrent change interfered; check with `usher cluster status` whether this one "
+              "was applied. A retry was refused: " +
                   changed.error());
   if (!changed) return no(Failure::unavailable, std::move(changed.error()));
   if (!is_latest) return begin(own, seen.self, now_ms);

@@ -91,23 +91,23 @@ bool is_removed(const Standing& member, NodeNumber node, StoreId store) {
 
 std::string another_store(NodeNumber node) {
   return "the store of " + name_of(node) +
-         " is not the one that the cluster knows: its disk was lost or replaced, or this is "
-         "another "
-         "data directory. If it is lost, start that node with an empty one, and say `usher cluster "
-         "replace " +
+         " is not the one that the cluster knows: its disk was lost, replaced or restored, or it "
+         "uses the wrong data directory. If the data is lost, start that node with an empty data "
+         "directory and run `usher cluster replace " +
          std::to_string(node) + "`";
 }
 
 std::string two_clusters(NodeNumber one, NodeNumber other) {
   return name_of(one) + " and " + name_of(other) +
-         " belong to two clusters of one name: one was forced, or founded anew, without the other. "
-         "Both may sell the same tickets. Stop the nodes of that which is not to go on: they can "
-         "come back with empty data directories";
+         " belong to two clusters with the same name: one was forced or bootstrapped without the "
+         "other, and both may sell the same tickets. Stop the nodes of the cluster you want to "
+         "discard; they can rejoin with empty data directories";
 }
 
 std::string copied(NodeNumber one, NodeNumber other) {
   return name_of(one) + " and " + name_of(other) +
-         " have the same store: a data directory was copied. Restore a backup on each node instead";
+         " have the same store ID: a data directory was copied. Restore a backup on each node "
+         "instead";
 }
 
 }  // namespace
@@ -196,8 +196,8 @@ std::string name_of(NodeNumber node) { return "node " + std::to_string(node); }
 
 std::string words_for_removed(NodeNumber node) {
   return name_of(node) +
-         " was removed from its cluster, and its data directory is never taken back. To have a "
-         "further node, start it with an empty one and cluster.join, and say `usher cluster add`";
+         " was removed from its cluster, and its data directory cannot be reused. To rejoin, start "
+         "it with an empty data directory and cluster.join, then run `usher cluster add`";
 }
 
 Founding::Founding(NodeNumber self, NodeNumber nodes, Standing own)
@@ -210,7 +210,7 @@ std::optional<std::string> Founding::refusal(NodeNumber node, const Standing& th
   if (is_founded() && theirs.phase == Phase::founded && theirs.stores != own_.stores)
     return two_clusters(std::min(self_, node), std::max(self_, node));
   if (is_founded() && place_at(together(own_, theirs), node).store == 0)
-    return name_of(node) + " has no place in this cluster";
+    return name_of(node) + " is not a member of this cluster";
   if (is_founded())
     if (const auto all = together(own_, theirs); !has(all, node, theirs.store))
       return place_at(all, node).role == Role::gone ? words_for_removed(node) : another_store(node);
@@ -223,7 +223,7 @@ std::optional<std::string> Founding::refusal(NodeNumber node, const Standing& th
     // what they said of their own may be older than the founding.)
     if (own_.stores != theirs.stores)
       return "the data directory of " + name_of(self_) +
-             " has forgotten its cluster: it is an old copy, from before that was founded";
+             " is an old copy from before the cluster was bootstrapped";
   }
   if (theirs.store == own_.store) return copied(std::min(self_, node), std::max(self_, node));
   for (std::size_t i = 0; i < heard_.size(); ++i) {
@@ -234,8 +234,8 @@ std::optional<std::string> Founding::refusal(NodeNumber node, const Standing& th
   const bool is_founding = own_.phase != Phase::founded && theirs.phase != Phase::founded;
   if (is_founding && theirs.contents != own_.contents)
     return name_of(std::min(self_, node)) + " and " + name_of(std::max(self_, node)) +
-           " do not hold the same data, so they can't begin a cluster together: start all of them "
-           "with empty data directories, or restore the same backup on each";
+           " do not hold the same data and cannot bootstrap a cluster: start all nodes with empty "
+           "data directories, or restore the same backup on each";
   return std::nullopt;
 }
 

@@ -154,9 +154,9 @@ std::optional<std::string> comes_later(const Greeting& member, const Greeting& o
   if (member.standing.phase != Phase::founded || other.standing.phase == Phase::founded ||
       other.node <= member.nodes)
     return std::nullopt;
-  return greeter_name(other) + " is none of the " + std::to_string(member.nodes) +
-         " nodes with which the cluster was founded: a further one has cluster.join, with their "
-         "addresses, instead of cluster.first_nodes";
+  return greeter_name(other) + " is not one of the " + std::to_string(member.nodes) +
+         " initial nodes of the cluster: set cluster.join to their addresses instead of "
+         "cluster.first_nodes";
 }
 
 }  // namespace
@@ -164,10 +164,9 @@ std::optional<std::string> comes_later(const Greeting& member, const Greeting& o
 std::optional<std::string> why_too_old(const std::string& node, std::uint16_t spoken,
                                        const Standing& cluster) {
   if (spoken >= cluster.version) return std::nullopt;
-  return node + " speaks version " + std::to_string(spoken) +
-         " of the links, and all nodes of its cluster were upgraded to version " +
-         std::to_string(cluster.version) +
-         ", from which there is no way back: start it with the newer program, and without "
+  return node + " supports protocol version " + std::to_string(spoken) +
+         ", but its cluster was upgraded to version " + std::to_string(cluster.version) +
+         " and cannot be downgraded: start the node with the newer release and without "
          "cluster.version_max";
 }
 
@@ -263,11 +262,10 @@ std::optional<StandingTold> decode_standing(std::string_view bytes) {
 std::optional<std::string> mismatch(const Greeting& ours, const Greeting& theirs) {
   if (!can_talk(ours, theirs)) {
     const auto versions = [](const Greeting& greeting) {
-      return greeter_name(greeting) + " speaks versions " + std::to_string(greeting.version_min) +
-             " to " + std::to_string(greeting.version);
+      return greeter_name(greeting) + " supports protocol versions " +
+             std::to_string(greeting.version_min) + " to " + std::to_string(greeting.version);
     };
-    return versions(ours) + " of the links, " + versions(theirs) +
-           ": upgrade by one version at a time";
+    return versions(ours) + ", " + versions(theirs) + ": upgrade one release at a time";
   }
   if (ours.cluster != theirs.cluster)
     return differ(ours, theirs, "cluster.name", ours.cluster, theirs.cluster);
@@ -280,13 +278,14 @@ std::optional<std::string> mismatch(const Greeting& ours, const Greeting& theirs
     return differ(ours, theirs, "the length of cluster.first_nodes", std::to_string(ours.nodes),
                   std::to_string(theirs.nodes));
   const NodeNumber last = theirs.standing.phase == Phase::founded ? nodes_max : theirs.nodes;
-  if (theirs.node > last) return "a node must have a place in the list";
+  if (theirs.node > last) return "the node number is out of range";
   if (are_nodes && theirs.node == ours.node)
-    return "two nodes believe that they are " + greeter_name(ours) +
-           ": look at cluster.node and cluster.first_nodes of both";
+    return "two nodes claim to be " + greeter_name(ours) +
+           ": check cluster.node and cluster.first_nodes on both";
   if (theirs.wanted != 0 && theirs.wanted != ours.node)
-    return greeter_name(theirs) + " wants node " + std::to_string(theirs.wanted) + " where " +
-           greeter_name(ours) + " is: cluster.first_nodes must have the same order on all nodes";
+    return greeter_name(theirs) + " expected node " + std::to_string(theirs.wanted) +
+           " but reached " + greeter_name(ours) +
+           ": cluster.first_nodes must have the same order on all nodes";
   for (const Agreement& own : ours.agreements) {
     const Agreement* same_name = find(theirs.agreements, own.name);
     // A version that does not know it has nothing to say of it.

@@ -160,12 +160,12 @@ tl::expected<std::optional<Membership>, std::string> read_membership(const fs::p
   auto membership = text && *text ? from_text(**text) : std::nullopt;
   if (text && (!*text || membership)) return membership;
   const std::string why = (text ? file.string() + " is damaged" : text.error()) +
-                          ": it says which cluster this data directory belongs to";
+                          ": this file stores the cluster membership";
   // Whoever may not read it has lost nothing.
   if (::access(file.c_str(), R_OK) != 0) return tl::unexpected(why);
   return tl::unexpected(why +
-                        ". Without it this is a lost disk: start the node with an empty directory, "
-                        "and say `usher cluster replace`");
+                        ". Treat this as a lost disk: start the node with an empty data directory "
+                        "and run `usher cluster replace`");
 }
 
 tl::expected<void, std::string> write_membership(const fs::path& data, const Membership& membership,

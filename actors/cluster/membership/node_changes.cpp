@@ -15,7 +15,7 @@ using Answer = tl::expected<Changed, std::string>;
 tl::unexpected<std::string> no(std::string why) { return tl::unexpected(std::move(why)); }
 
 std::string words_for_leaving(NodeNumber node) {
-  return name_of(node) + " is being removed: to have it back, add it when it has gone";
+  return name_of(node) + " is being removed: add it again after the removal has finished";
 }
 
 // The role that the zones want for that node; nullopt: the one it has, for now. A vote is given up
@@ -48,7 +48,8 @@ class Changer {
       if (!is_at(node, address)) continue;
       const bool is_new = found != seen_.newcomers.end() && store_at(own_, node) != found->second;
       if (!is_new) return once_more(node);
-      if (is_connected(node)) return no(name_of(node) + " has that address, and is there");
+      if (is_connected(node))
+        return no(name_of(node) + " already uses that address and is connected");
       if (auto why = minority()) return no(*why);
       Placement word = with_new_disk(node, found->second);
       word.address = address;
@@ -58,8 +59,7 @@ class Changer {
     if (auto why = minority()) return no(*why);
     const NodeNumber node = free_place();
     if (node == 0)
-      return no("a cluster has at most " + std::to_string(nodes_max) +
-                " nodes, as each keeps all data: remove one before");
+      return no("a cluster has at most " + std::to_string(nodes_max) + " nodes: remove one first");
     Placement word{.node = node, .store = found->second, .address = address};
     return said(as_newcomer(std::move(word)));
   }
@@ -68,7 +68,7 @@ class Changer {
     if (auto why = nobody(node)) return no(*why);
     if (is_connected(node) && !is_first_store(node)) return once_more(node);
     if (is_connected(node))
-      return no(name_of(node) + " is there, with the store that the cluster knows");
+      return no(name_of(node) + " is connected and has its data: there is nothing to replace");
     if (auto why = minority()) return no(*why);
     StoreId store = seen_.returning[node - 1u];
     // Who was not there from the first on has no number to knock with.
@@ -77,7 +77,7 @@ class Changer {
     if (const auto why = refusal_at(address_of(node)); store == 0 && why) return no(*why);
     if (store == 0)
       return no(name_of(node) +
-                " does not knock: start it with an empty data directory, and repeat this");
+                " has not asked to rejoin: start it with an empty data directory, then retry");
     if (store_at(own_, node) == store) return once_more(node);
     return said(with_new_disk(node, store));
   }
@@ -89,9 +89,9 @@ class Changer {
     if (word.role == role) return Changed{node, own_};
     if (word.role == Role::leaving) return no(words_for_leaving(node));
     if (word.is_joining && role == Role::drained)
-      return no(name_of(node) + " is joining, and leads nothing yet");
+      return no(name_of(node) + " is still joining and leads no shards");
     if (word.role == Role::learner && role != Role::leaving)
-      return no(name_of(node) + " is a learner, and leads nothing");
+      return no(name_of(node) + " is a learner and leads no shards");
     if (auto why = minority()) return no(*why);
     if (role != Role::member)
       if (auto why = too_few_without(node, role)) return no(*why);
@@ -133,13 +133,16 @@ class Changer {
   [[nodiscard]] Answer move(ShardNumber shard, NodeNumber node) const {
     if (auto why = nobody(node)) return no(*why);
     if (!counts(own_, node) || place_at(own_, node).role != Role::member)
-      return no(name_of(node) + " leads nothing, as `usher cluster status` shows: choose a member");
+      return no(
+          name_of(node) +
+          " cannot lead shards in its current state (see `usher cluster status`): choose a member");
     if (!is_connected(node)) return no(name_of(node) + " is not connected");
     WantedHomes homes = own_.leads.homes;
     homes.moved[shard] = node;
     if (homes.moved.size() > WantedHomes::moved_max)
-      return no("at most " + std::to_string(WantedHomes::moved_max) +
-                " shards can be moved: undo another move, or all by `usher cluster balance`");
+      return no(
+          "at most " + std::to_string(WantedHomes::moved_max) +
+          " shards can be moved: undo another move, or reset all with `usher cluster balance`");
     return lead(std::move(homes), node);
   }
 
@@ -188,19 +191,18 @@ class Changer {
     if (node != 0 && node <= nodes_max && store_at(own_, node) != 0) return std::nullopt;
     std::string all;
     for (const NodeNumber each : nodes()) all += (all.empty() ? "" : ", ") + std::to_string(each);
-    return "there is no node " + std::to_string(node) + ": they are " + all;
+    return "there is no node " + std::to_string(node) + ": the nodes are " + all;
   }
 
   [[nodiscard]] std::optional<std::string> minority() const {
     if (is_majority(own_, seen_.are_connected)) return std::nullopt;
-    return "too few nodes are connected: a majority has to agree, and has what others may have "
-           "lost. If the disks of too many are lost for ever, `usher cluster force` goes on with "
-           "what is left: docs/cluster.md, \"Lose two of three, and recover\"";
+    return "too few nodes are connected for a quorum: start the missing nodes. If their data is "
+           "permanently lost, `usher cluster force` continues with this node's data";
   }
 
   [[nodiscard]] std::optional<std::string> no_placement() const {
     if (own_.version >= link_version_of_placement) return minority();
-    return "not all nodes speak version " + std::to_string(link_version_of_placement) +
+    return "not all nodes support protocol version " + std::to_string(link_version_of_placement) +
            " yet: upgrade them first";
   }
 
@@ -215,17 +217,18 @@ class Changer {
       lead += its == Role::member ? 1u : 0u;
     }
     if (lead == 0)
-      return "nobody would be left to lead: `usher cluster drain --undo` another node, or add one";
+      return "no node would be left to lead shards: run `usher cluster drain --undo` for another "
+             "node, or add one";
     if (role == Role::leaving && 2 * here <= stay)
       return "without " + name_of(node) + " only " + std::to_string(here) + " of " +
-             std::to_string(stay) + " nodes would be there, which is no majority";
+             std::to_string(stay) + " nodes would be connected, which is not a quorum";
     return std::nullopt;
   }
 
   [[nodiscard]] std::optional<std::string> refusal_at(const std::string& address) const {
     const auto found = seen_.refused.find(address);
     if (found == seen_.refused.end()) return std::nullopt;
-    return address + " knocks, and is refused: " + found->second;
+    return address + " asked to join and was refused: " + found->second;
   }
 
   [[nodiscard]] std::string nobody_at(const std::string& address) const {
@@ -233,10 +236,10 @@ class Changer {
     std::string others;
     for (const auto& [where, store] : seen_.newcomers)
       others += (others.empty() ? "" : ", ") + where;
-    return "nobody knocks from " + address +
-           (others.empty() ? ": start that node with an empty data directory and cluster.join, and "
-                             "repeat this"
-                           : "; who does: " + others);
+    return "no join request from " + address +
+           (others.empty()
+                ? ": start that node with an empty data directory and cluster.join, then retry"
+                : "; pending join requests: " + others);
   }
 
   // A number is used again only when there is no other.
@@ -312,7 +315,7 @@ tl::expected<Changed, std::string> change_nodes(const Standing& own, const NodeC
     case NodeChange::What::unmove:
       return changer.unmove(change.shard);
   }
-  return no("nobody knows that change");
+  return no("unknown membership change");
 }
 
 std::optional<NodeChange> own_change(const Standing& own, const OwnFacts& facts) {

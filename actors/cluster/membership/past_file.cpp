@@ -39,8 +39,7 @@ tl::expected<StorePast, std::string> read_past(const fs::path& data) {
     }
     is_right = !lines.fail() && (word == start_word || word == seen_word);
   }
-  if (!is_right)
-    return tl::unexpected((data / "past").string() + " is not what this version of usher writes");
+  if (!is_right) return tl::unexpected((data / "past").string() + " has an unsupported format");
   return past;
 }
 

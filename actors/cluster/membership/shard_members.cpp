@@ -53,8 +53,7 @@ std::optional<std::string> why_not_remove(const Standing& standing, NodeNumber n
   const std::size_t whole = *std::max_element(votes.begin(), votes.end());
   if (is_connected && votes[node - 1u] < whole)
     return name_of(node) +
-           " is joining: repeat this when `usher cluster status` says so no longer, or stop it "
-           "before";
+           " is joining: retry when `usher cluster status` shows it as a member, or stop it first";
   if (whole > 0 && votes[node - 1u] == 0 && place_at(standing, node).is_joining)
     return std::nullopt;  // nobody has ever counted on it
   std::size_t stay = 0, are_whole = 0;
@@ -69,10 +68,11 @@ std::optional<std::string> why_not_remove(const Standing& standing, NodeNumber n
   }
   if (stay == 0 || 2 * are_whole > stay) return std::nullopt;
   if (whole == 0 && !is_connected)
-    return "no shard has a leader who could take the votes of " + name_of(node) +
-           ". If that stays so, they can't do without it: start it again, or `usher cluster force`";
-  return "too few of the others would be a majority, as not all vote in all shards yet: " + others +
-         ". Repeat this when `usher cluster status` says that they do";
+    return "no shard has a leader that could remove " + name_of(node) +
+           ". If this persists, the quorum depends on that node: restart it, or run `usher cluster "
+           "force`";
+  return "the remaining nodes would have no quorum, because these do not vote in all shards yet: " +
+         others + ". Retry when `usher cluster status` shows that they do";
 }
 
 NodeNumber missing_second(const Standing& standing, const std::vector<bool>& are_connected) {

@@ -108,8 +108,8 @@ tl::expected<NodeNumber, std::string> find_own_place(std::span<const std::string
       places.push_back(static_cast<NodeNumber>(i + 1));
   }
   if (places.size() == 1) return places[0];
-  return tl::unexpected(places.empty() ? std::string{"none of them is an address of this machine"}
-                                       : "several of them are addresses of this machine");
+  return tl::unexpected(places.empty() ? std::string{"no entry is an address of this machine"}
+                                       : "several entries are addresses of this machine");
 }
 
 tl::expected<int, std::string> listen_at(const Address& address) {
@@ -136,7 +136,7 @@ std::string other_side_of(int socket) {
   address.size = sizeof address.bytes;
   const bool is_there =
       ::getpeername(socket, reinterpret_cast<sockaddr*>(&address.bytes), &address.size) == 0;
-  const std::string text = is_there ? address.text() : "somebody";
+  const std::string text = is_there ? address.text() : "an unknown host";
   return text.substr(0, text.rfind(':'));  // the port is another one each time
 }
 

@@ -43,7 +43,7 @@ enum class Names : std::uint8_t {
 [[nodiscard]] tl::expected<int, std::string> listen_at(const Address& address);
 // One that connects, or will soon; -1 with errno when it certainly won't. Never blocks.
 [[nodiscard]] int start_to_connect(const Address& address);
-// Where whoever is connected there is: 10.0.0.2; "somebody" when it has gone.
+// Where whoever is connected there is: 10.0.0.2; "an unknown host" when it has gone.
 [[nodiscard]] std::string other_side_of(int socket);
 // The connection ends when the other side has not taken what was sent for so long. Without it that
 // stays in memory for as long as TCP hopes: a quarter of an hour, or for ever.

@@ -106,8 +106,7 @@ tl::expected<Greeting, std::string> knock(const Knock& knock) {
   const ChannelKey key{knock.secret};
   Caller caller{socket, key, Steady::now() + std::chrono::milliseconds{knock.ms_max}};
   if (!caller.open())
-    return no(caller.has_other_key() ? words_for_other_key
-                                     : "does not answer as a node of a cluster");
+    return no(caller.has_other_key() ? words_for_other_key : "did not complete the peer handshake");
   const auto answer =
       caller.say(WireKind::greeting, encode(knock.greeting)) ? caller.hear() : std::nullopt;
   if (answer && answer->kind == WireKind::refusal) {

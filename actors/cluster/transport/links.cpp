@@ -143,13 +143,13 @@ std::optional<std::string> Links::not_joined_because() const {
   }
   if (is_founded() && is_majority(standing(), are_here)) return std::nullopt;
   const std::string why = is_founded() ? "Too few nodes of the cluster are connected"
-                                       : "The cluster is not founded yet";
+                                       : "The cluster is not bootstrapped yet";
   if (const NodeNumber caller = state_->missed_by.load(); !is_founded() && caller != 0)
     refusals +=
         "; " + name_of(caller) +
         " of a cluster of this name has called, so this node founds none. To begin anew, or from a "
         "backup, stop all nodes, also those that came later, and start the first ones again";
-  return why + (missing.empty() ? "" : ": without " + missing) + refusals;
+  return why + (missing.empty() ? "" : ": waiting for " + missing) + refusals;
 }
 
 std::vector<bool> Links::are_connected() const { return state_->are_connected(); }

@@ -83,7 +83,7 @@ class SecureChannel {
 
 // For the operator of a node that has another one.
 inline constexpr const char* words_for_other_key =
-    "does not have the same key: JWT_KEY must be the same on all nodes, to the line end of its "
-    "file";
+    "does not have the same key: JWT_KEY must be identical on all nodes, including any line ending "
+    "in its file";
 
 }  // namespace usher

@@ -151,7 +151,7 @@ void Switchboard::closed(Handle handle) {
   const auto connection = find(handle);
   if (!connection) return;
   const bool is_answered = !connection->has_dialled || connection->heard_ms != 0;
-  end(*connection, is_answered ? "was closed" : "was not taken", How::by_them);
+  end(*connection, is_answered ? "was closed" : "was refused", How::by_them);
 }
 
 void Switchboard::end(Connection& connection, const std::string& why, How how) {
@@ -186,7 +186,7 @@ void Switchboard::end(Connection& connection, const std::string& why, How how) {
   founding_.lose(node);
   if (options_.inform && !why.empty())
     options_.inform("session " + std::to_string(connection.number) + " with " + name_of(node) +
-                    " has ended: it " + why);
+                    " has ended: the connection " + why);
   if (std::exchange(them.is_told, false) && listener_.on_session) listener_.on_session(node, 0);
   dial_later(node);
 }
@@ -196,7 +196,7 @@ void Switchboard::end_unproven(Connection& connection) {
   if (connection.has_dialled)
     warn_once(connection.node,
               place_of(connection.node) + " " +
-                  (has_other_key ? words_for_other_key : "does not answer as a node of a cluster"));
+                  (has_other_key ? words_for_other_key : "did not complete the peer handshake"));
   end(connection, "", How::politely);
 }
 
@@ -212,14 +212,14 @@ void Switchboard::stranger_left(const Connection& connection, How how) {
   strangers_told_ms_ = now_ms();
   const std::uint64_t others = std::exchange(strangers_untold_, 0) - 1;
   // On a busy machine a node may take longer than we wait: nothing is wrong with its key.
-  const std::string what = connection.channel.end() == SecureChannel::End::not_yet
-                               ? "was not finished in time: a node on a busy machine, or a "
-                                 "stranger who says nothing"
-                               : "did not prove its key: another JWT_KEY, or a stranger";
+  const std::string what =
+      connection.channel.end() == SecureChannel::End::not_yet
+          ? "did not finish the handshake in time: an overloaded node or an unrelated client"
+          : "failed authentication: a different JWT_KEY or an unrelated client";
   if (options_.warn)
     options_.warn(
-        "a connection to the port of the cluster " + what +
-        (others > 0 ? "; " + std::to_string(others) + " more since the last such line" : ""));
+        "a connection to the peer port " + what +
+        (others > 0 ? "; " + std::to_string(others) + " more since the last report" : ""));
 }
 
 // ---- bytes
@@ -297,8 +297,8 @@ void Switchboard::read(Handle handle, const std::vector<char>& bytes) {
   if (connection->stage == Stage::gone || connection->stage == Stage::leaving) return;
   if (connection->stage == Stage::proving && !goes_on) return end_unproven(*connection);
   if (connection->frames.is_broken())
-    return end(*connection, "sent what is no frame", How::at_once);
-  if (!goes_on) end(*connection, "sent bytes that nobody can read", How::at_once);
+    return end(*connection, "carried an invalid frame", How::at_once);
+  if (!goes_on) end(*connection, "carried invalid TLS data", How::at_once);
 }
 
 // ---- what nodes say
@@ -308,7 +308,7 @@ void Switchboard::take(const ConnectionPtr& connection, const FrameReader::Frame
     case Stage::greeting:
       if (frame.kind == WireKind::greeting) return hear_greeting(connection, frame.body);
       if (frame.kind == WireKind::refusal) return hear_refusal(*connection, frame.body);
-      return end(*connection, "did not greet", How::at_once);
+      return end(*connection, "did not start with a handshake", How::at_once);
     case Stage::greeted:
       if (frame.kind == WireKind::refusal) return hear_refusal(*connection, frame.body);
       open(connection);
@@ -349,8 +349,8 @@ std::optional<std::string> Switchboard::why_not(const Connection& connection,
   if (auto why = founding_.refusal(theirs.node, theirs.standing)) return why;
   const auto& session = peers_[theirs.node - 1u].session;
   if (session && session->store != theirs.standing.store)
-    return "two nodes believe that they are " + name_of(theirs.node) +
-           ": look at cluster.node and cluster.first_nodes of both";
+    return "two nodes claim to be " + name_of(theirs.node) +
+           ": check cluster.node and cluster.first_nodes on both";
   // Whoever starts again was mostly closed before, or has been silent for as long as a machine
   // takes to start. But what a dead process has sent may come late: only a pong proves that it
   // runs.
@@ -358,11 +358,12 @@ std::optional<std::string> Switchboard::why_not(const Connection& connection,
       now_ms() - session->heard_ms > options_.session_silence_ms / 2)
     return std::nullopt;
   if (session->echoed_us <= session->rival_since_us)
-    return words_for_twin(theirs.node) + ", or was started again a moment ago: that will show soon";
+    return words_for_twin(theirs.node) +
+           ", or has just restarted: checking whether the first process is alive";
   return words_for_proven_twin(theirs.node) +
-         other_side_of(static_cast<int>(session->handle.id())) + " takes part, and " +
+         other_side_of(static_cast<int>(session->handle.id())) + " is active, and " +
          other_side_of(static_cast<int>(connection.handle.id())) +
-         " is refused. A data directory was copied, or is shared: end the one that should not run";
+         " is refused. A data directory was copied or is shared: stop the duplicate process";
 }
 
 void Switchboard::note_rival(const Greeting& theirs) {
@@ -375,7 +376,7 @@ void Switchboard::note_rival(const Greeting& theirs) {
 
 void Switchboard::hear_greeting(const ConnectionPtr& connection, std::string_view bytes) {
   const auto theirs = decode_greeting(bytes);
-  if (!theirs) return end(*connection, "sent a greeting that nobody can read", How::at_once);
+  if (!theirs) return end(*connection, "carried an invalid handshake", How::at_once);
   if (theirs->node == 0) return hear_newcomer(*connection, *theirs);
   note_rival(*theirs);
   if (const auto why = why_not(*connection, *theirs)) {
@@ -389,7 +390,8 @@ void Switchboard::hear_greeting(const ConnectionPtr& connection, std::string_vie
     return refuse(*connection, theirs->node, *why);
   }
   if (connection->has_dialled && theirs->node != connection->node)
-    return refuse(*connection, connection->node, name_of(theirs->node) + " answers for another");
+    return refuse(*connection, connection->node,
+                  name_of(theirs->node) + " answered at the address of a different node");
   if (stands_aside_for(theirs->node)) return end(*connection, "", How::politely);
   Peer& them = peer(theirs->node);
   const bool has_moved = !theirs->address.empty() && theirs->address != address_of(theirs->node);
@@ -399,7 +401,7 @@ void Switchboard::hear_greeting(const ConnectionPtr& connection, std::string_vie
     end(*connection, "", How::politely);
     // A session with a process that is gone would only be noticed by its silence.
     if (them.session && them.session->start != theirs->start)
-      end(*them.session, "was started again", How::at_once);
+      end(*them.session, "was replaced after a restart of the peer", How::at_once);
     them.pause_ms = 0;
     return dial(theirs->node);
   }
@@ -410,7 +412,7 @@ void Switchboard::hear_greeting(const ConnectionPtr& connection, std::string_vie
   if (connection->has_dialled) return open(connection);
   connection->number = theirs->session;
   // Only who has no session dials: ours is over, they have noticed it first.
-  if (const auto old = them.session) end(*old, "was given up by the other side", How::at_once);
+  if (const auto old = them.session) end(*old, "was replaced by the peer", How::at_once);
   connection->node = theirs->node;
   connection->stage = Stage::greeted;
   greet(*connection);
@@ -424,7 +426,7 @@ void Switchboard::tell_time(Connection& connection) {
 void Switchboard::open(const ConnectionPtr& connection) {
   const NodeNumber node = connection->node;
   Peer& them = peer(node);
-  if (const auto old = them.session) end(*old, "was given up by the other side", How::at_once);
+  if (const auto old = them.session) end(*old, "was replaced by the peer", How::at_once);
   if (them.dialled == connection) them.dialled = nullptr;
   // What knocks there has been heard.
   if (const auto knocking = them.dialled) end(*knocking, "", How::politely);
@@ -516,7 +518,7 @@ void Switchboard::hear_clock(NodeNumber node, std::string_view bytes) {
 void Switchboard::hear_standing(Connection& connection, std::string_view bytes) {
   auto told = decode_standing(bytes);
   if (!told || told->standing.store != connection.store)
-    return end(connection, "sent a standing that nobody can read", How::at_once);
+    return end(connection, "carried invalid cluster metadata", How::at_once);
   if (const auto why = founding_.refusal(connection.node, told->standing)) {
     take_farewell(told->standing);
     if (state_->is_removed) return end(connection, "", How::politely);
@@ -575,11 +577,11 @@ void Switchboard::beat() {
       if (each->has_dialled && each->heard_ms == 0 && age > options_.dial_ms_max)
         end(*each, "was not answered", How::at_once);
       else if (age > options_.greeting_ms_max)
-        end(*each, "came to nothing", How::at_once);
+        end(*each, "timed out during the handshake", How::at_once);
       continue;
     }
     if (now - each->heard_ms - late > options_.session_silence_ms) {
-      end(*each, "was silent", How::at_once);
+      end(*each, "timed out", How::at_once);
       continue;
     }
     if (!state_->of(each->node).line.is_congested()) {
@@ -609,7 +611,8 @@ void Switchboard::hang_up(std::shared_ptr<std::promise<void>> done) {
   listener_ = {};
   done_ = std::move(done);
   for (const Change& change : std::exchange(changes_, {}))
-    change.done(tl::unexpected(Refusal{Failure::unknown, 0, "this node ends: ask another one"}));
+    change.done(tl::unexpected(
+        Refusal{Failure::unknown, 0, "this node is shutting down: retry on another node"}));
   {
     const std::lock_guard lock{door_->mutex};
     door_->switchboard = nullptr;

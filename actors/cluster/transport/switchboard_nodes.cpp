@@ -18,35 +18,35 @@ std::string words_for(const NodeChange& change, const Placement& place) {
   const std::string shard = "shard " + std::to_string(change.shard);
   switch (change.what) {
     case NodeChange::What::add:
-      return change.address + " is " + name_of(node) + " from now on";
+      return change.address + " was added as " + name_of(node);
     case NodeChange::What::replace:
-      return "the store of " + name_of(node) + " is replaced by a new one";
+      return "the store of " + name_of(node) + " was replaced";
     case NodeChange::What::drain:
-      return name_of(node) + " is drained: its leads go to others";
+      return name_of(node) + " is drained: transferring its shard leadership";
     case NodeChange::What::undrain:
-      return name_of(node) + " leads again";
+      return name_of(node) + " may lead shards again";
     case NodeChange::What::admit:
       return name_of(node) + " has joined the cluster";
     case NodeChange::What::locate:
       return name_of(node) + " is in " + (place.zone.empty() ? "no zone" : "zone " + place.zone);
     case NodeChange::What::revote:
       return name_of(node) + (place.role == Role::learner
-                                  ? " is a learner from now on: its zone has enough votes"
-                                  : " gets a vote");
+                                  ? " is now a learner: its zone has enough voters"
+                                  : " is being promoted to voter");
     case NodeChange::What::balance:
-      return "each node leads its share from now on";
+      return "leadership balancing is enabled";
     case NodeChange::What::unbalance:
-      return "one node leads all shards from now on, until it is busy";
+      return "leader placement is automatic again";
     case NodeChange::What::move:
-      return shard + " is moved to " + name_of(node);
+      return shard + " is pinned to " + name_of(node);
     case NodeChange::What::forget:
-      return "shards that were moved to a node that has gone are led as the others are";
+      return "unpinned the shards of a removed node";
     case NodeChange::What::unmove:
-      return shard + " is led as the others are";
+      return shard + " is no longer pinned";
     case NodeChange::What::remove:
       break;
   }
-  return name_of(node) + " leaves the cluster";
+  return name_of(node) + " is leaving the cluster";
 }
 
 }  // namespace
@@ -61,10 +61,9 @@ bool Switchboard::keep(const Standing& standing) {
     return node_of_store(before, store) != 0 && node_of_store(standing, store) == 0;
   });
   if (founding_.is_founded() && before.phase != Phase::founded && options_.inform)
-    options_.inform("the cluster is founded");
+    options_.inform("the cluster is bootstrapped");
   if (standing.version > before.version && options_.inform)
-    options_.inform("all nodes speak version " + std::to_string(standing.version) +
-                    " of the links from now on");
+    options_.inform("the cluster now uses protocol version " + std::to_string(standing.version));
   tell_standing();
   return true;
 }
@@ -95,7 +94,7 @@ void Switchboard::advance() {
     if (!keep(*next)) return;
   each_other([&](NodeNumber, Peer& them) {  // it was let in by a node that had not heard yet
     if (const auto session = them.session; session && session->version < founding_.own().version)
-      end(*session, "speaks an older version than its cluster", How::politely);
+      end(*session, "uses an older protocol version than the cluster", How::politely);
   });
   if (options_.speak) options_.speak(founding_.own().version);
   look_at_nodes();
@@ -156,14 +155,15 @@ void Switchboard::change(NodeChange what, Links::Done done) {
   const auto no = [&](Failure why, std::string words) {
     done(tl::unexpected(Refusal{why, 0, std::move(words)}));
   };
-  if (!founding_.is_founded()) return no(Failure::unavailable, "the cluster is not founded yet");
+  if (!founding_.is_founded())
+    return no(Failure::unavailable, "the cluster is not bootstrapped yet");
   for (NodeNumber node = 1; node <= nodes_max; ++node)
     if (const auto session = peer(node).session; session &&
                                                  session->version < link_version_of_changes &&
                                                  what.what != NodeChange::What::replace)
       return no(Failure::unavailable, name_of(node) + " runs an older version: upgrade it first");
   if (changes_.size() >= changes_max)
-    return no(Failure::overloaded, "too many changes are under way: repeat it");
+    return no(Failure::overloaded, "too many membership changes are in progress: retry later");
   changes_.push_back({Ballot{std::move(what), now_ms()}, std::move(done)});
   hold_ballots();
 }
@@ -177,8 +177,8 @@ void Switchboard::hold_ballots() {
       continue;
     }
     if (next)
-      outcome = tl::unexpected(
-          Refusal{Failure::unknown, 0, "the disk of this node does not take it: ask another one"});
+      outcome = tl::unexpected(Refusal{
+          Failure::unknown, 0, "this node failed to persist the change: retry on another node"});
     if (!outcome) return;
     const Change ended = std::move(first);
     changes_.pop_front();
@@ -235,7 +235,7 @@ void Switchboard::compare_settings(NodeNumber node, const Settings& theirs) {
   if (all.empty() && options_.inform)
     options_.inform(name_of(node) + " has the same settings as this node again");
   if (!all.empty() && options_.warn)
-    options_.warn(name_of(node) + " has other settings than this node: " + all);
+    options_.warn(name_of(node) + " has different settings from this node: " + all);
 }
 
 // ---- who knocks
@@ -283,10 +283,10 @@ void Switchboard::hear_newcomer(Connection& connection, const Greeting& theirs) 
     return no(*why);
   }
   refused_.erase(at);
-  if (!founding_.is_founded()) return no("the cluster is not founded yet");
+  if (!founding_.is_founded()) return no("the cluster is not bootstrapped yet");
   if (const NodeNumber node = node_of_store(founding_.own(), theirs.standing.store)) {
     if (!founding_.is_settled(place_at(founding_.own(), node)))
-      return no("it is being added: most nodes of the cluster have to hear of it");
+      return no("the node is being added: waiting for a quorum to store the change");
     Greeting ours = greeting();
     ours.wanted = node;
     say(connection, WireKind::greeting, encode(ours));
@@ -294,11 +294,11 @@ void Switchboard::hear_newcomer(Connection& connection, const Greeting& theirs) 
     return;
   }
   if (!theirs.standing.contents.empty() || at.empty())
-    return no("a further node begins with an empty data directory, and an address of its own");
+    return no("a joining node needs an empty data directory and its own peer address");
   const std::string what =
-      at + " is no node of this cluster yet: say `usher cluster add " + at + "`";
+      at + " is not a member of this cluster yet: say `usher cluster add " + at + "`";
   if (!newcomers_.contains(at)) {
-    if (newcomers_.size() >= newcomers_max) return no("too many others knock");
+    if (newcomers_.size() >= newcomers_max) return no("too many pending join requests");
     if (options_.inform) options_.inform(what);
   }
   newcomers_[at] = {theirs.standing.store, now_ms()};

@@ -68,9 +68,10 @@ void Witnesses::hear(NodeNumber from, const Hello& hello) {
       if (sighting.node != from || !hello.wants_answer) note(sighting);
     } else if (!past_.has(sighting.place, place().record) && objection_.empty()) {
       objection_ = "this data directory is an old copy: node " + std::to_string(from) +
-                   " knows of " + text_of(sighting.place) + ", and this is " + text_of(place()) +
-                   ". Others count on what it has forgotten, so this node ends: put the right "
-                   "directory back, or go on as for a lost disk (docs/cluster.md)";
+                   " has seen " + text_of(sighting.place) + ", but the directory ends at " +
+                   text_of(place()) +
+                   ". Exiting because acknowledged writes are missing: put the current directory "
+                   "back, or start with an empty one and run `usher cluster replace`";
     }
   }
   if (!speaker || !objection_.empty()) return;

@@ -48,8 +48,8 @@ RecordsSum sum_here(const Runtime& runtime, const ComparedRecords& records) {
   const auto sum = sum_of_records(runtime.journal, static_cast<ShardNumber>(records.shard),
                                   records.from, records.until, piece_bytes_max);
   if (sum && sum->until > records.from) return *sum;
-  complain("a record that this node holds can't be read any more",
-           {records.shard, records.from, records.from + 1}, runtime.cluster.self);
+  complain("a stored record is unreadable", {records.shard, records.from, records.from + 1},
+           runtime.cluster.self);
   return {records.from, {}};
 }
 
@@ -65,8 +65,8 @@ void compare_with_others(const Runtime& runtime, const ComparedRecords& records,
           if (!told || told->state.empty()) return;  // it is not there, or lacks some yet
           const auto there = read_all<RecordsSum>(told->state);
           if (there && *there == here) return;
-          complain("another node holds other records: `usher cluster verify` shows more", records,
-                   node);
+          complain("replicas hold different records: run `usher cluster verify` for details",
+                   records, node);
           unlike();
         });
   }
@@ -126,8 +126,8 @@ void Comparison::audit(const Runtime& runtime, Seen& seen) {
       if (record.version != 1 || !runtime.is_derived_wrongly(journal, shard, record.stream))
         continue;
       complain(
-          "a snapshot or a row of this node does not follow from its records: stop it, and "
-          "run `usher rebuild`",
+          "a snapshot or view row does not match the journal: stop this node and run `usher "
+          "rebuild`",
           {shard, record.offset, record.offset + 1}, runtime.cluster.self);
       seen.unlike.fetch_add(1);
     }

@@ -79,7 +79,7 @@ class FeedPublisher {
   void give_up() {
     has_given_up_ = true;
     if (runtime_->gauges.is_stopping) return;  // the reader on duty has gone first
-    if (runtime_->log) runtime_->log("the feed can't be read: only a restart helps");
+    if (runtime_->log) runtime_->log("the feed can't be read: restart the node");
     runtime_->gauges.actor_failed.store(true);
   }
 

@@ -60,7 +60,7 @@ namespace {
 
 // Among other nodes: while it syncs, the journal's actor goes on to hear and answer them.
 caf::behavior log_writer(caf::event_based_actor* self, const Runtime* runtime) {
-  needs_a_restart(self, *runtime, "the log's writer");
+  needs_a_restart(self, *runtime, "the log writer");
   return {
       [=](const SyncRequest& request) {
         return SyncAnswer{runtime->journal.sync(*request.record)};
@@ -144,7 +144,7 @@ class JournalActor {
     auto& actor = self->state;
     actor.self_ = self;
     actor.runtime_ = runtime;
-    needs_a_restart(self, *runtime, "the journal's actor");
+    needs_a_restart(self, *runtime, "the journal actor");
     actor.publisher_ = spawn_feed_publisher(self->system(), *runtime);
     if (runtime->cluster.peers)
       actor.writer_ = runtime->options.simulated

@@ -371,7 +371,7 @@ void Replicator::look_after(News& news) {
   if (!news.objection.empty() && stores_.condemn) stores_.condemn(news.objection);
   if (const auto what = disk_.what_hangs(); what && news.objection.empty())
     news.objection = "the disk hangs: " + std::string{*what} +
-                     " does not end, so this node takes no part any more";
+                     " has not completed, so this node is shutting down";
   for (auto& letter : rounds_.take_letters())
     if (replica_at(letter.to) != 0) news.letters.push_back({letter.to, encode_frame(letter.frame)});
   for (auto& letter : copies_.take_letters())
