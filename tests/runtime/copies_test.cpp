@@ -5,6 +5,7 @@
 
 #include <doctest/doctest.h>
 
+#include "actors/runtime/replication/copy_flow.hpp"
 #include "persistence/journal/kept_copies.hpp"
 #include "persistence/journal/kept_rows.hpp"
 #include "persistence/journal/record_codec.hpp"
@@ -310,6 +311,28 @@ TEST_CASE("kept rows of a shard are put where they were") {
   for (const Texts& wrong : {Texts{row(kept_views_from)}, Texts{row(kept_views_from - 1), "x"},
                              Texts{"", "x"}, Texts{row(kept_views_from, 4), "x"}})
     CHECK_FALSE(put_kept_rows(shard, wrong, changes));
+}
+
+TEST_CASE("a piece in transit is not sent again until it counts as lost") {
+  CopyFlow flow;
+  flow.sent({shard, 0, 9}, CopyFlow::piece_bytes_max, 0);
+  CHECK_FALSE(flow.admit({shard, 0, 9}, CopyFlow::transit_ticks_max - 1));
+  SUBCASE("the next piece is served at once") { CHECK(flow.admit({shard, 4, 9}, 1)); }
+  SUBCASE("a lost one is served again") {
+    CHECK(flow.admit({shard, 0, 9}, CopyFlow::transit_ticks_max));
+  }
+}
+
+TEST_CASE("pieces shrink on a congested link and grow on a free one") {
+  CopyFlow flow;
+  for (const bool is_congested : {true, false}) {
+    for (Offset from = 0; from < 50; ++from) {
+      flow.sent({shard, from, 99}, flow.piece_bytes(), 0);
+      CHECK(flow.admit({shard, is_congested ? from : from + 1, 99}, 10) != is_congested);
+    }
+    CHECK(flow.piece_bytes() ==
+          (is_congested ? CopyFlow::piece_bytes_min : CopyFlow::piece_bytes_max));
+  }
 }
 
 }  // namespace copies_test

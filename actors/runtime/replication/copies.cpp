@@ -114,6 +114,9 @@ void Copies::hear(NodeNumber from, const CopyPiece& piece) {
   }
   if (piece.records.empty()) return;  // not there yet: asked again soon
   coming.records->insert(coming.records->end(), piece.records.begin(), piece.records.end());
+  // Pieces of other shards queue behind this one on the link: their transfers have not failed.
+  for (auto& other : coming_)
+    if (other.second.leader == from) other.second.heard = ticks_;
   for (const std::string_view record : piece.records) coming.bytes += record.size();
   go_on(piece.shard, coming);
 }

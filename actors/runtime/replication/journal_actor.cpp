@@ -15,6 +15,7 @@
 
 #include "actors/runtime/failures.hpp"
 #include "actors/runtime/messages.hpp"
+#include "actors/runtime/replication/copy_flow.hpp"
 #include "actors/runtime/replication/copy_pace.hpp"
 #include "actors/runtime/replication/feed_publisher.hpp"
 #include "actors/runtime/replication/gathering.hpp"
@@ -219,6 +220,7 @@ class JournalActor {
   void lose(NodeNumber node) {
     if (has_failed() || !is_open_) return;
     replicator().lose(node);
+    flows_.erase(node);
     flush_soon();
   }
 
@@ -247,6 +249,7 @@ class JournalActor {
     });
     take(std::move(news), {});
     sync();
+    ++ticks_;
     pace_.tick(replicator().led(), runtime_->journal.shard_count());
     give_copies();
     answer_if_handed_over();
@@ -429,6 +432,8 @@ class JournalActor {
   // What was asked before, it does not wait for any more; or it asks again, and has a word.
   void ask_for_copy(const Replicator::CopyWanted& wanted) {
     const auto [by, ask] = wanted;
+    // An empty piece tells the receiver to keep waiting.
+    if (!flows_[by].admit(ask, ticks_)) return send_piece(*runtime_, by, {ask.shard, ask.from, {}});
     const bool was_asked = copies_asked_.erase({by, ask.shard}) > 0;
     if (ask.from == ask.until) return give_kept_rows(wanted);
     copies_asked_[{by, ask.shard}] = ask;
@@ -460,10 +465,13 @@ class JournalActor {
     if (next == copies_asked_.end()) next = copies_asked_.begin();
     gave_last_ = next->first;
     is_giving_ = true;
+    const NodeNumber by = next->first.first;
+    const CopyAsk ask = next->second;
+    const std::size_t bytes_max = std::min(
+        {pace_.piece_bytes(), flows_[by].piece_bytes(), runtime_->options.copy_piece_bytes});
     Job job;
-    job.run = [runtime = runtime_, by = next->first.first, ask = next->second,
-               bytes = std::min(pace_.piece_bytes(), runtime_->options.copy_piece_bytes)] {
-      const auto records = runtime->journal.read_bytes(ask.shard, ask.from, ask.until, bytes);
+    job.run = [runtime = runtime_, by, ask, bytes_max] {
+      const auto records = runtime->journal.read_bytes(ask.shard, ask.from, ask.until, bytes_max);
       CopyPiece piece{ask.shard, ask.from, {}};
       if (records) piece.records.assign(records->begin(), records->end());
       send_piece(*runtime, by, piece);
@@ -472,7 +480,8 @@ class JournalActor {
       return caf::make_message(given);
     };
     copies_asked_.erase(next);
-    const auto gave = [this](std::size_t bytes) {
+    const auto gave = [this, by, ask](std::size_t bytes) {
+      if (bytes > 0) note_sent(by, ask, bytes);
       is_giving_ = false;
       pace_.gave(bytes);
       give_copies();
@@ -480,6 +489,16 @@ class JournalActor {
     self_->request(runtime_->readers, caf::infinite, std::move(job))
         .then([gave](const CopyGiven& given) { gave(given.bytes); },
               [gave](const caf::error&) { gave(0); });  // it is asked for again
+  }
+
+  void note_sent(NodeNumber to, const CopyAsk& ask, std::size_t bytes) {
+    const auto flow = flows_.find(to);
+    if (flow == flows_.end()) return;  // the session ended meanwhile
+    flow->second.sent(ask, bytes, ticks_);
+    // A request may have arrived while the piece was being read.
+    const auto next = copies_asked_.find({to, ask.shard});
+    if (next != copies_asked_.end() && !flow->second.admit(next->second, ticks_))
+      copies_asked_.erase(next);
   }
 
   void derive_copy(const Copies::Came& came) {
@@ -556,6 +575,8 @@ class JournalActor {
   std::int64_t looks_again_us_ = 0;
   Gathering gathering_;
   CopyPace pace_;
+  std::map<NodeNumber, CopyFlow> flows_;
+  std::uint64_t ticks_ = 0;
   std::map<std::pair<NodeNumber, ShardNumber>, CopyAsk> copies_asked_;
   std::pair<NodeNumber, ShardNumber> gave_last_;
   bool is_giving_ = false;

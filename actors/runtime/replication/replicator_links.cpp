@@ -503,7 +503,8 @@ void Replicator::on(const consensus::Progress& progress) {
   for (const auto& peer : progress.peers) {
     const NodeNumber node = node_of(peer.replica);
     const bool is_behind = peer.match + lack_of_heir_max < own;
-    if (is_behind) behind_.insert(peer.replica);
+    // A short log can still stand for a large snapshot.
+    if (is_behind || (peer.is_learner && peer.match == 0)) behind_.insert(peer.replica);
     const bool has_all = !peer.is_learner && !is_behind;
     if (!has_all) lacking_.insert(peer.replica);
     const bool can_lead = peer.replica != own_ && peer.is_active && has_all;
