@@ -29,6 +29,7 @@ MarketOptions runtime_options(const Config& config) {
   options.shard_count = static_cast<ShardNumber>(config.journal.shard_count);
   options.active_aggregates_max = config.actors.active_aggregates_max;
   options.passivate_idle_ms = config.actors.passivate_idle_ms;
+  options.hold_ms_max = config.orders.lifetime_ms;
   options.waiting_commands_max = config.actors.mailbox_max;
   options.asks_in_flight_max = config.actors.asks_in_flight_max;
   options.peer_asks_max = config.cluster.peer_asks_max;

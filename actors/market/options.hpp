@@ -9,6 +9,7 @@ namespace usher {
 struct MarketOptions : RuntimeOptions {
   DurationMs settle_retry_ms_min = 1'000;  // as reminder_retry_ms_*, for asking the gateway again
   DurationMs settle_retry_ms_max = 60'000;
+  DurationMs hold_ms_max = 0;  // bounds reservations after the clock is set back; 0: no bound
   std::size_t password_workers = 1;
   std::size_t password_queue_max = 10'000;   // jobs: past it overloaded
   DurationMs password_wait_ms_max = 15'000;  // likewise, at once

@@ -16,6 +16,8 @@ std::vector<ReminderRule> TicketShop::reminder_rules(const MarketOptions& option
                      is_about_money(name)});
     rules.back().is_routine = name == ReminderName::poll || name == ReminderName::recheck;
   }
+  for (ReminderRule& rule : rules)
+    if (rule.name == ReminderName::expire) rule.delay_ms_max = options.hold_ms_max;
   return rules;
 }
 

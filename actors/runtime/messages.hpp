@@ -32,6 +32,7 @@ struct Ask {
   Trace trace = current_trace();  // of whoever asks; its effects go on with it
   // Of the shard's lead under which the command is true: any other refuses it. 0: any.
   Epoch epoch = 0;
+  TimeMs not_before = 0;  // the command is decided at this time if the clock is behind it
 };
 
 // To an aggregate, through its shard: what is durable now.
@@ -145,6 +146,7 @@ struct RemindersRead {
 // Reminder actor -> shard -> the aggregate that wanted it.
 struct Due {
   ReminderKey reminder;
+  TimeMs not_before = 0;  // its due time, if ReminderRule::delay_ms_max makes it fire before that
 };
 
 // The outcome is a message, so that recovery can await it.

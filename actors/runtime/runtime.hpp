@@ -65,6 +65,9 @@ struct ReminderRule {
   bool shows_its_age = false;
   // It repeats for a long time in normal operation, so it never counts as overdue.
   bool is_routine = false;
+  // The application never sets this reminder further ahead. If the clock is set back, the reminder
+  // still fires within this time. 0: it waits for its time of day.
+  DurationMs delay_ms_max = 0;
 };
 
 // Read by metrics; written by actors. Relaxed: figures, not facts.

@@ -156,7 +156,8 @@ void write_order(JsonWriter& json, const OrderId& id, Version version, const Ord
   json.begin_object();
   write_shown(json,
               OrderShown{id, version, order.buyer, order.status, order.deadline,
-                         order.has_ended() ? 0 : order.deadline - now, order.ticket},
+                         order.has_ended() ? 0 : order.deadline - std::max(now, order.placed_at),
+                         order.ticket},
               currency);
   write_sale_status(json, order, marks_test);
   json.end_object();

@@ -17,6 +17,7 @@ TEST_CASE("the options' defaults are those of the settings") {
   expected.active_aggregates_max = 0;
   expected.replicated_log_bytes_max = 0;
   expected.search_index_bytes_max = 0;
+  expected.hold_ms_max = Config{}.orders.lifetime_ms;
   CHECK((made == expected));
 }
 

@@ -453,4 +453,24 @@ TEST_CASE("given any order of what is set, cleared and read, then memory is what
   }
 }
 
+TEST_CASE("a bounded deadline keeps its remaining time when the clock is set back") {
+  for (const DurationMs lifetime : {10 * tick_ms, 3 * minute_ms})
+    for (const bool restarts : {false, true})
+      for (const bool jumps_forward_again : {false, true}) {
+        RemindersSpec spec;
+        spec.runtime.reminder_rules.push_back(
+            {.name = ReminderName::alarm, .delay_ms_max = lifetime});
+        spec.set(spec.key("a", lifetime));
+        if (!restarts) spec.start();
+        spec.turns.jump(-8 * hour_ms);
+        if (restarts) spec.start();
+        spec.pass(2 * tick_ms);
+        if (jumps_forward_again) spec.turns.jump(8 * hour_ms);
+        spec.pass(lifetime - 3 * tick_ms);
+        CHECK(spec.fired.empty());
+        spec.pass(3 * tick_ms);
+        CHECK(spec.times("a") >= 1);
+      }
+}
+
 }  // namespace reminder_actor_test

@@ -322,7 +322,7 @@ class AggregateHost {
         refuse(ask.done, Failure::timed_out);
         continue;
       }
-      Outcome outcome = decide(batch, ask, at);
+      Outcome outcome = decide(batch, ask, std::max(at, ask.not_before));
       batch.decisions.push_back({std::move(ask), std::move(outcome)});
     }
     return batch;

@@ -9,10 +9,14 @@
 
 #include "actors/runtime/failures.hpp"
 #include "actors/runtime/messages.hpp"
+#include "actors/runtime/steady_time.hpp"
 #include "base/invariant.hpp"
 
 namespace usher {
 namespace {
+
+// Smaller steps backwards are jitter between the clocks of a cluster.
+constexpr DurationMs clock_jitter_ms_max = 1'000;
 
 class Reminders {
  public:
@@ -44,6 +48,7 @@ class Reminders {
   struct Attempt {
     TimeMs next = 0;  // when it fires (again)
     std::uint32_t fired = 0;
+    bool is_capped = false;  // it has been entered in caps_
   };
 
   TimeMs now() const { return runtime_->clock.now_ms(); }
@@ -62,6 +67,41 @@ class Reminders {
   TimeMs latest() const { return std::max(latest_, now()); }
   TimeMs time_of(const ReminderKey& key) const {
     return rule_of(key).repeats_an_effect ? std::min(key.due, now()) : key.due;
+  }
+
+  // ---- deadlines that were set before the clock went back
+
+  bool is_set_back() const { return latest() - now() > clock_jitter_ms_max; }
+
+  // All reminders up to this time must be in memory.
+  TimeMs horizon() const {
+    DurationMs ahead = 0;
+    if (is_set_back())
+      for (const auto& rule : runtime_->reminder_rules) ahead = std::max(ahead, rule.delay_ms_max);
+    return latest() + ahead;
+  }
+
+  // Lets the time that was left before the clock went back run on the steady clock.
+  void cap(const ReminderKey& key, Attempt& attempt) {
+    if (attempt.is_capped || !is_set_back()) return;
+    const DurationMs delay_max = rule_of(key).delay_ms_max;
+    if (delay_max == 0 || key.due - now() <= delay_max + clock_jitter_ms_max) return;
+    const DurationMs left =
+        key.due > latest() ? std::min(key.due - latest(), delay_max) : delay_max;
+    attempt.is_capped = true;
+    caps_.emplace(steady_ms(*self_) + left, key);
+  }
+
+  void bring_capped_forward() {
+    while (!caps_.empty() && caps_.begin()->first <= steady_ms(*self_)) {
+      const auto found = near_.find(caps_.begin()->second);
+      caps_.erase(caps_.begin());
+      if (found == near_.end()) continue;
+      auto& [key, attempt] = *found;
+      agenda_.erase({attempt.next, key});
+      attempt.next = now();
+      agenda_.emplace(attempt.next, key);
+    }
   }
 
   // ---- what is near
@@ -127,7 +167,8 @@ class Reminders {
     // read is under way it may have missed this one.
     const bool was_passed = read_through_ && key <= *read_through_;
     if (!was_passed && !(reading_ && key.due <= reading_until_)) return;
-    if (near_.emplace(key, attempt).second) {
+    if (const auto [added, is_new] = near_.emplace(key, attempt); is_new) {
+      cap(key, added->second);
       agenda_.emplace(attempt.next, key);
       if (attempt.fired == 0) ++unfired_;
       check_agenda();
@@ -154,13 +195,13 @@ class Reminders {
   // ---- reading ahead
 
   void read_ahead() {
-    const TimeMs until = latest() + runtime_->options.reminder_window_ms;
+    const TimeMs until = horizon() + runtime_->options.reminder_window_ms;
     const bool near_the_end =
-        !read_through_ || read_through_->due < latest() + runtime_->options.reminder_window_ms / 2;
+        !read_through_ || read_through_->due < horizon() + runtime_->options.reminder_window_ms / 2;
     // Those that fired and are repeated do not count: a payment gateway that is down for an hour
     // must not keep other orders from expiring. Nor do deadlines that a clock that was set back has
     // put off, while others lie behind them that wait for no deadline.
-    const bool is_behind = now() < latest() && read_through_ && read_through_->due < latest();
+    const bool is_behind = now() < latest() && read_through_ && read_through_->due < horizon();
     const bool enough = !is_behind && unfired_ >= 2 * runtime_->options.reminder_page;
     if (reading_ || !near_the_end || enough) return;
     reading_ = true;
@@ -211,6 +252,7 @@ class Reminders {
     const DurationMs set_back = std::exchange(last_seen_, at) - at;
     if (set_back <= 0) return;
     for (auto& [key, attempt] : near_) {
+      cap(key, attempt);
       if (attempt.fired == 0) continue;
       agenda_.erase({attempt.next, key});
       attempt.next -= set_back;
@@ -232,6 +274,7 @@ class Reminders {
 
   void fire_due() {
     follow_the_clock();  // it may have been set since the tick, and set again before the next
+    bring_capped_forward();
     const TimeMs at = now();
     while (!agenda_.empty() && agenda_.begin()->first <= at) {
       const ReminderKey key = agenda_.begin()->second;
@@ -241,7 +284,7 @@ class Reminders {
       attempt.next = at + pause_after(key, attempt.fired++);
       agenda_.emplace(attempt.next, key);
       runtime_->gauges.reminders_fired.fetch_add(1, std::memory_order_relaxed);
-      self_->send(shard_actor_, Due{key});
+      self_->send(shard_actor_, Due{key, attempt.is_capped ? key.due : 0});
     }
     check_agenda();
   }
@@ -289,7 +332,8 @@ class Reminders {
   ShardNumber shard_ = 0;
   caf::actor shard_actor_;
   std::map<ReminderKey, Attempt> near_;
-  std::set<std::pair<TimeMs, ReminderKey>> agenda_;  // by the time of the next firing
+  std::set<std::pair<TimeMs, ReminderKey>> agenda_;    // by the time of the next firing
+  std::set<std::pair<DurationMs, ReminderKey>> caps_;  // by the steady time at which they fire
   TimeMs last_seen_ = 0;
   TimeMs latest_ = 0;         // that the clock, or a stamp in the journal, has ever shown
   TimeMs began_ = 0;          // latest() when this actor began

@@ -47,8 +47,8 @@ class Shard {
     needs_a_restart(self, *runtime, "a shard");
     const auto own = std::make_tuple(
         [&shard](Start start) { shard.start(start.epoch); }, [&shard](Deposed) { shard.depose(); },
-        [&shard](const Due& due) { shard.remind(due.reminder); }, [&shard](Tick) { shard.tick(); },
-        [&shard](Stop) { return shard.stop(); });
+        [&shard](const Due& due) { shard.remind(due.reminder, due.not_before); },
+        [&shard](Tick) { shard.tick(); }, [&shard](Stop) { return shard.stop(); });
     return std::apply([](auto... handlers) { return caf::behavior{std::move(handlers)...}; },
                       std::tuple_cat(shard.handlers(typename AllResidents<App>::List{}), own));
   }
@@ -167,15 +167,17 @@ class Shard {
     let_in();
   }
 
-  void remind(const ReminderKey& reminder) {
+  void remind(const ReminderKey& reminder, TimeMs not_before) {
     if (stopping_ || !is_open_) return;  // it is in the store: the next start fires it
     const bool is_known = with_aggregate_of(
         AllAggregates<App>{}, reminder.stream, [&]<class A>(std::type_identity<A>) {
           if constexpr (requires { typename A::Remind; }) {
             const auto key = key_of<A>(reminder.stream);
             INVARIANT(key.has_value());
-            deliver<A>(in_the_background<A>(
-                *key, typename A::Remind{static_cast<ReminderName>(reminder.name)}, now()));
+            auto reminding = in_the_background<A>(
+                *key, typename A::Remind{static_cast<ReminderName>(reminder.name)}, now());
+            reminding.not_before = not_before;
+            deliver<A>(std::move(reminding));
           } else {
             INVARIANT(!"a reminder of an aggregate that has none");
           }
