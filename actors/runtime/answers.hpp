@@ -84,6 +84,7 @@ struct HistoryEntry {
   TimeMs at = 0;
   typename A::Event event;
   typename A::State state;
+  bool follows_restore = false;  // written after a backup was restored
 };
 
 }  // namespace usher

@@ -35,6 +35,16 @@ std::vector<Version> versions_in(std::string_view list, History history) {
   return versions;
 }
 
+std::vector<Version> unmarked_in(std::string_view list, History history) {
+  if (history == 0) return {};
+  std::vector<Version> versions = versions_in(list, 0);
+  std::erase_if(versions, [&](Version version) {
+    return version == never ||
+           list.find(etag_in(history, version_etag(version))) != std::string_view::npos;
+  });
+  return versions;
+}
+
 template <class R>
 std::string rows_hash(const Page<R>& page) {
   std::string content;
@@ -75,8 +85,10 @@ tl::expected<WriteConditions, Complaint> conditions_of(const Request& request, H
   for (const std::string name : {"If-Match", "If-None-Match"})
     if (const auto list = request.headers.joined(name); list && !is_etag_list(*list))
       return complain(name + " must be * or name versions, such as \"3\"");
-  if (const auto list = request.headers.joined("If-Match"); list && trimmed(*list) != "*")
+  if (const auto list = request.headers.joined("If-Match"); list && trimmed(*list) != "*") {
     conditions.if_match = versions_in(*list, history);
+    conditions.unmarked = unmarked_in(*list, history);
+  }
   if (const auto list = request.headers.joined("If-None-Match")) {
     conditions.if_absent = trimmed(*list) == "*";
     if (!conditions.if_absent) conditions.if_none_match = versions_in(*list, history);

@@ -41,6 +41,8 @@ struct WriteConditions {
   std::optional<std::vector<Version>> if_match;  // one of them must stand; nullopt: any
   bool if_absent = false;                        // If-None-Match: *
   std::vector<Version> if_none_match;            // none of these may stand
+  // Versions of if_match that are named only without the history mark, in a restored shop.
+  std::vector<Version> unmarked = {};
 };
 // A complaint about a header that is there but names nothing, and about dates: nothing here has
 // one, and a condition that is not looked at would be a write that nobody wanted.

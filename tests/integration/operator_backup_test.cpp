@@ -335,8 +335,9 @@ TEST_CASE("what a browser has kept from before a restore is not taken for the pr
       return client.put(ticket, {{"title", restored}, {"price", 30}}, {{"If-Match", tag}}).status;
     };
     CHECK(change("\"1-00000000\"") == 412);  // of another past
+    CHECK(change("\"1\"") == 412);           // the tag of the edit that the restore discarded
     CHECK(change(now.header("etag")) == 200);
-    CHECK(change("\"2\"") == 200);
+    CHECK(change("\"2\"") == 412);
   }
 }
 

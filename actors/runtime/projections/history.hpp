@@ -11,6 +11,7 @@
 #include "actors/runtime/codec/codec.hpp"
 #include "actors/runtime/hosting.hpp"
 #include "persistence/journal.hpp"
+#include "persistence/journal/after_restore.hpp"
 
 namespace usher {
 
@@ -57,7 +58,8 @@ Answered<std::vector<HistoryEntry<A>>> read_history(const Journal& journal, Shar
       if (record.version <= after) H::take_what_it_carries(*state, *event);
       version = record.version;
       if (version > after && entries.size() < limit)
-        entries.push_back({version, record.time / 1000, *std::move(event), *state});
+        entries.push_back({version, record.time / 1000, *std::move(event), *state,
+                           record.epoch > epochs_after_restore});
     }
     if (records->size() < page_records) break;
   }

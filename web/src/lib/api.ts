@@ -86,6 +86,15 @@ export function onDoubt(look: () => void): () => void {
   return () => (doubt = () => undefined);
 }
 
+// After a restore, ETags end in a mark of the shop's history. The page keeps the mark under which
+// it loaded its data until a write is refused, so a restore never goes unnoticed.
+let historyMark: string | undefined;
+
+function noteHistory(response: Response): void {
+  const tag = /^(?:W\/)?"[0-9a-f]+(-[0-9a-f]{8})?"$/.exec(response.headers.get('ETag') ?? '');
+  if (tag && (historyMark === undefined || response.status === 412)) historyMark = tag[1] ?? '';
+}
+
 export async function send<T>(method: Method, path: string, options: Options = {}): Promise<Answer<T>> {
   const isPrivate = options.own ?? method !== 'GET';
   const headers = new Headers({
@@ -94,7 +103,7 @@ export async function send<T>(method: Method, path: string, options: Options = {
   });
   if (options.body !== undefined) headers.set('Content-Type', 'application/json');
   if (options.idempotencyKey) headers.set('Idempotency-Key', options.idempotencyKey);
-  if (options.ifMatch !== undefined) headers.set('If-Match', `"${options.ifMatch}"`);
+  if (options.ifMatch !== undefined) headers.set('If-Match', `"${options.ifMatch}${historyMark ?? ''}"`);
   if (options.bearer) headers.set('Authorization', `Bearer ${options.bearer}`);
 
   const init: RequestInit = { method, headers };
@@ -119,6 +128,7 @@ export async function send<T>(method: Method, path: string, options: Options = {
     options.signal?.removeEventListener('abort', giveUp);
   }
 
+  noteHistory(response);
   const body = parse(text);
   if (response.ok && text && body === undefined) throw new Unreachable(); // it was something else that answered
   if (response.status === 401 && isPrivate && !options.bearer) doubt();
