@@ -1952,6 +1952,7 @@ components:
             properties:
               node: {type: integer}
               loss: {type: string, description: Human-readable summary of the node's data and what may be lost.}
+              restarts: {type: boolean, description: Whether the node exits and has to be started again.}
     NodeUnchanged:
       description: The change is not allowed in the cluster's current state; the message says why.
       content:
@@ -2034,11 +2035,12 @@ components:
               state: {type: string, enum: [founding, joining, member, drained, learner, leaving]}
               isConnected: {type: boolean}
               leads: {type: integer, description: Number of shards the node leads.}
-              votesIn: {type: integer, description: Number of shards the node leads.}
+              votesIn: {type: integer, description: Number of shards the node votes in.}
               applied: {type: integer, description: "Log entries the node has applied, as last reported."}
               behind: {type: integer, description: Log entries the node has yet to apply.}
               starts: {type: integer, description: Number of starts with this data directory.}
               version: {type: integer, description: The node's protocol version; 0 if it has not connected yet.}
+              waitingFor: {type: array, items: {type: integer}, description: Voters that have yet to confirm the removal of this leaving node.}
               otherSettings:
                 type: object
                 additionalProperties: {type: string}
@@ -2047,6 +2049,10 @@ components:
           type: array
           items: {type: string}
           description: Peer addresses of nodes waiting to join.
+        brokenLinks:
+          type: array
+          items: {type: array, items: {type: integer}}
+          description: Pairs of running nodes that cannot reach each other.
         leaders:
           type: array
           items: {type: integer}

@@ -3,6 +3,7 @@
 // operator reads of it.
 #pragma once
 
+#include <array>
 #include <atomic>
 #include <chrono>
 #include <filesystem>
@@ -151,6 +152,9 @@ class ClusterPart {
   [[nodiscard]] static std::ptrdiff_t shards_without_leader(const Runtime& runtime);
   void stand_aside_if_damaged(const Journal& journal);
   [[nodiscard]] std::optional<std::string> why_not_force(const Runtime& runtime) const;
+  [[nodiscard]] std::optional<std::string> why_not_change(const NodeChange& change) const;
+  [[nodiscard]] tl::expected<std::string, std::string> force_bootstrap(std::string loss,
+                                                                       bool accepts_loss);
   [[nodiscard]] bool begin_start(const Runtime& runtime);  // false: it has failed
   void keep_past();
   void let_go_of_leavers(const Runtime& runtime);
@@ -178,7 +182,11 @@ class ClusterPart {
   std::vector<std::uint32_t> starts_;    // likewise: how many each node's store has seen
   std::optional<StorePast> newer_past_;  // not on the disk yet
   std::string objection_;                // likewise: why this store is an old copy
-  ProcessorUse processor_use_{1};        // read by the replicator alone
+  // Guarded by mutex_: the highest applied count of any node in the last three seconds, oldest
+  // first.
+  std::array<std::uint64_t, 3> most_applied_{};
+  std::atomic<PeerView> replaced_{0};  // nodes whose store was replaced while this process ran
+  ProcessorUse processor_use_{1};      // read by the replicator alone
   std::optional<Comparison> comparison_;
   std::atomic<std::uint32_t> history_{0};
   std::atomic<bool> has_failed_{false};

@@ -49,6 +49,12 @@ bool are_all_votes_told(const Json& status) {
 std::string text_of_cluster(const Json& status) {
   std::string text;
   for (const auto& node : status.at("nodes")) text += text_of_node(node, status);
+  if (const auto seen = cluster_in(status.dump())) {
+    if (!seen->broken_links.empty()) text += broken_links_text(*seen) + "\n";
+    for (const NodeSeen& node : seen->nodes)
+      if (const auto blockers = removal_blockers_text(*seen, node.number); !blockers.empty())
+        text += blockers + "\n";
+  }
   for (const auto& knocking : status.value("knocking", Json::array())) {
     const auto from = knocking.get<std::string>();
     text += from + "  is waiting to join: `usher cluster add " + from + "`\n";
@@ -194,9 +200,11 @@ int remove_node(const Changing& changing, std::uint16_t number) {
       return fail("nothing was changed: node " + std::to_string(number) +
                   " cannot confirm its own removal. With --wait, pass another node as --node");
   return report(changing, delete_of_cluster(changing.node, path_of(number)), Goal::Kind::gone,
-                [](const Json& answer) {
-                  return node_in(answer) +
-                         " is marked for removal and exits once the removal is complete";
+                [&](const Json& answer) {
+                  const auto seen = look_at_cluster(changing.node);
+                  const std::string blockers = seen ? removal_blockers_text(*seen, number) : "";
+                  return node_in(answer) + " is marked for removal" +
+                         (blockers.empty() ? "" : "; " + blockers);
                 });
 }
 
@@ -222,6 +230,9 @@ int move_shard(const Changing& changing, const std::string& shard, std::uint16_t
 int force_node(const Changing& changing, bool accepts_loss) {
   return report(changing, post(changing, "/force", {{"acceptLoss", accepts_loss}}), std::nullopt,
                 [](const Json& answer) {
+                  if (!answer.value("restarts", true))
+                    return answer.at("loss").get<std::string>() +
+                           ".\nThe node may now bootstrap a new cluster from this data";
                   return answer.at("loss").get<std::string>() +
                          ".\nThe node exits now and serves alone after a restart. Then start each "
                          "other node with an empty data directory and run `usher cluster replace`, "

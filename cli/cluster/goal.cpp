@@ -25,6 +25,8 @@ std::string left_to_balance(const ClusterSeen& seen) {
 }
 
 std::string left_to_drain(const NodeSeen& node, const ClusterSeen& seen) {
+  if (node.leads == 0 && seen.without_leader > 0)
+    return some_of(seen.without_leader, seen.shards) + " shards have no leader";
   if (node.leads == 0) return {};
   const bool has_heir = std::ranges::any_of(seen.nodes, [&](const NodeSeen& other) {
     return other.number != node.number && other.state == "member" && other.is_connected;
@@ -41,11 +43,13 @@ std::string Goal::what_is_left(const ClusterSeen& seen) {
                                  [&](const NodeSeen& each) { return each.number == node_; });
   const std::string name = name_of(node_);
   if (node == seen.nodes.end()) return kind_ == Kind::gone ? "" : name + " is not a member";
+  if (auto blockers = removal_blockers_text(seen, node_); !blockers.empty()) return blockers;
   if (kind_ == Kind::gone)
     return node->votes_in > 0
                ? name + " votes in " + some_of(node->votes_in, seen.shards) + " shards"
                : "waiting for all voters to confirm the removal of " + name;
   if (kind_ == Kind::drained) return left_to_drain(*node, seen);
+  if (auto links = broken_links_text(seen, node_); !links.empty()) return links;
   if (!node->is_connected) return name + " is not connected";
   if (kind_ == Kind::joined) return left_to_join(*node, seen);
   const bool leads = shard_ < seen.leaders.size() && seen.leaders[shard_] == node_;

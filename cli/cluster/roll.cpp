@@ -30,6 +30,8 @@ constexpr std::chrono::seconds look_interval{1};
 constexpr int looks_per_remark = 10;
 // Between two nodes of another roll all are there for a moment.
 constexpr int looks_of_calm = 5;
+// A link that has just gone silent takes over a second to be reported.
+constexpr int looks_before_first = 3;
 
 std::string with(std::string text, const std::string& name, const std::string& value) {
   for (auto at = text.find(name); at != std::string::npos; at = text.find(name, at + value.size()))
@@ -72,6 +74,8 @@ class Roll {
     if (!next_from(rolling_.from))
       return refuse("--from " + std::to_string(rolling_.from) +
                     ": no node has this or a higher number");
+    if (seen_.nodes.size() < 3)
+      say("warning: with fewer than three nodes, each restart interrupts the service\n");
     say("checking that a node can be stopped safely\n");
     if (!wait_until_whole(Steady::now() + milliseconds{rolling_.wait_ms_max}, nullptr))
       return give_up(rolling_.from, complaint_);
@@ -113,9 +117,12 @@ class Roll {
       complaint_ = missing(restarted);
       const bool is_whole = complaint_.empty();
       calm = is_whole ? calm + 1 : 0;
-      if (is_whole && (restarted || looks == 1 || calm == looks_of_calm)) return true;
+      const bool was_always_whole = calm == looks;
+      if (is_whole &&
+          (restarted || calm == (was_always_whole ? looks_before_first : looks_of_calm)))
+        return true;
       if (is_whole) complaint_ = "waiting for the cluster to stay healthy";
-      if (Steady::now() > deadline) return false;
+      if (!was_always_whole && Steady::now() > deadline) return false;
       if (looks % looks_per_remark == 0) say("  still waiting: " + complaint_ + "\n");
       std::this_thread::sleep_for(look_interval);
     }

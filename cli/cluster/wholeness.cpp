@@ -10,6 +10,7 @@ namespace {
 
 // But for what it lacks of the log.
 std::string not_there(const ClusterSeen& seen) {
+  if (!seen.broken_links.empty()) return broken_links_text(seen);
   for (const NodeSeen& node : seen.nodes) {
     const std::string name = "node " + std::to_string(node.number);
     if (node.state == "leaving") return name + " is leaving";
@@ -33,9 +34,11 @@ std::optional<ClusterSeen> cluster_in(const std::string& json) {
     for (const auto& node : all.at("nodes"))
       seen.nodes.push_back({node.at("node"), node.at("address"), node.at("state"),
                             node.at("isConnected"), node.at("votesIn"), node.at("applied"),
-                            node.at("starts"), node.value("leads", 0u)});
+                            node.at("starts"), node.value("leads", 0u),
+                            node.value("waitingFor", std::vector<std::uint64_t>{})});
     seen.asked = all.value("node", 0u);
     seen.leaders = all.value("leaders", seen.leaders);
+    seen.broken_links = all.value("brokenLinks", seen.broken_links);
     return seen;
   } catch (const nlohmann::json::exception&) {
     return std::nullopt;
@@ -49,6 +52,29 @@ std::uint64_t started_again(const ClusterSeen& before, const ClusterSeen& now,
       if (node.number == former.number && node.number != expected && node.starts != former.starts)
         return node.number;
   return 0;
+}
+
+std::string broken_links_text(const ClusterSeen& seen, std::uint64_t node) {
+  std::string text;
+  for (const auto& [low, high] : seen.broken_links) {
+    if (node != 0 && node != low && node != high) continue;
+    if (!text.empty()) text += "; ";
+    text += "the link between node " + std::to_string(low) + " and node " + std::to_string(high) +
+            " is down";
+  }
+  return text;
+}
+
+std::string removal_blockers_text(const ClusterSeen& seen, std::uint64_t node) {
+  const auto leaving = std::ranges::find(seen.nodes, node, &NodeSeen::number);
+  if (leaving == seen.nodes.end()) return {};
+  std::string names;
+  for (const NodeSeen& other : seen.nodes)
+    if (!other.is_connected && std::ranges::count(leaving->waiting_for, other.number) > 0)
+      names += (names.empty() ? "node " : ", node ") + std::to_string(other.number);
+  if (names.empty()) return {};
+  return "the removal of node " + std::to_string(node) + " needs confirmation from " + names +
+         " (not connected): start or remove " + names;
 }
 
 std::string host_of(const std::string& address) {

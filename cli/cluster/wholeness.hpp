@@ -6,6 +6,7 @@
 #include <deque>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace usher::cli {
@@ -19,6 +20,7 @@ struct NodeSeen {
   std::uint64_t applied = 0;   // entries, of all shards
   std::uint64_t starts = 0;    // another number: it was restarted; 0: not heard of yet
   std::uint64_t leads = 0;     // shards
+  std::vector<std::uint64_t> waiting_for = {};  // voters that have yet to confirm its removal
 };
 
 struct ClusterSeen {
@@ -27,12 +29,18 @@ struct ClusterSeen {
   std::vector<NodeSeen> nodes;
   std::uint64_t asked = 0;                  // the node that shows it
   std::vector<std::uint64_t> leaders = {};  // by shard; an older node names none
+  std::vector<std::pair<std::uint64_t, std::uint64_t>> broken_links = {};
 };
 // nullopt: that is none.
 [[nodiscard]] std::optional<ClusterSeen> cluster_in(const std::string& json);
 // A node that was started again between these looks, other than `expected`; 0: there is none.
 [[nodiscard]] std::uint64_t started_again(const ClusterSeen& before, const ClusterSeen& now,
                                           std::uint64_t expected);
+
+// Names the broken links of `node`, or all of them for 0. Empty: there are none.
+[[nodiscard]] std::string broken_links_text(const ClusterSeen& seen, std::uint64_t node = 0);
+// Names the unreachable voters that block the removal of `node`. Empty: there are none.
+[[nodiscard]] std::string removal_blockers_text(const ClusterSeen& seen, std::uint64_t node);
 
 // Of HOST:PORT; an address of IPv6 without its brackets.
 [[nodiscard]] std::string host_of(const std::string& address);

@@ -163,6 +163,16 @@ std::string own_address(const ClusterOptions& cluster) {
   return cluster.advertise.empty() ? cluster.listen : cluster.advertise;
 }
 
+// Legitimate behind NAT or a proxy, so this is not an error.
+void warn_of_unadvertised_port(const ClusterOptions& cluster, NodeNumber self) {
+  if (!cluster.advertise.empty() || self > cluster.first_nodes.size()) return;
+  const auto listen = host_port(cluster.listen), listed = host_port(cluster.first_nodes[self - 1u]);
+  if (listen && listed && listen->port != listed->port)
+    log::warn(
+        "peers dial the address in cluster.first_nodes, not cluster.listen; if this node has "
+        "moved, set cluster.advertise");
+}
+
 // Of a node that comes into a cluster that runs: waits until an operator has added it.
 tl::expected<Membership, std::string> join(const ClusterOptions& cluster, const fs::path& data,
                                            const std::string& contents,
@@ -347,6 +357,13 @@ tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
   options.cluster = cluster.name;
   options.self = part->self_;
   options.nodes = cluster.first_nodes;
+  options.seeds = cluster.join;
+  // The nodes that this bootstrap leaves out could form a quorum of their own. Only node 1 can
+  // start a bootstrap, so holding it back is enough.
+  options.holds_bootstrap =
+      part->self_ == 1 && membership->standing.phase == Phase::unfounded &&
+      recorded_voters(journal.store(), journal.shard_count()) > 2 * cluster.first_nodes.size();
+  warn_of_unadvertised_port(cluster, part->self_);
   options.listen = cluster.listen;
   options.address = cluster.join.empty() ? cluster.advertise : own_address(cluster);
   options.secret = cluster.key;
@@ -360,6 +377,10 @@ tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
   options.standing.contents = contents;
   options.keep = [data, membership = *membership, clock = cluster.clock,
                   &part = *part](const Standing& standing) mutable {
+    for (const Placement& place : standing.places)
+      if (const StoreId was = store_at(membership.standing, place.node);
+          was != 0 && was != place.store)
+        part.replaced_ |= view_bit(place.node);
     membership.standing = standing;
     for (const Placement& place : standing.places)
       if (clock && place.role == Role::gone) clock->forget(place.node);
@@ -443,6 +464,8 @@ bool ClusterPart::begin_start(const Runtime& runtime) {
   stores.show = [this](const Witnesses& witnesses) {
     const std::lock_guard lock{mutex_};
     shown_ = witnesses.figures();
+    most_applied_ = {most_applied_[1], most_applied_[2],
+                     std::ranges::max(shown_, {}, &NodeFigures::applied).applied};
     starts_.clear();
     for (NodeNumber node = 1; node <= nodes_max; ++node)
       starts_.push_back(witnesses.seen(node).place.start);
@@ -498,6 +521,7 @@ void ClusterPart::stand_aside_if_damaged(const Journal& journal) {
   if (!ends_anyway &&
       !can_be_spared(self_, votes_in_all(), links_->are_connected(), journal.shard_count()))
     return;
+  if (!ends_anyway && link_bridged_by(self_, links_->standing(), links_->views())) return;
   log::error("exiting after a disk read error; peers will take over", {{"why", failed.first}});
   (void)has(replace_file(mark_of_damage(data_), failed.first + '\n'));
   has_failed_.store(true);

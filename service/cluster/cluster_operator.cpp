@@ -38,6 +38,20 @@ void write_placement(JsonWriter& json, const Standing& standing, const Runtime& 
   });
 }
 
+void write_links(JsonWriter& json, const Standing& standing, const PeerViews& views) {
+  json.key("brokenLinks").array(broken_links(standing, views), [](JsonWriter& out, PeerLink link) {
+    out.begin_array().value(link.first).value(link.second).end_array();
+  });
+}
+
+// The voters that still have to confirm the removal of a leaving node.
+void write_awaited(JsonWriter& json, const Standing& standing, const Placement& leaving) {
+  json.key("waitingFor").begin_array();
+  for (NodeNumber node = 1; node <= nodes_max; ++node)
+    if (stays(standing, node) && !has_let_go(leaving, node)) json.value(node);
+  json.end_array();
+}
+
 std::string what_may_be_lost(NodeNumber self, const Journal& journal) {
   const std::string newest = ", the newest from " + http::iso_time(journal.newest_stamp() / 1'000);
   return name_of(self) + " has " + std::to_string(journal.feed_end()) + " records" +
@@ -47,13 +61,30 @@ std::string what_may_be_lost(NodeNumber self, const Journal& journal) {
 
 }  // namespace
 
-void ClusterPart::change(const NodeChange& change, Links::Done done) {
+std::optional<std::string> ClusterPart::why_not_change(const NodeChange& change) const {
+  using Kind = NodeChange::What;
+  const Standing standing = links_->standing();
   const std::vector<bool> are_there = links_->are_connected();
-  const bool is_there = change.node > 0 && change.node <= nodes_max && are_there[change.node - 1u];
-  // Without a majority nobody shows who votes, and it is refused for that.
-  if (change.what == NodeChange::What::remove && is_majority(links_->standing(), are_there))
-    if (auto why = why_not_remove(links_->standing(), change.node, votes_in_all(), is_there))
-      return done(tl::unexpected(Refusal{Failure::unavailable, 0, *std::move(why)}));
+  const NodeNumber node = change.node;
+  // The ballot refuses unknown nodes and a missing quorum.
+  if (!stays(standing, node) || !is_majority(standing, are_there)) return std::nullopt;
+  const auto votes = votes_in_all();
+  // Repeating a replacement succeeds. Membership alone can't tell that from a node that was added.
+  const bool was_only_added = node > first_nodes_ && (replaced_ & view_bit(node)) == 0;
+  if (change.what == Kind::replace && was_only_added && are_there[node - 1u] &&
+      votes[node - 1u] > 0)
+    return name_of(node) + " is connected and has its data: there is nothing to replace";
+  if (change.what != Kind::remove && change.what != Kind::drain) return std::nullopt;
+  if (const auto link = link_bridged_by(node, standing, links_->views()))
+    return "the link between " + name_of(link->first) + " and " + name_of(link->second) +
+           " is down, so the cluster depends on " + name_of(node) + ": repair the link first";
+  if (change.what == Kind::drain) return std::nullopt;
+  return why_not_remove(standing, node, votes, are_there[node - 1u]);
+}
+
+void ClusterPart::change(const NodeChange& change, Links::Done done) {
+  if (auto why = why_not_change(change))
+    return done(tl::unexpected(Refusal{Failure::unavailable, 0, *std::move(why)}));
   links_->change(change, [this, what = change.what, done = std::move(done)](auto changed) {
     if (changed && what == NodeChange::What::replace) {  // what was shown was of the lost disk
       const std::lock_guard lock{mutex_};
@@ -75,7 +106,11 @@ ClusterWorries ClusterPart::worries() const {
   std::vector<bool> can_vote = links_->are_connected();
   for (std::size_t i = 0; i < votes.size(); ++i)
     can_vote[i] = can_vote[i] && votes[i] == votes_most;
-  worries.vital_nodes = vital_nodes(standing, std::move(can_vote));
+  const PeerViews views = links_->views();
+  std::size_t bridges = 0;
+  for (NodeNumber node = 1; node <= nodes_max; ++node)
+    if (counts(standing, node) && link_bridged_by(node, standing, views)) ++bridges;
+  worries.vital_nodes = std::max(bridges, vital_nodes(standing, std::move(can_vote)));
   const std::lock_guard lock{mutex_};
   if (shown_.size() < self_) return worries;
   const auto most = std::ranges::max(shown_, {}, &NodeFigures::applied).applied;
@@ -89,6 +124,9 @@ std::optional<std::string> ClusterPart::why_not_force(const Runtime& runtime) co
   if (standing.phase != Phase::founded) return "the cluster is not bootstrapped yet";
   if (is_majority(standing, are_there) && shards_without_leader(runtime) == 0)
     return "the cluster has a quorum, so force is not needed: remove or replace the missing nodes";
+  if (const NodeNumber other = node_with_quorum(standing, links_->views());
+      other != 0 && other != self_ && !is_majority(standing, are_there))
+    return name_of(other) + " still reaches a quorum: repair this node's links instead";
   if (standing.version < link_version_of_placement)
     return "the cluster was not upgraded to version " + std::to_string(link_version_of_placement) +
            ": back up this node and restore the backup on all nodes";
@@ -103,11 +141,27 @@ std::optional<std::string> ClusterPart::why_not_force(const Runtime& runtime) co
   return std::nullopt;
 }
 
+tl::expected<std::string, std::string> ClusterPart::force_bootstrap(std::string loss,
+                                                                    bool accepts_loss) {
+  if (const NodeNumber caller = links_->missed_by())
+    return tl::unexpected(name_of(caller) +
+                          " of the previous cluster has contacted this node: stop all previous "
+                          "nodes and restart this one first");
+  if (!accepts_loss)
+    return tl::unexpected(loss +
+                          ". If all other nodes of the previous cluster are permanently stopped, "
+                          "confirm with --accept-loss");
+  log::warn("an operator allowed a smaller cluster to bootstrap from this data", {{"loss", loss}});
+  links_->allow_bootstrap();
+  return loss;
+}
+
 tl::expected<std::string, std::string> ClusterPart::force(const Runtime& runtime,
                                                           bool accepts_loss) {
   const std::lock_guard lock{forcing_};
   const std::string loss = what_may_be_lost(self_, runtime.journal);
   if (is_forced_) return loss;
+  if (links_->is_bootstrap_held()) return force_bootstrap(loss, accepts_loss);
   if (auto why = why_not_force(runtime)) return tl::unexpected(*std::move(why));
   if (!accepts_loss)
     return tl::unexpected(loss +
@@ -129,10 +183,12 @@ tl::expected<std::string, std::string> ClusterPart::force(const Runtime& runtime
 std::string ClusterPart::status(const Runtime& runtime) const {
   std::vector<NodeFigures> shown;
   std::vector<std::uint32_t> starts;
+  std::uint64_t most_earlier = 0;
   {
     const std::lock_guard lock{mutex_};
     shown = shown_;
     starts = starts_;
+    most_earlier = most_applied_.front();
   }
   shown.resize(nodes_max);
   starts.resize(nodes_max);
@@ -164,7 +220,12 @@ std::string ClusterPart::status(const Runtime& runtime) const {
     json.field("state", state_of(standing, place, votes[i] < whole))
         .field("isConnected", static_cast<bool>(is_there[i]));
     json.field("leads", leads[i + 1]).field("votesIn", std::min(votes[i], runtime.leaders.size()));
-    json.field("applied", shown[i].applied).field("behind", most - shown[i].applied);
+    // A peer's report is up to a second old, so it is compared with what was applied before then.
+    const std::uint64_t expected = is_there[i] && i + 1 != self_ ? most_earlier : most;
+    const bool is_current = leads[i + 1] == runtime.leaders.size() || shown[i].applied >= expected;
+    json.field("applied", shown[i].applied)
+        .field("behind", is_current ? 0 : expected - shown[i].applied);
+    if (place.role == Role::leaving) write_awaited(json, standing, place);
     json.field("starts", starts[i]).field("version", versions[i]);
     json.key("otherSettings").begin_object();
     for (const auto& [name, value] :
@@ -175,6 +236,7 @@ std::string ClusterPart::status(const Runtime& runtime) const {
   json.end_array().key("knocking").begin_array();
   for (const std::string& address : links_->newcomers()) json.value(address);
   write_placement(json.end_array(), standing, runtime);
+  write_links(json, standing, links_->views());
   json.end_object();
   return text;
 }

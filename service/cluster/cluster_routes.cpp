@@ -127,6 +127,7 @@ asio::awaitable<Response> force(ClusterPart& part, const Runtime& runtime, const
   if (!loss) co_return http::error_response(409, loss.error());
   co_return http::json_response(200, json_of([&](JsonWriter& json) {
                                   json.begin_object().field("node", runtime.cluster.self);
+                                  json.field("restarts", part.is_forced());
                                   json.field("loss", *loss).end_object();
                                 }));
 }

@@ -192,6 +192,13 @@ Standing with_address(Standing member, NodeNumber node, const std::string& addre
   return member;
 }
 
+Standing with_new_address(Standing member, NodeNumber node, const std::string& address) {
+  add(member.places, place_at(member, node));
+  for (Placement& place : member.places)
+    if (place.node == node) place.address = address;
+  return member;
+}
+
 std::string name_of(NodeNumber node) { return "node " + std::to_string(node); }
 
 std::string words_for_removed(NodeNumber node) {

@@ -113,6 +113,9 @@ struct Standing {
 [[nodiscard]] Standing with_let_go(Standing member, NodeNumber node, NodeNumber by);
 // With where that node is, if nothing was said of that before. No other word, and treated alike.
 [[nodiscard]] Standing with_address(Standing member, NodeNumber node, const std::string& address);
+// Overwrites a node's address. Needs no ballot: each node is the authority on its own address.
+[[nodiscard]] Standing with_new_address(Standing member, NodeNumber node,
+                                        const std::string& address);
 [[nodiscard]] std::string name_of(NodeNumber node);
 // That it belongs to a node that was removed, in words for its operator.
 [[nodiscard]] std::string words_for_removed(NodeNumber node);

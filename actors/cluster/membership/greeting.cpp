@@ -243,6 +243,7 @@ std::string encode(const StandingTold& told) {
   write_places(out, told.standing);
   out.u16(told.standing.version).u32(told.standing.ballot);
   write_placement(out, told.standing);
+  if (told.standing.version >= link_version_of_views) out.u16(told.view);
   return out.take();
 }
 
@@ -255,6 +256,7 @@ std::optional<StandingTold> decode_standing(std::string_view bytes) {
   if (!in.rest().empty()) told.standing.version = in.u16();
   if (!in.rest().empty()) told.standing.ballot = in.u32();
   if (!in.rest().empty()) read_placement(in, told.standing);
+  if (!in.rest().empty()) told.view = in.u16();
   if (!in.ok()) return std::nullopt;
   return told;
 }

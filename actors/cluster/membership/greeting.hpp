@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "actors/cluster/membership/connectivity.hpp"
 #include "actors/cluster/membership/founding.hpp"
 
 namespace usher {
@@ -30,6 +31,8 @@ inline constexpr std::uint16_t link_version_of_joining = 8;
 inline constexpr std::uint16_t link_version_of_settings = 8;
 // Who speaks less knows of no zones, learners, and words on who is to lead.
 inline constexpr std::uint16_t link_version_of_placement = 10;
+// From this version on, nodes share their peer views and address changes.
+inline constexpr std::uint16_t link_version_of_views = 12;
 // What this program speaks: link_version. The tests of upgrades link a program of the next release,
 // with another link_version.cpp.
 [[nodiscard]] std::uint16_t newest_link_version();
@@ -70,6 +73,7 @@ struct Greeting {
 struct StandingTold {
   Standing standing;
   bool is_listening = false;  // its runtime has begun, and takes frames
+  PeerView view = 0;
 };
 [[nodiscard]] std::string encode(const StandingTold& told);
 [[nodiscard]] std::optional<StandingTold> decode_standing(std::string_view bytes);

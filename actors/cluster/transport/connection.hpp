@@ -50,6 +50,7 @@ struct Connection {
   StoreId store = 0;          // likewise
   std::uint16_t version = 0;  // likewise
   Settings settings;          // likewise
+  std::string address;        // that the other side advertises
   std::int64_t began_ms = now_ms();
   std::int64_t heard_ms = 0;  // 0: nothing yet
   std::size_t unsent = 0;     // bytes with the middleman, until it is a session (Line)
@@ -73,6 +74,8 @@ struct Peer {
   bool is_told = false;       // our listener knows of the session
   DurationMs pause_ms = 0;    // before the next dial
   std::size_t next_address = 0;
+  std::size_t dials = 0;         // since the last session; rotates through the candidate addresses
+  Standing told;                 // its last cluster metadata; valid while its view is known
   std::string address;           // where it says that it is, if that differs
   bool is_told_address = false;  // is dialled next
   bool is_node = false;          // that a session is wanted with

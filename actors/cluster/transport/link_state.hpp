@@ -21,6 +21,7 @@ struct LinkState {
     std::atomic<bool> counts{false};   // towards a majority: it is not leaving
     std::atomic<bool> has_session{false};
     std::atomic<std::uint16_t> version{0};
+    std::atomic<PeerView> view{0};
     std::atomic<std::uint64_t> sessions{0}, received_bytes{0};
     std::atomic<std::int64_t> ping_us{0};
     std::string refusal;  // the last one since there was a session; guarded by `mutex`
@@ -48,6 +49,7 @@ struct LinkState {
   std::atomic<bool> has_ended{false};  // the switchboard, in whatever way
   std::atomic<bool> is_removed{false};
   std::atomic<NodeNumber> missed_by{0};  // of a cluster that exists, so it helps to found none
+  std::atomic<bool> is_bootstrap_held{false};
   std::atomic<std::uint64_t> strangers{0};
   std::atomic<std::uint64_t> cuts{0};   // sessions behind whose end no majority was left
   std::atomic<bool> is_cut_off{false};  // since the last of them

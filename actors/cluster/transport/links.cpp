@@ -57,6 +57,7 @@ tl::expected<std::unique_ptr<Links>, std::string> Links::open(caf::actor_system&
   const auto socket = listen_at(at->front());
   if (!socket) return tl::unexpected(socket.error());
   auto state = std::make_shared<LinkState>(options.self, options.send);
+  state->is_bootstrap_held = options.holds_bootstrap;
   auto switchboard = spawn_switchboard(system, state, std::move(options), *socket);
   while (!state->has_begun && !state->has_ended)
     std::this_thread::sleep_for(std::chrono::milliseconds{1});
@@ -142,17 +143,37 @@ std::optional<std::string> Links::not_joined_because() const {
     if (refusals.find(why) == std::string::npos) refusals += "; " + why;  // most say the same
   }
   if (is_founded() && is_majority(standing(), are_here)) return std::nullopt;
+  if (!is_founded() && missed_by() != 0)
+    return name_of(missed_by()) +
+           " belongs to a running cluster that does not know this data directory. To rejoin, " +
+           (standing().contents.empty() ? ""
+                                        : "restart this node with an empty data directory and ") +
+           "run `usher cluster replace " + std::to_string(state_->self) +
+           "` against a running member" + refusals;
+  if (is_bootstrap_held())
+    return "This data comes from a larger cluster, whose other nodes may still be serving. To "
+           "rejoin them, restart this node with an empty data directory and run `usher cluster "
+           "replace 1`. If they are permanently stopped, run `usher cluster force` against this "
+           "node";
   const std::string why = is_founded() ? "Too few nodes of the cluster are connected"
                                        : "The cluster is not bootstrapped yet";
-  if (const NodeNumber caller = state_->missed_by.load(); !is_founded() && caller != 0)
-    refusals +=
-        "; " + name_of(caller) +
-        " of a cluster of this name has called, so this node founds none. To begin anew, or from a "
-        "backup, stop all nodes, also those that came later, and start the first ones again";
+
   return why + (missing.empty() ? "" : ": waiting for " + missing) + refusals;
 }
 
 std::vector<bool> Links::are_connected() const { return state_->are_connected(); }
+
+PeerViews Links::views() const {
+  PeerViews all{};
+  for (std::size_t i = 0; i < all.size(); ++i) all[i] = state_->peers[i]->view.load();
+  return all;
+}
+
+NodeNumber Links::missed_by() const { return state_->missed_by.load(); }
+
+bool Links::is_bootstrap_held() const { return state_->is_bootstrap_held.load(); }
+
+void Links::allow_bootstrap() { state_->is_bootstrap_held = false; }
 
 std::uint64_t Links::cuts() const { return state_->cuts.load(); }
 

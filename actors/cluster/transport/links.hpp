@@ -36,12 +36,14 @@ struct LinkOptions {
   // HOST:PORT of the first nodes, by number; names are looked up at each dial. Empty for who came
   // later: its standing has them.
   std::vector<std::string> nodes;
-  std::string listen;   // HOST:PORT; empty: as `nodes` says, or else `address`
-  std::string address;  // where the others find it; empty: as `nodes` says
-  std::string secret;   // that all nodes have, and nobody else
+  std::vector<std::string> seeds;  // cluster.join: tried when no known address answers
+  std::string listen;              // HOST:PORT; empty: as `nodes` says, or else `address`
+  std::string address;             // where the others find it; empty: as `nodes` says
+  std::string secret;              // that all nodes have, and nobody else
   std::vector<Agreement> agreements;
   Settings settings;                     // that may differ
   std::uint16_t version = link_version;  // no newer one is spoken
+  bool holds_bootstrap = false;          // until Links::allow_bootstrap()
 
   // Of this node's store. `keep` puts a new one on the disk, and false means that it could not:
   // then this node must end. While a cluster is founded the links wait for it.
@@ -135,6 +137,12 @@ class Links final : public Peers {
   [[nodiscard]] std::optional<std::string> not_joined_because() const;
   // Whose sessions are open, by number - 1; this node's own place is true.
   [[nodiscard]] std::vector<bool> are_connected() const;
+  // The views of this node and of the peers that it reaches.
+  [[nodiscard]] PeerViews views() const;
+  // A member of an existing cluster that contacted this node before it bootstrapped; 0: none.
+  [[nodiscard]] NodeNumber missed_by() const;
+  [[nodiscard]] bool is_bootstrap_held() const;
+  void allow_bootstrap();
   // Grows whenever this node loses its majority, for however short a time: it may have missed
   // something since it was another number.
   [[nodiscard]] std::uint64_t cuts() const;

@@ -57,8 +57,8 @@ void Switchboard::begin(int socket) {
   ::sched_setscheduler(0, SCHED_OTHER, &no_priority);
   door_->switchboard = caf::actor_cast<caf::actor>(self_);
   self_->add_doorman(socket);
-  if (would_found_from_nothing())  // nodes that came later may be looking for this one
-    founds_from_ms_ = now_ms() + options_.pause_ms_max + options_.dial_ms_max;
+  // Members of an existing cluster get time to call, whether this store is empty or restored.
+  founds_from_ms_ = now_ms() + options_.pause_ms_max + options_.dial_ms_max;
   advance();
   state_->has_begun = true;
   beat_due_ms_ = now_ms();
@@ -94,9 +94,7 @@ void Switchboard::accept(Handle handle) {
 void Switchboard::dial(NodeNumber node) {
   Peer& them = peer(node);
   if (is_over() || !them.is_node || them.session || them.dialled || them.is_looked_up) return;
-  // One that has moved says so when it knocks; the settings here may know nothing of it.
-  const bool is_elsewhere = !them.address.empty() && std::exchange(them.is_told_address, false);
-  const std::string at = is_elsewhere ? them.address : address_of(node);
+  const std::string at = address_to_dial(node);
   if (const auto numbers = resolve(at, Names::not_looked_up)) return connect(node, *numbers);
   // A resolver may take its time: a thread waits for it that nobody else needs.
   const auto look_up = [at, node, door = door_] {
@@ -151,7 +149,7 @@ void Switchboard::closed(Handle handle) {
   const auto connection = find(handle);
   if (!connection) return;
   const bool is_answered = !connection->has_dialled || connection->heard_ms != 0;
-  end(*connection, is_answered ? "was closed" : "was refused", How::by_them);
+  end(*connection, is_answered ? "was closed" : "was not accepted", How::by_them);
 }
 
 void Switchboard::end(Connection& connection, const std::string& why, How how) {
@@ -178,6 +176,7 @@ void Switchboard::end(Connection& connection, const std::string& why, How how) {
   them.session = nullptr;
   them.is_listening = false;
   state_->of(node).has_session = false;
+  state_->of(node).view = 0;
   if (!is_majority(founding_.own(), state_->are_connected())) {
     state_->cuts.fetch_add(1);
     state_->is_cut_off = true;
@@ -387,7 +386,8 @@ void Switchboard::hear_greeting(const ConnectionPtr& connection, std::string_vie
         theirs->node <= nodes_max && place_at(founding_.own(), theirs->node).role == Role::gone;
     // And they hear of a new disk that does not know where they are.
     if ((is_missed_by(*theirs) || has_gone) && !connection->has_dialled) greet(*connection);
-    return refuse(*connection, theirs->node, *why);
+    refuse(*connection, theirs->node, *why);
+    return stop_if_split(*theirs);
   }
   if (connection->has_dialled && theirs->node != connection->node)
     return refuse(*connection, connection->node,
@@ -409,6 +409,7 @@ void Switchboard::hear_greeting(const ConnectionPtr& connection, std::string_vie
   connection->store = theirs->standing.store;
   connection->version = theirs->version;
   connection->settings = theirs->settings;
+  connection->address = theirs->address;
   if (connection->has_dialled) return open(connection);
   connection->number = theirs->session;
   // Only who has no session dials: ours is over, they have noticed it first.
@@ -433,6 +434,7 @@ void Switchboard::open(const ConnectionPtr& connection) {
   connection->stage = Stage::open;
   connection->frames.allow(frame_bytes_max);
   them.session = connection;
+  them.dials = 0;
   them.pause_ms = 0;
   them.twin_since_ms = 0;
   them.said.clear();
@@ -451,7 +453,7 @@ void Switchboard::open(const ConnectionPtr& connection) {
                     " is open");
   compare_settings(node, connection->settings);
   tell_time(*connection);
-  say(*connection, WireKind::standing, encode(StandingTold{founding_.own(), is_listening_}));
+  say(*connection, WireKind::standing, standing_frame());
 }
 
 void Switchboard::refuse(Connection& connection, NodeNumber node, const std::string& why) {
@@ -524,6 +526,8 @@ void Switchboard::hear_standing(Connection& connection, std::string_view bytes) 
     if (state_->is_removed) return end(connection, "", How::politely);
     return refuse(connection, connection.node, *why);
   }
+  peer(connection.node).told = told->standing;
+  state_->of(connection.node).view = told->view;
   founding_.hear(connection.node, std::move(told->standing));
   peer(connection.node).is_listening = told->is_listening;
   advance();
@@ -590,7 +594,8 @@ void Switchboard::beat() {
     }
   }
   forget_newcomers();
-  if (founds_from_ms_ != 0 && now >= founds_from_ms_) {
+  share_view();
+  if (founds_from_ms_ != 0 && now >= founds_from_ms_ && !state_->is_bootstrap_held) {
     founds_from_ms_ = 0;
     state_->missed_by = 0;
     advance();

@@ -56,6 +56,7 @@ bool Switchboard::keep(const Standing& standing) {
   if (!options_.keep || !options_.keep(standing)) return false;
   const Standing before = founding_.own();
   founding_.stored(standing);
+  follow_moves(before);
   std::erase_if(newcomers_, [&](const auto& one) {  // it has come and gone since it knocked
     const StoreId store = one.second.store;
     return node_of_store(before, store) != 0 && node_of_store(standing, store) == 0;
@@ -75,7 +76,7 @@ std::optional<Standing> Switchboard::next_standing() const {
     // Whoever holds an offer helps to found: each of them may be the one that is missed.
     const bool founds = !founding_.is_founded() &&
                         (next->phase == Phase::offered || next->stores.front() == next->store);
-    return founds && now_ms() < founds_from_ms_ ? std::nullopt : next;
+    return founds && founds_from_ms_ != 0 ? std::nullopt : next;
   }
   if (!founding_.is_founded()) return std::nullopt;
   std::vector<std::uint16_t> spoken(nodes_max);
@@ -83,7 +84,7 @@ std::optional<Standing> Switchboard::next_standing() const {
     if (is_heard(node)) spoken[node - 1u] = peers_[node - 1u].session->version;
   spoken[options_.self - 1u] = options_.version;
   const auto version = newly_spoken(founding_.own(), spoken);
-  if (!version) return std::nullopt;
+  if (!version) return with_reported_addresses();
   Standing now = founding_.own();
   now.version = *version;
   return now;
@@ -98,6 +99,7 @@ void Switchboard::advance() {
   });
   if (options_.speak) options_.speak(founding_.own().version);
   look_at_nodes();
+  share_view();
   state_->is_founded = founding_.is_founded();
   if (is_majority(founding_.own(), state_->are_connected())) {
     state_->is_cut_off = false;
@@ -208,7 +210,7 @@ void Switchboard::let_go(NodeNumber node) {
 }
 
 void Switchboard::tell_standing() {
-  const std::string told = encode(StandingTold{founding_.own(), is_listening_});
+  const std::string told = standing_frame();
   each_other([&](NodeNumber, Peer& them) {
     if (const auto session = them.session) say(*session, WireKind::standing, told);
   });
@@ -259,10 +261,26 @@ bool Switchboard::is_missed_by(const Greeting& theirs) {
       theirs.cluster != options_.cluster)
     return false;
   state_->missed_by = theirs.node;
-  founds_from_ms_ = would_found_from_nothing()
+  // An initial node takes part in the bootstrap, so it will be restored too. A later one will not.
+  founds_from_ms_ = would_found_from_nothing() || theirs.node > options_.nodes.size()
                         ? std::numeric_limits<std::int64_t>::max()
                         : now_ms() + options_.greeting_ms_max + options_.pause_ms_max;
   return true;
+}
+
+// Last line of defence: the existing cluster was unreachable while this node bootstrapped its own.
+void Switchboard::stop_if_split(const Greeting& theirs) {
+  if (is_twin_ || theirs.cluster != options_.cluster || theirs.wanted != options_.self ||
+      theirs.nodes != options_.nodes.size() ||
+      !is_split_from(founding_.own(), options_.self, theirs.standing))
+    return;
+  is_twin_ = true;
+  if (options_.condemn)
+    options_.condemn(
+        name_of(theirs.node) +
+        " belongs to an earlier cluster with the same name that can serve without this node. "
+        "Restart this node with an empty data directory and run `usher cluster replace " +
+        std::to_string(options_.self) + "`");
 }
 
 // For the operator who is about to give it a place, and does not read its log.

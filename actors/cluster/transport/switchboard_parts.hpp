@@ -112,6 +112,7 @@ class Switchboard {
   // As the first nodes would, too, that have all lost their disks.
   [[nodiscard]] bool would_found_from_nothing() const { return options_.standing.contents.empty(); }
   [[nodiscard]] bool is_missed_by(const Greeting& theirs);
+  void stop_if_split(const Greeting& theirs);
   void note_returning(const Greeting& theirs);
   void hear_newcomer(Connection& connection, const Greeting& theirs);
   void note_refused(const std::string& at, const std::string& why);
@@ -130,6 +131,14 @@ class Switchboard {
   [[nodiscard]] NodesSeen nodes_seen() const;
   [[nodiscard]] std::vector<std::string> addresses_now() const;
   void hold_ballots();
+  // switchboard_views.cpp
+  [[nodiscard]] std::string standing_frame() const;
+  void share_view();
+  [[nodiscard]] std::string reported_address(NodeNumber node) const;
+  [[nodiscard]] std::optional<Standing> with_reported_addresses() const;
+  void follow_moves(const Standing& before);
+  [[nodiscard]] std::string address_to_dial(NodeNumber node);
+
   void tell_time(Connection& connection);
   void open(const ConnectionPtr& connection);
   void refuse(Connection& connection, NodeNumber node, const std::string& why);

@@ -80,6 +80,17 @@ tl::expected<std::optional<Members>, StorageError> read_members(const Store& sto
   return change ? std::optional{std::move(change->after)} : std::nullopt;
 }
 
+std::size_t recorded_voters(const Store& store, ShardNumber shard_count) {
+  std::size_t voters = 0;
+  for (ShardNumber shard = 0; shard < shard_count; ++shard) {
+    const auto stored = store.get(Family::meta, key_of(shard));
+    if (!stored || !*stored) continue;
+    if (const auto change = read_value(**stored, ByteReader{**stored}.u64()))
+      voters = std::max(voters, change->after.voters.size());
+  }
+  return voters;
+}
+
 void put_members(WriteBatch& batch, ShardNumber shard, const Members& members, ClusterId cluster) {
   batch.put(Family::meta, key_of(shard), value_of(cluster, no_change, 0, members));
 }

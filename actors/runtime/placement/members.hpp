@@ -64,6 +64,8 @@ using ClusterId = std::uint64_t;
 // Of what is applied. nullopt: they have not changed since the cluster was founded.
 [[nodiscard]] tl::expected<std::optional<consensus::Members>, StorageError> read_members(
     const Store& store, ShardNumber shard, ClusterId cluster);
+// The largest voter count that any shard has recorded, in whichever cluster wrote the store.
+[[nodiscard]] std::size_t recorded_voters(const Store& store, ShardNumber shard_count);
 // As part of a copy, which is of them, too.
 void put_members(WriteBatch& batch, ShardNumber shard, const consensus::Members& members,
                  ClusterId cluster);
