@@ -17,4 +17,17 @@ if(Python3_FOUND AND TARGET usher AND TARGET usher_raft)
   # 77: not root, or no namespaces. Slower than a minute only where others take the processors.
   set_tests_properties(cluster_chaos PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77
                        PROCESSORS 4)
+  add_test(NAME cluster_chaos_grown
+           COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/run --seconds 40 --seed 1 --grown
+                   --build ${CMAKE_BINARY_DIR} --out ${CMAKE_CURRENT_BINARY_DIR}/out-grown)
+  set_tests_properties(cluster_chaos_grown PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77
+                       PROCESSORS 4 LABELS long)
+
+  foreach(suite IN ITEMS Restore Links Commands Clock Transfer LargeTransfer SlowTransfer)
+    string(TOLOWER cluster_grown_${suite} name)
+    add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/grown_test.py
+                                  --buffer ${suite})
+    set_tests_properties(${name} PROPERTIES TIMEOUT 400 ENVIRONMENT USHER_BUILD=${CMAKE_BINARY_DIR})
+  endforeach()
+  set_tests_properties(cluster_grown_largetransfer cluster_grown_slowtransfer PROPERTIES LABELS long)
 endif()

@@ -171,18 +171,35 @@ class Host:
 
 class Cluster:
     def __init__(self, count: int, program: Path, next_program: Path, arguments: list[str],
-                 env: dict[str, str], out: Path):
+                 env: dict[str, str], out: Path, is_grown: bool = False):
         self.program, self.next_program = program, next_program
         self.is_upgraded = False  # there is no way back from the next release
-        first_nodes = ",".join(f"{NETWORK}.{n}:{LINK_PORT}" for n in range(1, count + 1))
+        self.founders = 1 if is_grown else count
+        first_nodes = ",".join(f"{NETWORK}.{n}:{LINK_PORT}" for n in range(1, self.founders + 1))
         self.hosts: dict[int, Host] = {}
         for number in range(1, count + 1):
             host_env = {**env, "USHER_TEST_FAULTS": str(ROOM / f"node-{number}.faults")}
+            part = ["--set", f"cluster.first_nodes={first_nodes}"]
+            if number > self.founders:
+                part = ["--set", f"cluster.join={first_nodes}",
+                        "--set", f"cluster.listen={NETWORK}.{number}:{LINK_PORT}"]
             self.hosts[number] = Host(number, program, [
                 "serve", *arguments, "--data", str(ROOM / f"node-{number}" / "data"),
                 "--listen", f"{NETWORK}.{number}:{HTTP_PORT}",
-                "--set", f"cluster.first_nodes={first_nodes}"], host_env, out / f"node-{number}.log")
+                *part], host_env, out / f"node-{number}.log")
         self.cuts: list[set[tuple[int, int]]] = []
+
+    def grow(self, seconds_max: float) -> None:
+        """Adds the running nodes that did not take part in the bootstrap."""
+        first = self.hosts[1]
+        for host in list(self.hosts.values())[self.founders:]:
+            deadline = time.monotonic() + seconds_max
+            command = [str(self.program), "cluster", "add", f"{host.address}:{LINK_PORT}",
+                       "--wait", "1m", "--node", f"http://{first.address}:{HTTP_PORT}"]
+            while (added := subprocess.run(command, env=first.env, capture_output=True)).returncode:
+                if time.monotonic() > deadline:
+                    raise OSError(f"{host.name} did not join: {added.stderr.decode()}")
+                time.sleep(0.5)
 
     def apply_cuts(self) -> None:
         """What `a` sends to `b` is lost for each (a, b) of any cut."""

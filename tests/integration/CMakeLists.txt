@@ -78,6 +78,20 @@ if(TARGET usher_raft)
   endfunction()
   in_cluster_of_one(linearizability)
   in_cluster_of_one(crash)
+
+  # Cluster tests again, on three nodes that grew from one. Tests of the bootstrap do not apply.
+  function(on_grown_cluster name program label)
+    string(JOIN "," cases ${ARGN})
+    add_test(NAME integration_grown_${name} COMMAND integration_${program} "--test-case=${cases}")
+    set_tests_properties(integration_grown_${name} PROPERTIES TIMEOUT 900 LABELS "${label}"
+                         ENVIRONMENT USHER_TEST_GROWN=1 FAIL_REGULAR_EXPRESSION "test cases: +0 ")
+  endfunction()
+  on_grown_cluster(quick cluster "" "what one node acknowledges*" "one node leads all*")
+  on_grown_cluster(failures cluster long "an old copy*" "each node killed*" "a node that stood*"
+                   "a node without a majority*" "a node that was away*" "what members waited*")
+  on_grown_cluster(operations cluster long "while all sell*" "nodes are upgraded to the next*"
+                   "a cursor of one node*" "any node of three*")
+  on_grown_cluster(placement cluster_placement long "a service token*" "the figures say*")
 endif()
 integration(stripe TIMEOUT 300 SOURCES stripe_test.cpp)
 integration(security TIMEOUT 300 SOURCES security_test.cpp)

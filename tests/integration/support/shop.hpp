@@ -3,9 +3,11 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <filesystem>
 #include <future>
 #include <memory>
+#include <stdexcept>
 #include <string>
 
 #include "tests/integration/support/client.hpp"
@@ -22,7 +24,11 @@ inline constexpr int further_node = 4;
 class Shop {
  public:
   // The first ones found it, the others join.
-  explicit Shop(int founders = 3) : founders_(founders) {}
+  explicit Shop(int founders) : founders_(founders) {}
+  // Three stopped nodes. With USHER_TEST_GROWN they already are a cluster that grew from node 1.
+  Shop() : Shop(std::getenv("USHER_TEST_GROWN") ? 1 : 3) {
+    if (founders_ == 1) grow();
+  }
 
   void start(int node, Arguments more = {}, const Environment& environment = test_secrets()) {
     Arguments arguments = part_of(node);
@@ -65,6 +71,7 @@ class Shop {
   }
 
  private:
+  void grow();
   static std::size_t index(int node) { return static_cast<std::size_t>(node - 1); }
 
   const int founders_;
@@ -105,6 +112,17 @@ inline bool add_node(Shop& shop, int node, const Arguments& more = {},
   });
   shop.start(node, more, environment);
   return added.get();
+}
+
+inline void Shop::grow() {
+  start(1);
+  for (const int node : {2, 3}) {
+    const auto has_joined = [&] { return shown((*this)[1], node).value("state", "") == "member"; };
+    if (!add_node(*this, node) || !testing::eventually(has_joined))
+      throw std::runtime_error("the cluster did not grow: " + (*this)[node].log());
+  }
+  for (const int node : all_nodes) kill(node);
+  for (const int node : all_nodes) std::filesystem::remove(data(node).string() + ".log");
 }
 
 // The end of one `usher serve` that must not come up.
