@@ -1239,7 +1239,7 @@ export interface components {
                 isConnected: boolean;
                 /** @description Number of shards the node leads. */
                 leads: number;
-                /** @description Number of shards the node leads. */
+                /** @description Number of shards the node votes in. */
                 votesIn: number;
                 /** @description Log entries the node has applied, as last reported. */
                 applied: number;
@@ -1249,6 +1249,8 @@ export interface components {
                 starts: number;
                 /** @description The node's protocol version; 0 if it has not connected yet. */
                 version?: number;
+                /** @description Voters that have yet to confirm the removal of this leaving node. */
+                waitingFor?: number[];
                 /** @description Settings that affect responses and differ from those of the responding node. */
                 otherSettings?: {
                     [key: string]: string;
@@ -1256,6 +1258,8 @@ export interface components {
             }[];
             /** @description Peer addresses of nodes waiting to join. */
             knocking: string[];
+            /** @description Pairs of running nodes that cannot reach each other. */
+            brokenLinks?: number[][];
             /** @description By shard: the node that leads it; 0: none. */
             leaders?: number[];
             /** @description Whether shard leadership is spread across the nodes. */
@@ -2143,6 +2147,8 @@ export interface components {
                     node: number;
                     /** @description Human-readable summary of the node's data and what may be lost. */
                     loss: string;
+                    /** @description Whether the node exits and has to be started again. */
+                    restarts?: boolean;
                 };
             };
         };
