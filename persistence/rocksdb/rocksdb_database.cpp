@@ -160,6 +160,9 @@ rocksdb::DBOptions database_options(const std::filesystem::path& folder,
   return db;
 }
 
+// The newest that RocksDB 7.8 reads, so that data and backups can move between Debian releases.
+constexpr std::uint32_t table_format = 5;
+
 // Keys begin with their shard, so each flush has some of all ranges, and all of the first level is
 // written again with every few of them. So that level must be small where flushes are: behind a
 // short log, as a node among others has it (RocksDB's tuning guide: level 1 as large as level 0).
@@ -169,6 +172,7 @@ void size_levels(rocksdb::ColumnFamilyOptions& column, Family family,
   constexpr std::uint64_t level_bytes_min = 16 << 20, files_of_level = 4;
   const int tables = tables_together(family, options);
   const int more_than_usual = std::max(tables - filtered_tables_together, 0);
+  column.level_compaction_dynamic_level_bytes = false;  // on by default in RocksDB 9
   column.level0_file_num_compaction_trigger = tables;
   column.level0_slowdown_writes_trigger += more_than_usual;
   column.level0_stop_writes_trigger += more_than_usual;
@@ -194,7 +198,7 @@ rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Famil
   table.block_cache = cache;
   table.cache_index_and_filter_blocks = true;  // or they would grow without a bound
   table.pin_l0_filter_and_index_blocks_in_cache = true;
-  table.format_version = 5;
+  table.format_version = table_format;
   rocksdb::ColumnFamilyOptions column;
   if (is_looked_up_by_key(family)) {
     table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(bloom_bits_per_key));
@@ -222,7 +226,10 @@ rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Famil
 
 // Its entries are few and large, read only by a start, and mostly gone before they are flushed.
 rocksdb::ColumnFamilyOptions redo_options(const RocksdbOptions& options) {
+  rocksdb::BlockBasedTableOptions table;
+  table.format_version = table_format;
   rocksdb::ColumnFamilyOptions column;
+  column.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
   column.write_buffer_size = options.write_buffers_bytes;  // their sum decides
   column.compression = rocksdb::kLZ4Compression;
   return column;

@@ -41,9 +41,12 @@ void keep_busy() {
 
 // As RocksDB writes a table of one block.
 Written write_table(const std::shared_ptr<TablePace>& pace, int level) {
+  rocksdb::TablePropertiesCollectorFactory::Context context{};
+  context.column_family_id = 0;
+  context.level_at_creation = level;
   const auto began = std::chrono::steady_clock::now();
   const std::unique_ptr<rocksdb::TablePropertiesCollector> table{
-      TablePace::rests_by(pace)->CreateTablePropertiesCollector({0, level})};
+      TablePace::rests_by(pace)->CreateTablePropertiesCollector(context)};
   keep_busy();
   const long before = pauses_of_thread();
   table->BlockAdd(0, 0, 0);
