@@ -78,6 +78,14 @@ TEST_CASE("each mutant of the core is found") {
   for (const auto& named : core_mutant_names) {
     switch_core(named.first);
     const auto finding = first_finding_of_scenes(plan_of(Mutant::none));
+#ifdef USHER_ETCD_3_5
+    // These two remove workarounds for defects that etcd 3.5 has fixed.
+    if (named.first == CoreMutant::candidate_without_snapshot ||
+        named.first == CoreMutant::heir_without_members) {
+      CHECK(finding == "");
+      continue;
+    }
+#endif
     CHECK_MESSAGE(!finding.empty(), "not found by any scene: " << named.second);
     MESSAGE(named.second << ": " << finding);
   }
