@@ -155,7 +155,7 @@ void rebuild(const Options& options) {
   // In this order: whoever is stopped in between finds no stream, and has to do this again.
   shop.look().is_null() ? shop.subscribe() : shop.replay();
   if (!stream.is_there) broker.make_stream();
-  say("the stream " + options.broker.stream + " is there: usher-nats publishes all events to it");
+  say("the stream " + options.broker.stream + " exists: usher-nats publishes all events to it");
 }
 
 bool audit(const Options& options) {

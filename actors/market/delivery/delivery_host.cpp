@@ -393,7 +393,8 @@ class Host {
       const auto until = now() + next->wait_ms;
       const auto heard_at =
           next->stream_opened_at != 0 ? next->stream_opened_at : runtime().clock.now_ms();
-      return members_.push_back({std::move(ask), limit, now(), until, heard_at});
+      members_.push_back({std::move(ask), limit, now(), until, heard_at});
+      return liveness_.note_request(members_.back());
     }
     if (std::holds_alternative<Delivery::SendAgain>(ask.command)) return send_again(std::move(ask));
     Delivery::State state;
@@ -405,6 +406,7 @@ class Host {
     };
     if (const auto* done = std::get_if<Delivery::Acknowledge>(&ask.command))
       each(done->leases, [&](const LeaseId& lease) {
+        liveness_.note_acknowledged(lease);
         const auto since = dispatcher_->acknowledge(lease);
         if (since) revision = std::max(revision, *since);
         return since.has_value();
@@ -482,8 +484,8 @@ class Host {
 
   void check_liveness(const std::vector<LeaseId>& expired) {
     if (expired.empty()) return;
-    const TimeMs idle_since = now() - definition_->definition.ack_wait_ms / 2;
-    for (const auto& idle : liveness_.start(members_, expired, idle_since, now()))
+    const DurationMs ack_wait_ms = definition_->definition.ack_wait_ms;
+    for (const auto& idle : liveness_.start(members_, expired, ack_wait_ms, now()))
       answer_with({}, idle.ask);
   }
 

@@ -16,9 +16,9 @@ bool is_long_poll(const WaitingMember& member) {
 }  // namespace
 
 LivenessCheck::Members LivenessCheck::start(Members& members, const std::vector<LeaseId>& expired,
-                                            TimeMs idle_since, TimeMs now) {
-  expired_.insert(expired_.end(), expired.begin(), expired.end());
-  while (expired_.size() > expired_leases_max) expired_.pop_front();
+                                            DurationMs ack_wait_ms, TimeMs now) {
+  for (const LeaseId& lease : expired) remember(expired_, lease);
+  idle_since_ = now - ack_wait_ms / 2;
   // The newest request is the most likely to be alive, and stays open. If there is a stream it
   // does not: a stream has no way to overtake it.
   const WaitingMember* newest = nullptr;
@@ -28,36 +28,50 @@ LivenessCheck::Members LivenessCheck::start(Members& members, const std::vector<
   Members idle;
   for (auto next = members.begin(); next != members.end();) {
     const auto member = next++;
-    if (&*member != newest && is_long_poll(*member) && member->since <= idle_since)
+    if (&*member != newest && is_long_poll(*member) && member->since <= idle_since_)
       idle.splice(idle.end(), members, member);
   }
   is_running_ = true;
-  if (!idle.empty()) {
-    started_at_ = now;
-    ends_at_ = now + grace_ms;
-  }
+  if (!idle.empty()) ends_at_ = std::max(ends_at_, now + grace_ms);
+  // Some client polled while the lease ran, and is not waiting now.
+  if (last_poll_at_ > now - ack_wait_ms && !(newest && newest->since == last_poll_at_))
+    ends_at_ = std::max(ends_at_, now + std::min(ack_wait_ms, pause_ms_max));
   return idle;
 }
 
 bool LivenessCheck::finish(Members& members, TimeMs now) {
   if (!is_running_) return true;
-  const auto is_new_poll = [this](const WaitingMember& member) {
-    return is_long_poll(member) && member.since >= started_at_;
+  const auto is_responsive = [this](const auto& member) {
+    return health_of(member) == Health::responsive;
   };
-  if (now < ends_at_ && std::none_of(members.begin(), members.end(), is_new_poll)) return false;
+  if (now < ends_at_ && std::none_of(members.begin(), members.end(), is_responsive)) return false;
   is_running_ = false;
   ends_at_ = 0;
   members.reverse();  // the sort is stable: of equal times, the later arrival comes first
-  members.sort([](const auto& a, const auto& b) { return a.heard_at > b.heard_at; });
-  std::stable_partition(members.begin(), members.end(),
-                        [this](const auto& member) { return !holds_expired_lease(member); });
+  members.sort([this](const auto& a, const auto& b) {
+    return std::pair{health_of(a), -a.heard_at} < std::pair{health_of(b), -b.heard_at};
+  });
   return true;
 }
 
-bool LivenessCheck::holds_expired_lease(const WaitingMember& member) const {
+void LivenessCheck::note_request(const WaitingMember& member) {
+  if (is_long_poll(member)) last_poll_at_ = member.since;
+}
+
+LivenessCheck::Health LivenessCheck::health_of(const WaitingMember& member) const {
+  if (is_long_poll(member))
+    return member.since > idle_since_ ? Health::responsive : Health::unknown;
   const auto& given = std::get<Delivery::Next>(member.ask.command).given;
-  return std::find_first_of(given.begin(), given.end(), expired_.begin(), expired_.end()) !=
-         given.end();
+  const auto has_oldest_in = [&given](const std::deque<LeaseId>& leases) {
+    return !given.empty() && std::find(leases.begin(), leases.end(), given.front()) != leases.end();
+  };
+  if (has_oldest_in(acknowledged_)) return Health::responsive;
+  return has_oldest_in(expired_) ? Health::unresponsive : Health::unknown;
+}
+
+void LivenessCheck::remember(std::deque<LeaseId>& leases, const LeaseId& lease) {
+  if (leases.size() == remembered_leases_max) leases.pop_front();
+  leases.push_back(lease);
 }
 
 }  // namespace usher

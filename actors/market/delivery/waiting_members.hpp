@@ -3,7 +3,7 @@
 // Members are normally served in order of arrival. But a frozen client looks like a patient one,
 // and a queue of them would use up all deliveries of an event. So an expired lease starts a
 // liveness check: idle long polls get an empty response, which only a live client follows with a
-// new request, and the member that was heard from last moves to the front.
+// new request. New polls and streams that acknowledged their last event then move to the front.
 #pragma once
 
 #include <cstddef>
@@ -27,22 +27,30 @@ class LivenessCheck {
  public:
   using Members = std::list<WaitingMember>;
 
-  // How long deliveries wait for a client to poll again.
-  static constexpr DurationMs grace_ms = 250;
-  static constexpr std::size_t expired_leases_max = 1'024;
+  // How long deliveries wait for a dismissed client to poll again, and at most for a client that
+  // pauses between its polls.
+  static constexpr DurationMs grace_ms = 250, pause_ms_max = 5'000;
+  static constexpr std::size_t remembered_leases_max = 1'024;
 
-  // Removes and returns the long polls that have waited since `idle_since` or longer.
+  void note_request(const WaitingMember& member);
+  void note_acknowledged(const LeaseId& lease) { remember(acknowledged_, lease); }
+
+  // Removes and returns the idle long polls.
   [[nodiscard]] Members start(Members& members, const std::vector<LeaseId>& expired,
-                              TimeMs idle_since, TimeMs now);
+                              DurationMs ack_wait_ms, TimeMs now);
   // Ends a running check by reordering the members. False while it still waits for a new poll.
   [[nodiscard]] bool finish(Members& members, TimeMs now);
 
  private:
-  [[nodiscard]] bool holds_expired_lease(const WaitingMember& member) const;
+  enum class Health { responsive, unknown, unresponsive };
+  [[nodiscard]] Health health_of(const WaitingMember& member) const;
+  static void remember(std::deque<LeaseId>& leases, const LeaseId& lease);
 
-  std::deque<LeaseId> expired_;
+  std::deque<LeaseId> expired_, acknowledged_;
   bool is_running_ = false;
-  TimeMs started_at_ = 0, ends_at_ = 0;
+  TimeMs last_poll_at_ = 0;
+  TimeMs idle_since_ = 0;  // a poll that is newer proves that its client is alive
+  TimeMs ends_at_ = 0;
 };
 
 }  // namespace usher
