@@ -75,14 +75,17 @@ export function lastToken(order: Order): string | undefined {
 }
 
 /** Cancels what the person has seen. When it has changed since, looks again: it may be over. */
-export async function cancelOrder(seen: Order): Promise<void> {
+export async function cancelOrder(seen: Order, isRetry = false): Promise<void> {
   try {
     await command<undefined>('DELETE', `/api/orders/${seen.id}`, { ifMatch: seen.version });
   } catch (error) {
     if (!isStale(error)) throw error;
     const { data: order } = await send<Order>('GET', `/api/orders/${seen.id}`, { fresh: true, own: true });
     // Ended meanwhile: the page shows how. Otherwise (a card was declined) it is still wanted.
-    if (order.status !== 'created' || order.version === seen.version) return;
-    await cancelOrder(order);
+    if (order.status !== 'created') return;
+    // After a restore the same version has a new ETag, which the 412 has supplied.
+    const isSameVersion = order.version === seen.version;
+    if (isSameVersion && isRetry) throw error;
+    await cancelOrder(order, isSameVersion);
   }
 }
