@@ -1,4 +1,5 @@
 // Reservations and purchases of the signed-in user: /api/orders.
+#include <algorithm>
 #include <utility>
 
 #include "http/front/errors.hpp"
@@ -82,10 +83,13 @@ asio::awaitable<Response> post_order(Context& context, const Request& request) {
                            context.options.order_lifetime_ms, std::move(once));
   const auto reserved = co_await std::move(reserving);
   if (!reserved) co_return problem(reserved.error());
-  auto response = json_response(201, json_of([&](JsonWriter& json) {
-                                  write_reservation(json, *reserved, context.market.now(),
-                                                    context.options.currency());
-                                }));
+  // A repeated request may find a deadline from before the clock was set back.
+  const TimeMs now =
+      std::max(context.market.now(), reserved->deadline - context.options.order_lifetime_ms);
+  auto response =
+      json_response(201, json_of([&](JsonWriter& json) {
+                      write_reservation(json, *reserved, now, context.options.currency());
+                    }));
   response.header("ETag", "W/" + version_etag(1));  // the time that is left runs on
   response.header("Cache-Control", never_stored);
   response.header("Location", "/api/orders/" + reserved->order.hex());

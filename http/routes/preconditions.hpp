@@ -52,7 +52,8 @@ asio::awaitable<tl::expected<std::optional<Version>, Response>> version_to_write
     auto checking = may_be_reused<A>(context, id, seen->version);
     const auto is_ambiguous = co_await std::move(checking);
     if (!is_ambiguous) co_return tl::unexpected{problem(is_ambiguous.error())};
-    is_stale = *is_ambiguous;
+    if (*is_ambiguous) co_return tl::unexpected{ambiguous_version(seen->version)};
+    is_stale = false;
   }
   if (is_stale)
     co_return tl::unexpected{problem(Refusal{Rejection::stale_version, seen->version, {}})};

@@ -83,6 +83,16 @@ Response problem(const Refusal& refusal) {
   return response;
 }
 
+Response ambiguous_version(Version version) {
+  auto answer = answer_to(Rejection::stale_version);
+  answer.message =
+      "A restore may have reused this version number. Read the resource again and send the value "
+      "of its ETag header as If-Match";
+  auto response = response_of(answer, Refusal{Rejection::stale_version, version, {}});
+  name_version(response, version);
+  return response;
+}
+
 Response exists_already(Version version) {
   auto response = error_response(412, "The current version matches If-None-Match");
   name_version(response, version);

@@ -12,4 +12,7 @@ namespace usher::http {
 // 412 to a write that was wanted only if nothing, or nothing of this version, stood there.
 [[nodiscard]] Response exists_already(Version version);
 
+// 412: If-Match has a bare version number that a restore may have reused.
+[[nodiscard]] Response ambiguous_version(Version version);
+
 }  // namespace usher::http
