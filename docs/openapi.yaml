@@ -33,8 +33,9 @@ info:
     **Conditional requests**: every GET carries an `ETag` and honours `If-None-Match` (304). A
     ticket's or an order's ETag is its version in quotes, so it can be sent as `If-Match` to PUT and
     DELETE (412 when stale). Once a backup was restored it has a mark of that behind the version,
-    `"3-5f2c81aa"`, as versions are given again then; `If-Match: "3"` still does, whichever
-    version 3 was meant. The ETag of an order that has not ended is weak, because `expiresInMs` runs
+    `"3-5f2c81aa"`, as versions are given again then; a bare `If-Match: "3"` is 412 if the resource
+    is older than the restore and version 3 was written after it. Always send the value of the
+    `ETag` header. The ETag of an order that has not ended is weak, because `expiresInMs` runs
     on while the version stays; If-Match ignores the weakness.
     PUT and DELETE honour `If-None-Match` as well (412). A change under a
     condition that its operation does not support (`If-Unmodified-Since`, or any condition on a POST)
@@ -1932,7 +1933,9 @@ components:
           schema:
             type: object
             required: [node]
-            properties: {node: {type: integer, minimum: 1, maximum: 9}}
+            properties:
+              node: {type: integer, minimum: 1, maximum: 9}
+              unchanged: {type: boolean, description: True if replaceNode had nothing to replace.}
     LeadsChanged:
       description: A quorum has accepted the change, now or earlier. getCluster shows its progress.
       content:

@@ -136,6 +136,8 @@ class ClusterPart {
   [[nodiscard]] std::string status(const Runtime& runtime) const;
   // Links::change.
   void change(const NodeChange& change, Links::Done done);
+  // The store of a member; 0: there is no such node.
+  [[nodiscard]] StoreId member_store(NodeNumber node) const;
   // This node goes on alone from its next start on (forcing.hpp). Gives what may be lost by that,
   // or why not, in words. Any thread; waits for the disk.
   [[nodiscard]] tl::expected<std::string, std::string> force(const Runtime& runtime,
@@ -185,8 +187,7 @@ class ClusterPart {
   // Guarded by mutex_: the highest applied count of any node in the last three seconds, oldest
   // first.
   std::array<std::uint64_t, 3> most_applied_{};
-  std::atomic<PeerView> replaced_{0};  // nodes whose store was replaced while this process ran
-  ProcessorUse processor_use_{1};      // read by the replicator alone
+  ProcessorUse processor_use_{1};  // read by the replicator alone
   std::optional<Comparison> comparison_;
   std::atomic<std::uint32_t> history_{0};
   std::atomic<bool> has_failed_{false};

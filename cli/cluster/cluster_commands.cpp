@@ -178,9 +178,13 @@ int add_node(const Changing& changing, const std::string& added) {
 }
 
 int replace_node(const Changing& changing, std::uint16_t number) {
-  return report(
-      changing, post(changing, path_of(number) + "/replace"), Goal::Kind::joined,
-      [](const Json& answer) { return node_in(answer) + " will copy the data from its peers"; });
+  return report(changing, post(changing, path_of(number) + "/replace"), Goal::Kind::joined,
+                [](const Json& answer) {
+                  if (answer.value("unchanged", false))
+                    return "nothing was changed: " + node_in(answer) +
+                           " is already a member with its current data directory";
+                  return node_in(answer) + " will copy the data from its peers";
+                });
 }
 
 int drain_node(const Changing& changing, std::uint16_t number) {

@@ -37,6 +37,7 @@ std::optional<ClusterSeen> cluster_in(const std::string& json) {
                             node.at("starts"), node.value("leads", 0u),
                             node.value("waitingFor", std::vector<std::uint64_t>{})});
     seen.asked = all.value("node", 0u);
+    seen.version = all.value("version", 0u);
     seen.leaders = all.value("leaders", seen.leaders);
     seen.broken_links = all.value("brokenLinks", seen.broken_links);
     return seen;

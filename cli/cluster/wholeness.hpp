@@ -30,6 +30,7 @@ struct ClusterSeen {
   std::uint64_t asked = 0;                  // the node that shows it
   std::vector<std::uint64_t> leaders = {};  // by shard; an older node names none
   std::vector<std::pair<std::uint64_t, std::uint64_t>> broken_links = {};
+  std::uint64_t version = 0;  // of the protocol that the whole cluster uses
 };
 // nullopt: that is none.
 [[nodiscard]] std::optional<ClusterSeen> cluster_in(const std::string& json);

@@ -116,7 +116,8 @@ tl::expected<void, std::string> check_is_no_old_copy(const fs::path& data) {
   const fs::path mark = mark_of_old_copy(data);
   if (std::error_code ignored; !fs::exists(mark, ignored)) return {};
   return tl::unexpected(
-      "an earlier start found that this data directory is an old copy. Start with an empty one and "
+      "an earlier start found that this data directory is an old copy. Keep a copy of it first: "
+      "it may hold writes that exist nowhere else. Start with an empty one and "
       "run `usher cluster replace`. If the current data was put back, or this is the best "
       "remaining copy and all other nodes are stopped, remove " +
       mark.string());
@@ -377,10 +378,6 @@ tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
   options.standing.contents = contents;
   options.keep = [data, membership = *membership, clock = cluster.clock,
                   &part = *part](const Standing& standing) mutable {
-    for (const Placement& place : standing.places)
-      if (const StoreId was = store_at(membership.standing, place.node);
-          was != 0 && was != place.store)
-        part.replaced_ |= view_bit(place.node);
     membership.standing = standing;
     for (const Placement& place : standing.places)
       if (clock && place.role == Role::gone) clock->forget(place.node);

@@ -68,18 +68,12 @@ std::optional<std::string> ClusterPart::why_not_change(const NodeChange& change)
   const NodeNumber node = change.node;
   // The ballot refuses unknown nodes and a missing quorum.
   if (!stays(standing, node) || !is_majority(standing, are_there)) return std::nullopt;
-  const auto votes = votes_in_all();
-  // Repeating a replacement succeeds. Membership alone can't tell that from a node that was added.
-  const bool was_only_added = node > first_nodes_ && (replaced_ & view_bit(node)) == 0;
-  if (change.what == Kind::replace && was_only_added && are_there[node - 1u] &&
-      votes[node - 1u] > 0)
-    return name_of(node) + " is connected and has its data: there is nothing to replace";
   if (change.what != Kind::remove && change.what != Kind::drain) return std::nullopt;
   if (const auto link = link_bridged_by(node, standing, links_->views()))
     return "the link between " + name_of(link->first) + " and " + name_of(link->second) +
            " is down, so the cluster depends on " + name_of(node) + ": repair the link first";
   if (change.what == Kind::drain) return std::nullopt;
-  return why_not_remove(standing, node, votes, are_there[node - 1u]);
+  return why_not_remove(standing, node, votes_in_all(), are_there[node - 1u]);
 }
 
 void ClusterPart::change(const NodeChange& change, Links::Done done) {
@@ -92,6 +86,10 @@ void ClusterPart::change(const NodeChange& change, Links::Done done) {
     }
     done(std::move(changed));
   });
+}
+
+StoreId ClusterPart::member_store(NodeNumber node) const {
+  return node == 0 || node > nodes_max ? 0 : store_at(links_->standing(), node);
 }
 
 ClusterWorries ClusterPart::worries() const {

@@ -97,6 +97,7 @@ asio::awaitable<Response> change_nodes(ClusterPart& part, const Runtime& runtime
                                        What what) {
   auto change = read_change(request, what, runtime.shards, options);
   if (!change) co_return std::move(change.error());
+  const StoreId store_before = part.member_store(change->node);
   auto start = [&part, &change](Callback<NodeNumber> done) {
     part.change(*change, std::move(done));
   };
@@ -109,13 +110,15 @@ asio::awaitable<Response> change_nodes(ClusterPart& part, const Runtime& runtime
     again.message = changed.error().detail;
     co_return response_of(again, changed.error());
   }
-  co_return http::json_response(200, json_of([&](JsonWriter& json) {
-                                  json.begin_object();
-                                  if (*changed != 0) json.field("node", *changed);
-                                  if (what == What::move || what == What::unmove)
-                                    json.field("shard", change->shard);
-                                  json.end_object();
-                                }));
+  co_return http::json_response(
+      200, json_of([&](JsonWriter& json) {
+        json.begin_object();
+        if (*changed != 0) json.field("node", *changed);
+        if (what == What::replace && part.member_store(*changed) == store_before)
+          json.field("unchanged", true);
+        if (what == What::move || what == What::unmove) json.field("shard", change->shard);
+        json.end_object();
+      }));
 }
 
 // POST /api/admin/cluster/force {"acceptLoss"}  ->  200 | 400 | 401 | 409. It holds up its thread

@@ -83,6 +83,7 @@ class Restore(Case):
         self.back_up(one)
         self.restore(one)
         eventually(lambda: "running cluster" in one.hint())
+        self.assertIn("stop all previous nodes and restart this one", one.hint())
         self.expect(one.cluster("force", "--accept-loss"), 1, "has contacted this node")
         kill(one, two, three)
         one.start()
@@ -90,6 +91,36 @@ class Restore(Case):
         self.expect(one.cluster("force"), 1, "--accept-loss")
         self.expect(one.cluster("force", "--accept-loss"), 0, "bootstrap")
         eventually(lambda: one.ask("GET", f"/api/tickets/{ticket}")[0] == 200)
+
+        two.start()  # one old node has no quorum
+        eventually(lambda: two.ask("GET", "/readyz")[0] == 503)
+        time.sleep(2)  # it has called by now
+        self.assertIsNone(one.process.poll())
+        newer = one.offer()
+        three.start()
+        self.assertEqual(one.process.wait(60), 3)
+        self.assertIn("Keep a copy", (one.data / "old-copy").read_text())
+        kill(two, three)
+        (one.data / "old-copy").unlink()
+        one.start()
+        eventually(lambda: one.ask("GET", f"/api/tickets/{newer}")[0] == 200)
+
+    def test_a_lone_restore_yields_to_a_cluster_that_three_nodes_bootstrapped(self):
+        nodes = one, _, _ = self.nodes(3)
+        for node in nodes:
+            node.settings.pop("cluster.join", None)
+            node.settings["cluster.node"] = node.number
+            node.settings["cluster.first_nodes"] = ",".join(n.proxy.address for n in nodes)
+        start(*nodes)
+        wait_until_healthy(*nodes)
+        one.offer()
+        self.back_up(one)
+        one.proxy.is_cut = True
+        one.settings["cluster.first_nodes"] = one.proxy.address
+        self.restore(one)
+        eventually(one.is_ready)
+        one.proxy.is_cut = False
+        self.assertEqual(one.process.wait(60), 3)
 
     def test_a_backup_from_before_the_growth_yields_to_the_cluster(self):
         one, two, three = self.nodes(3)
@@ -132,6 +163,7 @@ class Restore(Case):
         for tag in ('"1"', 'W/"1"', '"0", "1"', '"01"'):
             status, _, headers = edit(old, "Overwritten", tag)
             self.assertEqual(status, 412, tag)
+        self.assertIn("ETag header", str(edit(old, "Overwritten", '"1"')[1]))
         self.assertEqual(edit(old, "Merged", '"1", ' + headers["ETag"])[0], 200)
         for version in range(3):
             self.assertEqual(edit(new, f"Edit {version}", f'"{version}"')[0], 200)
@@ -173,9 +205,29 @@ class Links(Case):
 
 
 class Commands(Case):
+    def test_roll_warns_when_the_cluster_version_hides_links(self):
+        one, = self.nodes(1)
+        one.settings["cluster.version_max"] = 11
+        one.start()
+        eventually(one.is_ready)
+        rolled = one.cluster("roll", "--wait", "1s", "--", "false", "{node}")
+        self.expect(rolled, 1, "links between other nodes cannot be checked")
+
+    def test_a_replacement_can_be_repeated_after_a_restart(self):
+        one, two, three = self.grown()
+        three.kill()
+        shutil.rmtree(three.data)
+        three.start()
+        eventually(lambda: "will copy the data" in one.cluster("replace", 3)[1])
+        wait_until_healthy(one, two, three)
+        one.kill()
+        one.start()
+        wait_until_healthy(one, two, three)
+        self.expect(one.cluster("replace", 3), 0, "nothing was changed")
+
     def test_commands_report_what_happened(self):
         one, two, _, four, five = self.grown(5)
-        self.expect(one.cluster("replace", 2), 1, "nothing to replace")
+        self.expect(one.cluster("replace", 2), 0, "nothing was changed")
         eventually(lambda: two.status()["nodes"][0]["leads"] == 4)
         until = time.monotonic() + 3  # several rounds of progress reports
         while time.monotonic() < until:
@@ -244,12 +296,19 @@ class Clock(Case):
             corrected.unlink(missing_ok=True)
             time.sleep(1)  # the nodes exchange their clocks
             wanted = {"ticketId": one.offer()}
-            order = one.create("/api/orders", wanted, "buyer")
+            key = {"Idempotency-Key": os.urandom(8).hex()}
+
+            def reserve():
+                status, body, _ = one.ask("POST", "/api/orders", wanted, "buyer", key)
+                return status == 201 and body
+
+            order = eventually(reserve)["id"]
             restarted = nodes if by_restart else ()
             kill(*restarted)
             corrected.touch()
             start(*restarted)
             eventually(lambda: has_expired(order))
+            self.assertLessEqual(eventually(reserve)["expiresInMs"], 5_000)
             recorded = eventually(lambda: read(order).get("expiresAt"))
             self.assertGreater(datetime.fromisoformat(recorded).timestamp(), time.time() + 7 * 3600)
             one.create("/api/orders", wanted, "next")

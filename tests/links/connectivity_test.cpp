@@ -37,11 +37,19 @@ TEST_CASE("a node without a quorum sees that its peer has one") {
 
 TEST_CASE("a cluster yields to one that can serve without it, unless it was forced") {
   const Standing restored = grown_to(1, 50);
-  CHECK(is_split_from(restored, 1, grown_to(3)));
-  CHECK_FALSE(is_split_from(grown_to(3), 2, restored));
-  CHECK_FALSE(is_split_from(grown_to(3, 50), 1, grown_to(4)));
+  CHECK(is_split_from(restored, 1, grown_to(3), 0b1111));
+  CHECK_FALSE(is_split_from(grown_to(3), 2, restored, 0b1111));
+  CHECK_FALSE(is_split_from(grown_to(3, 50), 1, grown_to(4), 0b1111));
   StoreId drawn = 100;
-  CHECK_FALSE(is_split_from(forced(grown_to(3), 1, [&] { return ++drawn; }), 1, grown_to(3)));
+  CHECK_FALSE(
+      is_split_from(forced(grown_to(3), 1, [&] { return ++drawn; }), 1, grown_to(3), 0b1111));
+}
+
+TEST_CASE("a cluster does not yield to old nodes that lack a quorum") {
+  const Standing restored = grown_to(1, 50);
+  CHECK_FALSE(is_split_from(restored, 1, grown_to(3), 0b010));
+  CHECK_FALSE(is_split_from(restored, 1, grown_to(5), 0b00110));
+  CHECK(is_split_from(restored, 1, grown_to(5), 0b10110));
 }
 
 TEST_CASE("views are sent only after the whole cluster is upgraded") {

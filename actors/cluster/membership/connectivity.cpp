@@ -53,13 +53,13 @@ NodeNumber node_with_quorum(const Standing& cluster, const PeerViews& views) {
   return 0;
 }
 
-bool is_split_from(const Standing& own, NodeNumber self, const Standing& theirs) {
+bool is_split_from(const Standing& own, NodeNumber self, const Standing& theirs, PeerView heard) {
   if (own.phase != Phase::founded || theirs.phase != Phase::founded ||
       own.stores == theirs.stores || store_at(theirs, self) == 0)
     return false;
   std::vector<bool> unknown(nodes_max);
   for (NodeNumber node = 1; node <= nodes_max; ++node)
-    unknown[node - 1u] = place_at(own, node).store == 0;
+    unknown[node - 1u] = (heard & view_bit(node)) != 0 && place_at(own, node).store == 0;
   return is_majority(theirs, unknown);
 }
 

@@ -33,7 +33,8 @@ using PeerLink = std::pair<NodeNumber, NodeNumber>;  // lower number first
 [[nodiscard]] NodeNumber node_with_quorum(const Standing& cluster, const PeerViews& views);
 
 // Whether `theirs` is a different cluster that counts `self` as a member and has a quorum among
-// nodes that `own` never had. Then `own` was bootstrapped beside a cluster that is still serving.
-[[nodiscard]] bool is_split_from(const Standing& own, NodeNumber self, const Standing& theirs);
+// the `heard` nodes that `own` never had. Then `own` was bootstrapped beside a running cluster.
+[[nodiscard]] bool is_split_from(const Standing& own, NodeNumber self, const Standing& theirs,
+                                 PeerView heard);
 
 }  // namespace usher

@@ -86,6 +86,9 @@ struct Peer {
   // The empty store with which it was refused, and when.
   StoreId newcomer = 0;
   std::int64_t newcomer_ms = 0;
+  // The initial stores of the cluster from which it last called and was refused, and when.
+  std::vector<StoreId> rival_stores;
+  std::int64_t rival_ms = 0;
 };
 
 }  // namespace usher::links

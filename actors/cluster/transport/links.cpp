@@ -149,7 +149,9 @@ std::optional<std::string> Links::not_joined_because() const {
            (standing().contents.empty() ? ""
                                         : "restart this node with an empty data directory and ") +
            "run `usher cluster replace " + std::to_string(state_->self) +
-           "` against a running member" + refusals;
+           "` against a running member. To restore the whole cluster instead, stop all previous "
+           "nodes and restart this one" +
+           refusals;
   if (is_bootstrap_held())
     return "This data comes from a larger cluster, whose other nodes may still be serving. To "
            "rejoin them, restart this node with an empty data directory and run `usher cluster "

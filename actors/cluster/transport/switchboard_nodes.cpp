@@ -9,6 +9,7 @@ namespace usher::links {
 namespace {
 
 constexpr DurationMs newcomer_ms_max = 30'000;  // who has not knocked for so long is gone
+constexpr DurationMs rival_ms_max = 30'000;     // a node of another cluster counts as running
 constexpr std::size_t newcomers_max = 32;
 constexpr std::size_t changes_max = 16;
 
@@ -271,15 +272,25 @@ bool Switchboard::is_missed_by(const Greeting& theirs) {
 // Last line of defence: the existing cluster was unreachable while this node bootstrapped its own.
 void Switchboard::stop_if_split(const Greeting& theirs) {
   if (is_twin_ || theirs.cluster != options_.cluster || theirs.wanted != options_.self ||
-      theirs.nodes != options_.nodes.size() ||
-      !is_split_from(founding_.own(), options_.self, theirs.standing))
+      theirs.node == 0 || theirs.node > nodes_max || theirs.standing.phase != Phase::founded)
     return;
+  peer(theirs.node).rival_stores = theirs.standing.stores;
+  peer(theirs.node).rival_ms = now_ms();
+  PeerView heard = 0;
+  for (NodeNumber node = 1; node <= nodes_max; ++node)
+    if (peer(node).rival_stores == theirs.standing.stores &&
+        now_ms() - peer(node).rival_ms <= rival_ms_max)
+      heard |= view_bit(node);
+  if (!is_split_from(founding_.own(), options_.self, theirs.standing, heard)) return;
   is_twin_ = true;
   if (options_.condemn)
     options_.condemn(
         name_of(theirs.node) +
-        " belongs to an earlier cluster with the same name that can serve without this node. "
-        "Restart this node with an empty data directory and run `usher cluster replace " +
+        " belongs to an earlier cluster with the same name, and a quorum of it is running. "
+        "Keep a copy of this data directory first: it may hold writes that exist nowhere else. "
+        "If this node's cluster is the intended one, stop all nodes of the earlier cluster, remove "
+        "the file old-copy from this data directory and restart. To rejoin the earlier cluster "
+        "instead, restart with an empty data directory and run `usher cluster replace " +
         std::to_string(options_.self) + "`");
 }
 

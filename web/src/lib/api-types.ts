@@ -2120,6 +2120,8 @@ export interface components {
             content: {
                 "application/json": {
                     node: number;
+                    /** @description True if replaceNode had nothing to replace. */
+                    unchanged?: boolean;
                 };
             };
         };
