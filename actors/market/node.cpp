@@ -36,7 +36,8 @@ class ShopDoor final : public CafMarket, public CafSubscriptions {
 struct Node::Impl {
   Impl(caf::actor_system& system, NodeParts parts)
       : options(parts.options),
-        pacer(parts.gateway.rates(), [this](const std::string& call) { announce(call); }),
+        pacer(parts.gateway.rates(), static_cast<std::uint8_t>(parts.cluster.self),
+              [this](const std::string& call) { announce(call); }),
         node(system,
              {.clock = parts.clock,
               .journal = parts.journal,

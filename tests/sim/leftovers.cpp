@@ -61,7 +61,8 @@ std::string left_over(const Node& node, const Journal& journal, World& world) {
   const auto alive = static_cast<std::int64_t>(world.count("AggregateHost"));
   if (gauges.active_aggregates != alive)
     return differs("aggregates in memory", gauges.active_aggregates, alive);
-  if (alive != 0) return differs("idle aggregates", alive, 0);
+  const auto rechecked = stored_reminders(journal) - stored;  // each may have just woken its order
+  if (alive > rechecked) return differs("idle aggregates", alive, rechecked);
   return wrong_while_quiet(node, journal, 0);
 }
 
