@@ -5,7 +5,8 @@ import type { SellerTotals } from '../../src/lib/schema';
 import { default_limits } from '../stripe/standIn';
 import { type Caller, Shop } from './shop';
 
-const usage = `npm run bench:payments -- [--buyers 3000] [--nodes 1] [--latency 300] [--webhooks] [--challenges] [--kill]
+const usage = `npm run bench:payments -- [--buyers 3000] [--nodes 1] [--rate 25] [--latency 300] [--webhooks] [--challenges] [--kill]
+  --rate        Stripe's limit per endpoint and second; the account gets four times as much
   --latency     of each call to the stand-in, in milliseconds
   --webhooks    also deliver payment_intent.succeeded
   --challenges  every card needs 3-D Secure, which its buyer passes after two seconds
@@ -16,6 +17,7 @@ const { values: options } = parseArgs({
   options: {
     buyers: { type: 'string', default: '3000' },
     nodes: { type: 'string', default: '1' },
+    rate: { type: 'string', default: String(default_limits.endpoint) },
     latency: { type: 'string', default: '300' },
     webhooks: flag,
     challenges: flag,
@@ -23,7 +25,7 @@ const { values: options } = parseArgs({
     help: flag,
   },
 });
-const [buyers, nodes, latency_ms] = [Number(options.buyers), Number(options.nodes), Number(options.latency)];
+const [buyers, nodes, rate, latency_ms] = [Number(options.buyers), Number(options.nodes), Number(options.rate), Number(options.latency)];
 
 const setup_workers = 16;
 const arrivals_per_second = 300;
@@ -109,10 +111,12 @@ async function measure(shop: Shop): Promise<boolean> {
   const seconds = (some: Held[]): number => (some.reduce((last, { orderId }) => Math.max(last, captured.get(orderId) ?? Infinity), 0) - start) / 1000;
   const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
   const { calls, ledger } = shop.stripe;
+  const half = [...captured.values()].slice(buyers >> 1); // after the arrivals
   const throttled = calls.filter(({ status }) => status === 429).length;
-  console.log(`${buyers} buyers, ${nodes} node(s), ${latency_ms} ms a call, ${default_limits.endpoint} calls/s per endpoint`);
+  console.log(`${buyers} buyers, ${nodes} node(s), ${latency_ms} ms a call, ${rate} calls/s per endpoint`);
   console.log(`calls answered 429:  ${percent(throttled / calls.length)} (${throttled} of ${calls.length}; target: under 2%)`);
-  console.log(`allowed rate used:   ${percent(buyers / seconds(orders) / default_limits.endpoint)} (target: at least 90%)`);
+  console.log(`allowed rate used:   ${percent(buyers / seconds(orders) / rate)} (target: at least 90%)`);
+  console.log(`  in the last half:  ${percent((half.length - 1) / ((Number(half.at(-1)) - Number(half[0])) / 1000) / rate)}`);
   console.log(`first ${first_buyers} buyers:    ${seconds(orders.slice(0, first_buyers)).toFixed(1)} s`);
   console.log(`all buyers:          ${seconds(orders).toFixed(1)} s`);
   const { exitCode, output, progress } = await shop.reconcile();
@@ -120,10 +124,16 @@ async function measure(shop: Shop): Promise<boolean> {
   return exitCode === 0 && ledger.kept() === buyers * 2000;
 }
 
-if (options.help || ![buyers - 1, nodes - 1, latency_ms].every((value) => Number.isInteger(value) && value >= 0)) {
+if (options.help || ![buyers - 1, nodes - 1, rate - 1, latency_ms].every((value) => Number.isInteger(value) && value >= 0)) {
   console.log(usage);
   process.exit(options.help ? 0 : 2);
 }
-const settings = { 'server.trusted_proxies': '127.0.0.1' }; // each buyer has an address of their own
-const shop = await Shop.open({ nodes, settings, webhooks: options.webhooks ? 'sent' : 'off', stripe: { limits: default_limits, latency_ms } });
+const settings = {
+  'payments.calls_per_second': rate,
+  'server.trusted_proxies': '127.0.0.1', // each buyer has an address of their own
+  'cluster.spread_leads_at': 0, // every node leads shards, so all of them call Stripe
+};
+// Plain HTTP: the stand-in shares a thread with the buyers, and handshakes would delay both.
+const stripe = { limits: { endpoint: rate, account: 4 * rate }, latency_ms, tls: undefined };
+const shop = await Shop.open({ nodes, settings, webhooks: options.webhooks ? 'sent' : 'off', stripe });
 process.exit((await measure(shop).finally(() => shop.close())) ? 0 : 1);

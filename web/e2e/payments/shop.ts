@@ -72,7 +72,7 @@ export class Shop {
 
   static async open(options: ShopOptions = {}): Promise<Shop> {
     const folder = mkdtempSync(join(tmpdir(), 'usher-stripe-'));
-    const shop = new Shop(await StripeStandIn.start({ ...options.stripe, tls: selfSigned(folder) }), folder, options);
+    const shop = new Shop(await StripeStandIn.start({ tls: selfSigned(folder), ...options.stripe }), folder, options);
     try {
       const links = await Promise.all(Array.from({ length: options.nodes ?? 1 }, async () => `127.0.0.1:${await freePort()}`));
       for (const index of links.keys()) {
