@@ -156,7 +156,7 @@ void CafPayments::call_and_record(Order::GatewayCall call, TimeMs deadline,
   const OrderId order = call.order;
   const PaymentId payment = call.payment.id;
   const GatewayEndpoint endpoint = call.endpoint;
-  run_paced(endpoint, std::move(work), deadline, [=, this](const Answered<std::monostate>& ran) {
+  const auto record = [=, this](const Answered<std::monostate>& ran) {
     if (!ran) return done(tl::unexpected(ran.error()));
     if (std::holds_alternative<Anomaly>(*reply))
       return done(rejected_as(Rejection::payment_mismatch));
@@ -170,7 +170,10 @@ void CafPayments::call_and_record(Order::GatewayCall call, TimeMs deadline,
                     return done(seen);
                   await_gateway(order, observe, payment, *seen, kept.seen_at(market_.now()), done);
                 });
-  });
+  };
+  caf::anon_send(parts_.scheduler, PacedWork{endpoint, std::move(work), deadline - market_.now(),
+                                             exactly_once<std::monostate>(door_.runtime(), record),
+                                             current_trace(), reply, payment});
 }
 
 void CafPayments::locate(std::string reference, TimeMs deadline, Callback<PaymentLocation> done) {

@@ -119,6 +119,7 @@ TEST_CASE_FIXTURE(Story,
                   "money that arrives after the buyer cancelled goes back with its transfer") {
   confirm_as(Reported::requires_action);
   CHECK(run(Order::Cancel{bob}) == Calls{Endpoint::cancel_intent});
+  CHECK(first().code == "authentication_required");  // counts towards the decline limit
   CHECK(intent_is(Reported::succeeded) == Calls{Endpoint::create_refund});
   const Refund refund = first().refunds.at(0);
   CHECK(refund.reverses_transfer);
@@ -208,6 +209,48 @@ TEST_CASE_FIXTURE(Story, "a charge that was not found is looked for a few times,
     run(Order::Observe{payment(1), Endpoint::charges, IntentReport{}});
   }
   CHECK(now >= Order::recheck_ms_max);
+}
+
+TEST_CASE_FIXTURE(Story,
+                  "after a refusal the buyer is refunded first, and the transfer reversed later") {
+  const auto refuse = [this] {
+    run(Order::Observe{payment(1), Endpoint::create_refund, RefusalReport{"balance_insufficient"},
+                       first().refunds.at(0).id});
+  };
+  confirm_as(Reported::requires_action);
+  SUBCASE("a sale") {
+    intent_is(Reported::succeeded);
+    run(Order::RequestRefund{refund_id(1)});
+    refuse();
+    run(Order::RequestRefund{refund_id(2)});
+  }
+  SUBCASE("late money") {
+    run(Order::Cancel{bob});
+    intent_is(Reported::succeeded);
+    refuse();
+  }
+  const Refund second = first().refunds.at(1);
+  CHECK_FALSE(second.reverses_transfer);
+  CHECK(refunds_are({{"re_2", second.id, RefundStatus::succeeded, price}}) ==
+        Calls{Endpoint::reverse_transfer});
+}
+
+TEST_CASE_FIXTURE(Sold, "a transfer that stays reversed is not part of the seller's net") {
+  run(Order::RequestRefund{refund_id(1)});
+  refunds_are({{"re_1", refund_id(1), RefundStatus::failed, price}});
+  CHECK(order.amounts() == SaleAmounts{.gross = price});
+}
+
+TEST_CASE_FIXTURE(Story, "the verdict captured cancels the intent, and is refused in a challenge") {
+  const Order::SettleByOperator verdict{payment(1), Order::Verdict::captured, "ch_9", {}};
+  SUBCASE("challenged") {
+    confirm_as(Reported::requires_action);
+    when(verdict).then_rejected(Rejection::payment_in_flight);
+  }
+  SUBCASE("unconfirmed") {
+    confirm_as(Reported::unconfirmed);
+    CHECK(run(verdict) == Calls{Endpoint::cancel_intent});
+  }
 }
 
 TEST_CASE("a sandbox charge without recorded terms is a test payment") {

@@ -1,4 +1,4 @@
-// The stored form of the values in domain/payment.hpp. Never change a list of fields.
+// The stored form of actors/market/domain/payment.hpp. Never change a list of fields.
 #pragma once
 
 #include "actors/market/codec/shared_fields.hpp"

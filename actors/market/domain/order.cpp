@@ -133,6 +133,12 @@ Order::Decision handle(const Order::State& order, const Order::SettleByOperator&
   // would give back if it were taken for the same.
   if (settle.verdict == Order::Verdict::captured && payment->has_charge())
     return settle.charge == payment->detail ? accept({}) : reject(Rejection::payment_settled);
+  // The buyer could still pass the challenge, and so pay a second time.
+  const bool has_secret = payment->intent.phase == Intent::Phase::challenged ||
+                          payment->intent.phase == Intent::Phase::cancelling;
+  if (settle.verdict == Order::Verdict::captured && has_secret &&
+      payment->status != PaymentStatus::written_off)
+    return reject(Rejection::payment_in_flight);
   switch (payment->status) {
     case PaymentStatus::started:
       if (about_refund) break;
@@ -177,7 +183,7 @@ Order::Decision handle(const Order::State& order, const Order::Cancel& cancel, T
       if (const auto* challenged = order.challenged_payment())  // O6
         return accept({Order::PaymentDeclined{order.buyer, challenged->id,
                                               std::string{Order::written_off_reason},
-                                              std::string{decline::payment_not_charged}},
+                                              std::string{decline::authentication_required}},
                        cancelled(order, Order::Reason::by_buyer, now)});
       return reject(Rejection::payment_in_flight);  // O2
     case Status::created:
@@ -350,6 +356,10 @@ void set_off(const Order::State& order, const Order::RefundDue& e, Effects& out)
 
 void set_off(const Order::State& order, const Order::OperatorSettled& e, Effects& out) {
   const auto* payment = order.find_payment(e.payment);
+  // The verdict closes the intent on record. If it is not what was paid, it must not stay payable.
+  if (payment && e.verdict == Order::Verdict::captured && payment->has_open_intent() &&
+      !payment->intent.id.empty())
+    out.emplace_back(gateway_call(GatewayEndpoint::cancel_intent, order, *payment));
   if (payment && !payment->terms.uses_intent && e.verdict == Order::Verdict::not_charged)
     out.emplace_back(Order::LookUp{charge_again(order, *payment)});
 }

@@ -41,14 +41,19 @@ std::int64_t returned_of(const Order::Payment& payment) {
   return sum_of(payment.refunds, is_accepted) + sum_in(payment.disputes, Dispute::Status::lost);
 }
 
+// The part of the seller's transfer that is known to be reversed.
+std::int64_t reversed_of(const Order::Payment& payment) {
+  const std::int64_t by_refunds = sum_of(payment.refunds, [](const Refund& refund) {
+    return refund.reverses_transfer && !refund.reference.empty();
+  });
+  return std::max(by_refunds, payment.reversed.minor);
+}
+
 // The total to have reversed, if money went back without reversing the transfer itself.
 std::optional<Money> reversal_due(const Order::State& order, const Order::Payment& payment) {
   if (payment.terms.destination.empty()) return std::nullopt;
   const std::int64_t target = std::min(order.total().minor, returned_of(payment));
-  const std::int64_t by_refunds = sum_of(payment.refunds, [](const Refund& refund) {
-    return refund.reverses_transfer && !refund.reference.empty();
-  });
-  if (target <= std::max(by_refunds, payment.reversed.minor)) return std::nullopt;
+  if (target <= reversed_of(payment)) return std::nullopt;
   return Money{target};
 }
 
@@ -74,9 +79,18 @@ void observe_refusal(OrderChange& change, const RefundId& id, const RefusalRepor
   const Refund* known = change.payment().find_refund(id);
   if (!known || known->status != Refund::Status::requested) return;
   Refund refund = *known;
+  Refund retry = refund;
   refund.status = Refund::Status::failed;
   refund.failure = refusal.reason;
   change.record<Order::RefundChanged>(std::move(refund));
+  // Nobody else repeats an automatic refund, and the reversal may be what was refused.
+  if (retry.origin == Refund::Origin::automatic && retry.reverses_transfer) {
+    auto bytes = id.bytes();
+    bytes.back() ^= 1U;
+    retry.id = RefundId{bytes};
+    retry.reverses_transfer = false;
+    change.record<Order::RefundChanged>(std::move(retry));
+  }
   // The usual cause is a refund or a dispute that the order has not heard of.
   for (const auto endpoint : {GatewayEndpoint::list_refunds, GatewayEndpoint::list_disputes})
     change.call(gateway_call(endpoint, change.order(), change.payment()));
@@ -178,9 +192,10 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
     if (dispute.status == Dispute::Status::open || dispute.status == Dispute::Status::lost)
       return reject(Rejection::payment_disputed);
   if (refunds.size() >= Order::refunds_max) return reject(Rejection::too_many_refunds);
-  // After a bounce or a separate reversal, the seller's share may be with the shop already.
+  // After a bounce or a separate reversal, the seller's share may be with the shop already. A
+  // refusal may mean that the seller's balance is short. The transfer is then reversed on its own.
   refund.reverses_transfer = !payment->terms.destination.empty() && payment->reversed == Money{} &&
-                             std::none_of(refunds.begin(), refunds.end(), has_bounced);
+                             !has_refund_in(*payment, Refund::Status::failed);
   change.record<Order::RefundChanged>(std::move(refund));
   return change.finish();
 }
@@ -271,7 +286,9 @@ SaleAmounts Order::State::amounts() const {
     if (find_return(item.ticket)) taken_back += item.price.minor;
   const std::int64_t owed = std::clamp<std::int64_t>(taken_back - refunded - lost, 0,
                                                      sum_of(payment->refunds, has_bounced));
-  const std::int64_t gone = std::min(gross, refunded + lost + owed);
+  // A reversal stays when its refund fails or its dispute is won on appeal.
+  const std::int64_t gone =
+      std::min(gross, std::max(refunded + lost + owed, reversed_of(*payment)));
   const std::int64_t charged_fee = payment->terms.fee.minor;
   const std::int64_t fee = charged_fee - share_of(charged_fee, gone, gross);
   return {{gross}, {refunded}, {lost}, {owed}, {fee}, {gross - gone - fee}};

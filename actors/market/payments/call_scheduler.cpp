@@ -35,6 +35,7 @@ namespace {
 
 // After this many 429s a call waits for its reminder, so that a locked object blocks no queue.
 constexpr int throttled_tries_max = 3;
+constexpr std::size_t joined_reads_max = 256;  // per queued read
 
 std::uint8_t requests_of(const Order::GatewayCall& call) {
   if (call.endpoint == GatewayEndpoint::reverse_transfer) return 3;  // charge, transfer, reversal
@@ -100,6 +101,7 @@ class CallScheduler {
     Rank rank;
     Instant expires_at = Instant::max();
     int tries = 0;
+    std::vector<PacedWork> joined = {};  // reads that share this call
   };
   using TaskPtr = std::shared_ptr<Task>;
   using Queue = std::map<Rank, TaskPtr>;
@@ -119,7 +121,15 @@ class CallScheduler {
       return work.done(failed_with(Failure::overloaded));
     const Rank rank{0, ++sequence_};
     const Instant expires_at = now() + std::chrono::milliseconds{work.wait_ms_max};
-    queue.emplace(rank, std::make_shared<Task>(Task{std::move(work), {}, rank, expires_at}));
+    const std::pair key{work.payment, work.endpoint};
+    if (const auto same = queued_reads_.find(key); work.reply && same != queued_reads_.end()) {
+      auto& joined = same->second->joined;
+      if (joined.size() >= joined_reads_max) return work.done(failed_with(Failure::overloaded));
+      return joined.push_back(std::move(work));
+    }
+    const auto task = std::make_shared<Task>(Task{std::move(work), {}, rank, expires_at});
+    if (task->paced.reply) queued_reads_.emplace(key, task);
+    queue.emplace(rank, task);
     start_calls();
   }
 
@@ -200,16 +210,32 @@ class CallScheduler {
       const bool is_wanted = task->call ? leads(task->call->order) : now() < task->expires_at;
       if (is_wanted && !is_stopping_) return;
       queue.erase(queue.begin());
+      close_to_joiners(*task);
       if (task->call)
         pending_.erase({task->call->payment.id, task->call->endpoint});
       else
-        task->paced.done(failed_with(Failure::timed_out));
+        answer(*task, failed_with(Failure::timed_out));
+    }
+  }
+
+  // A read that has started may miss what a later request wants to see.
+  void close_to_joiners(const Task& task) {
+    if (task.paced.reply && task.tries == 0)
+      queued_reads_.erase({task.paced.payment, task.paced.endpoint});
+  }
+
+  static void answer(const Task& task, const Answered<std::monostate>& outcome) {
+    task.paced.done(outcome);
+    for (const PacedWork& other : task.joined) {
+      if (outcome) *other.reply = *task.paced.reply;
+      other.done(outcome);
     }
   }
 
   void start(const TaskPtr& task) {
     const Tracing tracing{task->paced.trace};
     ++running_;
+    close_to_joiners(*task);
     ++task->tries;
     pacer_->note_call(task->paced.endpoint, task->call ? requests_of(*task->call) : std::uint8_t{1},
                       now());
@@ -241,9 +267,9 @@ class CallScheduler {
     else if (task->call)
       tell_order(*task->call, report);
     else if (report)
-      task->paced.done(std::monostate{});
+      answer(*task, std::monostate{});
     else
-      task->paced.done(failed_with(is_throttled ? Failure::overloaded : Failure::unknown));
+      answer(*task, failed_with(is_throttled ? Failure::overloaded : Failure::unknown));
     start_calls();
   }
 
@@ -308,6 +334,7 @@ class CallScheduler {
   std::map<std::pair<PaymentId, GatewayEndpoint>, Rank> pending_;  // queued or running
   std::map<PaymentId, Instant> stalled_since_;                     // first reply without progress
   std::array<std::optional<Instant>, gateway_endpoint_count> failing_since_;
+  std::map<std::pair<PaymentId, GatewayEndpoint>, TaskPtr> queued_reads_;
   Instant timer_at_;
   std::uint64_t sequence_ = 0;
   std::size_t running_ = 0;

@@ -11,6 +11,7 @@
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/fwd.hpp>
 #include <functional>
+#include <memory>
 #include <variant>
 
 #include "actors/market/options.hpp"
@@ -27,6 +28,10 @@ struct PacedWork {
   DurationMs wait_ms_max = 0;
   Callback<std::monostate> done;
   Trace trace = current_trace();
+  // Set for a read of one payment: where `work` leaves its reply. Such reads share one call while
+  // it is still queued, so repeating one takes no turns from other payments.
+  std::shared_ptr<GatewayReply> reply = nullptr;
+  PaymentId payment = {};
 };
 
 // Takes AskGateway with a GatewayCall, PacedWork, and Stop.

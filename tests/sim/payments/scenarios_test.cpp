@@ -130,6 +130,20 @@ TEST_CASE_FIXTURE(Shop, "a success with another amount or id is an anomaly and c
   CHECK(gauges().gateway_anomalies == 1);
 }
 
+TEST_CASE_FIXTURE(Shop, "queued reads of one payment share a call") {
+  gateway.rate_limits = {10, 0};
+  open();
+  REQUIRE(pay("pm_challenge"));
+  const std::size_t before = gateway.calls;
+  const auto answered = std::make_shared<int>(0);
+  for (int i = 0; i < 100; ++i)
+    payments().sync(at, SyncTopic::payment, deadline(),
+                    [answered](const auto& answer) { *answered += answer ? 1 : 0; });
+  pass(500);
+  CHECK(*answered == 100);
+  CHECK(gateway.calls - before == 2);
+}
+
 TEST_CASE_FIXTURE(Shop, "the webhook of a refund may come before that of its payment") {
   open();
   REQUIRE(pay("pm_challenge"));
