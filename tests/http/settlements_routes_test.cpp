@@ -94,7 +94,7 @@ TEST_CASE("a verdict says which, of what, by which charge, and how it is known")
                "Verdict must be captured, not_charged or refunded (verdict)",
                "A note must say how you know (note)"});
   CHECK(errors({{"orderId", order}, {"verdict", "captured"}, {"note", "n"}}) ==
-        Errors{"The gateway's name of the charge must be provided (charge)"});
+        Errors{"The gateway's charge id must be provided (charge)"});
   CHECK(
       errors({{"orderId", order}, {"verdict", "not_charged"}, {"note", std::string(1'001, 'n')}}) ==
       Errors{"Note is too long (note)"});
