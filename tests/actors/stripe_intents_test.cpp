@@ -95,6 +95,19 @@ TEST_CASE("a new intent names its order, ticket, seller and fee, and is not conf
   CHECK(made.sent("confirm") == "(absent)");
 }
 
+TEST_CASE("calls share a connection, and nothing of one request carries over to the next") {
+  const StandIn server{{ok(intent("processing"))}};
+  auto options = options_for(server.address());
+  options.uses_intents = true;
+  const auto gateway = make_stripe_gateway(options);
+  for (const auto endpoint : {Endpoint::confirm_intent, Endpoint::retrieve_intent})
+    CHECK(std::holds_alternative<GatewayReport>(gateway->perform(call_to(endpoint))));
+  const auto asked = server.asked();
+  CHECK(asked.at(0).client_port == asked.at(1).client_port);
+  CHECK(asked.at(1).idempotency_key.empty());
+  CHECK(asked.at(1).body.empty());
+}
+
 TEST_CASE("a long title is cut between characters to fit Stripe's metadata") {
   auto request = call_to(Endpoint::create_intent);
   request.title = std::string(499, 'a') + "\u6625";

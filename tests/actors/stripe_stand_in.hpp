@@ -18,6 +18,7 @@ struct Asked {
   std::string path, authorization, idempotency_key;
   httplib::Params form;
   std::string version, body;
+  int client_port = 0;
 };
 
 // What it is asked, and what it answers the first, second, ... time; the last answer stays.
@@ -35,7 +36,8 @@ class StandIn {
         const std::lock_guard lock{mutex_};
         asked_.push_back({request.path, request.get_header_value("Authorization"),
                           request.get_header_value("Idempotency-Key"), request.params,
-                          request.get_header_value("Stripe-Version"), request.body});
+                          request.get_header_value("Stripe-Version"), request.body,
+                          request.remote_port});
         at = std::min(asked_.size(), answers_.size()) - 1;
       }
       answers_[at](response);

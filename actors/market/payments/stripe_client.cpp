@@ -34,8 +34,7 @@ DurationMs Client::rest_ms() const {
   return std::max<DurationMs>(std::chrono::ceil<std::chrono::milliseconds>(left).count(), 0);
 }
 
-HttpsCall Client::prepare(const std::string& target, const std::string& key,
-                          ApiVersion version) const {
+HttpsCall Client::prepare(const std::string& target, const std::string& key, ApiVersion version) {
   HttpsCall request;
   request.url = options_.base_url + target;
   request.headers = {"Authorization: Bearer " + options_.secret_key};
@@ -46,6 +45,8 @@ HttpsCall Client::prepare(const std::string& target, const std::string& key,
     request.headers.push_back("traceparent: " + std::string{parent.view()});
   request.timeout_ms = options_.timeout_ms;
   request.ca_file = options_.ca_file;
+  // A charge relies on NoAnswer::was_sent, which is exact only on a new connection.
+  if (options_.uses_intents && version == ApiVersion::pinned) request.connections = &connections_;
   return request;
 }
 

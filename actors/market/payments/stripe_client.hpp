@@ -37,10 +37,11 @@ class Client {
 
  private:
   [[nodiscard]] HttpsCall prepare(const std::string& target, const std::string& key,
-                                  ApiVersion version) const;
+                                  ApiVersion version);
   [[nodiscard]] HttpResult send(const HttpsCall& request);
 
   const StripeOptions& options_;
+  HttpsConnections connections_;
   std::atomic<std::chrono::steady_clock::time_point> rests_until_{};
 };
 

@@ -15,7 +15,11 @@ namespace usher {
 namespace {
 
 struct FreeEasy {
-  void operator()(CURL* handle) const { curl_easy_cleanup(handle); }
+  HttpsConnections* pool;  // may be null
+  void operator()(CURL* handle) const {
+    if (pool) return pool->give_back(handle);
+    curl_easy_cleanup(handle);
+  }
 };
 struct FreeList {
   void operator()(curl_slist* list) const { curl_slist_free_all(list); }
@@ -96,9 +100,28 @@ bool was_sent(CURL* handle) {
 
 }  // namespace
 
+HttpsConnections::~HttpsConnections() {
+  for (void* handle : idle_) curl_easy_cleanup(handle);
+}
+
+void* HttpsConnections::take() {
+  const std::lock_guard lock{mutex_};
+  if (idle_.empty()) return curl_easy_init();
+  void* handle = idle_.back();
+  idle_.pop_back();
+  return handle;
+}
+
+void HttpsConnections::give_back(void* handle) {
+  curl_easy_reset(handle);  // drops the options and keeps the connection
+  const std::lock_guard lock{mutex_};
+  idle_.push_back(handle);
+}
+
 tl::expected<HttpsAnswer, NoAnswer> call(const HttpsCall& request) {
   begin_curl();
-  const Easy handle{curl_easy_init()};
+  HttpsConnections* const pool = request.connections;
+  const Easy handle{pool ? pool->take() : curl_easy_init(), FreeEasy{pool}};
   if (!handle) return tl::unexpected{NoAnswer{"libcurl has no memory", false}};
   Sink sink{{}, request.body_bytes_max};
   const auto headers = list_of(request.headers);

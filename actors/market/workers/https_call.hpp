@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <mutex>
 #include <string>
 #include <tl/expected.hpp>
 #include <utility>
@@ -16,6 +17,24 @@ namespace usher {
 
 using Form = std::vector<std::pair<std::string, std::string>>;
 
+// Keeps connections open between calls, which saves a TLS handshake each. It holds as many as were
+// in use at once. Any thread.
+class HttpsConnections {
+ public:
+  HttpsConnections() = default;
+  ~HttpsConnections();
+  HttpsConnections(const HttpsConnections&) = delete;
+  HttpsConnections& operator=(const HttpsConnections&) = delete;
+
+  // For call(): libcurl handles, each with its connection.
+  [[nodiscard]] void* take();
+  void give_back(void* handle);
+
+ private:
+  std::mutex mutex_;  // guards idle_
+  std::vector<void*> idle_;
+};
+
 struct HttpsCall {
   std::string url;
   std::vector<std::string> headers;   // "Name: value"
@@ -26,6 +45,8 @@ struct HttpsCall {
   bool needs_body = true;    // false: the status is the answer, whatever becomes of the rest
   bool public_only = false;  // connects to no address that is not the internet's
   std::string ca_file;       // empty: the system's certificates
+  // Only for idempotent requests: libcurl sends one again if a kept connection turns out closed.
+  HttpsConnections* connections = nullptr;
 };
 struct HttpsAnswer {
   int status = 0;
