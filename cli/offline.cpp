@@ -16,7 +16,7 @@
 #include "actors/market/ticket_shop.hpp"
 #include "base/hex.hpp"
 #include "cli/commands.hpp"
-#include "http/views/feed_view.hpp"
+#include "http/views/export_view.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "persistence/rocksdb/unfinished_directory.hpp"
 #include "server/data_directory.hpp"
@@ -142,17 +142,13 @@ int export_events(const std::filesystem::path& data) {
   if (!currency) return fail("the data uses a currency that this version does not support");
   constexpr std::size_t page_records = 1'000;
   Output out;
+  http::ExportView view{*currency};
   for (FeedSeq after = 0;;) {
     const auto records = (*journal)->read_feed(after, page_records);
     if (!records) return out.finish(fail("the feed cannot be read; run `usher verify`"));
     for (const auto& record : *records) {
       after = record.seq;
-      for (const auto& event : http::public_events(feed_entry(record), *currency)) {
-        std::string line;
-        JsonWriter json{line};
-        http::write_event(json, event);
-        out.print(line += '\n');
-      }
+      out.print(view.lines_of(feed_entry(record)));
     }
     if (out.failed() || records->size() < page_records) return out.finish(0);
   }

@@ -12,6 +12,14 @@ bool has_expired(const Record& record) {
   return cancelled != nullptr && cancelled->reason != Order::Reason::by_buyer;
 }
 
+// An automatic refund is counted by the Refunded event that follows it.
+bool completes_refund(const Record& record) {
+  const auto event = decode_event<Order>(record.type, record.schema, record.payload);
+  const auto* changed = event ? std::get_if<Order::RefundChanged>(&*event) : nullptr;
+  return changed != nullptr && changed->refund.status == Refund::Status::succeeded &&
+         changed->refund.origin != Refund::Origin::automatic;
+}
+
 }  // namespace
 
 void Sales::count(const std::vector<FeedRecord>& committed) {
@@ -37,6 +45,9 @@ void Sales::count(const std::vector<FeedRecord>& committed) {
         break;
       case RecordType::order_refunded:
         add(payments_refunded);
+        break;
+      case RecordType::order_refund_changed:
+        if (completes_refund(record)) add(payments_refunded);
         break;
       case RecordType::account_signed_up:
         add(accounts);

@@ -53,12 +53,17 @@ void log_request(const http::RequestSeen& seen) {
                         {"out", seen.bytes_out}});
 }
 
-// Covers declines on other nodes, and those that come after their request was answered.
-void count_decline(http::DeclineGuard& guard, const Record& record) {
-  if (static_cast<RecordType>(record.type) != RecordType::order_payment_declined) return;
+// Covers outcomes on other nodes, and those that come after their request was answered.
+void note_payment_outcome(http::DeclineGuard& guard, const Record& record) {
+  const auto type = static_cast<RecordType>(record.type);
+  if (type != RecordType::order_payment_declined && type != RecordType::order_paid) return;
   const auto event = decode_event<Order>(record.type, record.schema, record.payload);
-  if (const auto* declined = event ? std::get_if<Order::PaymentDeclined>(&*event) : nullptr)
+  if (!event) return;
+  if (const auto* paid = std::get_if<Order::Paid>(&*event)) guard.settle(paid->payment);
+  if (const auto* declined = std::get_if<Order::PaymentDeclined>(&*event)) {
     guard.count(declined->payment, declined->buyer, declined->code, record.time / 1'000);
+    guard.settle(declined->payment);
+  }
 }
 
 }  // namespace
@@ -117,7 +122,7 @@ void Shop::take_committed(const std::vector<FeedRecord>& records) {
   for (const auto& record : records) {
     if (const auto sign_out = sign_out_in(record)) http::hear_of_sign_out(*context_, *sign_out);
     if (const auto token = revocation_in(record)) http::hear_of_revocation(*context_, *token);
-    count_decline(context_->declines, record.record);
+    note_payment_outcome(context_->declines, record.record);
   }
   publish(*streams_, records, currency_, names_.get());
 }
@@ -195,7 +200,8 @@ void Shop::look_around() {
   // One node reconciles for the whole cluster: the leader of the first shard.
   const Runtime& runtime = node_.runtime();
   const bool reconciles = !cluster_ || runtime.leaders.front().load() == runtime.cluster.self;
-  if (reconciles && parts_.config.payments.uses_stripe()) reconciler_.start_if_due();
+  if (parts_.config.payments.uses_stripe() && reconciler_.is_due(node_.market().now(), reconciles))
+    reconciler_.start();
   ++looks_;
 }
 

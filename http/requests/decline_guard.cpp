@@ -43,9 +43,35 @@ std::multiset<TimeMs> DeclineGuard::Window::times_of(const std::string& key) con
   return times;
 }
 
+void DeclineGuard::Window::remove(const std::string& key, const PaymentId& payment) {
+  const auto entry = times_.extract(Entry{key, payment});
+  if (!entry) return;
+  by_time_.erase(std::find_if(by_time_.lower_bound(entry.mapped()), by_time_.end(),
+                              [&](const auto& each) { return each.second == entry.key(); }));
+}
+
+DurationMs DeclineGuard::Tally::wait_ms(const std::string& key, std::size_t max,
+                                        TimeMs expired_at) const {
+  constexpr DurationMs open_attempt_wait_ms = 1'000;
+  if (max == 0) return 0;
+  const auto times = declined.times_of(key);
+  if (times.size() >= max)
+    return *std::prev(times.end(), static_cast<std::ptrdiff_t>(max)) - expired_at;
+  const std::size_t counted = times.size() + challenged.times_of(key).size();
+  return counted > 0 && counted + in_flight.times_of(key).size() >= max ? open_attempt_wait_ms : 0;
+}
+
+void DeclineGuard::Tally::end(const std::string& key, const PaymentId& payment, Outcome outcome,
+                              TimeMs now) {
+  in_flight.remove(key, payment);
+  if (outcome == Outcome::challenged) challenged.add(key, payment, now);
+  if (outcome == Outcome::settled) challenged.remove(key, payment);
+}
+
 void DeclineGuard::trim(TimeMs now) {
-  buyers_.trim(now - limits_.window_ms, limits_.remembered_max);
-  addresses_.trim(now - limits_.window_ms, limits_.remembered_max);
+  for (Tally* tally : {&buyers_, &addresses_})
+    for (Window* window : {&tally->declined, &tally->challenged, &tally->in_flight})
+      window->trim(now - limits_.window_ms, limits_.remembered_max);
 }
 
 std::optional<int> DeclineGuard::begin_attempt(const PaymentId& payment, const UserId& buyer,
@@ -53,40 +79,47 @@ std::optional<int> DeclineGuard::begin_attempt(const PaymentId& payment, const U
   if (is_off()) return std::nullopt;
   const std::lock_guard lock{mutex_};
   trim(now);
-  const auto wait_ms = [&](const std::multiset<TimeMs>& times, std::size_t max) -> DurationMs {
-    if (max == 0 || times.size() < max) return 0;
-    return *std::prev(times.end(), static_cast<std::ptrdiff_t>(max)) + limits_.window_ms - now;
-  };
-  const auto of_buyer = buyers_.times_of(buyer.text);
-  const auto longest_ms = std::max(wait_ms(of_buyer, limits_.per_buyer_max),
-                                   wait_ms(addresses_.times_of(address), limits_.per_address_max));
+  const TimeMs expired_at = now - limits_.window_ms;
+  const auto longest_ms =
+      std::max(buyers_.wait_ms(buyer.text, limits_.per_buyer_max, expired_at),
+               addresses_.wait_ms(address, limits_.per_address_max, expired_at));
   if (longest_ms > 0) return static_cast<int>((longest_ms + 999) / 1'000);
-  if (!of_buyer.empty() && of_buyer.size() + in_flight_.count(buyer) >= limits_.per_buyer_max)
-    return 1;
 
-  in_flight_.insert(buyer);
-  if (address_of_.size() >= limits_.remembered_max) address_of_.erase(address_of_.begin());
-  if (limits_.per_address_max > 0) address_of_.emplace(payment, address);
+  if (open_.size() >= limits_.remembered_max) open_.erase(open_.begin());
+  if (open_.emplace(payment, Attempt{buyer.text, address}).second) {
+    buyers_.in_flight.add(buyer.text, payment, now);
+    addresses_.in_flight.add(address, payment, now);
+  }
   return std::nullopt;
 }
 
-void DeclineGuard::end_attempt(const PaymentId& payment, const UserId& buyer, bool is_open) {
+void DeclineGuard::end_attempt(const PaymentId& payment, Outcome outcome, TimeMs now) {
   if (is_off()) return;
   const std::lock_guard lock{mutex_};
-  if (const auto one = in_flight_.find(buyer); one != in_flight_.end()) in_flight_.erase(one);
-  if (!is_open) address_of_.erase(payment);
+  const auto attempt = open_.find(payment);
+  if (attempt == open_.end()) return;
+  buyers_.end(attempt->second.buyer, payment, outcome, now);
+  addresses_.end(attempt->second.address, payment, outcome, now);
+  if (outcome == Outcome::settled) open_.erase(attempt);
 }
+
+void DeclineGuard::settle(const PaymentId& payment) { end_attempt(payment, Outcome::settled, 0); }
 
 void DeclineGuard::count(const PaymentId& payment, const UserId& buyer, std::string_view code,
                          TimeMs at) {
   if (is_off() || !blames_the_card(code)) return;
   std::unique_lock lock{mutex_};
-  if (limits_.per_buyer_max > 0) buyers_.add(buyer.text, payment, at);
-  const auto address = address_of_.extract(payment);
-  if (address) addresses_.add(address.mapped(), payment, at);
+  if (limits_.per_buyer_max > 0) buyers_.declined.add(buyer.text, payment, at);
   trim(at);
+  const auto attempt = open_.extract(payment);
+  if (!attempt) return;
+  const std::string& address = attempt.mapped().address;
+  buyers_.end(buyer.text, payment, Outcome::settled, at);
+  addresses_.end(address, payment, Outcome::settled, at);
+  if (limits_.per_address_max == 0) return;
+  addresses_.declined.add(address, payment, at);
   lock.unlock();
-  if (address && tell_) tell_(std::string{decline_news} + payment.hex() + address.mapped());
+  if (tell_) tell_(std::string{decline_news} + payment.hex() + address);
 }
 
 void DeclineGuard::hear(std::string_view news, TimeMs now) {
@@ -96,7 +129,7 @@ void DeclineGuard::hear(std::string_view news, TimeMs now) {
   const auto payment = PaymentId::parse(news.substr(0, id_digits));
   if (!payment) return;
   const std::lock_guard lock{mutex_};
-  addresses_.add(std::string{news.substr(id_digits)}, *payment, now);
+  addresses_.declined.add(std::string{news.substr(id_digits)}, *payment, now);
   trim(now);
 }
 

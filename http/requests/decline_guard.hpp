@@ -30,22 +30,25 @@ class DeclineGuard {
   using Tell = std::function<void(const std::string& news)>;  // may be empty
   DeclineGuard(const DeclineLimits& limits, Tell tell) : limits_(limits), tell_(std::move(tell)) {}
 
-  // nullopt: admitted, and end_attempt must follow. Otherwise the seconds to wait. After a buyer's
-  // first decline, their attempts in flight count too.
+  // nullopt: admitted, and end_attempt must follow. Otherwise the seconds to wait. Open challenges
+  // count as declines. Once a buyer or an address has either, its requests in flight count too.
   [[nodiscard]] std::optional<int> begin_attempt(const PaymentId& payment, const UserId& buyer,
                                                  const std::string& address, TimeMs now);
-  // `is_open`: the payment can still be declined.
-  void end_attempt(const PaymentId& payment, const UserId& buyer, bool is_open);
+  enum class Outcome { settled, challenged, unknown };
+  void end_attempt(const PaymentId& payment, Outcome outcome, TimeMs now);
+  // The payment is paid or declined. For a decline, call count() first.
+  void settle(const PaymentId& payment);
 
   // Counts a payment once, and only if `code` blames the card.
   void count(const PaymentId& payment, const UserId& buyer, std::string_view code, TimeMs at);
   void hear(std::string_view news, TimeMs now);
 
  private:
-  // Recent declines by buyer or by address.
+  // Recent payments by buyer or by address.
   class Window {
    public:
     void add(const std::string& key, const PaymentId& payment, TimeMs at);
+    void remove(const std::string& key, const PaymentId& payment);
     void trim(TimeMs expired_at, std::size_t size_max);
     [[nodiscard]] std::multiset<TimeMs> times_of(const std::string& key) const;
 
@@ -53,6 +56,18 @@ class DeclineGuard {
     using Entry = std::pair<std::string, PaymentId>;
     std::map<Entry, TimeMs> times_;
     std::multimap<TimeMs, Entry> by_time_;
+  };
+
+  // One of the two limits.
+  struct Tally {
+    Window declined, challenged, in_flight;
+
+    [[nodiscard]] DurationMs wait_ms(const std::string& key, std::size_t max,
+                                     TimeMs expired_at) const;
+    void end(const std::string& key, const PaymentId& payment, Outcome outcome, TimeMs now);
+  };
+  struct Attempt {
+    std::string buyer, address;
   };
 
   [[nodiscard]] bool is_off() const {
@@ -63,9 +78,8 @@ class DeclineGuard {
   const DeclineLimits limits_;
   const Tell tell_;
   std::mutex mutex_;  // guards everything below
-  Window buyers_, addresses_;
-  std::map<PaymentId, std::string> address_of_;  // of open payments
-  std::multiset<UserId> in_flight_;
+  Tally buyers_, addresses_;
+  std::map<PaymentId, Attempt> open_;
 };
 
 }  // namespace usher::http

@@ -31,6 +31,9 @@ struct PaymentCounters {
   std::atomic<std::uint64_t> limited{0};  // by the decline limits
 };
 
+// Per user, for syncs and payout accounts. Their gateway calls share queues with everyone else's.
+inline constexpr RateLimit gateway_requests_per_user{.per_second = 1, .burst = 20};
+
 struct Context {
   Context(Market& the_market, RouteOptions the_options, RouteServices the_services);
 
@@ -47,6 +50,7 @@ struct Context {
   const std::shared_ptr<SignInGuard> sign_in_guard;  // password workers outlive their request
   const std::shared_ptr<SessionVersions> session_versions;  // so do event streams
   DeclineGuard declines{options.declines, services.tell_of_guess};
+  RateLimiter gateway_requests{gateway_requests_per_user, options.rate_limit_clients_max};
   PaymentCounters payment_counters;
 
   // By its signature alone: http/routes/sessions.hpp asks whether it has ended.

@@ -1,6 +1,7 @@
 // Events from Stripe: /api/payments/webhook.
 #include <utility>
 
+#include "actors/market/payments/reconciler.hpp"
 #include "actors/market/payments/stripe_webhook.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/json.hpp"
@@ -42,6 +43,10 @@ asio::awaitable<Response> post_stripe_event(Context& context, const Request& req
   auto locating = ask_payments<PaymentLocation>(context, &PaymentService::locate, hint->reference,
                                                 context.deadline());
   const auto payment = co_await std::move(locating);
+  // Charges made by earlier releases have no intent and no index entry. Reconciliation finds them.
+  if (!payment && is(payment.error(), Rejection::not_found) && hint->topic != SyncTopic::payment &&
+      !hint->reference.starts_with("pi_") && context.services.reconciler)
+    context.services.reconciler->request_early_run(context.market.now());
   if (!payment) co_return event_not_applied(context, payment.error());
   end_turn(request);
   // A refund's or a dispute's event can arrive before the payment is settled.

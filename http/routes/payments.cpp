@@ -32,6 +32,14 @@ SandboxControls* sandbox_of(const Context& context) {
   return context.services.gateway ? context.services.gateway->sandbox() : nullptr;
 }
 
+DeclineGuard::Outcome attempt_outcome(const Answered<Seen<Order>>& order, const PaymentId& id) {
+  using Outcome = DeclineGuard::Outcome;
+  if (!order)
+    return std::holds_alternative<Failure>(order.error().why) ? Outcome::unknown : Outcome::settled;
+  const Order::Payment* payment = order->state->find_payment(id);
+  return payment && payment->is_challenged() ? Outcome::challenged : Outcome::settled;
+}
+
 // Market::pay within the decline limits.
 asio::awaitable<tl::expected<Seen<Order>, Response>> pay_unless_limited(Context& context,
                                                                         const Request& request,
@@ -60,9 +68,8 @@ asio::awaitable<tl::expected<Seen<Order>, Response>> pay_unless_limited(Context&
   if (!wait_s) {
     if (!order)
       context.declines.count(start.payment, start.payer, order.error().code, market.now());
-    const bool is_open =
-        order ? !order->state->has_ended() : std::holds_alternative<Failure>(order.error().why);
-    context.declines.end_attempt(start.payment, start.payer, is_open);
+    context.declines.end_attempt(start.payment, attempt_outcome(order, start.payment),
+                                 market.now());
   }
   if (!order) co_return tl::unexpected{problem(order.error())};
   co_return *order;
@@ -139,13 +146,17 @@ std::vector<SyncTopic> topics_to_sync(const SaleAccess& sale) {
   return {SyncTopic::refunds, SyncTopic::disputes};
 }
 
-// POST /api/orders/:id/payment/sync {challenge?}  ->  200 | 400 | 401 | 404 | 409 | 503
+// POST /api/orders/:id/payment/sync {challenge?}  ->  200 | 400 | 401 | 404 | 409 | 429 | 503
 asio::awaitable<Response> post_sale_sync(Context& context, const Request& request) {
   const auto body = parse_body(request, context.options.body);
   if (!body) co_return problem(body.error());
   auto accessing = access_sale(context, request);
   auto sale = co_await std::move(accessing);
   if (!sale) co_return sale.error();
+  if (sale->user) {
+    const auto wait_s = context.gateway_requests.refuse(sale->user->text, context.market.now());
+    if (wait_s) co_return too_many_requests(*wait_s);
+  }
   const auto state = sale->order.state;
   if (auto* sandbox = sandbox_of(context); sandbox && body->find("challenge")) {
     const auto result = body->text("challenge");

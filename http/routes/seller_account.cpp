@@ -8,6 +8,7 @@
 #include "base/log/log.hpp"
 #include "base/text.hpp"
 #include "http/front/ascii.hpp"
+#include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/payment_access.hpp"
@@ -50,12 +51,13 @@ asio::awaitable<Answered<PayoutAccount>> store_payout_account(Context& context,
 
 enum class AccountRefresh { always, unless_ready };
 
-// Gives the stored state if the gateway does not answer.
+// Gives the stored state if the gateway does not answer, or the seller asks too often.
 asio::awaitable<Answered<PayoutAccount>> current_payout_account(Context& context, UserId seller,
                                                                 AccountRefresh refresh) {
   auto reading = stored_payout_account(context, seller);
   const auto account = co_await std::move(reading);
   if (!account || (account->ready && refresh == AccountRefresh::unless_ready)) co_return account;
+  if (context.gateway_requests.refuse(seller.text, context.market.now())) co_return account;
   auto asking = ask_gateway<bool>(context, &GatewayAdmin::is_account_ready, account->id);
   const auto ready = co_await std::move(asking);
   if (!ready || *ready == account->ready) co_return account;
@@ -113,7 +115,7 @@ Response onboarding_problem(const AdminFailure& failure) {
                         "contact the shop's operator");
 }
 
-// POST /api/seller/onboarding {returnUrl, country?}  ->  201 | 400 | 401 | 503
+// POST /api/seller/onboarding {returnUrl, country?}  ->  201 | 400 | 401 | 429 | 503
 asio::awaitable<Response> post_onboarding(Context& context, const Request& request) {
   const auto body = parse_body(request, context.options.body);
   if (!body) co_return problem(body.error());
@@ -125,6 +127,8 @@ asio::awaitable<Response> post_onboarding(Context& context, const Request& reque
                              "This shop does not pay sellers through payout accounts");
   const auto onboarding = read_onboarding(context, request, *body, *session);
   if (!onboarding) co_return problem(onboarding.error());
+  const auto wait_s = context.gateway_requests.refuse(session->user.text, context.market.now());
+  if (wait_s) co_return too_many_requests(*wait_s);
 
   auto reading = stored_payout_account(context, session->user);
   auto account = co_await std::move(reading);

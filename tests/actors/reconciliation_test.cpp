@@ -3,6 +3,9 @@
 
 #include <doctest/doctest.h>
 
+#include "actors/market/payments/reconciler.hpp"
+#include "tests/support/test_node.hpp"
+
 namespace reconciliation_test {
 
 using namespace usher;
@@ -107,6 +110,34 @@ TEST_CASE_FIXTURE(Sale, "the seller's transfer must exist, and be reversed after
   CHECK(differences() == "transfer_mismatch");
   records.at(1).amount = price;
   CHECK(differences() == "");
+}
+
+TEST_CASE_FIXTURE(Sale, "a reversal is a difference if its refund failed and the sale stands") {
+  payment.terms.destination = "acct_1";
+  add(Kind::transfer, price).destination = "acct_1";
+  payment.refunds = {{.amount = price, .at = 6'000}};
+  CHECK(differences(7'000) == "");
+  add(Kind::refund, price).refund_status = Refund::Status::failed;
+  payment.refunds.front().status = Refund::Status::failed;
+  payment.refunds.front().reference = records.back().id;
+  CHECK(differences(7'000) == "transfer_mismatch");
+}
+
+TEST_CASE("requests for an early reconciliation share one run, ten minutes after the first") {
+  testing::TestNode node;
+  const auto gateway = make_sandbox_gateway({});
+  Reconciler reconciler{node.market(), *gateway, {usd, 86'400'000, 86'400'000}};
+  const TimeMs now = node.market().now();
+  CHECK_FALSE(reconciler.is_due(now + 86'400'000, /*is_scheduler=*/false));
+  CHECK(reconciler.is_due(now + 86'400'000, /*is_scheduler=*/true));
+  reconciler.request_early_run(now);
+  reconciler.request_early_run(now + 1'000);
+  CHECK_FALSE(reconciler.is_due(now + 599'999, /*is_scheduler=*/false));
+  CHECK(reconciler.is_due(now + 600'000, /*is_scheduler=*/false));
+  reconciler.start();
+  CHECK_FALSE(reconciler.is_due(now + 600'000, /*is_scheduler=*/false));
+  reconciler.stop();
+  REQUIRE(node.stop());
 }
 
 }  // namespace reconciliation_test

@@ -137,12 +137,15 @@ TEST_CASE("an unexpected-state error reveals the success behind it") {
   }
 }
 
-TEST_CASE("only an error about the card declines a confirmation") {
+TEST_CASE("only a definite refusal declines a confirmation") {
   const auto confirm = [](StandIn::Answer answer) {
     return perform(Endpoint::confirm_intent, std::move(answer));
   };
   CHECK(confirm(fails(402, "card_error", "expired_card")).report<RefusalReport>().code ==
         "expired_card");
+  CHECK(confirm(fails(400, "invalid_request_error", "")).report<RefusalReport>().code ==
+        "card_unusable");
+  CHECK(confirm(fails(404, "invalid_request_error", "")).is<Misconfigured>());
   CHECK(confirm(fails(500, "api_error", "")).is<Unknown>());
   CHECK(confirm(fails(409, "invalid_request_error", "idempotency_key_in_use")).is<Unknown>());
   CHECK(confirm(fails(400, "idempotency_error", "")).is<Unknown>());
@@ -209,6 +212,32 @@ TEST_CASE("a seller's account is created under one key, and only a web link is p
   CHECK(asked[0].idempotency_key != asked[2].idempotency_key);
   CHECK_FALSE(gateway->admin()->is_account_ready("acct_1").has_value());
   CHECK_FALSE(gateway->admin()->onboarding_link("acct_1", "https://shop.example").has_value());
+}
+
+TEST_CASE("the charges gateway uses an intent for a payment method") {
+  const auto gateway = make_stripe_gateway(options_for("http://127.0.0.1"));
+  CHECK(gateway->uses_intent("pm_1"));
+  CHECK_FALSE(gateway->uses_intent("tok_visa"));
+}
+
+TEST_CASE("Stripe-Should-Retry keeps a refusal undecided, or stops immediate retries") {
+  const auto advised = [](int status, const char* advice) -> StandIn::Answer {
+    return [=](httplib::Response& response) {
+      fails(status, "invalid_request_error", "")(response);
+      response.set_header("stripe-should-retry", advice);
+    };
+  };
+  for (const auto endpoint : {Endpoint::confirm_intent, Endpoint::create_refund}) {
+    CHECK(perform(endpoint, advised(400, "true")).is<Unknown>());
+    CHECK(perform(endpoint, advised(400, "false")).is<GatewayReport>());
+    CHECK(perform(endpoint, advised(500, "false")).is<Unknown>());
+  }
+  const StandIn server{{advised(400, "true"), advised(500, "false")}};
+  auto options = options_for(server.address());
+  options.attempts_max = 5;
+  const Order::ChargeCard charge{payment_id, Money{2'000}, "tok_visa", 0, false, order_id, "T"};
+  CHECK(std::holds_alternative<Unknown>(make_stripe_gateway(options)->charge(charge)));
+  CHECK(server.asked().size() == 2);
 }
 
 }  // namespace stripe_intents_test

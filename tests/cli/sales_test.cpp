@@ -29,6 +29,9 @@ TEST_CASE("sales, expiries, refusals: as many as the journal's events come to") 
   const auto declined = reserve(long_enough_ms);
   CHECK_FALSE(node.pay(declined, "bob", "tok_chargeDeclined"));
   REQUIRE(node.pay(declined, "bob", "tok_visa"));
+  REQUIRE(node.ask(declined, Order::RequestRefund{RefundId::mint(1'000, 1, 1)}));
+  REQUIRE(node.eventually(
+      [&] { return node.get(declined)->state->amounts().refunded == Money{2'000}; }));
   const auto expired = reserve(50);
   REQUIRE(node.eventually(
       [&] { return node.get(expired)->state->status == Order::Status::cancelled; }));
@@ -60,7 +63,7 @@ TEST_CASE("sales, expiries, refusals: as many as the journal's events come to") 
   CHECK(sales.orders_cancelled + sales.orders_expired == cancelled);
   CHECK(sales.orders_expired == 1);
   CHECK(sales.payments_declined == 1);
-  CHECK(sales.payments_refunded == 0);
+  CHECK(sales.payments_refunded == 1);
   CHECK(sales.accounts == 1);
 }
 

@@ -6,6 +6,7 @@
 namespace decline_guard_test {
 
 using namespace usher;
+using Outcome = http::DeclineGuard::Outcome;
 
 namespace {
 
@@ -22,7 +23,7 @@ struct TwoNodes {
                const char* code = "card_declined") {
     const auto id = next();
     if (const auto wait_s = guard.begin_attempt(id, {buyer}, address, now)) return *wait_s;
-    guard.end_attempt(id, {buyer}, /*is_open=*/true);
+    guard.end_attempt(id, Outcome::unknown, now);
     for (int repeat = 0; repeat < 2; ++repeat) guard.count(id, {buyer}, code, now);
     return 0;
   }
@@ -61,6 +62,29 @@ TEST_CASE_FIXTURE(TwoNodes, "the oldest declines are forgotten when the table is
   for (int i = 0; i < 2; ++i) try_card("bob", "a");
   for (int i = 0; i < 9; ++i) try_card(std::to_string(i), std::to_string(i));
   CHECK(try_card("bob", "a") == 0);
+}
+
+TEST_CASE_FIXTURE(TwoNodes, "an open challenge counts until it is settled or leaves the window") {
+  const auto challenge = [&](const char* buyer) {
+    const auto id = next();
+    REQUIRE_FALSE(guard.begin_attempt(id, {buyer}, "a", now));
+    guard.end_attempt(id, Outcome::challenged, now);
+    return id;
+  };
+  const auto first = challenge("bob");
+  challenge("bob");
+  CHECK(try_card("bob", "b") == 1);
+  challenge("eve");
+  CHECK(try_card("ada", "a") == 1);
+  SUBCASE("paid") { guard.settle(first); }
+  SUBCASE("old") { now += 60'000; }
+  CHECK(try_card("bob", "a") == 0);
+}
+
+TEST_CASE_FIXTURE(TwoNodes, "after a decline, an address's parallel attempts count") {
+  try_card("1", "a");
+  for (const char* buyer : {"2", "3"}) CHECK_FALSE(guard.begin_attempt(next(), {buyer}, "a", now));
+  CHECK(try_card("4", "a") == 1);
 }
 
 }  // namespace decline_guard_test

@@ -1,5 +1,8 @@
 // Access and validation of the payment, refund and seller routes. The fake market has no payment
 // service, so a request that passes gets 503; web/e2e/payments follows such requests to their end.
+#include "actors/runtime/codec/forms.hpp"
+#include "http/views/export_view.hpp"
+#include "http/views/page_view.hpp"
 #include "http/views/sale_view.hpp"
 #include "tests/support/api_client.hpp"
 
@@ -114,6 +117,43 @@ TEST_CASE("test payments are marked and stay out of the real totals") {
   const auto json = Json::parse(http::totals_json(totals, *find_currency("jpy")));
   CHECK(json.at("live").at("net") == 500);
   CHECK(json.at("test").at("net") == 1'000);
+}
+
+TEST_CASE("the export marks test payments and leaves their data unchanged") {
+  const auto id = PaymentId::mint(1'000, 1, 1);
+  const auto is_marked = [&](PaymentMode mode, const std::string& charge) {
+    http::ExportView view{usd};
+    FeedEntry entry{};
+    entry.what = Happened<Order>{{}, Order::PaymentStarted{{"bob"}, id, "tok_visa", 0, {mode}}};
+    CHECK(view.lines_of(entry).empty());
+    entry.what = Happened<Order>{{}, Order::Paid{{"bob"}, id, charge, 0}};
+    const auto line = Json::parse(view.lines_of(entry));
+    CHECK(line.at("data").size() == 3);
+    return line.contains("test");
+  };
+  CHECK(is_marked(PaymentMode::test, "ch_1"));
+  CHECK(is_marked(PaymentMode::unrecorded, "ch_" + id.hex()));
+  CHECK_FALSE(is_marked(PaymentMode::live, "ch_1"));
+  CHECK_FALSE(is_marked(PaymentMode::unrecorded, "ch_1"));
+}
+
+TEST_CASE("the page sends card tokens until every node can use intents") {
+  auto options = strict_options();
+  options.gateway = "stripe_intents";
+  const auto before = cluster_version.exchange(11);
+  CHECK(Json::parse(http::config_json(options)).at("gateway") == "stripe");
+  cluster_version = 12;
+  CHECK(Json::parse(http::config_json(options)).at("gateway") == "stripe_intents");
+  cluster_version = before;
+}
+
+TEST_CASE_FIXTURE(PaidOrder, "one user's syncs are limited, and others are not affected") {
+  const auto sync_as = [&](const char* who) {
+    return api.send("POST", path + "/payment/sync", "{}", {api.as(who)}).status;
+  };
+  for (int i = 0; i < 20; ++i) CHECK(sync_as("bob") == 200);
+  CHECK(sync_as("bob") == 429);
+  CHECK(sync_as("ada") == 503);
 }
 
 }  // namespace sale_routes_test

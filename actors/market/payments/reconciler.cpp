@@ -58,13 +58,23 @@ void Reconciler::start() {
   const std::lock_guard lock{mutex_};
   if (stopping_ || status_.state == ReconciliationStatus::State::running) return;
   if (thread_.joinable()) thread_.join();  // it has published its result and takes no more locks
+  early_run_at_ = 0;
   thread_ = std::thread{[this] { run(); }};
   status_ = {};
   status_.state = ReconciliationStatus::State::running;
 }
 
-void Reconciler::start_if_due() {
-  if (options_.every_ms > 0 && market_.now() >= due_at_) start();
+void Reconciler::request_early_run(TimeMs now) {
+  constexpr DurationMs early_run_delay_ms = 10 * 60'000;
+  TimeMs none = 0;
+  early_run_at_.compare_exchange_strong(none, now + early_run_delay_ms);
+}
+
+bool Reconciler::is_due(TimeMs now, bool is_scheduler) const {
+  if (options_.every_ms == 0) return false;
+  if (const TimeMs early = early_run_at_; early != 0 && now >= early) return true;
+  // A node that reports differences runs again, so that its alert can clear.
+  return (is_scheduler || gauges_.differences > 0) && now >= due_at_;
 }
 
 void Reconciler::stop() {

@@ -46,8 +46,12 @@ class Reconciler {
   Reconciler& operator=(const Reconciler&) = delete;
 
   void start();  // does nothing while a run is in progress
-  void start_if_due();
-  void stop();  // abandons a run; none starts afterwards
+  void stop();   // abandons a run; none starts afterwards
+
+  // Makes a run due soon. All requests until it starts share it.
+  void request_early_run(TimeMs now);
+  // `is_scheduler`: this node does the cluster's periodic runs.
+  [[nodiscard]] bool is_due(TimeMs now, bool is_scheduler) const;
 
   [[nodiscard]] ReconciliationStatus status() const;
   [[nodiscard]] const ReconciliationGauges& gauges() const { return gauges_; }
@@ -70,6 +74,7 @@ class Reconciler {
   const ReconcilerOptions options_;
   ReconciliationGauges gauges_;
   std::atomic<TimeMs> due_at_;
+  std::atomic<TimeMs> early_run_at_{0};  // 0: none is requested
   std::atomic<bool> stopping_{false};
   mutable std::mutex mutex_;  // guards status_ and thread_
   ReconciliationStatus status_;

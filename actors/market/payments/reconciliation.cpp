@@ -104,9 +104,16 @@ struct PaymentComparison {
                     "the transfer went to " + record.destination + " instead of " +
                         payment.terms.destination);
     const SaleAmounts amounts = order.amounts();
-    const Money due{amounts.gross.minor - amounts.net.minor - amounts.fee.minor};
-    // A reversal stays when its refund fails, so after a refund more may be reversed than is due.
-    if (record.amount < due || (record.amount > due && payment.refunds.empty()))
+    const Money due{
+        std::min(amounts.gross.minor,
+                 amounts.refunded.minor + amounts.charged_back.minor + amounts.owed.minor)};
+    // A refund in flight may have reversed its part already.
+    const bool is_refunding =
+        std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& refund) {
+          return refund.status == Refund::Status::requested &&
+                 scope.until - refund.at < in_flight_grace_ms;
+        });
+    if (record.amount < due || (record.amount > due && !is_refunding))
       report("transfer_mismatch", record.id, "the reversed amount is " + both(record.amount, due));
   }
 

@@ -18,7 +18,8 @@ ChargeOutcome read_refusal(const HttpsAnswer& answer, const Json& body, const As
   auto why = describe(answer, body);
   if (error.type == "idempotency_error" && error.code != "idempotency_key_in_use")
     return Unknown{std::move(why), /*key_is_spent=*/true};
-  if (is_passing(answer.status, error)) return Unknown{std::move(why)};
+  if (answer.should_retry.value_or(false) || is_passing(answer.status, error))
+    return Unknown{std::move(why)};
   if (answer.status == 402 || error.type == "card_error") return declined(error);
   if (answer.status != 401 && answer.status != 403) {
     if (error.code == "amount_too_small")
@@ -158,7 +159,8 @@ RefundOutcome read_refund(const HttpsAnswer& answer, const AskedRefund& asked) {
   const auto known = error_of(body);
   const auto error = known.value_or(Error{});
   if (error.code == "charge_already_refunded") return RefundDone{};
-  if (is_passing(answer.status, error)) return Unknown{std::move(why)};
+  if (answer.should_retry.value_or(false) || is_passing(answer.status, error))
+    return Unknown{std::move(why)};
   // The account has no money now, or the key is wrong: an operator mends it, then it goes through.
   const bool ours = answer.status == 401 || answer.status == 403 || !known ||
                     error.type == "idempotency_error" || error.code == "balance_insufficient" ||

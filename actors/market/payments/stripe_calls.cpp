@@ -7,6 +7,7 @@
 #include "actors/market/payments/stripe_answers.hpp"
 #include "actors/market/payments/stripe_objects.hpp"
 #include "base/hex.hpp"
+#include "base/log/log.hpp"
 
 namespace usher::stripe {
 namespace {
@@ -30,7 +31,8 @@ struct Exchange {
 
   [[nodiscard]] bool succeeded() const { return http && is_success(http->status); }
   [[nodiscard]] bool is_undecided() const {
-    return !http || is_passing(http->status, error) || error.type == "idempotency_error";
+    return !http || http->should_retry.value_or(false) || is_passing(http->status, error) ||
+           error.type == "idempotency_error";
   }
   // Stripe understood the request and refused it.
   [[nodiscard]] bool is_refusal() const {
@@ -80,14 +82,14 @@ class PaymentCalls {
     if (!method.starts_with("pm_")) {
       const Exchange made{client_.post("/v1/payment_methods", key("method"),
                                        {{"type", "card"}, {"card[token]", payment_.token}})};
-      if (!made.succeeded()) return payment_failure(made);
+      if (!made.succeeded()) return confirmation_failure(made);
       method = id_at(made.body, "id");
       if (method.empty()) return Anomaly{"the gateway's reply is not a valid payment_method"};
     }
     const Exchange reply{client_.post(intent_path() + "/confirm", key("confirm"),
                                       {{"payment_method", method}, {"use_stripe_sdk", "true"}})};
     if (auto state = intent_state(reply)) return *std::move(state);
-    return payment_failure(reply);
+    return confirmation_failure(reply);
   }
 
   GatewayReply retrieve_intent() {
@@ -223,6 +225,18 @@ class PaymentCalls {
     if (const auto* refusal = std::get_if<Order::Refused>(&outcome))
       return RefusalReport{refusal->reason, refusal->code};
     return reply.failure();
+  }
+
+  // Repeating a refused confirmation would block the order for its whole hold, so the attempt ends.
+  // An intent that this key cannot see (404) may have been paid, and stays undecided.
+  GatewayReply confirmation_failure(const Exchange& reply) const {
+    auto failure = payment_failure(reply);
+    const auto* unrecognised = std::get_if<Misconfigured>(&failure);
+    if (!unrecognised || !reply.is_refusal() || reply.http->status == 404) return failure;
+    log::warn("the gateway refused to confirm a payment",
+              {{"payment", payment_.id.hex()}, {"why", unrecognised->why}});
+    return RefusalReport{"The card could not be used. Enter it again or try another card.",
+                         std::string{decline::card_unusable}};
   }
 
   Client& client_;

@@ -44,6 +44,7 @@ HttpsCall Client::prepare(const std::string& target, const std::string& key, Api
   if (const auto& parent = current_trace().parent; !parent.empty())
     request.headers.push_back("traceparent: " + std::string{parent.view()});
   request.timeout_ms = options_.timeout_ms;
+  request.retry_header = "Stripe-Should-Retry";
   request.ca_file = options_.ca_file;
   // A charge relies on NoAnswer::was_sent, which is exact only on a new connection.
   if (options_.uses_intents && version == ApiVersion::pinned) request.connections = &connections_;

@@ -27,6 +27,10 @@ constexpr int first_error_status = 400;  // errors pass: the gateway is busy, or
 constexpr std::size_t unfinished_scans_max = 10'000;
 constexpr const char* list_page_charges = "100";
 
+bool allows_retry(const HttpResult& answer) {
+  return !answer || answer->should_retry.value_or(true);
+}
+
 class StripeGateway final : public PaymentGateway {
  public:
   explicit StripeGateway(StripeOptions options) : options_(std::move(options)) {}
@@ -36,7 +40,10 @@ class StripeGateway final : public PaymentGateway {
   DurationMs rest_ms() const override { return client_.rest_ms(); }
   PaymentMode mode() const override { return stripe_mode(options_.secret_key); }
   GatewayRates rates() const override { return options_.rates; }
-  bool uses_intent(std::string_view) const override { return options_.uses_intents; }
+  // The charges API takes no payment method, and the page may come from a node that has switched.
+  bool uses_intent(std::string_view token) const override {
+    return options_.uses_intents || token.starts_with("pm_");
+  }
   GatewayAdmin* admin() override { return admin_.get(); }
 
   GatewayReply perform(const Order::GatewayCall& request) override {
@@ -66,7 +73,7 @@ class StripeGateway final : public PaymentGateway {
       const bool turned_away =
           answer ? answer->status == throttled_status : !answer.error().was_sent;
       if (unknown && !turned_away) asked.may_be_charged = true;
-      return unknown && !unknown->key_is_spent && !unknown->misconfigured;
+      return unknown && !unknown->key_is_spent && !unknown->misconfigured && allows_retry(answer);
     });
     return outcome;
   }
@@ -97,7 +104,7 @@ class StripeGateway final : public PaymentGateway {
       outcome = answer ? read_refund(*answer, asked)
                        : RefundOutcome{Unknown{"no answer: " + answer.error().why}};
       const auto* unknown = std::get_if<Unknown>(&outcome);
-      return unknown && !unknown->misconfigured;
+      return unknown && !unknown->misconfigured && allows_retry(answer);
     });
     return outcome;
   }

@@ -93,6 +93,15 @@ bool has_folder_of_certificates(CURL* handle) {
                      [](const auto& file) { return file.path().extension() == ".0"; });
 }
 
+std::optional<bool> boolean_header(CURL* handle, const char* name) {
+  curl_header* header = nullptr;
+  if (!name || curl_easy_header(handle, name, 0, CURLH_HEADER, -1, &header) != CURLHE_OK)
+    return std::nullopt;
+  const std::string value = header->value;
+  if (value != "true" && value != "false") return std::nullopt;
+  return value == "true";
+}
+
 bool was_sent(CURL* handle) {
   long bytes = 0;
   return curl_easy_getinfo(handle, CURLINFO_REQUEST_SIZE, &bytes) != CURLE_OK || bytes > 0;
@@ -165,7 +174,8 @@ tl::expected<HttpsAnswer, NoAnswer> call(const HttpsCall& request) {
   }
   curl_off_t retry_after_s = 0;
   curl_easy_getinfo(handle.get(), CURLINFO_RETRY_AFTER, &retry_after_s);
-  return HttpsAnswer{static_cast<int>(status), std::move(sink.body), retry_after_s};
+  return HttpsAnswer{static_cast<int>(status), std::move(sink.body), retry_after_s,
+                     boolean_header(handle.get(), request.retry_header)};
 }
 
 std::string url_encoded(const Form& form) {

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <tl/expected.hpp>
 #include <utility>
@@ -45,6 +46,7 @@ struct HttpsCall {
   bool needs_body = true;    // false: the status is the answer, whatever becomes of the rest
   bool public_only = false;  // connects to no address that is not the internet's
   std::string ca_file;       // empty: the system's certificates
+  const char* retry_header = nullptr;  // the response header that fills should_retry
   // Only for idempotent requests: libcurl sends one again if a kept connection turns out closed.
   HttpsConnections* connections = nullptr;
 };
@@ -52,6 +54,7 @@ struct HttpsAnswer {
   int status = 0;
   std::string body;
   std::int64_t retry_after_s = 0;  // 0: it does not say
+  std::optional<bool> should_retry = std::nullopt;
 };
 struct NoAnswer {
   std::string why;
