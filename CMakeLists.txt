@@ -84,7 +84,7 @@ usher_layer(usher_runtime_codec FOLDERS actors/runtime/codec LINK usher_model us
 usher_layer(usher_runtime
             FOLDERS actors/runtime actors/runtime/entities actors/runtime/placement
                     actors/runtime/projections actors/runtime/replication actors/runtime/routing
-                    actors/runtime/scheduling
+                    actors/runtime/queries actors/runtime/scheduling
             LINK usher_runtime_codec usher_persistence usher_consensus dep_caf
                  $<LINK_ONLY:usher_log>)
 # Between the nodes of a cluster; who is alone never uses it.

@@ -68,13 +68,21 @@ std::function<DurationMs()> steady_time_of(const Runtime& runtime) {
   return [&forwarding = *runtime.forwarding] { return forwarding.steady_ms(); };
 }
 
+template <class R>
+Page<R> without_checks(Page<TicketChecked<R>> checked) {
+  Page<R> page{{}, std::move(checked.next)};
+  page.rows.reserve(checked.rows.size());
+  for (auto& each : checked.rows) page.rows.push_back(std::move(each.row));
+  return page;
+}
+
 }  // namespace
 
 CafMarket::CafMarket(const Runtime& runtime, const MarketOptions& options, caf::actor passwords,
                      ScryptParameters scrypt, std::uint64_t id_seed, std::size_t live_per_buyer_max,
-                     const ListReaders& readers, PaymentParts payments)
+                     const ShopLists& lists, PaymentParts payments)
     : door_(runtime, id_seed),
-      readers_(readers),
+      lists_(lists),
       payments_(*this, door_, options, std::move(payments)),
       options_(options),
       passwords_(std::move(passwords)),
@@ -350,14 +358,10 @@ void CafMarket::get_stale(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> d
 }
 
 void CafMarket::tickets_for_sale(TicketSearch search, Callback<Page<TicketRow>> done) {
-  readers_.tickets_for_sale(door_, std::move(search), std::move(done));
+  lists_.tickets_for_sale(std::move(search), std::move(done));
 }
 void CafMarket::tickets_of(UserId owner, PageRequest page, Callback<Page<TicketRow>> done) {
-  const std::string client = page.client;
-  const caf::actor& queue = readers_.queue_for(page);
-  door_.run_fresh(queue, client, std::move(done),
-                  [&journal = door_.runtime().journal, owner = std::move(owner),
-                   page = std::move(page)] { return list_tickets_of(journal, owner, page); });
+  lists_.tickets_of(std::move(owner), std::move(page), std::move(done));
 }
 void CafMarket::when_told(const std::vector<OrderRow>& orders, std::function<void()> then) const {
   const auto left = std::make_shared<std::atomic<std::size_t>>(orders.size());
@@ -375,51 +379,40 @@ void CafMarket::orders_of(UserId buyer, PageRequest page, Callback<Page<OrderRow
 }
 void CafMarket::list_orders(UserId buyer, PageRequest page, int times,
                             Callback<Page<OrderRow>> done) {
-  const Runtime& runtime = door_.runtime();
-  const std::string client = page.client;
-  const auto untold = std::make_shared<std::vector<OrderRow>>();  // by the reader, then by `then`
-  auto then = [this, buyer, page, times, untold,
-               done = std::move(done)](Answered<Page<OrderRow>> orders) {
-    if (!orders || untold->empty() || times == 0) return done(std::move(orders));
-    when_told(*untold, [=, this] { list_orders(buyer, page, times - 1, done); });
+  auto then = [this, buyer, page, times,
+               done = std::move(done)](Answered<Page<TicketChecked<OrderRow>>> checked) {
+    if (!checked) return done(tl::unexpected(std::move(checked.error())));
+    std::vector<OrderRow> untold;
+    for (const auto& each : checked->rows)
+      if (each.is_ticket_behind) untold.push_back(each.row);
+    if (untold.empty() || times == 0) return done(without_checks(*std::move(checked)));
+    when_told(untold, [=, this] { list_orders(buyer, page, times - 1, done); });
   };
-  const caf::actor& queue = readers_.queue_for(page);
-  door_.run_fresh(queue, client, Callback<Page<OrderRow>>{std::move(then)},
-                  [&journal = runtime.journal, buyer = std::move(buyer), page = std::move(page),
-                   untold, since = now() - told_within_ms] {
-                    auto orders = list_orders_of(journal, buyer, page);
-                    if (orders) *untold = untold_among(journal, orders->rows, since);
-                    return orders;
-                  });
+  lists_.orders_of(std::move(buyer), std::move(page), now() - told_within_ms, std::move(then));
 }
 
 void CafMarket::unsettled(PageRequest page, Callback<Page<UnsettledRow>> done) {
-  const auto& runtime = door_.runtime();
-  door_.read(now() + runtime.options.stalled_append_ms, std::move(done),
-             [&journal = runtime.journal, page = std::move(page),
-              now = std::max(runtime.clock.now_ms(), runtime.journal.newest_stamp() / 1000)] {
-               return list_unsettled(journal, page, now);
-             });
+  lists_.unsettled(std::move(page), std::move(done));
 }
 void CafMarket::history(TicketId id, Piece piece,
                         Callback<std::vector<HistoryEntry<Ticket>>> done) {
-  door_.history<Ticket>(id, std::move(piece), std::move(done));
+  lists_.history(id, std::move(piece), std::move(done));
 }
 void CafMarket::history(OrderId id, Piece piece, Callback<std::vector<HistoryEntry<Order>>> done) {
   read_history(id, std::move(piece), tell_times_max, std::move(done));
 }
 void CafMarket::read_history(OrderId id, Piece piece, int times,
                              Callback<std::vector<HistoryEntry<Order>>> done) {
-  using Entries = std::vector<HistoryEntry<Order>>;
-  auto then = [this, id, piece, times, done = std::move(done)](const Answered<Entries>& entries) {
-    if (!entries || entries->empty() || times == 0) return done(entries);
-    const auto& last = entries->back();
-    const auto untold = untold_among(door_.runtime().journal, {{id, last.version, last.state}},
-                                     now() - told_within_ms);
-    if (untold.empty()) return done(entries);
-    when_told(untold, [=, this] { read_history(id, piece, times - 1, done); });
+  using Checked = Page<TicketChecked<HistoryEntry<Order>>>;
+  auto then = [this, id, piece, times, done = std::move(done)](Answered<Checked> checked) {
+    if (!checked) return done(tl::unexpected(std::move(checked.error())));
+    if (checked->rows.empty() || !checked->rows.back().is_ticket_behind || times == 0)
+      return done(without_checks(*std::move(checked)).rows);
+    const auto& last = checked->rows.back().row;
+    when_told({{id, last.version, last.state}},
+              [=, this] { read_history(id, piece, times - 1, done); });
   };
-  door_.history<Order>(id, std::move(piece), Callback<Entries>{std::move(then)});
+  lists_.history(id, std::move(piece), now() - told_within_ms, std::move(then));
 }
 
 void CafMarket::feed(Piece piece, Callback<std::vector<FeedEntry>> done) {

@@ -10,7 +10,7 @@
 #include "actors/market/live_reservations.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/options.hpp"
-#include "actors/market/search/list_readers.hpp"
+#include "actors/market/shop_lists.hpp"
 #include "actors/market/workers/password.hpp"
 #include "actors/runtime/door.hpp"
 
@@ -21,7 +21,7 @@ class CafMarket : public Market {
   // `live_per_buyer_max`: live orders that one buyer may have; 0: any number.
   CafMarket(const Runtime& runtime, const MarketOptions& options, caf::actor passwords,
             ScryptParameters scrypt, std::uint64_t id_seed, std::size_t live_per_buyer_max,
-            const ListReaders& readers, PaymentParts payments);
+            const ShopLists& lists, PaymentParts payments);
 
   TimeMs now() const override { return door_.runtime().clock.now_ms(); }
   TicketId new_ticket_id() override;
@@ -39,6 +39,7 @@ class CafMarket : public Market {
   void pay(OrderId id, Order::StartPayment payment, AskOptions options,
            Callback<Seen<Order>> done) override;
   PaymentService* payments() override { return &payments_; }
+  [[nodiscard]] const ShopLists& lists() const { return lists_; }
   // As ask(); an accepted command is answered when PaymentSettled holds for `awaited`.
   void ask_until(OrderId id, Order::Command command, std::optional<PaymentId> awaited,
                  AskOptions options, Callback<Seen<Order>> done);
@@ -98,7 +99,7 @@ class CafMarket : public Market {
                                                   Callback<Seen<Order>> done) const;
 
   Door door_;
-  const ListReaders& readers_;
+  const ShopLists& lists_;
   CafPayments payments_;
   const MarketOptions& options_;
   caf::actor passwords_;

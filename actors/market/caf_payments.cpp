@@ -177,22 +177,18 @@ void CafPayments::call_and_record(Order::GatewayCall call, TimeMs deadline,
 }
 
 void CafPayments::locate(std::string reference, TimeMs deadline, Callback<PaymentLocation> done) {
-  door_.read(deadline, std::move(done),
-             [&journal = door_.runtime().journal, reference = std::move(reference)] {
-               return locate_payment(journal, reference);
-             });
+  auto pick = [reference, done = std::move(done)](const Answered<Page<OrderRow>>& found) {
+    done(locate_payment(found, reference));
+  };
+  market_.lists().order_by_reference(std::move(reference), deadline, std::move(pick));
 }
 
 void CafPayments::sales_of(UserId seller, PageRequest page, Callback<Page<OrderRow>> done) {
-  door_.run(door_.runtime().lists, page.client, std::move(done),
-            [&journal = door_.runtime().journal, seller = std::move(seller), page] {
-              return list_sales_of(journal, seller, page);
-            });
+  market_.lists().sales_of(std::move(seller), std::move(page), std::move(done));
 }
 
 void CafPayments::all_orders(PageRequest page, Callback<Page<OrderRow>> done) {
-  door_.run(door_.runtime().lists, page.client, std::move(done),
-            [&journal = door_.runtime().journal, page] { return list_all_orders(journal, page); });
+  market_.lists().all_orders(std::move(page), std::move(done));
 }
 
 void CafPayments::payout_account(UserId seller, TimeMs deadline, Callback<PayoutAccount> done) {

@@ -9,7 +9,9 @@
 #include "actors/market/delivery/delivery_parts.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/payments/gateway_actor.hpp"
+#include "actors/market/search/list_readers.hpp"
 #include "actors/market/ticket_shop.hpp"
+#include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/runtime_node.hpp"
 #include "actors/runtime/scheduling/fair_line.hpp"
 #include "actors/runtime/scheduling/worker_pool.hpp"
@@ -22,8 +24,8 @@ namespace {
 class ShopDoor final : public CafMarket, public CafSubscriptions {
  public:
   template <class... Rest>
-  explicit ShopDoor(const Runtime& runtime, Rest&&... rest)
-      : CafMarket(runtime, std::forward<Rest>(rest)...), CafSubscriptions(runtime) {}
+  ShopDoor(const Runtime& runtime, const ShopLists& shop_lists, Rest&&... rest)
+      : CafMarket(runtime, std::forward<Rest>(rest)...), CafSubscriptions(runtime, shop_lists) {}
 
   void close_all() {
     close();
@@ -74,8 +76,10 @@ struct Node::Impl {
                                   {&gauges.password_queue, &gauges.failures, &gauges.actor_failed},
                                   parts.log)),
         readers(system, node.runtime(), options, gauges),
-        market(node.runtime(), options, passwords, parts.scrypt, parts.id_seed,
-               parts.live_per_buyer_max, readers, PaymentParts{parts.gateway, gauges, scheduler}) {
+        queries(node.runtime()),
+        lists(queries, readers),
+        market(node.runtime(), lists, options, passwords, parts.scrypt, parts.id_seed,
+               parts.live_per_buyer_max, lists, PaymentParts{parts.gateway, gauges, scheduler}) {
     node.outside(gateway);
   }
 
@@ -103,6 +107,8 @@ struct Node::Impl {
   caf::actor password_workers;  // behind the next one
   caf::actor passwords;
   ListReaders readers;
+  RemoteQueries queries;
+  ShopLists lists;
   ShopDoor market;
 };
 
@@ -118,6 +124,7 @@ void Node::start() {
 PeerListener Node::listener() { return impl_->node.listener(); }
 
 Market& Node::market() { return impl_->market; }
+RemoteQueries& Node::queries() { return impl_->queries; }
 MarketGauges& Node::gauges() const { return impl_->gauges; }
 const Runtime& Node::runtime() const { return impl_->node.runtime(); }
 
@@ -127,6 +134,7 @@ void Node::tell_others(const std::string& news) {
 
 bool Node::stop(DurationMs limit_ms) {
   impl_->market.close_all();
+  impl_->queries.door().close();
   return impl_->node.stop(
       limit_ms, impl_->readers.actors_after(
                     {impl_->gateway, impl_->scheduler, impl_->passwords, impl_->password_workers}));
@@ -134,6 +142,7 @@ bool Node::stop(DurationMs limit_ms) {
 
 void Node::kill() {
   impl_->market.close_all();
+  impl_->queries.door().close();
   for (auto* actor :
        {&impl_->gateway, &impl_->scheduler, &impl_->passwords, &impl_->password_workers})
     caf::anon_send_exit(*actor, caf::exit_reason::kill);

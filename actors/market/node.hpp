@@ -26,6 +26,8 @@ namespace consensus {
 class ConsensusCore;
 }
 
+class RemoteQueries;
+
 struct NodeParts {
   const Clock& clock;
   Journal& journal;  // the node is its only writer
@@ -62,6 +64,7 @@ class Node {
   [[nodiscard]] PeerListener listener();
 
   [[nodiscard]] Market& market();
+  [[nodiscard]] RemoteQueries& queries();
   [[nodiscard]] MarketGauges& gauges() const;
   [[nodiscard]] const Runtime& runtime() const;
 

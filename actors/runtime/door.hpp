@@ -163,6 +163,27 @@ class Door {
   // From now on everything is refused as unavailable.
   void close() { closed_.store(true); }
 
+  // Counts the ask in and, when it is answered, out again. Empty: it was refused.
+  template <class T>
+  Callback<T> admit(Callback<T> done) {
+    auto& gauges = runtime_.gauges;
+    const auto refuse = [&](Failure failure) {
+      const Refusal refusal{failure, 0, {}};
+      count_failure(gauges, refusal);
+      done(tl::unexpected(refusal));
+      return Callback<T>{};
+    };
+    if (closed_.load(std::memory_order_relaxed)) return refuse(Failure::unavailable);
+    const auto most = static_cast<std::int64_t>(runtime_.options.asks_in_flight_max);
+    if (gauges.asks_in_flight.fetch_add(1, std::memory_order_relaxed) >= most) {
+      gauges.asks_in_flight.fetch_sub(1, std::memory_order_relaxed);
+      return refuse(Failure::overloaded);
+    }
+    gauges.asks.fetch_add(1, std::memory_order_relaxed);
+    auto once = std::make_shared<Once<T>>(std::move(done), runtime_, /*counts=*/true);
+    return [once](Answered<T> value) { once->answer(std::move(value)); };
+  }
+
  private:
   template <class A>
   static Answered<Seen<A>> stored_here(const Runtime& runtime, const typename A::Key& key,
@@ -198,27 +219,6 @@ class Door {
       return caf::message{};
     };
     return job;
-  }
-
-  // Counts the ask in and, when it is answered, out again. Empty: it was refused.
-  template <class T>
-  Callback<T> admit(Callback<T> done) {
-    auto& gauges = runtime_.gauges;
-    const auto refuse = [&](Failure failure) {
-      const Refusal refusal{failure, 0, {}};
-      count_failure(gauges, refusal);
-      done(tl::unexpected(refusal));
-      return Callback<T>{};
-    };
-    if (closed_.load(std::memory_order_relaxed)) return refuse(Failure::unavailable);
-    const auto most = static_cast<std::int64_t>(runtime_.options.asks_in_flight_max);
-    if (gauges.asks_in_flight.fetch_add(1, std::memory_order_relaxed) >= most) {
-      gauges.asks_in_flight.fetch_sub(1, std::memory_order_relaxed);
-      return refuse(Failure::overloaded);
-    }
-    gauges.asks.fetch_add(1, std::memory_order_relaxed);
-    auto once = std::make_shared<Once<T>>(std::move(done), runtime_, /*counts=*/true);
-    return [once](Answered<T> value) { once->answer(std::move(value)); };
   }
 
   std::uint64_t next_random() {  // splitmix64: distinct for 2^64 calls

@@ -32,6 +32,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
        ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_json.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_objects.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_webhook.cpp
+       ${CMAKE_SOURCE_DIR}/actors/runtime/queries/query_frames.cpp
        ${CMAKE_SOURCE_DIR}/config/*.cpp ${CMAKE_SOURCE_DIR}/consensus/*.cpp
        ${CMAKE_SOURCE_DIR}/persistence/wal/acked_file.cpp
        ${CMAKE_SOURCE_DIR}/persistence/checksum.cpp ${CMAKE_SOURCE_DIR}/persistence/journal/record_codec.cpp)

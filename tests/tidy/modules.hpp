@@ -44,6 +44,7 @@ inline const std::vector<ModularLayer>& modular_layers() {
        {{"node",
          {"door.", "runtime_node.", "runtime.cpp"},
          {"entities", "scheduling", "routing", "replication", "placement", "projections"}},
+        {"queries", {"queries/"}, {"door.hpp"}},
         {"entities", {"entities/"}, {"routing", "projections"}},
         {"replication", {"replication/"}, {"routing", "placement"}},
         // Routing passes a peer's scrub request to its handler.

@@ -54,10 +54,7 @@ void CafSubscriptions::get(TokenId id, TimeMs deadline, Callback<Seen<ServiceTok
 
 void CafSubscriptions::subscriptions(std::optional<std::string> service,
                                      Callback<std::vector<SubscriptionRow>> done) {
-  door_.run(door_.runtime().lists, reader_client, std::move(done),
-            [&journal = door_.runtime().journal, service = std::move(service)] {
-              return list_subscriptions(journal, service);
-            });
+  lists_.subscriptions(std::move(service), std::move(done));
 }
 void CafSubscriptions::letters(SubscriptionId id, Callback<std::vector<DeadLetter>> done) {
   get(std::move(id), door_.runtime().clock.now_ms() + 5'000,
@@ -75,19 +72,11 @@ void CafSubscriptions::find_start(BeginAt begin, Callback<Subscription::Start> d
               return start_at(journal, begin);
             });
 }
-void CafSubscriptions::end_of_log(Callback<Places> done) {
-  door_.run(
-      door_.runtime().lists, reader_client, std::move(done),
-      [&journal = door_.runtime().journal]() -> Answered<Places> { return ends_of(journal); });
-}
+void CafSubscriptions::end_of_log(Callback<Places> done) { lists_.end_of_log(std::move(done)); }
 std::size_t CafSubscriptions::shards() const { return door_.runtime().shards.count(); }
 
 void CafSubscriptions::tokens(PageRequest page, Callback<Page<TokenRow>> done) {
-  const std::string client = page.client;
-  door_.run(door_.runtime().lists, client, std::move(done),
-            [&journal = door_.runtime().journal, page = std::move(page)] {
-              return list_tokens(journal, page);
-            });
+  lists_.tokens(std::move(page), std::move(done));
 }
 
 }  // namespace usher

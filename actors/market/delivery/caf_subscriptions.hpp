@@ -2,13 +2,15 @@
 #pragma once
 
 #include "actors/market/delivery/subscription_door.hpp"
+#include "actors/market/shop_lists.hpp"
 #include "actors/runtime/door.hpp"
 
 namespace usher {
 
 class CafSubscriptions : public SubscriptionDoor {
  public:
-  explicit CafSubscriptions(const Runtime& runtime) : door_(runtime, 0) {}
+  CafSubscriptions(const Runtime& runtime, const ShopLists& lists)
+      : door_(runtime, 0), lists_(lists) {}
 
   [[nodiscard]] const SubscriptionLimits& limits() const override;
   [[nodiscard]] const WebhookOptions& webhooks() const override;
@@ -34,6 +36,7 @@ class CafSubscriptions : public SubscriptionDoor {
 
  private:
   Door door_;
+  const ShopLists& lists_;
 };
 
 }  // namespace usher

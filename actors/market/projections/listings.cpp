@@ -6,8 +6,8 @@
 
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/search/query.hpp"
-#include "actors/runtime/projections/page_of_rows.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
+#include "actors/runtime/projections/view_page.hpp"
 #include "actors/runtime/shard_map.hpp"
 #include "base/bytes.hpp"
 #include "base/hex.hpp"
@@ -20,31 +20,10 @@ namespace {
 // become eighteen.
 constexpr std::size_t folded_bytes_of_row = 16;
 
-// A cursor is the key of the last row, in hex: opaque outside, and good in a URL.
-// Reads rows until the page is full, one more row was seen, or enough was looked at.
-// A cursor that is none of ours starts nowhere: an empty page.
-template <class A, class R, class IsSpent, class Accept>
-Answered<Page<R>> read_page(const Journal& journal, RowQuery query, const PageRequest& request,
-                            IsSpent is_spent, Accept accept) {
-  if (request.after) {
-    query.after = from_hex(*request.after);
-    if (!query.after || !query.after->starts_with(query.prefix)) return Page<R>{};
-  }
-  Page<R> page;
-  const auto is_full = [&] { return page.rows.size() >= request.limit || is_spent(); };
-  const auto last = read_page_of<A>(journal, query, is_full, [&](const Row&, RowState<A>&& found) {
-    R row{found.key, found.version, std::move(found.state)};
-    if (accept(row)) page.rows.push_back(std::move(row));
-  });
-  if (!last) return failed_with(Failure::unavailable);
-  if (*last) page.next = to_hex(**last);
-  return page;
-}
-
 }  // namespace
 
 Answered<Page<TicketRow>> list_tickets_for_sale(const Journal& journal, const TicketSearch& search,
-                                                std::size_t rows_max) {
+                                                std::size_t rows_max, const ShardScan& scan) {
   const bool by_price = search.sort == TicketSort::cheapest || search.sort == TicketSort::dearest;
   const bool descending = search.sort == TicketSort::newest || search.sort == TicketSort::dearest;
   RowQuery query;
@@ -53,8 +32,8 @@ Answered<Page<TicketRow>> list_tickets_for_sale(const Journal& journal, const Ti
   query.direction = descending ? Direction::descending : Direction::ascending;
   const usher::search::Query wanted{search.text};
   std::size_t spent = 0;  // rows, and what their titles cost
-  return read_page<Ticket, TicketRow>(
-      journal, std::move(query), search.page, [&] { return spent >= rows_max; },
+  return read_view_page<Ticket, TicketRow>(
+      journal, std::move(query), search.page, scan, [&] { return spent >= rows_max; },
       [&](const TicketRow& row) {
         if (wanted.words().empty()) return true;
         const std::string& title = row.state.listing.title;
@@ -64,21 +43,19 @@ Answered<Page<TicketRow>> list_tickets_for_sale(const Journal& journal, const Ti
 }
 
 Answered<Page<TicketRow>> list_tickets_of(const Journal& journal, const UserId& owner,
-                                          const PageRequest& page) {
+                                          const PageRequest& page, const ShardScan& scan) {
   RowQuery query;
   query.view = static_cast<std::uint8_t>(View::tickets_by_owner);
   query.prefix = owner_prefix(owner);
-  return read_page<Ticket, TicketRow>(
-      journal, std::move(query), page, [] { return false; }, [](const TicketRow&) { return true; });
+  return read_view_page<Ticket, TicketRow>(journal, std::move(query), page, scan);
 }
 
 Answered<Page<OrderRow>> list_orders_of(const Journal& journal, const UserId& buyer,
-                                        const PageRequest& page) {
+                                        const PageRequest& page, const ShardScan& scan) {
   RowQuery query;
   query.view = static_cast<std::uint8_t>(View::orders_by_buyer);
   query.prefix = owner_prefix(buyer);
-  return read_page<Order, OrderRow>(
-      journal, std::move(query), page, [] { return false; }, [](const OrderRow&) { return true; });
+  return read_view_page<Order, OrderRow>(journal, std::move(query), page, scan);
 }
 
 // Each order as it is now, not at one moment: whoever counts hears of those that end meanwhile.
@@ -115,32 +92,25 @@ std::optional<std::vector<OrderId>> ended_among(const Journal& journal,
   return ended;
 }
 
-std::vector<OrderRow> untold_among(const Journal& journal, const std::vector<OrderRow>& orders,
-                                   TimeMs since) {
-  const ShardMap shards{journal.shard_count()};
-  std::vector<OrderRow> untold;
-  for (const OrderRow& row : orders) {
-    if (!row.state.has_ended() || row.state.ended_at < since) continue;
-    const TicketId& id = row.state.ticket.id;
-    const auto ticket = stored_aggregate<Ticket>(journal, shards.shard_of(id.slot()), id);
-    if (!ticket || !ticket->state) continue;
-    const auto& hold = ticket->state->hold;
-    if (hold && hold->order == row.id && !hold->sold) untold.push_back(row);
-  }
-  return untold;
+bool is_ticket_behind(const Journal& journal, const OrderId& id, const Order::State& order,
+                      TimeMs since) {
+  if (!order.has_ended() || order.ended_at < since) return false;
+  const ShardNumber shard = ShardMap{journal.shard_count()}.shard_of(order.ticket.id.slot());
+  const auto ticket = stored_aggregate<Ticket>(journal, shard, order.ticket.id);
+  if (!ticket || !ticket->state) return false;
+  const auto& hold = ticket->state->hold;
+  return hold && hold->order == id && !hold->sold;
 }
 
 namespace {
 
 constexpr std::size_t reminder_page = 512;
 
-std::string cursor_of(const ReminderKey& key) {
-  return to_hex(ByteWriter{}.sorted_i64(key.due).u8(key.name).raw(key.stream).view());
+std::string unsettled_key(const ReminderKey& key) {
+  return ByteWriter{}.sorted_i64(key.due).u8(key.name).raw(key.stream).take();
 }
-std::optional<ReminderKey> reminder_at(std::string_view cursor) {
-  const auto bytes = from_hex(cursor);
-  if (!bytes) return std::nullopt;
-  ByteReader in{*bytes};
+std::optional<ReminderKey> reminder_at(std::string_view bytes) {
+  ByteReader in{bytes};
   ReminderKey key;
   key.due = in.sorted_i64();
   key.name = in.u8();
@@ -168,19 +138,25 @@ bool collect_unsettled(const Journal& journal, ShardNumber shard, std::optional<
 
 }  // namespace
 
+bool unsettled_precedes(std::string_view a, std::string_view b) {
+  return reminder_at(a) < reminder_at(b);
+}
+
 Answered<Page<UnsettledRow>> list_unsettled(const Journal& journal, const PageRequest& request,
-                                            TimeMs now) {
+                                            TimeMs now, const ShardScan& scan) {
   std::optional<ReminderKey> after;
-  if (request.after && !(after = reminder_at(*request.after))) return Page<UnsettledRow>{};
+  if (request.after && !(after = reminder_at(from_hex(*request.after).value_or(""))))
+    return Page<UnsettledRow>{};
   std::vector<std::pair<ReminderKey, ShardNumber>> found;
   for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard)
-    if (!collect_unsettled(journal, shard, after, now, request.limit + 1, found))
+    if (scan.covers(shard) &&
+        !collect_unsettled(journal, shard, after, now, request.limit + 1, found))
       return failed_with(Failure::unavailable);
   std::sort(found.begin(), found.end());
   Page<UnsettledRow> page;
   for (const auto& [key, shard] : found) {
     if (page.rows.size() == request.limit) {
-      page.next = cursor_of(after.value());
+      page.next = to_hex(unsettled_key(after.value()));
       break;
     }
     after = key;
@@ -189,6 +165,7 @@ Answered<Page<UnsettledRow>> list_unsettled(const Journal& journal, const PageRe
     const auto order = stored_aggregate<Order>(journal, shard, *id);
     if (!order || !order->state) return failed_with(Failure::unavailable);
     page.rows.push_back({*id, key.due, static_cast<ReminderName>(key.name), *order->state});
+    if (scan.is_partial()) scan.add_entry(unsettled_key(key));
   }
   return page;
 }

@@ -6,9 +6,8 @@
 
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/projections/rows.hpp"
-#include "actors/runtime/projections/page_of_rows.hpp"
+#include "actors/runtime/projections/view_page.hpp"
 #include "actors/runtime/shard_map.hpp"
-#include "base/hex.hpp"
 
 namespace usher {
 namespace {
@@ -19,24 +18,12 @@ constexpr Version relisted_version_min = 3;
 // In descending key order. The cursor is the last key, in hex.
 template <class A, class R>
 Answered<Page<R>> read_view(const Journal& journal, View view, std::string prefix,
-                            const PageRequest& request) {
+                            const PageRequest& request, const ShardScan& scan = {}) {
   RowQuery query;
   query.view = static_cast<std::uint8_t>(view);
   query.prefix = std::move(prefix);
   query.direction = Direction::descending;
-  Page<R> page;
-  if (request.after) {
-    query.after = from_hex(*request.after);
-    if (!query.after || !query.after->starts_with(query.prefix)) return page;
-  }
-  const auto last = read_page_of<A>(
-      journal, query, [&] { return page.rows.size() >= request.limit; },
-      [&](const Row&, RowState<A>&& found) {
-        page.rows.push_back({found.key, found.version, std::move(found.state)});
-      });
-  if (!last) return failed_with(Failure::unavailable);
-  if (*last) page.next = to_hex(**last);
-  return page;
+  return read_view_page<A, R>(journal, std::move(query), request, scan);
 }
 
 // Returns false if they cannot be read.
@@ -62,9 +49,15 @@ bool add_sales(const Journal& journal, const TicketRow& ticket, std::vector<Orde
 
 }  // namespace
 
-Answered<PaymentLocation> locate_payment(const Journal& journal, const std::string& reference) {
-  const auto found = read_view<Order, OrderRow>(journal, View::orders_by_reference,
-                                                reference_prefix(reference), {1, {}});
+Answered<Page<OrderRow>> find_order_by_reference(const Journal& journal,
+                                                 const std::string& reference,
+                                                 const ShardScan& scan) {
+  return read_view<Order, OrderRow>(journal, View::orders_by_reference, reference_prefix(reference),
+                                    {1, {}}, scan);
+}
+
+Answered<PaymentLocation> locate_payment(const Answered<Page<OrderRow>>& found,
+                                         const std::string& reference) {
   if (!found) return tl::unexpected(found.error());
   for (const OrderRow& row : found->rows)
     for (const Order::Payment& payment : row.state.payments) {
@@ -76,18 +69,22 @@ Answered<PaymentLocation> locate_payment(const Journal& journal, const std::stri
 }
 
 Answered<Page<OrderRow>> list_sales_of(const Journal& journal, const UserId& seller,
-                                       const PageRequest& request) {
-  const auto tickets =
-      read_view<Ticket, TicketRow>(journal, View::tickets_by_owner, owner_prefix(seller), request);
+                                       const PageRequest& request, const ShardScan& scan) {
+  const auto tickets = read_view<Ticket, TicketRow>(journal, View::tickets_by_owner,
+                                                    owner_prefix(seller), request, scan);
   if (!tickets) return tl::unexpected(tickets.error());
   Page<OrderRow> page{{}, tickets->next};
-  for (const TicketRow& ticket : tickets->rows)
-    if (!add_sales(journal, ticket, page.rows)) return failed_with(Failure::unavailable);
+  for (std::size_t i = 0; i < tickets->rows.size(); ++i) {
+    const std::size_t before = page.rows.size();
+    if (!add_sales(journal, tickets->rows[i], page.rows)) return failed_with(Failure::unavailable);
+    scan.set_rows(i, page.rows.size() - before);
+  }
   return page;
 }
 
-Answered<Page<OrderRow>> list_all_orders(const Journal& journal, const PageRequest& request) {
-  return read_view<Order, OrderRow>(journal, View::orders_by_buyer, {}, request);
+Answered<Page<OrderRow>> list_all_orders(const Journal& journal, const PageRequest& request,
+                                         const ShardScan& scan) {
+  return read_view<Order, OrderRow>(journal, View::orders_by_buyer, {}, request, scan);
 }
 
 }  // namespace usher

@@ -8,15 +8,18 @@
 #include "actors/market/projections/subscription_log.hpp"
 #include "actors/market/projections/subscription_rows.hpp"
 #include "actors/runtime/projections/feed_places.hpp"
-#include "actors/runtime/projections/page_of_rows.hpp"
-#include "base/hex.hpp"
+#include "actors/runtime/projections/view_page.hpp"
+#include "base/bytes.hpp"
 
 namespace usher {
 
-Places ends_of(const Journal& journal) {
+Places ends_of(const Journal& journal, const ShardScan& scan) {
   Places ends;
-  for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard)
+  for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
+    if (!scan.covers(shard)) continue;
     ends.push_back(2 * journal.shard_end(shard));
+    if (scan.is_partial()) scan.add_entry(ByteWriter{}.u16(shard).view());
+  }
   return ends;
 }
 
@@ -37,18 +40,22 @@ Answered<Subscription::Start> start_at(const Journal& journal, const BeginAt& be
   return Subscription::Start{begin.from, std::move(places)};
 }
 
-Answered<std::vector<SubscriptionRow>> list_subscriptions(
-    const Journal& journal, const std::optional<std::string>& service) {
+Answered<std::vector<SubscriptionRow>> list_subscriptions(const Journal& journal,
+                                                          const std::optional<std::string>& service,
+                                                          const ShardScan& scan, Places ends) {
   RowQuery query;
   query.view = static_cast<std::uint8_t>(views::subscriptions);
   if (service) query.prefix = service_prefix(*service);
   std::vector<SubscriptionRow> rows;
   const auto read = read_page_of<Subscription>(
       journal, query, [] { return false; },
-      [&](const Row&, RowState<Subscription>&& found) {
+      [&](const Row& stored, RowState<Subscription>&& found) {
         rows.push_back({std::move(found.key), std::move(found.state), found.version});
-      });
-  if (!read) return failed_with(Failure::unavailable);
+        scan.add_entry(stored.key);
+      },
+      scan);
+  if (!scan.is_partial()) ends = ends_of(journal);
+  if (!read || ends.size() != journal.shard_count()) return failed_with(Failure::unavailable);
   for (auto& row : rows) {
     const auto last = read_position(journal, row.id);
     if (!last) return failed_with(Failure::unavailable);
@@ -56,7 +63,7 @@ Answered<std::vector<SubscriptionRow>> list_subscriptions(
     row.unsettled = position.unsettled.size();
     row.oldest_at = position.oldest_at;
     for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
-      const Offset end = journal.shard_end(shard);
+      const Offset end = ends[shard] / 2;
       row.behind += end - std::min(end, (position.marks[shard] + 1) / 2);
     }
   }
@@ -77,19 +84,11 @@ Answered<std::vector<DeadLetter>> read_letters(const Journal& journal,
   return letters;
 }
 
-Answered<Page<TokenRow>> list_tokens(const Journal& journal, const PageRequest& request) {
+Answered<Page<TokenRow>> list_tokens(const Journal& journal, const PageRequest& request,
+                                     const ShardScan& scan) {
   RowQuery query;
   query.view = static_cast<std::uint8_t>(views::service_tokens);
-  if (request.after && !(query.after = from_hex(*request.after))) return Page<TokenRow>{};
-  Page<TokenRow> page;
-  const auto last = read_page_of<ServiceToken>(
-      journal, query, [&] { return page.rows.size() >= request.limit; },
-      [&](const Row&, RowState<ServiceToken>&& found) {
-        page.rows.push_back({found.key, found.version, std::move(found.state)});
-      });
-  if (!last) return failed_with(Failure::unavailable);
-  if (*last) page.next = to_hex(**last);
-  return page;
+  return read_view_page<ServiceToken, TokenRow>(journal, std::move(query), request, scan);
 }
 
 }  // namespace usher

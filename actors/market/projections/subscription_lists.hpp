@@ -7,18 +7,22 @@
 #include <vector>
 
 #include "actors/market/delivery/subscription_door.hpp"
+#include "actors/runtime/shard_scan.hpp"
 #include "persistence/journal.hpp"
 
 namespace usher {
 
+// `ends`: of all shards. Only a partial scan needs them.
 [[nodiscard]] Answered<std::vector<SubscriptionRow>> list_subscriptions(
-    const Journal& journal, const std::optional<std::string>& service);
+    const Journal& journal, const std::optional<std::string>& service, const ShardScan& scan = {},
+    Places ends = {});
 [[nodiscard]] Answered<std::vector<DeadLetter>> read_letters(const Journal& journal,
                                                              const Subscription::State& state);
 [[nodiscard]] Answered<Page<TokenRow>> list_tokens(const Journal& journal,
-                                                   const PageRequest& request);
+                                                   const PageRequest& request,
+                                                   const ShardScan& scan = {});
 
-[[nodiscard]] Places ends_of(const Journal& journal);
+[[nodiscard]] Places ends_of(const Journal& journal, const ShardScan& scan = {});
 [[nodiscard]] Answered<Subscription::Start> start_at(const Journal& journal, const BeginAt& begin);
 
 }  // namespace usher

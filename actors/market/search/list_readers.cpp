@@ -6,6 +6,7 @@
 
 #include "actors/market/projections/listings.hpp"
 #include "actors/market/search/search_page.hpp"
+#include "actors/runtime/messages.hpp"
 #include "actors/runtime/scheduling/fair_line.hpp"
 #include "actors/runtime/scheduling/worker_pool.hpp"
 
@@ -17,14 +18,15 @@ struct ListReaders::Shared {
         scan_rows_max(options.search_rows_max),
         gauges(market_gauges) {}
 
-  Answered<Page<TicketRow>> read(const TicketSearch& request) {
+  Answered<Page<TicketRow>> read(const TicketSearch& request, const ShardScan& scan) {
     if (!request.text.empty()) {
-      auto page = search::search_page(index, request);
+      auto page = search::search_page(index, request, scan);
       gauges.search_index_bytes = index.bytes();
       if (page) return *std::move(page);
       ++gauges.search_scans;
     }
-    return list_tickets_for_sale(index.journal(), request, scan_rows_max);
+    const std::size_t rows_max = scan.share_of(scan_rows_max, index.journal().shard_count());
+    return list_tickets_for_sale(index.journal(), request, rows_max, scan);
   }
 
   [[nodiscard]] bool is_batch_due() const {
@@ -112,14 +114,13 @@ const caf::actor& ListReaders::queue_for(const PageRequest& page) const {
   return page.limit > ordinary_rows_max ? bulk_.queue : runtime_.lists;
 }
 
-void ListReaders::tickets_for_sale(Door& door, TicketSearch request,
-                                   Callback<Page<TicketRow>> done) const {
-  const caf::actor& queue = request.text.empty() ? queue_for(request.page) : search_.queue;
-  const std::string client = request.page.client;
-  const bool may_be_stale = request.may_be_stale;
-  auto read = [shared = shared_, request = std::move(request)] { return shared->read(request); };
-  if (may_be_stale) return door.run_stale(queue, client, std::move(done), std::move(read));
-  door.run_fresh(queue, client, std::move(done), std::move(read));
+const caf::actor& ListReaders::queue_for(const TicketSearch& request) const {
+  return request.text.empty() ? queue_for(request.page) : search_.queue;
+}
+
+Answered<Page<TicketRow>> ListReaders::read_for_sale(const TicketSearch& request,
+                                                     const ShardScan& scan) const {
+  return shared_->read(request, scan);
 }
 
 void ListReaders::update_index() const {

@@ -12,7 +12,7 @@
 
 #include "actors/market/market.hpp"
 #include "actors/market/options.hpp"
-#include "actors/runtime/door.hpp"
+#include "actors/runtime/shard_scan.hpp"
 
 namespace usher {
 
@@ -27,9 +27,15 @@ class ListReaders {
   ListReaders(caf::actor_system& system, const Runtime& runtime, const MarketOptions& options,
               MarketGauges& gauges);
 
+  [[nodiscard]] const Runtime& runtime() const { return runtime_; }
+  [[nodiscard]] const Journal& journal() const { return runtime_.journal; }
+
   // For Door::run_fresh and Door::run_stale.
   [[nodiscard]] const caf::actor& queue_for(const PageRequest& page) const;
-  void tickets_for_sale(Door& door, TicketSearch request, Callback<Page<TicketRow>> done) const;
+  [[nodiscard]] const caf::actor& queue_for(const TicketSearch& request) const;
+  // Blocks on the disk: call it from queue_for(request).
+  [[nodiscard]] Answered<Page<TicketRow>> read_for_sale(const TicketSearch& request,
+                                                        const ShardScan& scan) const;
 
   // Call at start-up and after each commit. Does not block.
   void update_index() const;

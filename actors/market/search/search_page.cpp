@@ -55,14 +55,15 @@ std::optional<std::vector<Match>> read_matches(const Journal& journal, const Que
 
 }  // namespace
 
-std::optional<Page<TicketRow>> search_page(TicketIndex& index, const TicketSearch& request) {
+std::optional<Page<TicketRow>> search_page(TicketIndex& index, const TicketSearch& request,
+                                           const ShardScan& scan) {
   // A lookup is repeated with a larger window if too many of its tickets changed meanwhile.
   constexpr int lookups_max = 4;
   const Query query{request.text};
   Window window = window_of(request);
   if (request.page.after && !window.after) return Page<TicketRow>{};
   for (int lookup = 0; lookup < lookups_max; ++lookup, window.limit *= 2) {
-    const auto keys = index.find(query, window);
+    const auto keys = index.find(query, window, scan);
     if (!keys) break;
     auto matches = read_matches(index.journal(), query, window, *keys);
     if (!matches) break;
@@ -72,7 +73,10 @@ std::optional<Page<TicketRow>> search_page(TicketIndex& index, const TicketSearc
     Page<TicketRow> page;
     if (has_next && !matches->empty()) page.next = to_hex(matches->back().key.by(window.sort));
     page.rows.reserve(matches->size());
-    for (Match& match : *matches) page.rows.push_back(std::move(match.row));
+    for (Match& match : *matches) {
+      page.rows.push_back(std::move(match.row));
+      scan.add_entry(match.key.by(window.sort));
+    }
     return page;
   }
   return std::nullopt;

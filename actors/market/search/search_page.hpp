@@ -5,12 +5,14 @@
 
 #include "actors/market/market.hpp"
 #include "actors/market/search/ticket_index.hpp"
+#include "actors/runtime/shard_scan.hpp"
 
 namespace usher::search {
 
 // Has the order and cursors of list_tickets_for_sale, and only the last page is short.
 // nullopt: the index could not answer, and the caller has to scan the list.
 [[nodiscard]] std::optional<Page<TicketRow>> search_page(TicketIndex& index,
-                                                         const TicketSearch& request);
+                                                         const TicketSearch& request,
+                                                         const ShardScan& scan = {});
 
 }  // namespace usher::search

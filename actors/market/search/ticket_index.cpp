@@ -47,13 +47,15 @@ std::vector<Offset> TicketIndex::journal_ends() const {
   return ends;
 }
 
-std::optional<std::vector<SortKey>> TicketIndex::find(const Query& query, const Window& window) {
+std::optional<std::vector<SortKey>> TicketIndex::find(const Query& query, const Window& window,
+                                                      const ShardScan& scan) {
   const std::vector<Offset> ends = journal_ends();
   Collector collector{query, window};
   do {
     const std::shared_lock lock{mutex_};
     if (!first_behind(ends)) {
-      for (const Shard& shard : shards_) shard.titles.collect(collector);
+      for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
+        if (scan.covers(shard)) shards_[shard].titles.collect(collector);
       return collector.take();
     }
   } while (step_towards(ends) != Step::unavailable);

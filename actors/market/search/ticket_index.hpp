@@ -15,6 +15,7 @@
 
 #include "actors/market/domain/ticket.hpp"
 #include "actors/market/search/title_index.hpp"
+#include "actors/runtime/shard_scan.hpp"
 #include "persistence/journal.hpp"
 
 namespace usher::search {
@@ -38,7 +39,8 @@ class TicketIndex {
 
   // The first matches in the window, reflecting everything applied to the journal before the call.
   // nullopt: the index is over its memory limit, or the store could not be read.
-  [[nodiscard]] std::optional<std::vector<SortKey>> find(const Query& query, const Window& window);
+  [[nodiscard]] std::optional<std::vector<SortKey>> find(const Query& query, const Window& window,
+                                                         const ShardScan& scan = {});
 
   // Does a bounded part of the work that the next find() would have to do to reach `ends`.
   enum class Step : std::uint8_t { done, more, unavailable };

@@ -8,6 +8,7 @@
 
 #include "actors/runtime/answers.hpp"
 #include "actors/runtime/projections/row_state.hpp"
+#include "actors/runtime/shard_scan.hpp"
 
 namespace usher {
 
@@ -16,10 +17,12 @@ namespace usher {
 template <class A, class IsFull, class Take>
 tl::expected<std::optional<std::string>, StorageError> read_page_of(const Journal& journal,
                                                                     const RowQuery& query,
-                                                                    IsFull is_full, Take take) {
+                                                                    IsFull is_full, Take take,
+                                                                    const ShardScan& scan = {}) {
   std::string last;
   bool is_readable = true, is_more = false;
   const auto visit = [&](const Row& row, const Journal::SnapshotAt& snapshot_at) {
+    if (!scan.covers(row.shard)) return true;
     is_more = is_full();
     if (is_more) return false;
     auto found = state_of<A>(row, journal, snapshot_at);

@@ -20,6 +20,8 @@ inline constexpr DurationMs ask_ms_max = 3'600'000;
 inline constexpr std::uint16_t link_version_of_comparisons = 5;
 // Who speaks less takes no news.
 inline constexpr std::uint16_t link_version_of_news = 8;
+// The first version with remote queries.
+inline constexpr std::uint16_t link_version_of_queries = 12;
 
 struct AskFrame {
   enum class What : std::uint8_t {
@@ -29,6 +31,7 @@ struct AskFrame {
     lines,     // `to` the node itself: what its log has of the request in the body
     records,   // likewise: what these records come to there (comparison.hpp)
     news,      // likewise: something that its application should know, and may miss
+    query,     // likewise: a read of shards that it holds (queries/query_frames.hpp)
   };
   std::uint64_t number = 0;  // of this try: the answer to another one is for nobody
   What what = What::ask;

@@ -121,6 +121,19 @@ void Forwarding::ask_node(NodeNumber node, AskFrame::What what, std::string body
       deadline);
 }
 
+void Forwarding::ask_replica(NodeNumber node, std::string query, TimeMs deadline,
+                             Callback<Told> done) {
+  if (is_closed_ || (node != runtime_.cluster.self && versions_.at(node) < link_version_of_queries))
+    return done(refused(Failure::unavailable));
+  AskFrame frame;
+  frame.what = AskFrame::What::query;
+  frame.body = std::move(query);
+  const Errand::Manner manner{.changes_nothing = true, .is_single_attempt = true};
+  forward(
+      std::make_shared<Question>(ShardNumber{0}, manner, node, std::move(frame), std::move(done)),
+      deadline);
+}
+
 void Forwarding::ask_for_lines(NodeNumber node, std::string request_id, TimeMs deadline,
                                Callback<std::vector<log::KeptLine>> done) {
   ask_node(node, AskFrame::What::lines, std::move(request_id), deadline,
@@ -168,8 +181,8 @@ void Forwarding::attempt(ErrandPtr errand) {
 
 void Forwarding::send(ErrandPtr errand, NodeNumber to, DurationMs now) {
   errand->answer_ms_ = std::max(answer_ms_min, 2 * errand->answer_ms_);
-  const DurationMs again_ms =
-      errand->manner_.changes_nothing ? now + errand->answer_ms_ : errand->ends_ms_;
+  const bool is_resent = errand->manner_.changes_nothing && !errand->manner_.is_single_attempt;
+  const DurationMs again_ms = is_resent ? now + errand->answer_ms_ : errand->ends_ms_;
   std::uint64_t number = 0;
   {
     const std::lock_guard lock{mutex_};
@@ -205,7 +218,7 @@ void Forwarding::hold(ErrandPtr errand, DurationMs now) {
   const RuntimeOptions& options = runtime_.options;
   const DurationMs wait_ms =
       runtime_.cluster.peers->is_cut_off() ? options.cut_off_wait_ms : options.leader_wait_ms;
-  if (now - errand->since_ms_ < wait_ms) {
+  if (!errand->manner_.is_single_attempt && now - errand->since_ms_ < wait_ms) {
     errand->pause_ms_ = std::clamp(2 * errand->pause_ms_, pause_ms_min, pause_ms_max);
     const std::lock_guard lock{mutex_};
     if (held_.size() >= options.asks_in_flight_max) {
@@ -317,8 +330,9 @@ void Forwarding::answer_here(const AskFrame& frame, TimeMs deadline, Callback<To
     if (on_news_) on_news_(frame.body);
     return done(Told{});
   }
-  if (!on_question_) return done(refused(Failure::unavailable));
-  on_question_(frame.body, deadline, std::move(done));
+  const OnQuestion& handler = frame.what == AskFrame::What::query ? on_query_ : on_question_;
+  if (!handler) return done(refused(Failure::unavailable));
+  handler(frame.body, deadline, std::move(done));
 }
 
 void Forwarding::on_answer(NodeNumber from, const std::string& bytes) {

@@ -45,6 +45,7 @@ class Errand : public std::enable_shared_from_this<Errand> {
     // For more than its own command, such as a payment's outcome: that may take long, so these have
     // places of their own.
     bool waits = false;
+    bool is_single_attempt = false;  // never held or resent: the caller tries another node
   };
   // `to`: that node, whatever it leads; 0: whoever leads the shard.
   Errand(ShardNumber shard, Manner manner, NodeNumber to = 0)
@@ -108,6 +109,10 @@ class Forwarding {
   // is Failure::unavailable at once.
   void ask_node(NodeNumber node, AskFrame::What what, std::string body, TimeMs deadline,
                 Callback<Told> done);
+  // Sends a remote query to that node, which may be this one. Fails at once if it is not connected.
+  void ask_replica(NodeNumber node, std::string query, TimeMs deadline, Callback<Told> done);
+  // Call before the first frame arrives. Without a handler, queries are refused.
+  void set_query_handler(OnQuestion handler) { on_query_ = std::move(handler); }
   // What that node's log has kept of the request (log::lines_of); likewise.
   void ask_for_lines(NodeNumber node, std::string request_id, TimeMs deadline,
                      Callback<std::vector<log::KeptLine>> done);
@@ -167,6 +172,7 @@ class Forwarding {
   const AskHere ask_here_;
   const OnQuestion on_question_;
   const OnNews on_news_;
+  OnQuestion on_query_;
   // By node: what it waits for here; and of that, what waits itself.
   std::vector<std::atomic<std::size_t>> asked_by_, waits_by_;
   std::vector<std::atomic<std::uint16_t>> versions_;  // by node: what it speaks; 0: it is not there

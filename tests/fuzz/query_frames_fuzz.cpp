@@ -1,0 +1,56 @@
+// Remote queries: any bytes are either refused or exactly what the encoder writes. Merging keeps
+// its bounds, and a row decoder always makes progress.
+#include <cstdint>
+#include <cstdlib>
+#include <string>
+
+#include "actors/market/list_codec.hpp"
+#include "actors/runtime/queries/query_frames.hpp"
+
+namespace {
+
+using namespace usher;
+
+void demand(bool condition) {
+  if (!condition) std::abort();
+}
+
+template <class R>
+void check_row(std::string_view bytes) {
+  ByteReader in{bytes};
+  R row{};
+  get(in, row);
+  if (!in.ok()) return;
+  demand(in.rest().size() < bytes.size());
+  ByteWriter out;
+  put(out, row);
+  demand(read_all<R>(out.view()).has_value());
+}
+
+void check_page(const std::string& bytes) {
+  const auto page = parse_encoded_page(bytes);
+  if (!page) return;
+  demand(encode(*page) == bytes);
+  demand(page->entries.empty() || !merge_pages({bytes, bytes}, keys_ascending, 2));
+  const auto merged = merge_pages({bytes}, keys_ascending, 2);
+  if (!merged) return;
+  demand(merged->entries.size() <= 2);
+  demand(merged->stopped_at || merged->entries.size() == page->entries.size());
+  for (const auto& entry : merged->entries)
+    demand(!merged->stopped_at || entry.key <= *merged->stopped_at);
+}
+
+}  // namespace
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  const std::string bytes{reinterpret_cast<const char*>(data), size};
+  if (const auto request = parse_query_request(bytes)) demand(encode(*request) == bytes);
+  check_page(bytes);
+  check_row<TicketRow>(bytes);
+  check_row<TicketChecked<OrderRow>>(bytes);
+  check_row<HistoryEntry<Order>>(bytes);
+  check_row<UnsettledRow>(bytes);
+  check_row<TokenRow>(bytes);
+  check_row<SubscriptionRow>(bytes);
+  return 0;
+}
