@@ -1,6 +1,6 @@
 // A paged list as a remote query. The list is a struct Q that holds its arguments and has:
 //   static constexpr QueryId id
-//   using Item                                   a row; Q and Item have a form (codec/forms.hpp)
+//   using Item                                   a row; Q and Item have a form (forms.hpp)
 //   ListPlan plan(const Context&) const
 //   Answered<Page<Item>> read(const Context&, const ShardScan&) const
 // Keys are unique across shards, and a cursor is a key in hex. The context is the application's

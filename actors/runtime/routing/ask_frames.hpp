@@ -31,7 +31,7 @@ struct AskFrame {
     lines,     // `to` the node itself: what its log has of the request in the body
     records,   // likewise: what these records come to there (comparison.hpp)
     news,      // likewise: something that its application should know, and may miss
-    query,     // likewise: a read of shards that it holds (queries/query_frames.hpp)
+    query,     // likewise: a read of shards that it holds (query_frames.hpp)
   };
   std::uint64_t number = 0;  // of this try: the answer to another one is for nobody
   What what = What::ask;
