@@ -774,7 +774,7 @@ def test_kubernetes(binary, folder, build):
         with serving(pod_command(container, 1, folder / overlay, links), variables) as address:
             check(fetch(address, "/healthz")[0] == 200, "it is alive")
             status, why = fetch(address, "/readyz")
-            check(status == 503 and "without node 1, node 3" in why, why)
+            check(status == 503 and "waiting for node 1, node 3" in why, why)
             check(fetch(address, "/metrics")[0] == (401 if overlay == "production" else 200),
                   "strangers see no figures")
         if overlay == "kind":

@@ -125,7 +125,9 @@ void look_at_control(State& s) {
 // "db/": every path with that in it; "db/*.log": those that end with .log as well.
 bool is_about(const std::string& files, const std::string& path) {
   const auto star = files.find('*');
-  if (path.find(files.substr(0, star)) == std::string::npos) return false;
+  // From the start of a name: a temporary folder's random name may end in "db".
+  const std::string slash = files.starts_with("db/") ? "/" : "";
+  if (path.find(slash + files.substr(0, star)) == std::string::npos) return false;
   if (star == std::string::npos) return true;
   const auto end = files.substr(star + 1);
   return path.size() >= end.size() && path.compare(path.size() - end.size(), end.size(), end) == 0;

@@ -154,8 +154,11 @@ bool are_clusters_of_one() { return std::getenv("USHER_TEST_CLUSTER_OF_ONE") != 
 ServerProcess::ServerProcess(std::filesystem::path data, Arguments more,
                              const Environment& environment, int other_err)
     : log_file_(data.string() + ".log") {
+  std::string settings = "config/course.toml";
+  for (const auto& [name, value] : environment)
+    if (name == "TEST_SETTINGS_FILE") settings = value;
   Arguments arguments{
-      "serve",       "--config", (usher::testing::source_folder() / "config/course.toml").string(),
+      "serve",       "--config", (usher::testing::source_folder() / settings).string(),
       "--data",      data,       "--listen",
       "127.0.0.1:0", "--set",    "log.access=false"};
   std::optional<testing::KeptPort> link;  // until the node has it
