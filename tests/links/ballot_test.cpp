@@ -17,6 +17,7 @@
 
 #include "actors/cluster/membership/greeting.hpp"
 #include "tests/support/dice.hpp"
+#include "tests/support/long_run.hpp"
 
 namespace ballot_test {
 
@@ -217,7 +218,7 @@ class Operator {
 }  // namespace
 
 TEST_CASE("whatever an operator was answered holds, whoever is cut off or ends meanwhile") {
-  constexpr test::Seed seeds = 1'000;
+  const auto seeds = usher::testing::quick_or_long<test::Seed>(200, 1'000);
   for (test::Seed seed = 1; seed <= seeds; ++seed) {
     CAPTURE(seed);
     Nodes nodes{seed};
