@@ -705,6 +705,9 @@ class ClusterSimulation {
                                [this] { let_pass(500); });
     }
     if (plan_.seed % 4 == 0 && cluster_ == first_cluster) hand_over();
+    // A recheck may just have committed: followers learn of that with the next heartbeat.
+    for (auto& member : members_)
+      if (member->node && member->journal->feed_end() != truth_.size()) let_pass(500);
     for (auto& member : members_) truth_.note_logs(*member);
     clients_.check_none_waits("in the end");
     // What was paid since a backup was made is in no order that it has.
