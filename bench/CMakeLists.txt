@@ -3,7 +3,7 @@
 add_executable(usher-load
   load/crowd.cpp load/engine.cpp load/flash_sale.cpp load/main.cpp load/process_cost.cpp
   load/report.cpp load/scenario.cpp load/self_test.cpp load/session.cpp load/wire.cpp
-  load/world.cpp)
+  load/shop_visit.cpp load/world.cpp)
 target_link_libraries(usher-load PRIVATE usher_base dep_json dep_cli dep_crypto Threads::Threads)
 usher_unity(usher-load)
 add_test(NAME load_self_test COMMAND usher-load self-test)

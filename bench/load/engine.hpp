@@ -53,7 +53,7 @@ struct Plan {
   std::function<void()> on_measure_end;
 };
 
-inline constexpr std::size_t label_count_max = 4;
+inline constexpr std::size_t label_count_max = 6;
 
 // What was answered within the measured window, except where it says otherwise.
 struct Tally {

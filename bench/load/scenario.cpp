@@ -7,6 +7,8 @@
 #include <thread>
 #include <utility>
 
+#include "bench/load/shop_visit.hpp"
+
 namespace usher::bench {
 namespace {
 
@@ -506,6 +508,8 @@ const std::vector<ScenarioKind>& scenario_kinds() {
        [](World& w, const Options&) {
          return simple<Purchase>({"create", "order", "pay"}, w);
        }},
+      {"shop_visit", "create a ticket, list or search, read four tickets, order, pay", 10'000,
+       false, [](World& w, const Options&) { return shop_visits(w); }},
       {"mixed_90_10", "90 % read_one, 10 % edit_uniform", 1'000, false,
        [](World& w, const Options& o) {
          return simple<Mixed>({"read", "edit"}, w, o.write_percent);
