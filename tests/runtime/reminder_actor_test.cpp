@@ -473,4 +473,20 @@ TEST_CASE("a bounded deadline keeps its remaining time when the clock is set bac
       }
 }
 
+TEST_CASE_FIXTURE(RemindersSpec, "a deadline between two ticks fires at its time") {
+  set(key("stored", 1'730));
+  start();
+  turns.pass(tick_ms);
+  set(key("new and earlier", 1'210));
+  turns.run();
+  turns.pass(209);
+  CHECK(fired.empty());
+  turns.pass(1);
+  CHECK(times("new and earlier") == 1);
+  turns.pass(519);
+  CHECK(times("stored") == 0);
+  turns.pass(1);
+  CHECK(times("stored") == 1);
+}
+
 }  // namespace reminder_actor_test

@@ -17,6 +17,10 @@ namespace {
 
 // Smaller steps backwards are jitter between the clocks of a cluster.
 constexpr DurationMs clock_jitter_ms_max = 1'000;
+// Deadlines that are closer together than this share one alarm.
+constexpr DurationMs alarm_delay_ms_min = 10;
+
+using AlarmAtom = caf::atom_constant<caf::atom("alarm")>;
 
 class Reminders {
  public:
@@ -36,6 +40,7 @@ class Reminders {
     return {
         [&state](const RemindersChanged& changed) { state.change(changed); },
         [&state](Tick) { state.tick(); },
+        [&state](AlarmAtom) { state.fire_due(); },
         [self, &state](Stop) {
           state.end();
           self->quit();
@@ -287,6 +292,18 @@ class Reminders {
       self_->send(shard_actor_, Due{key, attempt.is_capped ? key.due : 0});
     }
     check_agenda();
+    set_alarm(at);
+  }
+
+  // Wakes this actor for the next reminder if the next tick may come too late for it.
+  void set_alarm(TimeMs at) {
+    if (agenda_.empty()) return;
+    const DurationMs delay = std::max(agenda_.begin()->first - at, alarm_delay_ms_min);
+    if (delay >= runtime_->options.reminder_tick_ms) return;
+    const DurationMs steady = steady_ms(*self_);
+    if (alarm_at_ > steady && alarm_at_ < steady + delay + alarm_delay_ms_min) return;
+    alarm_at_ = steady + delay;
+    self_->delayed_send(self_, std::chrono::milliseconds(delay), AlarmAtom::value);
   }
 
   // Those whose time came more than a tick ago and that are still there: what they set off has not
@@ -334,6 +351,7 @@ class Reminders {
   std::map<ReminderKey, Attempt> near_;
   std::set<std::pair<TimeMs, ReminderKey>> agenda_;    // by the time of the next firing
   std::set<std::pair<DurationMs, ReminderKey>> caps_;  // by the steady time at which they fire
+  DurationMs alarm_at_ = 0;                            // steady time
   TimeMs last_seen_ = 0;
   TimeMs latest_ = 0;         // that the clock, or a stamp in the journal, has ever shown
   TimeMs began_ = 0;          // latest() when this actor began
