@@ -75,7 +75,7 @@ struct AccountSettings {
   std::size_t scrypt_n = 16'384;
   std::size_t scrypt_r = 8;
   std::size_t scrypt_p = 1;
-  std::size_t password_workers = 1;
+  std::size_t password_workers = 0;  // 0: sized from the machine
   std::size_t password_queue_max = 10'000;
   std::int64_t password_wait_ms_max = 15'000;
 };
@@ -151,7 +151,7 @@ struct ActorSettings {
 };
 
 struct ReaderSettings {
-  std::size_t threads = 2;
+  std::size_t threads = 0;  // 0: sized from the machine
   std::size_t queue_max = 4'096;
   std::size_t page_limit_default = 20;
   std::size_t page_limit_max = 200;

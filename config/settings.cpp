@@ -173,9 +173,9 @@ std::vector<Setting> all_settings() {
             "Cost of a password hash, a power of two. Each hash uses 128 * n * r bytes of memory."),
       count(SETTING(accounts, scrypt_r), 1, 32, "Block size of a password hash."),
       count(SETTING(accounts, scrypt_p), 1, 16, "Parallelism of a password hash."),
-      count(SETTING(accounts, password_workers), 1, 256,
-            "Password hashing threads. Keep below the core count so that sign-ins do not stall "
-            "other requests."),
+      count(SETTING(accounts, password_workers), 0, 256,
+            "Password hashing threads. 0: three quarters of the cores, as far as an eighth of the "
+            "memory holds their hashes."),
       count(SETTING(accounts, password_queue_max), 1, 100'000,
             "Maximum sign-ins and sign-ups queued for hashing. Over the limit: 503 with "
             "Retry-After."),
@@ -329,7 +329,9 @@ std::vector<Setting> all_settings() {
                "Timeout of a worker job (disk read, password hash or gateway request). On timeout "
                "the job is abandoned and its worker is replaced."),
 
-      count(SETTING(readers, threads), 1, 256, "Threads that read lists and histories from disk."),
+      count(SETTING(readers, threads), 0, 256,
+            "Threads in each pool that reads lists and histories from disk. 0: half the cores, at "
+            "most one per 256 MiB of memory, and at least 2."),
       count(SETTING(readers, queue_max), 1, 1'000'000,
             "Maximum listing, history and feed requests queued for a reader thread. Over the "
             "limit: 503 with Retry-After."),

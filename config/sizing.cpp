@@ -40,14 +40,21 @@ constexpr std::uint64_t aggregates_max = 400'000;
 constexpr std::uint64_t share_of_search_index = 6;
 constexpr std::uint64_t search_index_bytes_max = 4'096 * mib;
 constexpr std::uint64_t memory_wanted_min = 128 * mib;
+constexpr std::uint64_t share_of_password_hashes = 8;
+constexpr std::uint64_t memory_per_reader = 256 * mib;
+constexpr std::uint64_t pool_threads_max = 256;
+
+// Of a machine that doesn't say, assume enough.
+std::uint64_t memory_of(const Machine& machine) {
+  return machine.memory_bytes != 0 ? machine.memory_bytes : 1ULL << 40;
+}
 
 std::size_t part(std::uint64_t memory, std::uint64_t share, std::uint64_t most) {
   return static_cast<std::size_t>(std::clamp(memory / share, 4 * mib, most));
 }
 
 void size_memory(Sized& sized, const Machine& machine) {
-  // Of a machine that doesn't say, assume enough.
-  const std::uint64_t memory = machine.memory_bytes != 0 ? machine.memory_bytes : 1ULL << 40;
+  const std::uint64_t memory = memory_of(machine);
   auto& held_bytes = sized.config.limits.held_bytes_max;
   if (held_bytes == 0) held_bytes = part(memory, share_of_clients, client_bytes_max);
   auto& index_bytes = sized.config.readers.search_index_bytes_max;
@@ -95,6 +102,20 @@ void size_threads(Config& config, const Machine& machine) {
     config.actors.scheduler_threads = scheduler_threads_for(machine.processors);
 }
 
+void size_pools(Config& config, const Machine& machine) {
+  const auto threads = [](std::uint64_t by_cores, std::uint64_t by_memory, std::uint64_t least) {
+    return std::clamp(std::min(by_cores, by_memory), least, pool_threads_max);
+  };
+  const std::uint64_t memory = memory_of(machine);
+  auto& accounts = config.accounts;
+  const std::uint64_t hash_bytes = 128 * accounts.scrypt_n * accounts.scrypt_r;  // RFC 7914
+  if (accounts.password_workers == 0)
+    accounts.password_workers =
+        threads(machine.processors * 3 / 4, memory / share_of_password_hashes / hash_bytes, 1);
+  if (config.readers.threads == 0)
+    config.readers.threads = threads(machine.processors / 2, memory / memory_per_reader, 2);
+}
+
 tl::expected<void, std::string> size_files(Sized& sized, const Machine& machine) {
   auto& limits = sized.config.limits;
   const std::size_t most = machine.open_files_max;
@@ -131,6 +152,7 @@ tl::expected<Sized, std::string> size_to(Config config, const Machine& machine) 
   sized.config = std::move(config);
   size_memory(sized, machine);
   size_threads(sized.config, machine);
+  size_pools(sized.config, machine);
   if (auto files = size_files(sized, machine); !files) return tl::unexpected(files.error());
   // Streams stay open, so they must leave connections for other requests.
   auto& limits = sized.config.limits;

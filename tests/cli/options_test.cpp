@@ -14,6 +14,7 @@ TEST_CASE("the options' defaults are those of the settings") {
   // By the machine, where the setting is 0.
   expected.scheduler_threads = made.scheduler_threads;
   CHECK(Config{}.actors.active_aggregates_max == 0);
+  expected.password_workers = expected.reader_threads = 0;
   expected.active_aggregates_max = 0;
   expected.replicated_log_bytes_max = 0;
   expected.search_index_bytes_max = 0;

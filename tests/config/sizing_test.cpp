@@ -213,4 +213,23 @@ TEST_CASE("threads go by the processors that the process may use") {
   CHECK(as_set.actors.scheduler_threads == 5);
 }
 
+TEST_CASE("password workers and readers follow cores and memory, unless they are set") {
+  using Pools = std::pair<std::size_t, std::size_t>;
+  Config config;
+  config.accounts.scrypt_n = 65'536;  // 64 MiB for each hash
+  const auto pools = [&](std::size_t cores, std::uint64_t memory_mib) {
+    const Config result = sized(config, Machine{1'000'000, memory_mib << 20, true, cores}).config;
+    CHECK(result.accounts.scrypt_n == 65'536);
+    return Pools{result.accounts.password_workers, result.readers.threads};
+  };
+  CHECK(pools(1, 256) == Pools{1, 2});
+  CHECK(pools(2, 32'768) == Pools{1, 2});
+  CHECK(pools(16, 32'768) == Pools{12, 8});
+  CHECK(pools(16, 1'024) == Pools{2, 4});
+  CHECK(pools(1'024, 0) == Pools{256, 256});
+  config.accounts.password_workers = 5;
+  config.readers.threads = 1;
+  CHECK(pools(16, 1'024) == Pools{5, 1});
+}
+
 }  // namespace sizing_test
