@@ -152,6 +152,7 @@ if(TARGET usher_raft)
 endif()
 add_subdirectory(examples/nats)
 
+find_program(PYTHON3 python3 HINTS /usr/bin)  # the one that sees the packages of deploy/packages.txt
 include(cmake/testing.cmake)
 if(USHER_TESTS)
   enable_testing()

@@ -85,7 +85,7 @@ class Plots(unittest.TestCase):
         names = [f"strategy {i}" for i in range(12)]
         plot = svg.lines("title", "subtitle", "x", "y",
                          {name: [(1, 2, 1, 3), (10, 200, 100, 300)] for name in names}, log_y=True)
-        styles = re.findall("<polyline points='[^']*' ([^/]*)/>", plot)
+        styles = re.findall('style="(fill: none; [^"]*stroke-width: 1.5[^"]*)"', plot)
         self.assertEqual(len(set(styles)), 12)
         for name in names:
             self.assertIn(f">{name}</text>", plot)
