@@ -37,6 +37,7 @@ lint_new() {  # [PATH...]: each language's linters on the files that are not in 
     need_nats
     cmake --preset dev >/dev/null  # writes the compile flags; nothing is built
   fi
+  if grep -q '^bench/peers/go/' <<<"$new"; then need_peer_libraries; fi
   if grep -qE '\.[cm]?[jt]sx?$' <<<"$new"; then
     need_node
     install_web

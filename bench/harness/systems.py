@@ -59,6 +59,9 @@ class System:
     def launch(self, folder: Path) -> None:
         raise NotImplementedError
 
+    def after_filling(self) -> None:
+        """What an operator would do after a bulk load."""
+
     def start(self, folder: Path) -> "System":
         folder.mkdir(parents=True, exist_ok=True)
         folder.chmod(0o711)
@@ -237,16 +240,21 @@ class ExpressRedis(System):
         return {"redis": first_line([find_program("redis-server"), "--version"])}
 
     def launch(self, folder: Path) -> None:
-        data, path = folder / "redis", folder / "redis.sock"
-        data.mkdir(exist_ok=True)
-        command = [find_program("redis-server"), "--port", "0", "--unixsocket", str(path),
-                   "--dir", str(data), "--appendonly", "yes", "--appendfsync", "always",
-                   "--save", "", "--daemonize", "no"]
-        server = self.add(Process(command, folder / "redis.log"))
-        client = find_program("redis-cli")
-        server.wait_until(lambda: b"PONG" in subprocess.run(
-            [client, "-s", str(path), "ping"], capture_output=True).stdout)
-        launch_express(self, folder, {"STORE": "redis", "REDIS_SOCKET": str(path)})
+        launch_express(self, folder, {"STORE": "redis", **start_redis(self, folder)})
+
+
+def start_redis(system: System, folder: Path) -> dict[str, str]:
+    """Returns the environment for its client."""
+    data, path = folder / "redis", folder / "redis.sock"
+    data.mkdir(exist_ok=True)
+    command = [find_program("redis-server"), "--port", "0", "--unixsocket", str(path),
+               "--dir", str(data), "--appendonly", "yes", "--appendfsync", "always",
+               "--save", "", "--daemonize", "no"]
+    server = system.add(Process(command, folder / "redis.log"))
+    client = find_program("redis-cli")
+    server.wait_until(lambda: b"PONG" in subprocess.run(
+        [client, "-s", str(path), "ping"], capture_output=True).stdout)
+    return {"REDIS_SOCKET": str(path)}
 
 
 def launch_express(system: System, folder: Path, env: dict[str, str]) -> None:

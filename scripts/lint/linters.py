@@ -40,8 +40,9 @@ def go_checks(files: list[Path]) -> Iterator[Check]:
     if not found:
         sys.exit("cannot lint Go files: the [cluster] packages of deploy/packages.txt are missing")
     root, go = found[0]
+    libraries = [f"{each.resolve()}/usr/share/gocode" for each in (root, Path("build/peer"))]
     os.environ.update(GOENV="off", GO111MODULE="off", GOFLAGS="", GOROOT=str(go.parents[1]),
-                      GOPATH=str(root / "usr/share/gocode"), CGO_CFLAGS="-O2 -g0",
+                      GOPATH=":".join(libraries), CGO_CFLAGS="-O2 -g0",
                       GOCACHE=str(Path("build/go/cache").resolve()))
     yield partial(gofmt, go.with_name("gofmt"), files)
     for package in sorted({file.parent for file in files}):
