@@ -3,7 +3,7 @@
 add_executable(usher-load
   load/crowd.cpp load/engine.cpp load/flash_sale.cpp load/main.cpp load/process_cost.cpp
   load/report.cpp load/scenario.cpp load/self_test.cpp load/session.cpp load/wire.cpp
-  load/shop_visit.cpp load/world.cpp)
+  load/on_sale.cpp load/shop_visit.cpp load/world.cpp)
 target_link_libraries(usher-load PRIVATE usher_base dep_json dep_cli dep_crypto Threads::Threads)
 usher_unity(usher-load)
 add_test(NAME load_self_test COMMAND usher-load self-test)
@@ -46,6 +46,15 @@ if(PYTHON3)
               --results ${CMAKE_CURRENT_BINARY_DIR}/smoke)
     set_tests_properties(bench_smoke_${bench} PROPERTIES TIMEOUT 300 PROCESSORS 4)
   endforeach()
+  if(TARGET usher_raft)
+    foreach(bench IN ITEMS on_sale headline door expiry scale_out)
+      usher_add_test(bench_smoke_${bench} ${PYTHON3} TIMEOUT 900
+        ARGS ${CMAKE_CURRENT_SOURCE_DIR}/${bench} --smoke --build ${CMAKE_BINARY_DIR}
+             --results ${CMAKE_CURRENT_BINARY_DIR}/smoke)
+    endforeach()
+    set_tests_properties(bench_smoke_door bench_smoke_expiry bench_smoke_scale_out
+                         PROPERTIES LABELS long)
+  endif()
   if(TARGET usher-events)
     add_test(NAME bench_smoke_events
       COMMAND ${PYTHON3} ${CMAKE_CURRENT_SOURCE_DIR}/events --smoke --build ${CMAKE_BINARY_DIR}

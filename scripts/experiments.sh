@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Simulations, fuzzers, soak and chaos runs, and benchmarks.
+# Simulations, fuzzers, soak and chaos runs, and the lab.
 
 sim() {
   need build
@@ -54,11 +54,6 @@ chaos() {
     build release --target usher usher_next usher_faulty_io usher-histories >&2
   fi
   exec_there "$PWD/tests/cluster/run" "$@"
-}
-
-bench() {
-  asks_for_help "$@" || { need build bench && build release >&2; }
-  exec_there "$PWD/bench/run" "$@"
 }
 
 lab() {

@@ -9,6 +9,7 @@ import subprocess
 import time
 import urllib.error
 import urllib.request
+from collections.abc import Callable
 from pathlib import Path
 
 START_SECONDS_MAX = 300  # on a busy machine
@@ -58,6 +59,16 @@ def run_once(command: list[str], **options) -> str:
     if done.returncode != 0:
         raise BenchError(f"{' '.join(command[:6])} ... failed: {(done.stderr or done.stdout)[-800:]}")
     return done.stdout
+
+
+def wait_for(what: str, is_done: Callable[[], object], pause: float = 0.1) -> float:
+    """Returns the seconds that it took."""
+    start = time.monotonic()
+    while not is_done():
+        if time.monotonic() > start + START_SECONDS_MAX:
+            raise BenchError(f"waited {START_SECONDS_MAX} s for {what}")
+        time.sleep(pause)
+    return time.monotonic() - start
 
 
 class Process:

@@ -10,6 +10,7 @@
 
 #include "bench/load/crowd.hpp"
 #include "bench/load/flash_sale.hpp"
+#include "bench/load/on_sale.hpp"
 #include "bench/load/process_cost.hpp"
 #include "bench/load/report.hpp"
 #include "bench/load/scenario.hpp"
@@ -40,6 +41,7 @@ struct Options {
   std::string disk;
   bool bearer = false;
   Crowd crowd;
+  OnSale on_sale;
   ScenarioOptions scenario_options;
 };
 
@@ -55,13 +57,13 @@ std::chrono::nanoseconds seconds(double s) {
   return std::chrono::nanoseconds(static_cast<std::int64_t>(s * 1e9));
 }
 
-World make_world(const Options& options) {
+World make_world(const Options& options, std::size_t buyers = buyer_count) {
   const char* key = std::getenv("JWT_KEY");
   if (key == nullptr || *key == '\0') throw CLI::ValidationError("JWT_KEY", "must be set");
   const SessionForm form = options.bearer ? SessionForm::bearer : SessionForm::cookie;
   return {.target = options.target,
           .sellers = forge_sessions(key, "seller", seller_count, form),
-          .buyers = forge_sessions(key, "buyer", buyer_count, form),
+          .buyers = forge_sessions(key, "buyer", buyers, form),
           .tickets = {},
           .seed = options.seed};
 }
@@ -182,6 +184,17 @@ int run_scenario(const Options& options) {
   return finish(std::move(json), failures);
 }
 
+int sell_show(const Options& options) {
+  const World world = make_world(options, options.on_sale.first_buyer + options.on_sale.buyers);
+  ProcessCost before, after;
+  Plan plan;
+  plan.on_measure_start = [&] { before = cost_of(options.watch, options.disk); };
+  plan.on_measure_end = [&] { after = cost_of(options.watch, options.disk); };
+  OnSaleResult result = run_on_sale(world, options.on_sale, plan, options.connections);
+  result.figures["cost"] = cost_json(before, after, result.tally);
+  return finish(std::move(result.figures), result.problems);
+}
+
 int run_fill(const Options& options) {
   World world = make_world(options);
   const auto start = std::chrono::steady_clock::now();
@@ -228,6 +241,25 @@ void add_nodes(CLI::App& app, Options& options) {
       ->delimiter(',');
 }
 
+CLI::App* add_on_sale(CLI::App& app, Options& options) {
+  CLI::App* command =
+      app.add_subcommand("on-sale", "buy the seats of a show, and check the orders");
+  add_target(*command, options);
+  add_nodes(*command, options);
+  OnSale& sale = options.on_sale;
+  command->add_option("show", sale.show, "the id of a published show")->required();
+  command->add_option("category", sale.category)->required();
+  command->add_option("--connections", options.connections)->check(CLI::PositiveNumber);
+  command->add_option("--watch", options.watch, "process ids whose CPU time is counted");
+  command->add_option("--buyers", sale.buyers);
+  command->add_option("--first-buyer", sale.first_buyer, "skip the buyers of an earlier run");
+  command->add_option("--abandon-percent", sale.abandon_percent);
+  command->add_option("--seats", sale.seats_max, "stop after holding this many seats");
+  command->add_flag("--holds-only", sale.holds_only, "neither pay nor cancel");
+  command->add_flag("--retries", sale.retries, "use idempotency keys and repeat failed requests");
+  return command;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -250,6 +282,9 @@ int main(int argc, char** argv) {
   run->add_option("--watch", options.watch, "process ids whose trees' CPU and disk are counted");
   run->add_option("--disk", options.disk, "a folder on the disk whose writes are counted");
   run->add_option("--path", options.scenario_options.path, "of the scenario constant");
+  run->add_option("--requests", options.scenario_options.requests_file,
+                  "for the scenario replay: lines of METHOD PATH TOKEN JSON")
+      ->check(CLI::ExistingFile);
   run->add_option("--zipf", options.scenario_options.zipf_exponent);
   run->add_option("--buyers", options.sale.buyers, "of a flash sale");
   run->add_option("--on-sale", options.sale.tickets, "tickets of a flash sale");
@@ -268,6 +303,7 @@ int main(int argc, char** argv) {
   holding->add_option("--probe-seconds", options.crowd.probe_seconds);
   holding->add_option("--seconds", options.crowd.seconds_max);
 
+  CLI::App* on_sale = add_on_sale(app, options);
   CLI::App* list = app.add_subcommand("list", "name the scenarios");
   CLI::App* testing = app.add_subcommand("self-test", "check the loader itself");
 
@@ -276,6 +312,7 @@ int main(int argc, char** argv) {
     if (*run) return run_scenario(options);
     if (*filling) return run_fill(options);
     if (*holding) return run_hold(options);
+    if (*on_sale) return sell_show(options);
     if (*list) return run_list();
     if (*testing) return self_test() == 0 ? exit_clean : exit_failed_run;
   } catch (const CLI::ParseError& error) {

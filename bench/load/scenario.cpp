@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
+#include <fstream>
 #include <optional>
 #include <thread>
 #include <utility>
@@ -169,7 +170,8 @@ class Reserve final : public OneRequest {
     const std::size_t ticket = next_ticket_.fetch_add(1, std::memory_order_relaxed);
     if (ticket >= world_.tickets.size()) return false;
     body_.assign(R"({"ticketId":")").append(world_.tickets[ticket].id).append("\"}");
-    const Session& buyer = world_.buyers[random_.below(world_.buyers.size())];
+    // In turns, so that nobody reaches the default limit within 100,000 tickets.
+    const Session& buyer = world_.buyers[ticket % world_.buyers.size()];
     write_request(out, "POST", orders_path, buyer.header, body_);
     return true;
   }
@@ -332,6 +334,35 @@ class HotReserve final : public Script {
   std::atomic<std::uint64_t>& changes_;
   std::string reserve_;
   std::string order_;
+};
+
+struct RequestList {
+  explicit RequestList(const std::string& file) {
+    std::ifstream in{file};
+    for (std::string method, path, token, body; std::getline(in >> method >> path >> token, body);)
+      write_request(requests.emplace_back(), method, path,
+                    "Authorization: Bearer " + token + "\r\n", body);
+  }
+  std::vector<std::string> requests;
+  std::atomic<std::size_t> sent{0};
+};
+
+class Replay final : public Script {
+ public:
+  Replay(const World&, std::size_t, std::shared_ptr<RequestList> list) : list_(std::move(list)) {}
+  bool next(std::string& out, std::size_t&) override {
+    const std::size_t index = list_->sent++;
+    if (index >= list_->requests.size()) return false;
+    out = list_->requests[index];
+    return true;
+  }
+  Verdict answered(const Response& response) override {
+    return response.status / 100 == 2 ? Verdict::finished : Verdict::wrong;
+  }
+  void interrupted() override {}
+
+ private:
+  std::shared_ptr<RequestList> list_;
 };
 
 // A scenario whose scripts need nothing but themselves.
@@ -510,6 +541,10 @@ const std::vector<ScenarioKind>& scenario_kinds() {
        }},
       {"shop_visit", "create a ticket, list or search, read four tickets, order, pay", 10'000,
        false, [](World& w, const Options&) { return shop_visits(w); }},
+      {"replay", "send each request of a file once", 0, false,
+       [](World& w, const Options& o) {
+         return simple<Replay>({"request"}, w, std::make_shared<RequestList>(o.requests_file));
+       }},
       {"mixed_90_10", "90 % read_one, 10 % edit_uniform", 1'000, false,
        [](World& w, const Options& o) {
          return simple<Mixed>({"read", "edit"}, w, o.write_percent);

@@ -129,7 +129,7 @@ class PostgresStore {
 
   async cancel(id, userId) {
     const { rowCount } = await this.run('cancel', [id, userId]);
-    if (rowCount === 1) return {};
+    if (rowCount > 0) return {};
     const order = await this.order(id, userId);
     if (order.refused || order.status === 'cancelled') return order;
     return { refused: order.status === 'complete' ? 'complete' : 'being_paid' };
@@ -159,10 +159,12 @@ class PostgresStore {
 }
 
 // PGHOST, PGPORT, PGUSER and PGDATABASE come from the environment, as with every client.
-async function openPostgresStore() {
+async function openPool() {
   const pool = new Pool({ max: Number(process.env.PG_POOL) || 16 });
   await pool.query('SELECT 1');
-  return new PostgresStore(pool);
+  return pool;
 }
 
-module.exports = { openPostgresStore };
+const openPostgresStore = async () => new PostgresStore(await openPool());
+
+module.exports = { PostgresStore, openPool, openPostgresStore };

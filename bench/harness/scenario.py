@@ -1,0 +1,82 @@
+"""The frame of a benchmark script: options, rounds that alternate, and rows saved as they end."""
+import argparse
+import shlex
+import statistics
+import sys
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from pathlib import Path
+from typing import TypeVar
+
+from . import machine, setup
+from .processes import BenchError
+from .systems import ROOT
+
+T = TypeVar("T")
+DEFAULT_SETTINGS = ROOT / "config" / "usher.toml"
+ACCESS_LOG = "log.access=true"  # the default, which the harness turns off unless it is set
+
+
+def options(description: str | None, rounds: int = 3) -> argparse.ArgumentParser:
+    """The common options, with Usher's default settings."""
+    parser = argparse.ArgumentParser(description=description,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
+    setup.add_common(parser)
+    parser.set_defaults(config=DEFAULT_SETTINGS, set=[ACCESS_LOG])
+    parser.add_argument("--rounds", type=int, default=rounds)
+    return parser
+
+
+def alternating(arguments: argparse.Namespace, rivals: Sequence[T]) -> Iterator[T]:
+    """Every rival once per round. The order flips, so that drift favours none of them."""
+    if arguments.rounds < 1:
+        raise BenchError("--rounds must be at least 1")
+    for number in range(1 if arguments.smoke else arguments.rounds):
+        yield from reversed(rivals) if number % 2 else rivals
+
+
+def checked(result: dict) -> dict:
+    if result.get("failures"):
+        raise BenchError(result["failures"][0])
+    return result
+
+
+def ranged(values: Iterable[float], digits: int = 0) -> str:
+    """The median and the range."""
+    ordered = sorted(values)
+    low, middle, high = (f"{value:,.{digits}f}"
+                         for value in (ordered[0], statistics.median(ordered), ordered[-1]))
+    return middle if len(ordered) == 1 else f"{middle} ({low}-{high})"
+
+
+def ratio(ours: Iterable[float], theirs: Iterable[float]) -> str:
+    pairs = [a / b for a, b in zip(ours, theirs) if b]
+    return ranged(pairs, 2) if pairs else "too short to measure"
+
+
+class Table:
+    """Prints and saves each row at once, so that an interrupted run keeps what it has finished."""
+
+    def __init__(self, arguments: argparse.Namespace, name: str, *columns: str):
+        self.folder: Path = arguments.results
+        self.name = setup.result_name(arguments, f"{name}-smoke" if arguments.smoke else name)
+        self.document: dict = {"command": shlex.join([Path(sys.argv[0]).name, *sys.argv[1:]]),
+                               "machine": machine.describe([], arguments.scratch),
+                               "columns": columns, "rows": []}
+        print(f"| {' | '.join(columns)} |\n|---|{'--:|' * (len(columns) - 1)}", flush=True)
+
+    def add(self, *cells: str, samples: object = None) -> None:
+        self.document["rows"].append({"cells": cells, "samples": samples})
+        setup.save(self.document, self.folder, self.name)
+        print(f"| {' | '.join(cells)} |", flush=True)
+
+    def add_plot(self, plot: str) -> None:
+        (self.folder / f"{self.name}.svg").write_text(plot)
+
+
+def run(main: Callable[[], None]) -> None:
+    try:
+        main()
+    except BenchError as error:
+        sys.exit(f"bench/{Path(sys.argv[0]).name}: {error}")
+    except KeyboardInterrupt:
+        sys.exit(130)
