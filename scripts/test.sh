@@ -28,11 +28,13 @@ test_folder() {  # FOLDER [ctest arguments]
 }
 
 test_all() {
-  local argument others=()
+  local argument others=() with_lint=''
   for argument; do
     if [ "$argument" = --long ]; then
       selection=()
       export USHER_TEST_LONG=1  # full seed and repeat counts: tests/support/long_run.hpp
+    elif [ "$argument" = --lint ]; then
+      with_lint=1
     else
       others+=("$argument")
     fi
@@ -80,6 +82,10 @@ test_all() {
   say "building ($preset)"
   (renice -n 10 -p "$BASHPID" >/dev/null && build "$preset")  # Chromium must not wait for it
   [ -z "$in_chromium" ] || end_beside || web_failed=1
+  if [ -n "$with_lint" ] && [ -z "$web_failed" ]; then
+    need lint
+    begin_beside nice -n 19 ./dev lint --quick  # in the time that the tests leave idle
+  fi
   say "testing ($preset)"
   # The summary of ctest stays last, unless the page has failed. Most tests wait most of the time, so
   # there are two for each processor, and a simulation in the background. Those that need two processors
@@ -88,5 +94,6 @@ test_all() {
   ctest --test-dir "build/$preset" --output-on-failure --no-tests=error -j $((2 * jobs + 1)) \
     "${selection[@]}" "$@" || failed=1
   [ -z "$web_failed" ] || die_of_beside "the web tests failed"
-  [ -z "$failed" ]
+  [ -z "$failed" ] || return 1
+  [ -z "$with_lint" ] || end_beside
 }
