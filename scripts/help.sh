@@ -27,6 +27,7 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
   test [ARGS]       build and run every kind of test, including the web page in Chromium
                     ARGS go to ctest and leave out the web tests: -R domain, -j2, ...
   test --long       the same with full seed and repeat counts, plus the tests labelled `long`
+  test --lint       the same as `test`, with `lint --quick` beside it, as CI runs it
   test FOLDER       build and run only tests/FOLDER
   test --repeat N [NAME] [ARGS]
                     find flaky tests: run each built test case (or those matching NAME) N times,
