@@ -110,6 +110,7 @@ struct ReadAnswer {
 // Door -> journal actor: the same for all shards, whoever leads them.
 struct ReadAllRequest {
   std::function<void(bool is_fresh)> done;
+  std::vector<ShardNumber> shards = {};  // empty: all that are readable here
 };
 
 // Links -> journal actor: what another node's replicator has sent; or there is no session with that

@@ -11,7 +11,7 @@
 
 namespace usher {
 
-// Each keeps all data, and every event waits for most of them.
+// Every pair of nodes has a connection, and node sets travel as 16-bit masks.
 inline constexpr NodeNumber nodes_max = 9;
 
 // The numbers are on the wire and on disks: never reuse one.

@@ -27,6 +27,7 @@ Runtime::Runtime(const Clock& time, const RuntimeOptions& settings, Journal& fac
               .log_bytes_max = settings.replicated_log_bytes_max,
               .spread_leads_at = settings.spread_leads_at,
               .copies = {.held_bytes_max = settings.replicated_log_bytes_max / copies_of_log}})),
+      directory(replicator->directory()),
       has_rounds(replicator->needs_ticks()),
       cluster(others),
       gauges(figures) {}

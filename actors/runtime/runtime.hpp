@@ -16,6 +16,7 @@
 #include "actors/runtime/freshness.hpp"
 #include "actors/runtime/model/reminder.hpp"
 #include "actors/runtime/peers.hpp"
+#include "actors/runtime/shard_directory.hpp"
 #include "actors/runtime/shard_map.hpp"
 #include "base/clock.hpp"
 #include "persistence/journal.hpp"
@@ -146,6 +147,7 @@ struct Runtime {
   RuntimeOptions options;
   Journal& journal;  // const functions from any actor; what is written goes through `replicator`
   std::unique_ptr<Replicator> replicator;  // of who starts the node, then of the journal actor
+  ShardDirectory& directory;               // owned and written by the replicator
   // Somebody else may lead a shard without this node's knowledge, so whoever answers by what is
   // here asks the journal actor first (ReadRequest).
   const bool has_rounds;
@@ -162,7 +164,11 @@ struct Runtime {
   mutable std::atomic<DurationMs> opened_ms = 0;
   std::unique_ptr<Forwarding> forwarding;  // null: the node is alone
   // Called before a reader looks at this node's journal for somebody. Empty: it is always fresh.
+  // It covers the shards that are readable here when it answers (ShardDirectory).
   Fence fence;
+  // The same for these shards alone; false also if one is not readable here. Use it only if `fence`
+  // is set.
+  std::function<void(ShardSet, std::function<void(bool is_fresh)>)> fence_shards;
   mutable Freshness freshness;
   Gauges& gauges;
   std::vector<ReminderRule> reminder_rules;

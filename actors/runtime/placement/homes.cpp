@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "actors/runtime/placement/copyset_leaders.hpp"
 #include "base/invariant.hpp"
 
 namespace usher {
@@ -72,8 +73,22 @@ Homes::Homes(const HomeOptions& options)
 
 void Homes::know(std::vector<NodeNumber> nodes) {
   nodes_ = std::move(nodes);
-  shares_ = deal_shares(options_.shard_count, options_.founders, nodes_);
+  deal();
   choose_first();
+}
+
+void Homes::place(ReplicaMap targets) {
+  targets_ = std::move(targets);
+  deal();
+}
+
+void Homes::deal() {
+  ReplicaSet eligible;
+  for (const NodeNumber node : nodes_) eligible.set(node);
+  is_partial_ =
+      std::ranges::any_of(targets_, [&](ReplicaSet target) { return (eligible & ~target).any(); });
+  shares_ = is_partial_ ? copyset_leaders(targets_, eligible)
+                        : deal_shares(options_.shard_count, options_.founders, nodes_);
 }
 
 void Homes::hear(NodeNumber node, const HomeWord& word) {
@@ -128,7 +143,9 @@ NodeNumber Homes::missed() const {
 NodeNumber Homes::of(ShardNumber shard) const {
   if (const auto moved = wanted_.moved.find(shard); moved != wanted_.moved.end()) {
     const NodeNumber node = moved->second;
-    if (std::binary_search(nodes_.begin(), nodes_.end(), node) && can_lead(node)) return node;
+    if (std::binary_search(nodes_.begin(), nodes_.end(), node) && can_lead(node) &&
+        holds(node, shard))
+      return node;
   }
   if (!are_spread()) return first_;
   if (!keeps_shares_) return nodes_[shard % nodes_.size()];
@@ -140,7 +157,7 @@ NodeNumber Homes::of(ShardNumber shard) const {
 // on who can lead: so nodes that see that differently pass a lead on, and never back.
 NodeNumber Homes::stand_in_for(NodeNumber owner, ShardNumber shard) const {
   std::vector<NodeNumber> others = nodes_;
-  std::erase(others, owner);
+  std::erase_if(others, [&](NodeNumber node) { return node == owner || !holds(node, shard); });
   const auto turn =
       static_cast<std::size_t>(std::count(shares_.begin(), shares_.begin() + shard, owner));
   for (std::size_t i = 0; i < others.size(); ++i)

@@ -21,6 +21,7 @@
 
 #include "actors/runtime/peers.hpp"
 #include "actors/runtime/roles.hpp"
+#include "actors/runtime/shard_directory.hpp"
 #include "persistence/journal.hpp"
 
 namespace usher {
@@ -64,6 +65,8 @@ class Homes {
 
   // Those that may lead, ascending. Never none.
   void know(std::vector<NodeNumber> nodes);
+  // PlacementMap::targets. If a node that may lead lacks a shard, leaders are always spread.
+  void place(ReplicaMap targets);
   // The version of the links that all nodes speak: they must deal alike.
   void speak(std::uint16_t version) { keeps_shares_ = version >= link_version_of_shares; }
   void want(WantedHomes wanted) { wanted_ = std::move(wanted); }
@@ -77,9 +80,9 @@ class Homes {
   [[nodiscard]] NodeNumber missed() const;
 
   // Else the first node leads all that were not moved.
-  [[nodiscard]] bool are_spread() const { return are_spread_ || wanted_.are_spread; }
-  [[nodiscard]] NodeNumber of(ShardNumber shard) const;
-  [[nodiscard]] bool can_lead(NodeNumber node) const;  // it is there, and fit
+  [[nodiscard]] bool are_spread() const { return is_partial_ || are_spread_ || wanted_.are_spread; }
+  [[nodiscard]] NodeNumber of(ShardNumber shard) const;  // 0: none of its nodes may lead
+  [[nodiscard]] bool can_lead(NodeNumber node) const;    // it is there, and fit
 
  private:
   struct Node {
@@ -90,6 +93,10 @@ class Homes {
 
   [[nodiscard]] NodeNumber stand_in_for(NodeNumber owner, ShardNumber shard) const;
   [[nodiscard]] unsigned busy_together() const;
+  [[nodiscard]] bool holds(NodeNumber node, ShardNumber shard) const {
+    return !is_partial_ || targets_[shard][node];
+  }
+  void deal();
   void count_missed();
   void choose_first();
   void decide();
@@ -97,6 +104,8 @@ class Homes {
   const HomeOptions options_;
   std::vector<NodeNumber> nodes_;
   std::vector<NodeNumber> shares_;  // by shard
+  ReplicaMap targets_;
+  bool is_partial_ = false;
   bool keeps_shares_ = true;
   WantedHomes wanted_;
   std::vector<Node> known_;           // by number, this node among them

@@ -11,7 +11,9 @@ namespace {
 using consensus::EntryKind;
 using consensus::Members;
 
-constexpr std::uint8_t no_change = 255;  // the members came as a copy
+constexpr std::uint8_t no_change = 255;        // the members came as a copy
+constexpr std::uint8_t has_map_version = 254;  // it precedes the kind
+constexpr std::size_t fault_tolerant_voters = 3;
 constexpr std::uint8_t raft_replicates = 1;
 // Whoever lacks no more is given a vote.
 constexpr consensus::Index lack_of_voter_max = 256;
@@ -24,10 +26,16 @@ std::string key_of(ShardNumber shard) {
   return ByteWriter{}.u16(keys::no_shard).raw("members").u16(shard).take();
 }
 
+std::string replica_id_key(ShardNumber shard) {
+  return ByteWriter{}.u16(keys::no_shard).raw("replica").u16(shard).take();
+}
+
 std::string value_of(ClusterId cluster, std::uint8_t kind, ReplicaId replica,
-                     const Members& members) {
+                     const Members& members, std::uint64_t map_version) {
   ByteWriter value;
-  value.u64(cluster).u8(kind).u64(replica).varint(members.voters.size());
+  value.u64(cluster);
+  if (map_version != 0) value.u8(has_map_version).varint(map_version);
+  value.u8(kind).u64(replica).varint(members.voters.size());
   for (const ReplicaId voter : members.voters) value.u64(voter);
   for (const ReplicaId learner : members.learners) value.u64(learner);
   return value.take();
@@ -37,7 +45,13 @@ std::string value_of(ClusterId cluster, std::uint8_t kind, ReplicaId replica,
 std::optional<MemberChange> read_value(std::string_view value, ClusterId cluster) {
   ByteReader in{value};
   if (in.u64() != cluster) return std::nullopt;
-  MemberChange change{static_cast<EntryKind>(in.u8()), in.u64(), {}};
+  std::uint8_t kind = in.u8();
+  std::uint64_t map_version = 0;
+  if (kind == has_map_version) {
+    map_version = in.varint();
+    kind = in.u8();
+  }
+  MemberChange change{static_cast<EntryKind>(kind), in.u64(), {}, map_version};
   for (auto left = in.varint(); left > 0 && in.ok(); --left)
     change.after.voters.push_back(in.u64());
   while (in.ok() && !in.rest().empty()) change.after.learners.push_back(in.u64());
@@ -49,9 +63,9 @@ std::optional<MemberChange> read_value(std::string_view value, ClusterId cluster
 std::string encode_change(const LogPlace& place, const keys::ShardTail& before,
                           const MemberChange& change, ClusterId cluster) {
   WriteBatch batch;
-  batch.put(
-      Family::meta, key_of(place.shard),
-      value_of(cluster, static_cast<std::uint8_t>(change.kind), change.replica, change.after));
+  batch.put(Family::meta, key_of(place.shard),
+            value_of(cluster, static_cast<std::uint8_t>(change.kind), change.replica, change.after,
+                     change.map_version));
   const LoggedEntry entry{.shard = place.shard,
                           .index = place.index,
                           .term = place.term,
@@ -71,13 +85,31 @@ std::optional<MemberChange> change_in(const LoggedEntry& entry, ClusterId cluste
   return change && consensus::is_change(change->kind) ? std::move(change) : std::nullopt;
 }
 
-tl::expected<std::optional<Members>, StorageError> read_members(const Store& store,
-                                                                ShardNumber shard,
-                                                                ClusterId cluster) {
+std::optional<ShardConfig> config_in(const LoggedEntry& entry, ClusterId cluster) {
+  for (const auto& put : read_entry_changes(entry.changes)) {
+    if (put.family != Family::meta || !put.value || put.key != key_of(entry.shard)) continue;
+    if (auto change = read_value(*put.value, cluster))
+      return ShardConfig{std::move(change->after), change->map_version};
+  }
+  return std::nullopt;
+}
+
+tl::expected<std::optional<ShardConfig>, StorageError> read_config(const Store& store,
+                                                                   ShardNumber shard,
+                                                                   ClusterId cluster) {
   const auto stored = store.get(Family::meta, key_of(shard));
   if (!stored) return tl::unexpected(stored.error());
   auto change = *stored ? read_value(**stored, cluster) : std::nullopt;
-  return change ? std::optional{std::move(change->after)} : std::nullopt;
+  if (!change) return std::nullopt;
+  return ShardConfig{std::move(change->after), change->map_version};
+}
+
+tl::expected<std::optional<Members>, StorageError> read_members(const Store& store,
+                                                                ShardNumber shard,
+                                                                ClusterId cluster) {
+  auto config = read_config(store, shard, cluster);
+  if (!config) return tl::unexpected(config.error());
+  return *config ? std::optional{std::move((*config)->members)} : std::nullopt;
 }
 
 std::size_t recorded_voters(const Store& store, ShardNumber shard_count) {
@@ -91,8 +123,26 @@ std::size_t recorded_voters(const Store& store, ShardNumber shard_count) {
   return voters;
 }
 
-void put_members(WriteBatch& batch, ShardNumber shard, const Members& members, ClusterId cluster) {
-  batch.put(Family::meta, key_of(shard), value_of(cluster, no_change, 0, members));
+void put_members(WriteBatch& batch, ShardNumber shard, const Members& members, ClusterId cluster,
+                 std::uint64_t map_version) {
+  batch.put(Family::meta, key_of(shard), value_of(cluster, no_change, 0, members, map_version));
+}
+
+tl::expected<std::optional<ReplicaId>, StorageError> read_replica_id(const Store& store,
+                                                                     ShardNumber shard,
+                                                                     ClusterId cluster) {
+  const auto stored = store.get(Family::meta, replica_id_key(shard));
+  if (!stored) return tl::unexpected(stored.error());
+  if (!*stored) return std::nullopt;
+  ByteReader in{**stored};
+  const ClusterId owner = in.u64();
+  const ReplicaId replica = in.u64();
+  if (!in.done()) return tl::unexpected(StorageError::corrupt);
+  return owner == cluster ? std::optional{replica} : std::nullopt;
+}
+
+void put_replica_id(WriteBatch& batch, ShardNumber shard, ReplicaId replica, ClusterId cluster) {
+  batch.put(Family::meta, replica_id_key(shard), ByteWriter{}.u64(cluster).u64(replica).take());
 }
 
 Replicas first_replicas(NodeNumber nodes) {
@@ -113,6 +163,12 @@ bool may_vote(const Store& store, ShardNumber shard_count, ClusterId cluster, Re
 
 bool is_one_more_to_wait_for(const MemberChange& change) {
   return change.kind == EntryKind::add_voter && change.after.voters.size() % 2 == 0;
+}
+
+// After a broken session raft doubts a replica until the next entry, which may never come.
+bool has_caught_up(const consensus::Progress::Peer& learner, consensus::Index end) {
+  const bool is_near = learner.state == raft_replicates && learner.match + lack_of_voter_max >= end;
+  return learner.is_active && (is_near || learner.match == end);
 }
 
 NextChange next_change(const consensus::Progress& progress, const Replicas& wanted,
@@ -155,12 +211,11 @@ NextChange next_change(const consensus::Progress& progress, const Replicas& want
       return changed(EntryKind::add_learner, replica.id);
   for (const Peer& peer : progress.peers) {
     if (!peer.is_learner || !wanted_of(peer).has_vote()) continue;
-    // After a broken session raft doubts a replica until the next entry, which may never come.
-    const bool is_near = peer.state == raft_replicates && peer.match + lack_of_voter_max >= end;
-    const bool has_caught_up = is_active(peer) && (is_near || peer.match == end);
-    if (has_caught_up) return changed(EntryKind::add_voter, peer.replica);
+    if (has_caught_up(peer, end)) return changed(EntryKind::add_voter, peer.replica);
     is_done = false;
-    is_one_coming = is_one_coming || is_active(peer);
+    // Without an unreachable learner, a removal could leave too few voters to survive a failure.
+    is_one_coming =
+        is_one_coming || is_active(peer) || members.voters.size() == fault_tolerant_voters;
   }
   if (!is_one_coming)
     for (const Peer& peer : progress.peers)

@@ -49,7 +49,16 @@ struct MemberChange {
   consensus::EntryKind kind = consensus::EntryKind::add_voter;
   ReplicaId replica = 0;
   consensus::Members after;
+  std::uint64_t map_version = 0;  // ShardConfig
   bool operator==(const MemberChange&) const = default;
+};
+
+struct ShardConfig {
+  consensus::Members members;
+  // Of the placement map that the last change followed; 0: that map had no targets. A leader with
+  // an older map changes nothing.
+  std::uint64_t map_version = 0;
+  bool operator==(const ShardConfig&) const = default;
 };
 
 // Tells clusters apart: what a backup has of another one's members says nothing.
@@ -61,14 +70,26 @@ using ClusterId = std::uint64_t;
 // nullopt: the entry is none.
 [[nodiscard]] std::optional<MemberChange> change_in(const LoggedEntry& entry, ClusterId cluster);
 
+// What a change or a snapshot sets; nullopt for other entries.
+[[nodiscard]] std::optional<ShardConfig> config_in(const LoggedEntry& entry, ClusterId cluster);
+
 // Of what is applied. nullopt: they have not changed since the cluster was founded.
 [[nodiscard]] tl::expected<std::optional<consensus::Members>, StorageError> read_members(
     const Store& store, ShardNumber shard, ClusterId cluster);
+[[nodiscard]] tl::expected<std::optional<ShardConfig>, StorageError> read_config(const Store& store,
+                                                                                 ShardNumber shard,
+                                                                                 ClusterId cluster);
 // The largest voter count that any shard has recorded, in whichever cluster wrote the store.
 [[nodiscard]] std::size_t recorded_voters(const Store& store, ShardNumber shard_count);
 // As part of a copy, which is of them, too.
 void put_members(WriteBatch& batch, ShardNumber shard, const consensus::Members& members,
-                 ClusterId cluster);
+                 ClusterId cluster, std::uint64_t map_version = 0);
+
+// The ID of this store's replica of the shard. It stays after a drop, as the tombstone. nullopt:
+// the replica has the store's ID.
+[[nodiscard]] tl::expected<std::optional<ReplicaId>, StorageError> read_replica_id(
+    const Store& store, ShardNumber shard, ClusterId cluster);
+void put_replica_id(WriteBatch& batch, ShardNumber shard, ReplicaId replica, ClusterId cluster);
 
 // Whether that one, which is to leave, may still vote in some shard, as far as this store has
 // applied their logs.
@@ -81,8 +102,11 @@ void put_members(WriteBatch& batch, ShardNumber shard, const consensus::Members&
 // others were there. nullopt: nothing, or not yet.
 struct NextChange {
   std::optional<MemberChange> change;
-  bool is_done = false;  // they are
+  bool is_done = false;             // they are
+  bool needs_other_leader = false;  // the leader is the next to be removed
 };
+// Whether a learner is close enough to the end of the leader's log to be promoted.
+[[nodiscard]] bool has_caught_up(const consensus::Progress::Peer& learner, consensus::Index end);
 // A vote that makes the majority larger: one node more that every write waits for. That should not
 // be one that is busy with copies.
 [[nodiscard]] bool is_one_more_to_wait_for(const MemberChange& change);

@@ -206,6 +206,14 @@ std::optional<LogIndex> Copies::offered_from(ShardNumber shard) const {
   return least;
 }
 
+void Copies::forget(ShardNumber shard) {
+  coming_.erase(shard);
+  parts_end_.erase(shard);
+  std::erase_if(offered_, [shard](const auto& offer) { return offer.first.first == shard; });
+  std::erase_if(failed_, [shard](const auto& offer) { return offer.first == shard; });
+  std::erase_if(came_, [shard](const Came& came) { return came.shard == shard; });
+}
+
 // One that has come, and whose replica has told its leader, ends here, too: that it failed is then
 // of no consequence.
 void Copies::tick() {

@@ -107,6 +107,8 @@ class Copies {
     return std::exchange(failed_, {});
   }
 
+  // The replica was dropped: its transfers end, in both directions.
+  void forget(ShardNumber shard);
   void tick();
   [[nodiscard]] std::vector<Came> take_came() { return std::exchange(came_, {}); }
   [[nodiscard]] std::vector<Letter> take_letters() { return std::exchange(letters_, {}); }

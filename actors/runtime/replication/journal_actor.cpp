@@ -154,7 +154,9 @@ class JournalActor {
     return {
         [&actor](AppendRequest& request) { actor.append(request); },
         [&actor](const ReadRequest& request) { return actor.read(request.shard); },
-        [&actor](ReadAllRequest& request) { actor.read_all(std::move(request.done)); },
+        [&actor](ReadAllRequest& request) {
+          actor.read_all(std::move(request.done), std::move(request.shards));
+        },
         [&actor](const PeerFrame& frame) { actor.hear(frame); },
         [&actor](PeerLost lost) { actor.lose(lost.node); },
         [&actor](Flush) { actor.flush(); },
@@ -204,10 +206,10 @@ class JournalActor {
     return response;
   }
 
-  void read_all(std::function<void(bool)> done) {
+  void read_all(std::function<void(bool)> done, ShardSet shards) {
     if (has_failed() || !is_open_) return done(false);  // before that no time passes here
     readers_[++tickets_] = std::move(done);
-    replicator().read_all(tickets_);
+    replicator().read_all(tickets_, std::move(shards));
     flush_soon();
   }
 
@@ -449,8 +451,11 @@ class JournalActor {
     Job job;
     job.run = [runtime = runtime_, wanted] {
       const CopyAsk& ask = wanted.ask;
+      const std::uint64_t holdings = runtime->journal.holdings_version();
       const auto rows = read_kept_rows(runtime->journal.store(), ask.shard);
-      if (rows)  // else they are asked for again, or given up
+      const bool is_whole =
+          runtime->journal.holds(ask.shard) && holdings == runtime->journal.holdings_version();
+      if (rows && is_whole)  // else they are asked for again, or given up
         send_piece(*runtime, wanted.by, {ask.shard, ask.from, {rows->begin(), rows->end()}});
       return caf::message{};
     };
@@ -503,7 +508,8 @@ class JournalActor {
 
   void derive_copy(const Copies::Came& came) {
     if (came.kept) runtime_->gauges.copies_taken.fetch_add(1, std::memory_order_relaxed);
-    if (!came.kept) runtime_->freshness.doubt(steady_ms(*self_));
+    if (!came.kept && runtime_->directory.is_readable(came.shard))
+      runtime_->freshness.doubt(steady_ms(*self_));
     Job job;
     job.run = [runtime = runtime_, came] {
       const Journal& journal = runtime->journal;

@@ -43,6 +43,7 @@ void read(ByteReader& in, CoreMessages& frame) {
 
 void write(ByteWriter& out, const CopyOffer& frame) {
   out.u16(frame.shard).text(keys::tail_value(frame.end)).text(frame.message);
+  if (frame.map_version != 0) out.varint(frame.map_version);
 }
 void read(ByteReader& in, CopyOffer& frame) {
   frame.shard = in.u16();
@@ -51,6 +52,9 @@ void read(ByteReader& in, CopyOffer& frame) {
   else
     in.fail();
   frame.message = in.text();
+  if (in.rest().empty()) return;
+  frame.map_version = in.varint();
+  if (frame.map_version == 0) in.fail();
 }
 
 void write(ByteWriter& out, const CopyAsk& frame) {
@@ -127,6 +131,43 @@ void read(ByteReader& in, HeardWord& frame) { frame.nodes = in.u16(); }
 
 void write(ByteWriter&, SlowWord) {}
 void read(ByteReader&, SlowWord&) {}
+
+void write(ByteWriter& out, const ShardConfig& config) {
+  out.varint(config.map_version);
+  for (const auto* replicas : {&config.members.voters, &config.members.learners}) {
+    out.varint(replicas->size());
+    for (const ReplicaId replica : *replicas) out.u64(replica);
+  }
+}
+void read(ByteReader& in, ShardConfig& config) {
+  config.map_version = in.varint();
+  for (auto* replicas : {&config.members.voters, &config.members.learners})
+    for (auto left = in.varint(); left > 0 && in.ok(); --left) replicas->push_back(in.u64());
+}
+
+void write(ByteWriter& out, const LeaderReport& frame) {
+  out.u16(frame.stored);
+  for (const ShardReport& one : frame.shards) {
+    write(out.u16(one.shard).varint(one.term), one.config);
+    out.varint(one.map_version).u16(static_cast<std::uint16_t>(one.current.to_ulong()));
+    out.boolean(one.is_on_target).boolean(one.is_confirmed);
+  }
+}
+void read(ByteReader& in, LeaderReport& frame) {
+  frame.stored = in.u16();
+  while (in.ok() && !in.rest().empty()) {
+    ShardReport& one = frame.shards.emplace_back();
+    one.shard = in.u16();
+    one.term = in.varint();
+    read(in, one.config);
+    one.map_version = in.varint();
+    const std::uint16_t current = in.u16();
+    one.current = current;
+    one.is_on_target = in.boolean();
+    one.is_confirmed = in.boolean();
+    if (one.current.to_ulong() != current || frame.shards.size() > shard_count_max) in.fail();
+  }
+}
 
 template <std::size_t What = 0>
 std::optional<ReplicaFrame> read_as(std::size_t what, ByteReader& in) {

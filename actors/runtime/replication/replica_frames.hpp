@@ -24,6 +24,7 @@
 
 #include "actors/runtime/placement/disk_watch.hpp"
 #include "actors/runtime/placement/homes.hpp"
+#include "actors/runtime/placement/leader_reports.hpp"
 #include "actors/runtime/placement/witnesses.hpp"
 #include "persistence/journal.hpp"
 
@@ -42,6 +43,9 @@ struct CopyOffer {
   ShardNumber shard = 0;
   keys::ShardTail end;       // with what the message brings
   std::string_view message;  // a snapshot's
+  // The leader's ShardConfig::map_version. If it is newer than the snapshot, the changes that
+  // follow the snapshot set it again.
+  std::uint64_t map_version = 0;
 };
 struct CopyAsk {  // for the records from `from` up to but not including `until`
   ShardNumber shard = 0;
@@ -71,8 +75,9 @@ struct RoundAnswer {  // of the shards that are led there
 struct AppliedWord {
   std::vector<LogIndex> ends;  // by shard
 };
-using ReplicaFrame = std::variant<CoreMessages, CopyOffer, CopyAsk, CopyPiece, CopyFailed, RoundAsk,
-                                  RoundAnswer, Hello, HomeWord, AppliedWord, HeardWord, SlowWord>;
+using ReplicaFrame =
+    std::variant<CoreMessages, CopyOffer, CopyAsk, CopyPiece, CopyFailed, RoundAsk, RoundAnswer,
+                 Hello, HomeWord, AppliedWord, HeardWord, SlowWord, LeaderReport>;
 
 [[nodiscard]] std::string encode_frame(const ReplicaFrame& frame);
 [[nodiscard]] std::optional<ReplicaFrame> parse_frame(std::string_view bytes);

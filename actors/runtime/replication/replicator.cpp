@@ -52,11 +52,23 @@ Replicator::Replicator(Journal& journal, std::shared_ptr<consensus::ConsensusCor
       are_open_(nodes_max + std::size_t{1}) {
   know(first_replicas(options.nodes));
   own_ = options.self;
-  for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard)
+  for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
     newest_epoch_ = std::max(newest_epoch_.load(), journal.applied_end(shard).term);
+    groups_[shard].id = own_;
+    groups_[shard].config = founding_config();
+    directory_.set_readable(shard, journal.holds(shard));
+  }
 }
 
 Replicator::~Replicator() = default;
+
+// Every log begins with the founders, also on a node that came later.
+ShardConfig Replicator::founding_config() const {
+  ShardConfig config;
+  for (consensus::ReplicaId node = alone; node <= std::max<NodeNumber>(options_.nodes, 1); ++node)
+    config.members.voters.push_back(node);
+  return config;
+}
 
 // What is applied is committed: the group's log begins behind it. A commit that was applied need
 // not have been stored.
@@ -64,15 +76,11 @@ consensus::Opening Replicator::opening_of(ShardNumber shard) const {
   const LogPlace applied = journal_.applied_end(shard);
   const LoggedPromise promise = journal_.promise(shard);
   consensus::Opening opening;
-  opening.replica = own_;
+  opening.replica = groups_[shard].id;
   opening.term = std::max(journal_.log_end(shard).term, promise.term);
   opening.vote = promise.term == opening.term ? promise.vote : alone;
   opening.commit = std::max(applied.index, promise.commit);
-  opening.base = {applied.index, applied.term, {}};
-  // Also of who came later: at the beginning of the log there were the first nodes.
-  for (consensus::ReplicaId node = alone; node <= std::max<NodeNumber>(options_.nodes, 1); ++node)
-    opening.base.members.voters.push_back(node);
-  if (const auto& members = groups_[shard].members_at_start) opening.base.members = *members;
+  opening.base = {applied.index, applied.term, groups_[shard].config.members};
   for (const LoggedEntry& entry : journal_.waiting(shard)) {
     const auto change = is_in_cluster() ? change_in(entry, stores_.cluster) : std::nullopt;
     opening.log.append(entry.index, entry.term, change ? change->kind : kind_of(entry.kind),
@@ -94,10 +102,14 @@ void Replicator::open(ShardNumber shard) {
   operations_->open(shard, opening_of(shard));
   rounds_.on_applied(shard, journal_.applied_end(shard).index);
   ++open_;
+  has_opened_ = true;
   if (!is_in_cluster()) return;
   kept_.begin(shard, journal_.applied_tail(shard));
-  for (const LoggedEntry& entry : journal_.waiting(shard))
+  groups_[shard].config_index = journal_.applied_end(shard).index;
+  for (const LoggedEntry& entry : journal_.waiting(shard)) {
     kept_.append(std::make_shared<const std::string>(encode_entry(entry)));
+    note_config(entry);
+  }
 }
 
 tl::expected<std::vector<Epoch>, StorageError> Replicator::lead(
@@ -124,11 +136,6 @@ tl::expected<std::vector<Epoch>, StorageError> Replicator::lead(
 // The record is empty: its number says where the store ends.
 tl::expected<StorePast, StorageError> Replicator::begin_start(StorePast past, std::uint64_t id,
                                                               NodeStores stores) {
-  for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard) {
-    auto members = read_members(journal_.store(), shard, stores.cluster);
-    if (!members) return tl::unexpected(members.error());
-    groups_[shard].members_at_start = *std::move(members);
-  }
   std::string record = encode_proposal({}, {});
   const auto number = journal_.sync(record);
   if (!number) return tl::unexpected(number.error());
@@ -137,9 +144,12 @@ tl::expected<StorePast, StorageError> Replicator::begin_start(StorePast past, st
   witnesses_.begin(past);
   rounds_.begin(id);
   stores_ = std::move(stores);
-  if (stores_.replicas) know(stores_.replicas());
+  ask_about_members();
   ask_about_homes();
   own_ = replica_at(options_.self);
+  if (const auto loaded = load_replicas(); !loaded) return tl::unexpected(loaded.error());
+  News none;  // no leader is known yet
+  look_after_placement(none);
   return past;
 }
 
@@ -149,8 +159,9 @@ Replicator::News Replicator::open() {
 }
 
 void Replicator::open_when_heard() {
-  if (open_ > 0 || !witnesses_.are_heard() || !witnesses_.objection().empty()) return;
-  for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard) open(shard);
+  if (is_open() || !witnesses_.are_heard() || !witnesses_.objection().empty()) return;
+  has_opened_ = true;
+  for (const ShardNumber shard : journal_.held_shards()) open(shard);
   for (NodeNumber node = 1; node <= nodes_max; ++node)
     if (!witnesses_.knows(node)) homes_.lose(node);
   campaign_at_home();
@@ -159,7 +170,7 @@ void Replicator::open_when_heard() {
 void Replicator::campaign_at_home() {
   for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard) {
     const Group& group = groups_[shard];
-    if (homes_.of(shard) == options_.self && !group.is_leader && group.leader == 0)
+    if (group.is_open && homes_.of(shard) == options_.self && !group.is_leader && group.leader == 0)
       operations_->campaign(shard);
   }
 }
@@ -207,6 +218,7 @@ Replicator::News Replicator::tick(bool is_cut_off) {
   const RedoNumber held_by = std::exchange(holding_up_, journal_.holding_up());
   held_up_for_ = holding_up_ != 0 && holding_up_ == held_by ? held_up_for_ + 1 : 0;
   if (is_in_cluster()) tick_members();
+  tick_placement();
   look_at_disk();
   if (is_in_cluster()) look_at_homes();
   const bool is_due = ticks_ % options_.home_interval == 0;
@@ -219,8 +231,10 @@ Replicator::News Replicator::tick(bool is_cut_off) {
 }
 
 Replicator::News Replicator::turn() {
-  if (is_in_cluster()) look_after_members();
   Step step;
+  update_holdings(step.news);
+  if (step.news.has_failed) return std::move(step.news);
+  if (is_in_cluster()) look_after_members();
   take(step);
   return std::move(step.news);
 }
@@ -327,6 +341,7 @@ void Replicator::set_leader(ShardNumber shard, bool is_leader, std::uint64_t lea
   if (!is_leader) forget_changes(group);
   if (group.is_leader && !is_leader && std::exchange(group.leads, false)) {
     --led_;
+    is_report_due_ = true;
     news.deposed.push_back(shard);
     rounds_.on_lead(shard, 0);
   }
@@ -334,7 +349,8 @@ void Replicator::set_leader(ShardNumber shard, bool is_leader, std::uint64_t lea
   // Who leads here takes nothing before its first entry is applied.
   const NodeNumber node = node_of(leader);
   const NodeNumber known = group.leads ? options_.self : node == options_.self ? 0 : node;
-  if (std::exchange(group.leader, known) != known) news.leaders.push_back({shard, known});
+  group.leader_id = leader;
+  if (std::exchange(group.leader, known) != known) route(shard, news);
 }
 
 // ---- alone
@@ -432,6 +448,7 @@ void Replicator::write_entries(Step& step) {
     const LoggedEntry entry = read_entry(*bytes);
     INVARIANT(entry.index == place.index && entry.term == place.term);
     ends[place.shard] = end_with(entry);
+    if (appended.is_copy || consensus::is_change(appended.kind)) note_config(entry);
     if (is_in_cluster() && appended.is_copy)
       kept_.begin(place.shard, end_with(entry));
     else if (is_in_cluster())
@@ -572,11 +589,12 @@ void Replicator::led_by(const LogPlace& entry, News& news) {
   if (!group.is_leader || group.leads || group.first != entry) return;
   group.leads = true;
   ++led_;
+  is_report_due_ = true;
   if (group.offered_in == 0 || entry.term != group.offered_in + 1) ++elections_;
   news.led.push_back(entry);
   rounds_.on_lead(entry.shard, entry.term);
-  if (std::exchange(group.leader, options_.self) != options_.self)
-    news.leaders.push_back({entry.shard, options_.self});
+  group.leader = options_.self;
+  route(entry.shard, news);
 }
 
 void Replicator::resolve(const AppliedEntry& applied, News& news) {
@@ -587,6 +605,7 @@ void Replicator::resolve(const AppliedEntry& applied, News& news) {
     rounds_.on_new_leader(place.shard);
   rounds_.on_applied(place.shard, place.index);
   note_change(place);
+  apply_config(place);
   auto& pending = groups_[place.shard].pending;
   // All are of one term: nobody leads again, and appends, before its first entry is applied. Terms
   // never fall within a log, so behind an entry of a later one there is none of theirs in any.

@@ -43,6 +43,7 @@
 #include "actors/runtime/placement/homes.hpp"
 #include "actors/runtime/placement/lead_offers.hpp"
 #include "actors/runtime/placement/members.hpp"
+#include "actors/runtime/placement/placement_map.hpp"
 #include "actors/runtime/placement/witnesses.hpp"
 #include "actors/runtime/replication/copies.hpp"
 #include "actors/runtime/replication/kept_log.hpp"
@@ -95,6 +96,8 @@ struct NodeStores {
   // Told why, when this store is found to be an old copy. It must not be started again: sooner or
   // later nobody is there who knows, or its past has forgotten the start that they know of.
   std::function<void(const std::string&)> condemn = {};
+  // The newest committed map that is durable here. Asked twice a second; must not block.
+  std::function<PlacementMap()> placement = {};
 };
 
 class Replicator {
@@ -170,7 +173,9 @@ class Replicator {
   void read(ShardNumber shard, Epoch epoch, Rounds::Ticket ticket) {
     rounds_.read(shard, epoch, ticket);
   }
-  void read_all(Rounds::Ticket ticket) { rounds_.read_all(ticket); }
+  void read_all(Rounds::Ticket ticket, ShardSet shards = {}) {
+    rounds_.read_all(ticket, std::move(shards));
+  }
 
   // ---- among others
 
@@ -179,8 +184,8 @@ class Replicator {
   // to be on the disk before open().
   [[nodiscard]] tl::expected<StorePast, StorageError> begin_start(StorePast past, std::uint64_t id,
                                                                   NodeStores stores);
-  // Once: greets the others. When they have answered, a later turn opens all groups, and would lead
-  // those that are at home here.
+  // Once: greets the others. When they have answered, a later turn opens the held groups, and would
+  // lead those that are at home here.
   [[nodiscard]] News open();
   // What another node's replicator has sent: the next turn deals with it.
   void hear(NodeNumber from, std::string_view frame);
@@ -205,8 +210,9 @@ class Replicator {
   // Nobody else has a vote in its cluster, so its leads stay here.
   [[nodiscard]] bool is_last() const;
 
-  [[nodiscard]] bool is_open() const { return open_ > 0; }
-  [[nodiscard]] std::size_t led() const { return led_; }  // shards
+  [[nodiscard]] bool is_open() const { return has_opened_; }
+  [[nodiscard]] ShardDirectory& directory() { return directory_; }  // any thread
+  [[nodiscard]] std::size_t led() const { return led_; }            // shards
   // Of these: how many another node should lead, when that was looked at last.
   [[nodiscard]] std::size_t led_for_others() const { return led_for_others_; }
   [[nodiscard]] bool are_leads_spread() const { return homes_.are_spread(); }
@@ -285,7 +291,7 @@ class Replicator {
   void bring_in_copies();
   void look_after(News& news);
   void keep_past();
-  void tell_all(const ReplicaFrame& frame, News& news) const;
+  void tell_all(const ReplicaFrame& frame, News& news, ReplicaSet except = {}) const;
   void tell_applied(News& news);
   void trim_logs();
   void ask_about_homes();
@@ -297,6 +303,8 @@ class Replicator {
   // Who the members are (replicator_members.cpp).
   void know(Replicas replicas);
   [[nodiscard]] ReplicaId replica_at(NodeNumber node) const { return replicas_[node - 1u].id; }
+  void ask_about_members();
+  void reconsider_members();
   void tick_members();
   void look_after_members();
   void show_members();
@@ -306,6 +314,31 @@ class Replicator {
   [[nodiscard]] EntryBytes change_at(const LogPlace& place, const keys::ShardTail& before);
   void note_change(const LogPlace& applied);
   static void forget_changes(Group& group);
+  [[nodiscard]] ShardConfig founding_config() const;
+  void note_config(const LoggedEntry& entry);
+  void apply_config(const LogPlace& applied);
+
+  // Partial replication (replicator_placement.cpp).
+  [[nodiscard]] tl::expected<void, StorageError> load_replicas();
+  void read_map();
+  [[nodiscard]] ReplicaId member_at(ShardNumber shard, NodeNumber node) const;  // 0: none
+  // The replica itself if it is not on its node's current store.
+  [[nodiscard]] ReplicaId store_of(ReplicaId replica) const;
+  [[nodiscard]] bool is_reported_removed(ShardNumber shard) const;
+  [[nodiscard]] bool serves(ShardNumber shard) const;
+  void tick_placement();
+  [[nodiscard]] ShardReport report_on(ShardNumber shard) const;
+  void send_report(News& news);
+  void look_after_placement(News& news);
+  void update_directory(News& news);
+  void route(ShardNumber shard, News& news);
+  [[nodiscard]] bool is_unused(ShardNumber shard) const;
+  [[nodiscard]] bool may_drop(ShardNumber shard) const;
+  [[nodiscard]] ReplicaId invitation_to(ShardNumber shard) const;
+  void update_holdings(News& news);
+  [[nodiscard]] bool drop_replicas(News& news);  // false: the disk failed
+  [[nodiscard]] bool host_replicas();            // likewise
+  void close_group(ShardNumber shard, News& news);
 
   Journal& journal_;
   const ReplicaOptions options_;
@@ -338,10 +371,10 @@ class Replicator {
   Replicas replicas_;  // of as many nodes as there can be
   Homes homes_;
   LeadOffers offers_;
-  std::optional<HomeWord> word_;  // to be told
-  bool was_fit_ = true;           // at the last look at homes
-  bool is_damaged_ = false;       // likewise: a read of its store has failed
-  ReplicaId own_ = 0;
+  std::optional<HomeWord> word_;            // to be told
+  bool was_fit_ = true;                     // at the last look at homes
+  bool is_damaged_ = false;                 // likewise: a read of its store has failed
+  ReplicaId own_ = 0;                       // of this store
   std::vector<ShardNumber> changes_asked_;  // in this turn
   // Since the last tick, and the last one in which leaders look whom their shards have.
   bool are_members_due_ = false, are_members_asked_for_ = false;
@@ -357,6 +390,14 @@ class Replicator {
   std::vector<ShardNumber> holding_;  // shards with something of others that no Ready has taken yet
   bool is_leaving_ = false;
   std::atomic<Epoch> newest_epoch_{0};
+
+  bool has_opened_ = false;
+  PlacementMap map_;
+  LeaderReports reports_{journal_.shard_count()};
+  ShardDirectory directory_{journal_.shard_count()};
+  std::optional<LeaderReport> last_report_;  // nullopt: the next one is sent even if unchanged
+  ReplicaSet neighbours_;                    // nodes that share a shard with this one
+  bool is_report_due_ = false, is_directory_due_ = false, are_holdings_due_ = false;
 };
 
 }  // namespace usher

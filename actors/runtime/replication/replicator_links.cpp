@@ -122,7 +122,7 @@ void Replicator::tell_readers(News& news) {
 bool Replicator::may_postpone(const Post& post) const {
   if (reads_now(post.to)) return false;
   const Group& group = groups_[post.shard];
-  if (std::ranges::count(group.newcomers, replica_at(post.to)) > 0) return true;
+  if (std::ranges::count(group.newcomers, post.to, node_of) > 0) return true;
   const bool are_voters_known = group.has_right_members || !group.newcomers.empty();
   return post.type == consensus::MessageType::append && are_voters_known && !group.change &&
          thrift_.spares(post.to, group.voters);
@@ -191,15 +191,16 @@ void Replicator::send_now(std::vector<Post> posts, News& news) {
     news.letters.push_back({to, encode_frame(std::exchange(frame, {}).messages)});
   };
   for (Post& post : posts) {
-    if (!witnesses_.knows(post.to)) continue;
+    if (!witnesses_.knows(post.to) || !groups_[post.shard].is_open) continue;
     if (can_wait(post)) {
       untold_[post.to].push_back(std::move(post));
       continue;
     }
     Frame& frame = frames[post.to];
     if (post.copy) {
-      news.letters.push_back(
-          {post.to, encode_frame(CopyOffer{post.shard, *post.copy, post.message})});
+      const CopyOffer offer{post.shard, *post.copy, post.message,
+                            groups_[post.shard].config.map_version};
+      news.letters.push_back({post.to, encode_frame(offer)});
       continue;
     }
     CoreMessages::One one{post.shard, post.message, {}};
@@ -219,13 +220,15 @@ void Replicator::send_now(std::vector<Post> posts, News& news) {
 void Replicator::hear(NodeNumber from, std::string_view bytes) {
   const auto frame = parse_frame(bytes);
   if (!frame || from == 0 || from > nodes_max || from == options_.self) return;
-  const auto is_ours = [&](ShardNumber shard) { return shard < groups_.size(); };
+  const auto is_ours = [&](ShardNumber shard) {
+    return shard < groups_.size() && groups_[shard].is_open;
+  };
   std::visit(
       [&](const auto& what) {
         using What = std::remove_cvref_t<decltype(what)>;
         if constexpr (std::is_same_v<What, Hello>) {
           witnesses_.hear(from, what);
-        } else if (open_ == 0 || !witnesses_.knows(from)) {
+        } else if (!is_open() || !witnesses_.knows(from)) {
           return;
         } else if constexpr (std::is_same_v<What, CoreMessages>) {
           hear_messages(from, what);
@@ -233,6 +236,8 @@ void Replicator::hear(NodeNumber from, std::string_view bytes) {
           homes_.hear(from, what);
         } else if constexpr (std::is_same_v<What, SlowWord>) {
           disk_.hear(from, what);
+        } else if constexpr (std::is_same_v<What, LeaderReport>) {
+          reports_.hear(from, what);
         } else if constexpr (std::is_same_v<What, AppliedWord>) {
           if (what.ends.size() == groups_.size()) applied_at_[from] = what;
         } else if constexpr (std::is_same_v<What, RoundAsk> || std::is_same_v<What, RoundAnswer>) {
@@ -263,14 +268,14 @@ void Replicator::hear_messages(NodeNumber from, const CoreMessages& frame) {
   consensus::Message message;
   for (const CoreMessages::One& one : frame.messages) {
     if (one.shard >= groups_.size() || !consensus::parse_message(one.message, message)) continue;
-    if (node_of(message.from) != from || message.to != own_ ||
+    Group& group = groups_[one.shard];
+    if (node_of(message.from) != from || !group.is_open || message.to != group.id ||
         message.type == consensus::MessageType::snapshot)  // they come as offers
       continue;
     // Not if it is of the store before this one.
-    if (message.from == replica_at(from)) witnesses_.note(from, frame.place);
+    if (store_of(message.from) == replica_at(from)) witnesses_.note(from, frame.place);
     const auto entries = entries_of(one, message, stores_.cluster);
     if (!entries) continue;
-    Group& group = groups_[one.shard];
     if (message.type == consensus::MessageType::timeout_now) group.offered_in = message.term;
     if (message.type == consensus::MessageType::append_answer && !message.refuses &&
         message.index > journal_.applied_end(one.shard).index)
@@ -284,15 +289,17 @@ void Replicator::hear_messages(NodeNumber from, const CoreMessages& frame) {
 }
 
 void Replicator::hear_offer(NodeNumber from, const CopyOffer& offer) {
+  Group& group = groups_[offer.shard];
   consensus::Message message;
   if (!consensus::parse_message(offer.message, message) || node_of(message.from) != from ||
-      message.to != own_ || message.type != consensus::MessageType::snapshot ||
+      message.to != group.id || message.type != consensus::MessageType::snapshot ||
       message.base.index != offer.end.index || message.base.term != offer.end.epoch)
     return;
   // Who leads does not know what is here, and learns it from the core's answer: it does not install
   // what is applied.
   const keys::ShardTail& applied = journal_.applied_tail(offer.shard);
   if (offer.end.index <= applied.index) return operations_->arrived(offer.shard, message);
+  group.offered_map_version = std::max(group.offered_map_version, offer.map_version);
   copies_.hear(from, offer, applied);
 }
 
@@ -311,11 +318,13 @@ void Replicator::lose(NodeNumber node) {
   witnesses_.hurry();  // it may have ended, and be an old copy when this node has started anew
   are_open_[node] = false;
   homes_.lose(node);
+  reports_.lose(node);
   thrift_.suspend();
   if (replica_at(node) == 0) return;
   for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard) {
     const bool has_led = groups_[shard].leader == node;
-    if (groups_[shard].is_leader || has_led) operations_->unreachable(shard, replica_at(node));
+    const ReplicaId lost = has_led ? groups_[shard].leader_id : member_at(shard, node);
+    if ((groups_[shard].is_leader || has_led) && lost != 0) operations_->unreachable(shard, lost);
     // One candidate, so no votes are split. It wins only if most have lost that node.
     if (has_led && homes_.of(shard) == options_.self) operations_->campaign(shard);
   }
@@ -342,7 +351,8 @@ void Replicator::bring_in_copies() {
       operations_->arrived(shard, message);
       continue;
     }
-    put_members(copy.derived, shard, message.base.members, stores_.cluster);
+    put_members(copy.derived, shard, message.base.members, stores_.cluster,
+                group.offered_map_version);
     auto entry = rest_of_copy(journal_, shard, copy.end, copy.from, *copy.records, copy.derived);
     if (!entry) {
       copies_.refuse(node_of(message.from), shard);
@@ -357,6 +367,7 @@ void Replicator::bring_in_copies() {
 // ---- what is due beside the core's turns
 
 void Replicator::look_after(News& news) {
+  look_after_placement(news);
   for (auto& done : rounds_.take_done()) news.reads.push_back(done);
   if (!is_in_cluster()) return;
   tell_readers(news);
@@ -379,7 +390,8 @@ void Replicator::look_after(News& news) {
   for (auto& came : copies_.take_came()) news.came.push_back(std::move(came));
   for (auto& wanted : std::exchange(wanted_, {})) news.wanted.push_back(wanted);
   for (const auto& [shard, to] : copies_.take_failed())
-    if (replica_at(to) != 0) operations_->snapshot_result(shard, replica_at(to), false);
+    if (const ReplicaId replica = member_at(shard, to))
+      operations_->snapshot_result(shard, replica, false);
   trim_logs();
 }
 
@@ -393,9 +405,9 @@ void Replicator::keep_past() {
     stores_.keep_past(*past);
 }
 
-void Replicator::tell_all(const ReplicaFrame& frame, News& news) const {
+void Replicator::tell_all(const ReplicaFrame& frame, News& news, ReplicaSet except) const {
   for (NodeNumber node = 1; node <= nodes_max; ++node)
-    if (node != options_.self && replica_at(node) != 0 && witnesses_.knows(node))
+    if (node != options_.self && !except[node] && replica_at(node) != 0 && witnesses_.knows(node))
       news.letters.push_back({node, encode_frame(frame)});
 }
 
@@ -404,8 +416,10 @@ void Replicator::tell_applied(News& news) {
   AppliedWord word;
   for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
     word.ends.push_back(journal_.applied_end(shard).index);
-  if (!is_open() || word.ends == applied_at_[options_.self].ends) return;
-  tell_all(word, news);
+  // Leader reports depend on it, so a lost one must be repeated.
+  const bool is_repeat = map_.version != 0 && ticks_ % options_.home_interval == 0;
+  if (!is_open() || (!is_repeat && word.ends == applied_at_[options_.self].ends)) return;
+  tell_all(word, news, map_.is_placed() && !is_repeat ? ~neighbours_ : ReplicaSet{});
   applied_at_[options_.self] = std::move(word);
 }
 
@@ -414,9 +428,17 @@ void Replicator::trim_logs() {
   const auto bounds_of = [&](ShardNumber shard) {
     const LogIndex applied = journal_.applied_end(shard).index;
     KeptLog::Bounds bounds{applied, copies_.offered_from(shard).value_or(applied), applied};
-    for (NodeNumber node = 1; node <= nodes_max; ++node)
-      if (replica_at(node) != 0)
-        bounds.everywhere = std::min(bounds.everywhere, applied_at_[node].ends[shard]);
+    const auto keep_for = [&](NodeNumber node) {
+      bounds.everywhere = std::min(bounds.everywhere, applied_at_[node].ends[shard]);
+    };
+    if (map_.is_placed()) {
+      const consensus::Members& members = groups_[shard].config.members;
+      for (const ReplicaId voter : members.voters) keep_for(node_of(voter));
+      for (const ReplicaId learner : members.learners) keep_for(node_of(learner));
+    } else {
+      for (NodeNumber node = 1; node <= nodes_max; ++node)
+        if (replica_at(node) != 0) keep_for(node);
+    }
     return bounds;
   };
   for (const LogPlace& base : kept_.trim(bounds_of)) operations_->forget(base.shard, base.index);
@@ -433,7 +455,7 @@ void Replicator::look_at_disk() {
   std::vector<NodeNumber> others;
   for (NodeNumber node = 1; node <= nodes_max; ++node)
     if (node != options_.self && replica_at(node) != 0 && replicas_[node - 1u].has_leads() &&
-        homes_.can_lead(node))
+        homes_.can_lead(node) && (!map_.is_placed() || neighbours_[node]))
       others.push_back(node);
   disk_.tick(journal_.store().disk_reads(), others);
   if (!disk_.is_sync_late()) return;
@@ -447,7 +469,7 @@ void Replicator::look_at_homes() {
   if (ticks_ % options_.home_interval != 0 && is_fit == was_fit_) return;
   was_fit_ = is_fit;
   if (ticks_ % options_.home_interval == 0)
-    offers_.look([this](ShardNumber shard) { return groups_[shard].leader; });
+    offers_.look([this](ShardNumber shard) { return groups_[shard].route; });
   ask_about_homes();
   word_ = homes_.look(stores_.busy ? stores_.busy() : std::uint8_t{0}, is_fit);
 }
@@ -476,8 +498,8 @@ void Replicator::hand_over() {
   std::size_t moved = 0;
   for (const auto& [shard, replica] : leads) {
     const NodeNumber node = node_of(replica);
-    if (can_wait && (lacking.contains(replica) || moved == moves_at_once || offers_.rests(node)))
-      continue;
+    const bool is_busy = lacking.contains(store_of(replica)) && !groups_[shard].needs_other_leader;
+    if (can_wait && (is_busy || moved == moves_at_once || offers_.rests(node))) continue;
     operations_->hand_over(shard, replica);
     thrift_.suspend();
     if (can_wait) offers_.made(shard, node);
@@ -486,37 +508,41 @@ void Replicator::hand_over() {
 }
 
 void Replicator::on(const consensus::Progress& progress) {
+  const Group& group = groups_[progress.group];
   consider_members(progress);
   using Peer = consensus::Progress::Peer;
-  const auto self = std::ranges::find(progress.peers, own_, &Peer::replica);
+  const auto self = std::ranges::find(progress.peers, group.id, &Peer::replica);
   // It has inherited its own removal. The core takes nothing from it, not even its return.
   const bool is_removed = self == progress.peers.end();
   const consensus::Index own =
       is_removed ? std::ranges::max(progress.peers, {}, &Peer::match).match : self->match;
-  are_leads_due_ = are_leads_due_ || is_removed;
-  const bool must_go = is_removed || must_lead_nothing();
+  are_leads_due_ = are_leads_due_ || is_removed || group.needs_other_leader;
+  const bool must_go = is_removed || group.needs_other_leader || must_lead_nothing();
   const NodeNumber home = homes_.of(progress.group);
   // Its home may be waiting for a copy of what can't be read here.
   const bool may_be_any = (is_damaged_ || disk_.is_late()) && home != options_.self;
   const Peer* best = nullptr;
-  std::tuple<bool, bool, consensus::Index> best_rank;
+  std::tuple<bool, bool, bool, consensus::Index> best_rank;
   for (const auto& peer : progress.peers) {
     const NodeNumber node = node_of(peer.replica);
     const bool is_behind = peer.match + lack_of_heir_max < own;
     // A short log can still stand for a large snapshot.
     if (is_behind || (peer.is_learner && peer.match == 0)) behind_.insert(peer.replica);
     const bool has_all = !peer.is_learner && !is_behind;
-    if (!has_all) lacking_.insert(peer.replica);
-    const bool can_lead = peer.replica != own_ && peer.is_active && has_all;
+    if (!has_all) lacking_.insert(store_of(peer.replica));
+    const bool can_lead = peer.replica != group.id && peer.is_active && has_all;
     const bool is_home = node == home && homes_.can_lead(node);  // else no node is fit
     const bool is_sounder = may_be_any && homes_.can_lead(node);
     if (!can_lead || !(must_go || is_home || is_sounder)) continue;
     const Replica& replica = replicas_[node - 1u];
-    const std::tuple rank{is_home, replica.has_leads(), peer.match};
+    const bool stays = !map_.is_placed() || map_.targets[progress.group][node];
+    const std::tuple rank{is_home, replica.has_leads(), stays, peer.match};
+    // All voters of a shard may be on nodes that are being removed.
+    const bool may_take = replica.has_vote() || (map_.is_placed() && (is_removed || is_leaving_));
     // Who is drained takes it only from one that ends.
-    const bool is_wanted =
-        replica.has_leads() || is_leaving_ || !replicas_[options_.self - 1u].has_vote();
-    if (replica.id != peer.replica || !replica.has_vote() || !is_wanted) continue;
+    const bool is_wanted = replica.has_leads() || is_leaving_ || group.needs_other_leader ||
+                           is_removed || !replicas_[options_.self - 1u].has_vote();
+    if (replica.id != store_of(peer.replica) || !may_take || !is_wanted) continue;
     if (!best || rank > best_rank) best = &peer, best_rank = rank;
   }
   if (best) leads_to_go_.emplace_back(progress.group, best->replica);

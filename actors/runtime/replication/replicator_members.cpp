@@ -27,8 +27,19 @@ void Replicator::know(Replicas replicas) {
   if (leading.empty()) leading.push_back(options_.self);
   homes_.know(std::move(leading));
   witnesses_.know(ids);
+  reconsider_members();
+  is_directory_due_ = true;
+}
+
+// The map first, so that the nodes are at least as new as the map that reports name.
+void Replicator::ask_about_members() {
+  read_map();
+  if (stores_.replicas) know(stores_.replicas());
+}
+
+void Replicator::reconsider_members() {
   for (Group& group : groups_) {
-    group.has_right_members = false;
+    group.has_right_members = group.needs_other_leader = false;
     group.wanted.reset();
   }
 }
@@ -41,13 +52,14 @@ bool Replicator::is_last() const {
 }
 
 void Replicator::tick_members() {
-  if (stores_.replicas && ticks_ % members_interval == 0) know(stores_.replicas());
+  if (ticks_ % members_interval == 0) ask_about_members();
   if (ticks_ % show_interval == 0) show_members();
   if (ticks_ % members_interval == 0) are_members_asked_for_ = true;
   are_members_due_ = true;
 }
 
 bool Replicator::has_members_due() const {
+  if (are_holdings_due_ && !is_syncing()) return true;
   if (!are_members_due_ || is_syncing()) return false;
   return std::any_of(groups_.begin(), groups_.end(), [&](const Group& group) {
     return group.leads && !group.change &&
@@ -59,7 +71,7 @@ bool Replicator::has_members_due() const {
 void Replicator::look_after_members() {
   if (!has_members_due()) return;
   // Who was told to leave in the last half second must not be given a vote.
-  if (stores_.replicas) know(stores_.replicas());
+  ask_about_members();
   are_members_due_ = false;
   const bool is_asked_for = std::exchange(are_members_asked_for_, false);
   for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard) {
@@ -82,6 +94,11 @@ void Replicator::show_members() {
     const Group& group = groups_[shard];
     figures.applied += journal_.applied_end(shard).index;
     if (!group.leads) continue;
+    if (map_.is_placed()) {
+      for (const ReplicaId voter : group.config.members.voters)
+        if (member_at(shard, node_of(voter)) == voter) ++figures.votes[node_of(voter) - 1u];
+      continue;
+    }
     for (std::size_t i = 0; i < replicas_.size(); ++i) {
       const auto& voters = group.voters;
       const bool has_vote = group.has_right_members ? replicas_[i].has_vote()
@@ -100,13 +117,17 @@ void Replicator::consider_members(const consensus::Progress& progress) {
   group.voters.clear();
   group.newcomers.clear();
   for (const auto& peer : progress.peers) {
-    const auto wanted = std::ranges::find(replicas_, peer.replica, &Replica::id);
+    const auto wanted = std::ranges::find(replicas_, store_of(peer.replica), &Replica::id);
     if (!peer.is_learner)
       group.voters.push_back(peer.replica);
     else if (wanted != replicas_.end() && wanted->has_vote())
       group.newcomers.push_back(peer.replica);
   }
-  auto next = next_change(progress, replicas_, own_);
+  // An older map could undo a move, and add a replica under an ID that was dropped.
+  if (map_.version < group.config.map_version) return;
+  auto next = map_.is_placed() ? next_move(progress, map_, group.id, reports_.down())
+                               : next_change(progress, replicas_, group.id);
+  group.needs_other_leader = next.needs_other_leader;
   group.wanted = std::move(next.change);
   group.has_right_members = next.is_done;
 }
@@ -114,7 +135,7 @@ void Replicator::consider_members(const consensus::Progress& progress) {
 // When all shards that lack members were looked at.
 void Replicator::hold_votes() {
   const auto behind = std::exchange(behind_, {});
-  if (behind.empty()) return;
+  if (behind.empty() || map_.is_placed()) return;  // a move adds a voter only for a moment
   for (Group& group : groups_)
     if (group.wanted && is_one_more_to_wait_for(*group.wanted) &&
         behind.contains(group.wanted->replica))
@@ -139,7 +160,7 @@ EntryBytes Replicator::change_at(const LogPlace& place, const keys::ShardTail& b
 }
 
 void Replicator::forget_changes(Group& group) {
-  group.has_right_members = false;
+  group.has_right_members = group.needs_other_leader = false;
   group.newcomers.clear();
   group.wanted.reset();
   group.change.reset();
@@ -150,8 +171,26 @@ void Replicator::note_change(const LogPlace& applied) {
   Group& group = groups_[applied.shard];
   if (group.changed_at == 0 || applied.index < group.changed_at) return;
   group.newcomers.clear();  // writes may wait for one of them from now on
+  if (map_.is_placed()) are_members_asked_for_ = true;  // keeps the even-sized quorum brief
   group.change.reset();
   group.changed_at = 0;
+}
+
+void Replicator::note_config(const LoggedEntry& entry) {
+  if (auto config = config_in(entry, stores_.cluster))
+    groups_[entry.shard].unapplied_configs[{entry.index, entry.term}] = *std::move(config);
+}
+
+void Replicator::apply_config(const LogPlace& applied) {
+  Group& group = groups_[applied.shard];
+  auto& configs = group.unapplied_configs;
+  if (configs.empty()) return;
+  if (const auto found = configs.find({applied.index, applied.term}); found != configs.end()) {
+    group.config = std::move(found->second);
+    group.config_index = applied.index;
+    is_report_due_ = is_directory_due_ = true;
+  }
+  configs.erase(configs.begin(), configs.lower_bound({applied.index + 1, 0}));
 }
 
 }  // namespace usher

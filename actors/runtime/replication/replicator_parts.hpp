@@ -1,4 +1,4 @@
-// What a replicator is made of. Of replicator.cpp and replicator_links.cpp alone.
+// What a replicator is made of. Of the replicator*.cpp files alone.
 #pragma once
 
 #include <array>
@@ -32,7 +32,15 @@ struct Replicator::Group {
     LogPlace behind;                       // what the entries of the other follow
     std::uint64_t at = 0;                  // the tick in which that one left
   };
-  std::optional<consensus::Members> members_at_start;  // nullopt: the founders
+  ReplicaId id = 0;            // of the replica here, or of the last one that was dropped
+  bool has_stored_id = false;  // read_replica_id
+  ShardConfig config;          // applied
+  LogIndex config_index = 0;   // of the entry that set it, or a later one
+  std::map<std::pair<LogIndex, Epoch>, ShardConfig> unapplied_configs;
+  std::uint64_t offered_map_version = 0;      // the highest of any CopyOffer
+  std::array<LogIndex, 2> applied_earlier{};  // at the last two full seconds
+  NodeNumber route = 0;                       // the leader that was last put into News
+  ReplicaId leader_id = 0;
   bool is_open = false;
   bool is_leader = false;  // the core says so
   bool leads = false;      // and the first entry of that lead is applied, so all before it is
@@ -41,12 +49,13 @@ struct Replicator::Group {
   // appended: the shard's leader is not this one any more.
   LogPlace end;
   std::deque<Pending> pending;  // in order
-  NodeNumber leader = 0;        // that was told
+  NodeNumber leader = 0;        // according to this replica
   Epoch applied_term = 0;       // of the last entry that was applied since the start
   Epoch offered_in = 0;         // the last term whose leader has offered its lead to this replica
 
   // Of who leads here.
   bool has_right_members = false;
+  bool needs_other_leader = false;     // NextChange
   std::vector<ReplicaId> voters;       // at the last look, which ends when it has
   std::vector<ReplicaId> newcomers;    // learners that are to have a vote, until members change
   std::optional<MemberChange> wanted;  // to be proposed

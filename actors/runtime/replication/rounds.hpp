@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <list>
 #include <map>
 #include <optional>
 #include <utility>
@@ -29,6 +30,8 @@ struct RoundOptions {
   std::uint64_t patience = 6;
   std::uint64_t ticks_max = 60;      // then who asked is told that nobody knows
   std::uint64_t ticks_cut_off = 12;  // likewise, where this node has lost its majority
+  // With partial replication, a fence that has taken this long no longer delays the next one.
+  std::uint64_t overtake_after = 2;
 };
 
 class Rounds {
@@ -52,7 +55,15 @@ class Rounds {
   // Done when what is applied here is fresh; or not, if the shard is not led here, or not any more
   // as whoever asks has known it: another node may have led it meanwhile.
   void read(ShardNumber shard, Epoch epoch, Ticket ticket);
-  void read_all(Ticket ticket);
+  // A fence over these shards, which fails unless all are covered. Empty: over all that are.
+  void read_all(Ticket ticket, ShardSet shards = {});
+
+  // Partial replication: whether fences cover the shard. At first they cover all.
+  void cover(ShardNumber shard, bool is_covered);
+  // Newly covered shards that have passed a fence. Each is at least as fresh as any fence that
+  // left it out, so it may be read from now on.
+  [[nodiscard]] ShardSet take_covered() { return std::exchange(covered_, {}); }
+  void route(ShardNumber shard, NodeNumber leader) { shards_[shard].leader = leader; }
 
   void hear(NodeNumber from, const RoundAsk& ask);
   void hear(NodeNumber from, const RoundAnswer& answer);
@@ -67,7 +78,7 @@ class Rounds {
   void on_applied(ShardNumber shard, LogIndex index);
   void tick(bool is_cut_off = false);
 
-  [[nodiscard]] std::vector<Done> take_done() { return std::exchange(done_, {}); }
+  [[nodiscard]] std::vector<Done> take_done();
   [[nodiscard]] std::vector<Letter> take_letters() { return std::exchange(letters_, {}); }
 
  private:
@@ -77,7 +88,10 @@ class Rounds {
     Kind kind = Kind::one;
     std::uint64_t id = 0;  // the ticket; of which round; in others_
   };
+  enum class Coverage : std::uint8_t { none, joining, covered };
   struct Shard {
+    Coverage coverage = Coverage::covered;
+    NodeNumber leader = 0;
     Epoch epoch = 0;  // under which it is led here; 0: it is not
     LogIndex applied = 0;
     std::uint64_t round = 0;      // that the core is asked for; 0: none
@@ -88,16 +102,22 @@ class Rounds {
     std::deque<std::pair<LogIndex, Ticket>> unapplied;
   };
   struct ReaderOfAll {
-    Ticket ticket = 0;
-    std::uint64_t came = 0;  // tick
+    std::optional<Ticket> ticket;  // nullopt: for joining shards
+    std::uint64_t came = 0;        // tick
+    ShardSet shards;
   };
   struct All {
     std::uint64_t number = 0;
     std::vector<ReaderOfAll> readers;
     std::vector<std::optional<LogIndex>> indexes;  // by shard
-    std::size_t unknown = 0;                       // of these
-    std::uint64_t asked = 0;                       // tick
-    bool has_missed_leader = false;                // since then
+    std::vector<bool> is_pending;  // by shard: wanted, and not applied up to its index
+    std::size_t pending = 0;
+    bool has_advanced = false;           // since its readers were last checked
+    std::uint64_t began = 0, asked = 0;  // ticks
+    bool has_missed_leader = false;      // since it was asked
+    [[nodiscard]] bool lacks_index(ShardNumber shard) const {
+      return is_pending[shard] && !indexes[shard];
+    }
   };
   struct Other {
     NodeNumber node = 0;
@@ -112,15 +132,19 @@ class Rounds {
   void ask_again();
   void give_up_late(std::vector<ReaderOfAll>& readers, std::uint64_t ticks_max);
   void begin_all();
-  void ask_all();
-  void look_at_all();
+  void ask_all(All& all, bool is_repeat);
+  void advance(All& all, ShardNumber number);
+  void finish_fences();
+  void reply(const ReaderOfAll& reader, bool is_fresh);
 
   const RoundOptions options_;
   std::vector<Shard> shards_;
   std::vector<ShardNumber> wanted_;      // shards with readers for their next round
   std::vector<ShardNumber> unanswered_;  // whose rounds are asked for again
   std::vector<ReaderOfAll> next_all_;    // for the next round of all shards
-  std::optional<All> all_;               // under way
+  std::list<All> fences_;                // under way, oldest first
+  ShardSet covered_;
+  bool is_placed_ = false;
   std::map<std::uint64_t, Other> others_;
   std::uint64_t numbers_ = 0;
   std::uint64_t ticks_ = 0;
