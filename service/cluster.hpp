@@ -18,6 +18,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/cluster/membership/metadata_log.hpp"
 #include "actors/cluster/transport/links.hpp"
 #include "actors/runtime/common_clock.hpp"
 #include "actors/runtime/placement/witnesses.hpp"
@@ -55,6 +56,13 @@ struct ClusterOptions {
       nullptr;  // hears of the others' clocks, and outlives them; null: nobody does
   // While it waits to be added: waits for so long, and says whether this node is to end.
   std::function<bool(std::chrono::milliseconds)> is_over = {};
+  // The application reads other shards only through actors and registered queries. Otherwise every
+  // node holds every shard, whatever `replicas` says.
+  bool supports_partial = false;
+  // Of a new cluster: 3 or more, or replicas_all. nullopt: as many as first_nodes, at least 3.
+  std::optional<std::uint8_t> replicas = std::nullopt;
+  std::uint64_t disk_reserve_bytes = 64 << 20;  // that replica moves must leave free
+  std::filesystem::path backups = {};           // where force finds shards that no survivor has
   [[nodiscard]] bool is_on() const { return !first_nodes.empty() || !join.empty(); }
 };
 
@@ -71,6 +79,8 @@ struct ClusterFault {
 [[nodiscard]] std::vector<ClusterFault> faults_of(const ClusterOptions& options,
                                                   const std::filesystem::path& data);
 
+[[nodiscard]] std::uint64_t free_disk_bytes(const std::filesystem::path& data);
+
 // Why a node that is alone must not serve this directory; nullopt: it may.
 [[nodiscard]] std::optional<std::string> why_not_alone(const std::filesystem::path& data);
 
@@ -81,6 +91,9 @@ struct ClusterWorries {
   std::size_t vital_nodes = 0;       // likewise, of those that are there and have their votes
   std::size_t votes_missing = 0;     // shards in which this node is to vote, and does not yet
   std::uint64_t entries_behind = 0;  // that another node had applied a second ago, and this one not
+  std::size_t shards_under_replicated = 0;
+  std::size_t shards_moving = 0;
+  std::size_t replication_factor = 0;  // not a warning: the replicas that each shard should have
 };
 
 class ClusterPart {
@@ -113,7 +126,7 @@ class ClusterPart {
     }
     if (has_started_ && told_ != links_->cuts() + 1) tell_when_joined(node.runtime());
     if (has_started_) know_lag(node.runtime());
-    if (has_started_) speak_for_itself(node.runtime());
+    if (has_started_) tend_metadata(node.runtime());
     if (has_started_) comparison_->look(node.runtime());
     stand_aside_if_damaged(node.runtime().journal);
   }
@@ -150,6 +163,8 @@ class ClusterPart {
   void tell_when_joined(const Runtime& runtime);
   static void know_lag(const Runtime& runtime);
   void speak_for_itself(const Runtime& runtime);
+  void tend_metadata(const Runtime& runtime);
+  void share_report(const Journal& journal);
   void note_majority(const Runtime& runtime);
   [[nodiscard]] static std::ptrdiff_t shards_without_leader(const Runtime& runtime);
   void stand_aside_if_damaged(const Journal& journal);
@@ -164,7 +179,7 @@ class ClusterPart {
   [[nodiscard]] std::vector<std::size_t> votes_in_all() const;  // in how many shards
   bool has(const tl::expected<void, std::string>& kept);
 
-  std::filesystem::path data_;
+  std::filesystem::path data_, backups_;
   NodeNumber self_ = 0;
   NodeNumber first_nodes_ = 0;  // how many
   std::uint16_t version_ = 0;   // that this node speaks
@@ -187,6 +202,13 @@ class ClusterPart {
   // Guarded by mutex_: the highest applied count of any node in the last three seconds, oldest
   // first.
   std::array<std::uint64_t, 3> most_applied_{};
+  std::array<std::vector<Offset>, 4> most_records_;  // likewise, records by shard
+  bool supports_partial_ = false;
+  // These belong to the thread that calls look_after().
+  MetadataLog metadata_;
+  NodeReport report_;
+  std::int64_t report_due_us_ = 0;
+  std::uint64_t reports_ = 0;
   ProcessorUse processor_use_{1};  // read by the replicator alone
   std::optional<Comparison> comparison_;
   std::atomic<std::uint32_t> history_{0};

@@ -29,7 +29,12 @@ std::string text_of_node(const Json& node, const Json& status) {
       (node.at("isConnected").get<bool>() ? "connected" : "NOT CONNECTED") + ", leads " +
       node.at("leads").dump() + " and votes in " + node.at("votesIn").dump() + " of " +
       status.at("shards").dump() + " shards";
-  if (node.at("behind") != 0) text += ", " + node.at("behind").dump() + " entries behind";
+  const bool is_placed = status.value("isPlaced", false);
+  if (is_placed && node.at("holds") != node.at("assigned"))
+    text +=
+        ", stores " + node.at("holds").dump() + " and should store " + node.at("assigned").dump();
+  if (node.at("behind") != 0)
+    text += ", " + node.at("behind").dump() + (is_placed ? " records behind" : " entries behind");
   if (const int version = node.value("version", 0); version > status.value("version", 0))
     text += ", supports protocol version " + std::to_string(version);
   text += "\n";
@@ -40,7 +45,55 @@ std::string text_of_node(const Json& node, const Json& status) {
   return text;
 }
 
+std::string numbers_text(const Json& numbers) {
+  std::string text;
+  for (const Json& number : numbers) text += (text.empty() ? "" : ", ") + number.dump();
+  return text;
+}
+
+std::string replica_set_text(const Json& shard) {
+  std::string text = "nodes " + numbers_text(shard.at("voters"));
+  if (shard.at("isMoving").get<bool>()) text += "; moving to " + numbers_text(shard.at("target"));
+  return shard.at("isUnderReplicated").get<bool>() ? text + "; UNDER-REPLICATED" : text;
+}
+
+// One line for each range of shards that are in the same state.
+std::string text_of_placement(const Json& status) {
+  if (!status.contains("replicas")) return {};  // an older node
+  const Json& replicas = status.at("replicas");
+  const Json& shards = status.at("placement");
+  std::string text = "replicas: " + (replicas.is_number() ? replicas.dump() : "all");
+  if (replicas.is_number() && !shards.empty() &&
+      shards.front().at("target").size() > replicas.get<std::size_t>())
+    text +=
+        ", but every node holds all shards because the zones cannot share that number safely; "
+        "see `usher cluster replicas`";
+  text += "\n";
+  for (std::size_t first = 0, last = 0; last < shards.size(); ++last) {
+    const std::string nodes = replica_set_text(shards[last]);
+    if (last + 1 < shards.size() && replica_set_text(shards[last + 1]) == nodes) continue;
+    text += (first == last ? "  shard " : "  shards " + std::to_string(first) + "-") +
+            std::to_string(last) + ": " + nodes + "\n";
+    first = last + 1;
+  }
+  if (const auto count = status.at("shardsUnderReplicated").dump(); count != "0")
+    text += count + " shards are under-replicated\n";
+  return text;
+}
+
+std::string trade_offs_text(const std::string& replicas) {
+  return "With more than " + replicas +
+         " nodes, no node needs to hold all data. This means:\n"
+         "  - the cluster tolerates " +
+         (replicas == "3" ? "one failed node" : "two failed nodes") +
+         ", however many it has\n"
+         "  - an isolated node serves stale reads of its own shards only, and no lists\n"
+         "  - numeric feed cursors other than 0 get 410 once they are no longer in memory\n"
+         "  - a full backup needs a running cluster: `usher backup --node`\n";
+}
+
 bool are_all_votes_told(const Json& status) {
+  if (status.value("isPlaced", false)) return true;
   const Json& nodes = status.at("nodes");
   return std::any_of(nodes.begin(), nodes.end(),
                      [&](const Json& node) { return node.at("votesIn") == status.at("shards"); });
@@ -49,7 +102,9 @@ bool are_all_votes_told(const Json& status) {
 std::string text_of_cluster(const Json& status) {
   std::string text;
   for (const auto& node : status.at("nodes")) text += text_of_node(node, status);
+  text += text_of_placement(status);
   if (const auto seen = cluster_in(status.dump())) {
+    if (const auto moves = moves_text(*seen); !moves.empty()) text += moves + "\n";
     if (!seen->broken_links.empty()) text += broken_links_text(*seen) + "\n";
     for (const NodeSeen& node : seen->nodes)
       if (const auto blockers = removal_blockers_text(*seen, node.number); !blockers.empty())
@@ -190,10 +245,11 @@ int replace_node(const Changing& changing, std::uint16_t number) {
 int drain_node(const Changing& changing, std::uint16_t number) {
   const std::string path = path_of(number) + "/drain";
   if (changing.undo)
-    return report(changing, delete_of_cluster(changing.node, path), std::nullopt,
+    return report(changing, delete_of_cluster(changing.node, path), Goal::Kind::placed,
                   [](const Json& answer) { return node_in(answer) + " may lead shards again"; });
   return report(changing, post(changing, path), Goal::Kind::drained, [](const Json& answer) {
-    return node_in(answer) + " will transfer its shard leadership";
+    return node_in(answer) +
+           " will transfer its shard leadership, and any replicas that others can take";
   });
 }
 
@@ -212,9 +268,18 @@ int remove_node(const Changing& changing, std::uint16_t number) {
                 });
 }
 
+int set_replicas(const Changing& changing, const std::string& replicas) {
+  return report(changing, post(changing, "/replicas", {{"replicas", replicas}}), Goal::Kind::placed,
+                [&](const Json&) -> std::string {
+                  if (replicas == "all") return "every node will hold every shard";
+                  return trade_offs_text(replicas) + "each shard will be on up to " + replicas +
+                         " nodes";
+                });
+}
+
 int balance_leads(const Changing& changing) {
   if (changing.undo)
-    return report(changing, delete_of_cluster(changing.node, "/balance"), std::nullopt,
+    return report(changing, delete_of_cluster(changing.node, "/balance"), Goal::Kind::placed,
                   [](const Json&) { return "leader placement is automatic again"; });
   return report(changing, post(changing, "/balance"), Goal::Kind::balanced,
                 [](const Json&) { return "leadership balancing is enabled"; });
@@ -223,7 +288,7 @@ int balance_leads(const Changing& changing) {
 int move_shard(const Changing& changing, const std::string& shard, std::uint16_t to) {
   const std::string path = "/shards/" + percent_encoded(shard) + "/move";
   if (changing.undo)
-    return report(changing, delete_of_cluster(changing.node, path), std::nullopt,
+    return report(changing, delete_of_cluster(changing.node, path), Goal::Kind::placed,
                   [](const Json& answer) { return shard_in(answer) + " is no longer pinned"; });
   return report(changing, post(changing, path, {{"node", to}}), Goal::Kind::moved,
                 [](const Json& answer) {

@@ -5,8 +5,6 @@
 namespace usher::cli {
 namespace {
 
-std::string name_of(std::uint64_t node) { return "node " + std::to_string(node); }
-
 std::string some_of(std::uint64_t some, std::uint64_t all) {
   return std::to_string(some) + " of " + std::to_string(all);
 }
@@ -19,6 +17,7 @@ std::string left_to_balance(const ClusterSeen& seen) {
   for (const NodeSeen& node : seen.nodes) {
     if (!is_member(node)) continue;
     if (!node.is_connected) return name_of(node.number) + " is not connected";
+    if (seen.is_placed) continue;  // a node's share depends on its replica sets
     missing += seen.shards / members - std::min(node.leads, seen.shards / members);
   }
   return missing == 0 ? "" : some_of(missing, seen.shards) + " shards still have to change leader";
@@ -38,6 +37,11 @@ std::string left_to_drain(const NodeSeen& node, const ClusterSeen& seen) {
 }  // namespace
 
 std::string Goal::what_is_left(const ClusterSeen& seen) {
+  if (auto moves = moves_text(seen); !moves.empty()) {
+    const std::string blockers = removal_blockers_text(seen, node_);
+    return blockers.empty() ? moves : blockers;
+  }
+  if (kind_ == Kind::placed) return {};
   if (kind_ == Kind::balanced) return left_to_balance(seen);
   const auto node = std::find_if(seen.nodes.begin(), seen.nodes.end(),
                                  [&](const NodeSeen& each) { return each.number == node_; });
@@ -57,6 +61,7 @@ std::string Goal::what_is_left(const ClusterSeen& seen) {
 }
 
 std::string Goal::left_to_join(const NodeSeen& node, const ClusterSeen& seen) {
+  if (seen.is_placed) return node.state == "joining" ? name_of(node_) + " is joining" : "";
   if (!entries_) {
     entries_ = 0;
     for (const NodeSeen& each : seen.nodes) entries_ = std::max(*entries_, each.applied);

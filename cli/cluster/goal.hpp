@@ -18,6 +18,7 @@ class Goal {
     gone,      // it is shown no longer
     moved,     // it leads that shard
     balanced,  // each leads its share
+    placed,    // no replica is moving
   };
   Goal(Kind kind, std::uint64_t node, std::uint64_t shard = 0)
       : kind_(kind), node_(node), shard_(shard) {}

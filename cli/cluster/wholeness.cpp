@@ -16,12 +16,23 @@ std::string not_there(const ClusterSeen& seen) {
     if (node.state == "leaving") return name + " is leaving";
     if (!node.is_connected) return name + " is not connected";
     if (node.starts == 0) return name + " has not reported its state yet";
-    if (node.state != "learner" && node.votes_in < seen.shards)
+    if (!seen.is_placed && node.state != "learner" && node.votes_in < seen.shards)
       return name + " votes in " + std::to_string(node.votes_in) + " of " +
              std::to_string(seen.shards) + " shards";
   }
   if (seen.without_leader > 0)
     return std::to_string(seen.without_leader) + " shards have no leader";
+  return {};
+}
+
+std::string missing_replicas(const ClusterSeen& seen) {
+  if (seen.moving > 0) return moves_text(seen);
+  if (seen.under_replicated > 0)
+    return std::to_string(seen.under_replicated) + " shards are under-replicated";
+  for (const NodeSeen& node : seen.nodes)
+    if (node.behind > 0)
+      return "node " + std::to_string(node.number) + " lacks " + std::to_string(node.behind) +
+             " records";
   return {};
 }
 
@@ -32,14 +43,18 @@ std::optional<ClusterSeen> cluster_in(const std::string& json) {
     const auto all = nlohmann::json::parse(json);
     ClusterSeen seen{all.at("shards"), all.at("shardsWithoutLeader"), {}};
     for (const auto& node : all.at("nodes"))
-      seen.nodes.push_back({node.at("node"), node.at("address"), node.at("state"),
-                            node.at("isConnected"), node.at("votesIn"), node.at("applied"),
-                            node.at("starts"), node.value("leads", 0u),
-                            node.value("waitingFor", std::vector<std::uint64_t>{})});
+      seen.nodes.push_back(
+          {node.at("node"), node.at("address"), node.at("state"), node.at("isConnected"),
+           node.at("votesIn"), node.at("applied"), node.at("starts"), node.value("leads", 0u),
+           node.value("waitingFor", std::vector<std::uint64_t>{}), node.value("assigned", 0u),
+           node.value("holds", 0u), node.value("behind", std::uint64_t{0})});
     seen.asked = all.value("node", 0u);
     seen.version = all.value("version", 0u);
     seen.leaders = all.value("leaders", seen.leaders);
     seen.broken_links = all.value("brokenLinks", seen.broken_links);
+    seen.is_placed = all.value("isPlaced", false);
+    seen.moving = all.value("shardsMoving", 0u);
+    seen.under_replicated = all.value("shardsUnderReplicated", 0u);
     return seen;
   } catch (const nlohmann::json::exception&) {
     return std::nullopt;
@@ -78,6 +93,22 @@ std::string removal_blockers_text(const ClusterSeen& seen, std::uint64_t node) {
          " (not connected): start or remove " + names;
 }
 
+std::string moves_text(const ClusterSeen& seen) {
+  if (!seen.is_placed) return {};
+  std::uint64_t records = 0, surplus = 0;
+  std::string absent;
+  for (const NodeSeen& node : seen.nodes) {
+    records += node.behind;
+    if (node.is_connected) surplus += node.holds - std::min(node.holds, node.assigned);
+    if (!node.is_connected && node.assigned > 0)
+      absent += "; node " + std::to_string(node.number) + " is not connected";
+  }
+  if (seen.moving > 0)
+    return std::to_string(seen.moving) + " of " + std::to_string(seen.shards) +
+           " shards are moving, " + std::to_string(records) + " records left to copy" + absent;
+  return surplus == 0 ? "" : std::to_string(surplus) + " old replicas are left to delete" + absent;
+}
+
 std::string host_of(const std::string& address) {
   return host_port(address).value_or(HostPort{address}).host;
 }
@@ -87,6 +118,7 @@ std::string Wholeness::missing(const ClusterSeen& seen) {
     most_applied_.clear();
     return why;
   }
+  if (seen.is_placed) return missing_replicas(seen);
   std::uint64_t most = 0;
   for (const NodeSeen& node : seen.nodes) most = std::max(most, node.applied);
   most_applied_.push_back(most);

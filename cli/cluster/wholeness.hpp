@@ -11,6 +11,8 @@
 
 namespace usher::cli {
 
+inline std::string name_of(std::uint64_t node) { return "node " + std::to_string(node); }
+
 struct NodeSeen {
   std::uint64_t number = 0;
   std::string address;  // HOST:PORT, where the others find it
@@ -21,6 +23,9 @@ struct NodeSeen {
   std::uint64_t starts = 0;    // another number: it was restarted; 0: not heard of yet
   std::uint64_t leads = 0;     // shards
   std::vector<std::uint64_t> waiting_for = {};  // voters that have yet to confirm its removal
+  std::uint64_t assigned = 0;                   // shards that it should hold
+  std::uint64_t holds = 0;                      // shards on its disk
+  std::uint64_t behind = 0;                     // records, if the cluster is placed
 };
 
 struct ClusterSeen {
@@ -31,6 +36,9 @@ struct ClusterSeen {
   std::vector<std::uint64_t> leaders = {};  // by shard; an older node names none
   std::vector<std::pair<std::uint64_t, std::uint64_t>> broken_links = {};
   std::uint64_t version = 0;  // of the protocol that the whole cluster uses
+  // Each shard has its own nodes, so the nodes' totals cannot be compared.
+  bool is_placed = false;
+  std::uint64_t moving = 0, under_replicated = 0;  // shards
 };
 // nullopt: that is none.
 [[nodiscard]] std::optional<ClusterSeen> cluster_in(const std::string& json);
@@ -42,6 +50,9 @@ struct ClusterSeen {
 [[nodiscard]] std::string broken_links_text(const ClusterSeen& seen, std::uint64_t node = 0);
 // Names the unreachable voters that block the removal of `node`. Empty: there are none.
 [[nodiscard]] std::string removal_blockers_text(const ClusterSeen& seen, std::uint64_t node);
+
+// The progress of replica moves and deletions. Empty: they are complete.
+[[nodiscard]] std::string moves_text(const ClusterSeen& seen);
 
 // Of HOST:PORT; an address of IPv6 without its brackets.
 [[nodiscard]] std::string host_of(const std::string& address);

@@ -9,6 +9,7 @@
 
 #include "actors/cluster/membership/membership.hpp"
 #include "actors/cluster/membership/past_file.hpp"
+#include "actors/cluster/membership/revisions.hpp"
 #include "actors/cluster/membership/shard_members.hpp"
 #include "actors/cluster/membership/small_file.hpp"
 #include "actors/cluster/transport/addresses.hpp"
@@ -164,6 +165,19 @@ std::string own_address(const ClusterOptions& cluster) {
   return cluster.advertise.empty() ? cluster.listen : cluster.advertise;
 }
 
+NodeReport first_report(const ClusterOptions& cluster, const fs::path& data) {
+  return {.zone = cluster.zone,
+          .free_bytes = free_disk_bytes(data),
+          .reserve_bytes = cluster.disk_reserve_bytes};
+}
+
+// The default costs a new cluster none of the fault tolerance that its node count suggests.
+std::uint8_t founding_replicas(const ClusterOptions& cluster) {
+  if (!cluster.supports_partial) return replicas_all;
+  return cluster.replicas.value_or(
+      std::max(replicas_min, static_cast<std::uint8_t>(cluster.first_nodes.size())));
+}
+
 // Legitimate behind NAT or a proxy, so this is not an error.
 void warn_of_unadvertised_port(const ClusterOptions& cluster, NodeNumber self) {
   if (!cluster.advertise.empty() || self > cluster.first_nodes.size()) return;
@@ -209,6 +223,7 @@ tl::expected<Membership, std::string> join(const ClusterOptions& cluster, const 
   std::set<std::string> said;
   for (std::size_t turn = 0;; ++turn) {
     asked.at = nodes[turn % nodes.size()];
+    asked.greeting.report = first_report(cluster, data);
     const auto answer = knock(asked);
     if (answer) {
       membership.node = answer->wanted;
@@ -259,6 +274,8 @@ std::vector<ClusterFault> faults_of(const ClusterOptions& cluster, const fs::pat
                       "this release supports protocol versions " +
                           std::to_string(link_version_min) + " to " +
                           std::to_string(newest_link_version()) + "; 0 selects the newest"});
+  if (cluster.replicas && *cluster.replicas != replicas_all && *cluster.replicas < replicas_min)
+    faults.push_back({"replicas", std::to_string(*cluster.replicas), "at least 3, or all"});
   if (!is_zone_name(cluster.zone))
     faults.push_back({"zone", cluster.zone,
                       "at most 64 letters, digits, and . _ -, beginning with a letter or digit"});
@@ -344,8 +361,10 @@ tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
   part->first_nodes_ = static_cast<NodeNumber>(
       cluster.join.empty() ? cluster.first_nodes.size() : membership->standing.stores.size());
   part->data_ = data;
+  part->backups_ = cluster.backups;
   part->name_ = cluster.name;
   part->zone_ = cluster.zone;
+  part->supports_partial_ = cluster.supports_partial;
   part->comparison_.emplace(cluster.compare_every_ms);
   // Before anybody hears of this store.
   if (const auto kept = write_membership(data, *membership); !kept)
@@ -359,11 +378,14 @@ tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
   options.self = part->self_;
   options.nodes = cluster.first_nodes;
   options.seeds = cluster.join;
+  options.replicas = founding_replicas(cluster);
+  options.report = part->report_ = first_report(cluster, data);
   // The nodes that this bootstrap leaves out could form a quorum of their own. Only node 1 can
   // start a bootstrap, so holding it back is enough.
   options.holds_bootstrap =
       part->self_ == 1 && membership->standing.phase == Phase::unfounded &&
-      recorded_voters(journal.store(), journal.shard_count()) > 2 * cluster.first_nodes.size();
+      std::max(recorded_voters(journal.store(), journal.shard_count()),
+               recorded_placed_nodes(journal)) > 2 * cluster.first_nodes.size();
   warn_of_unadvertised_port(cluster, part->self_);
   options.listen = cluster.listen;
   options.address = cluster.join.empty() ? cluster.advertise : own_address(cluster);
@@ -447,6 +469,7 @@ bool ClusterPart::begin_start(const Runtime& runtime) {
   NodeStores stores;
   stores.cluster = links_->standing().stores.front();
   stores.replicas = [links = links_.get()] { return replicas_of(links->standing()); };
+  stores.placement = [links = links_.get()] { return placement_map_of(links->standing()); };
   stores.homes = [links = links_.get()] { return links->standing().leads.homes; };
   stores.version = [] { return cluster_version.load(); };
   stores.busy = [this] { return processor_use_.percent(); };
@@ -515,9 +538,12 @@ void ClusterPart::stand_aside_if_damaged(const Journal& journal) {
   const FailedReads failed = journal.store().failed_reads();
   if (failed.count == 0) return;
   const bool ends_anyway = journal.store().failure().has_value();  // a merge of tables has found it
-  if (!ends_anyway &&
-      !can_be_spared(self_, votes_in_all(), links_->are_connected(), journal.shard_count()))
-    return;
+  const Standing standing = links_->standing();
+  const bool is_spare =
+      standing.layout.is_placed()
+          ? is_dispensable(self_, shard_health(standing, links_->facts()))
+          : can_be_spared(self_, votes_in_all(), links_->are_connected(), journal.shard_count());
+  if (!ends_anyway && !is_spare) return;
   if (!ends_anyway && link_bridged_by(self_, links_->standing(), links_->views())) return;
   log::error("exiting after a disk read error; peers will take over", {{"why", failed.first}});
   (void)has(replace_file(mark_of_damage(data_), failed.first + '\n'));
@@ -528,13 +554,20 @@ void ClusterPart::stand_aside_if_damaged(const Journal& journal) {
 void ClusterPart::let_go_of_leavers(const Runtime& runtime) {
   if (links_->is_removed() && !std::exchange(is_removal_told_, true))
     log::warn(words_for_removed(self_) + ". Exiting");
-  if (!has_started_) return;
+  if (!has_started_ || cluster_version >= link_version_of_metadata_log) return;
   for (const NodeNumber node :
        to_let_go(links_->standing(), self_, runtime.journal.store(), runtime.journal.shard_count()))
     links_->let_go(node);
 }
 
 std::vector<std::size_t> ClusterPart::votes_in_all() const {
+  if (links_->standing().layout.is_placed()) {
+    std::vector<std::size_t> votes(nodes_max);
+    const ClusterFacts facts = links_->facts();
+    for (const ShardStatus& shard : facts.shards)
+      for (const NodeNumber node : nodes_in(shard.voters)) ++votes[node - 1u];
+    return votes;
+  }
   const std::vector<bool> are_there = links_->are_connected();
   const std::lock_guard lock{mutex_};
   return usher::votes_in_all(shown_, are_there);

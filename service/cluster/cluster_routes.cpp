@@ -1,6 +1,8 @@
 #include "service/cluster_routes.hpp"
 
 #include <algorithm>
+#include <asio/post.hpp>
+#include <asio/thread_pool.hpp>
 #include <charconv>
 #include <memory>
 #include <optional>
@@ -62,9 +64,20 @@ tl::expected<NodeNumber, Response> read_node(const Request& request) {
       http::problem({http::must_be_between(http::code::bad_request, "node", 1, nodes_max, "")}));
 }
 
+tl::expected<NodeChange, Response> read_replicas(const Request& request) {
+  const auto body = http::parse_body(request, {});
+  if (!body) return tl::unexpected(http::problem(body.error()));
+  const std::string text{body->text("replicas").value_or("")};
+  if (text != "3" && text != "5" && text != "all")
+    return tl::unexpected(http::error_response(400, "replicas must be 3, 5 or \"all\""));
+  return NodeChange{.what = What::replicate,
+                    .replicas = number_of<std::uint8_t>(text).value_or(replicas_all)};
+}
+
 tl::expected<NodeChange, Response> read_change(const Request& request, What what,
                                                const ShardMap& shards,
                                                const ClusterRouteOptions& options) {
+  if (what == What::replicate) return read_replicas(request);
   NodeChange change{what, number_in<NodeNumber>(request, "node")};
   if (what == What::add)
     return http::read_text(request, "address", 1, address_characters_max).map([&](auto address) {
@@ -92,6 +105,7 @@ tl::expected<NodeChange, Response> read_change(const Request& request, What what
 // POST   /api/admin/cluster/nodes/:node/drain                ->  likewise; DELETE undoes it
 // POST   /api/admin/cluster/shards/:shard/move  {"node"}     ->  likewise; DELETE undoes it
 // POST   /api/admin/cluster/balance                          ->  likewise; DELETE undoes it
+// POST   /api/admin/cluster/replicas            {"replicas"} ->  likewise
 asio::awaitable<Response> change_nodes(ClusterPart& part, const Runtime& runtime,
                                        const ClusterRouteOptions& options, const Request& request,
                                        What what) {
@@ -121,13 +135,23 @@ asio::awaitable<Response> change_nodes(ClusterPart& part, const Runtime& runtime
       }));
 }
 
-// POST /api/admin/cluster/force {"acceptLoss"}  ->  200 | 400 | 401 | 409. It holds up its thread
-// for two syncs, on a node that can serve nobody else.
-asio::awaitable<Response> force(ClusterPart& part, const Runtime& runtime, const Request& request) {
+// POST /api/admin/cluster/force {"acceptLoss"}  ->  200 | 400 | 401 | 409. It may copy shards, so
+// it runs on `worker`.
+asio::awaitable<Response> force(ClusterPart& part, const Runtime& runtime,
+                                asio::thread_pool& worker, const Request& request) {
   const auto body = http::parse_body(request, {});
   if (!body) co_return http::problem(body.error());
-  const auto loss = part.force(runtime, body->text("acceptLoss") == "true");
-  if (!loss) co_return http::error_response(409, loss.error());
+  const bool accepts_loss = body->text("acceptLoss") == "true";
+  auto start = [&part, &runtime, &worker, accepts_loss](Callback<std::string> done) {
+    asio::post(worker, [&part, &runtime, accepts_loss, done = std::move(done)] {
+      done(part.force(runtime, accepts_loss).map_error([](std::string why) {
+        return Refusal{Failure::unavailable, 0, std::move(why)};
+      }));
+    });
+  };
+  auto forcing = answer_of<std::string>(start);
+  const auto loss = co_await std::move(forcing);
+  if (!loss) co_return http::error_response(409, loss.error().detail);
   co_return http::json_response(200, json_of([&](JsonWriter& json) {
                                   json.begin_object().field("node", runtime.cluster.self);
                                   json.field("restarts", part.is_forced());
@@ -178,6 +202,8 @@ asio::awaitable<Response> count_records(const ClusterPart& part, const Runtime& 
   std::string text;
   JsonWriter json{text};
   json.begin_object().field("node", runtime.cluster.self).field("history", part.history());
+  json.key("held").array(runtime.journal.held_shards(),
+                         [](JsonWriter& out, ShardNumber shard) { out.value(shard); });
   json.key("records").begin_array();
   for (ShardNumber shard = 0; shard < runtime.journal.shard_count(); ++shard)
     json.value(runtime.journal.shard_end(shard));
@@ -237,8 +263,9 @@ std::vector<ClusterRoute> cluster_routes(ClusterPart& part, const Runtime& runti
   on("GET", "/requests/:id", [&part, &runtime, wait_ms = options.wait_ms](const Request& request) {
     return get_request(part, runtime, wait_ms, request);
   }).is_operators_alone = true;
-  on("POST", "/force", [&part, &runtime](const Request& request) {
-    return force(part, runtime, request);
+  const auto worker = std::make_shared<asio::thread_pool>(1);
+  on("POST", "/force", [&part, &runtime, worker](const Request& request) {
+    return force(part, runtime, *worker, request);
   }).is_operators_alone = true;
 
   on("GET", "", [&part, &runtime](const Request&) { return get_cluster(part, runtime); });
@@ -260,6 +287,7 @@ std::vector<ClusterRoute> cluster_routes(ClusterPart& part, const Runtime& runti
   change("DELETE", "/nodes/:node/drain", What::undrain);
   change("POST", "/shards/:shard/move", What::move);
   change("DELETE", "/shards/:shard/move", What::unmove);
+  change("POST", "/replicas", What::replicate);
   change("POST", "/balance", What::balance);
   change("DELETE", "/balance", What::unbalance);
   return routes;

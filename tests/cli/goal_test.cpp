@@ -65,4 +65,24 @@ TEST_CASE("a node has gone when it is shown no longer") {
   CHECK(other.what_is_left(seen) == "");
 }
 
+TEST_CASE("moves are done when the old replicas are deleted, and a roll waits for healthy shards") {
+  auto seen = three();
+  seen.is_placed = true;
+  seen.moving = 2;
+  seen.nodes[2].behind = 70;
+  seen.nodes[0].holds = 3;
+  Goal goal{Kind::placed, 0};
+  usher::cli::Wholeness roll;
+  CHECK(goal.what_is_left(seen) == "2 of 4 shards are moving, 70 records left to copy");
+  CHECK(roll.missing(seen) == goal.what_is_left(seen));
+  seen.moving = 0;
+  CHECK(goal.what_is_left(seen) == "3 old replicas are left to delete");
+  CHECK(roll.missing(seen) == "node 3 lacks 70 records");
+  seen.nodes[0].holds = seen.nodes[0].votes_in = seen.nodes[0].applied = seen.nodes[2].behind = 0;
+  CHECK(goal.what_is_left(seen) == "");
+  CHECK(roll.missing(seen) == "");
+  seen.under_replicated = 2;
+  CHECK(roll.missing(seen) == "2 shards are under-replicated");
+}
+
 }  // namespace goal_test

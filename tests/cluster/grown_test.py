@@ -50,8 +50,9 @@ class Case(unittest.TestCase):
         nodes[0].settings["cluster.node"] = 1
         return nodes
 
-    def grown(self, count=3):
+    def grown(self, count=3, replicas="auto"):
         nodes = self.nodes(count)
+        nodes[0].settings["cluster.replicas"] = replicas
         nodes[0].start()
         grow(*nodes)
         return nodes
@@ -226,7 +227,7 @@ class Commands(Case):
         self.expect(one.cluster("replace", 3), 0, "nothing was changed")
 
     def test_commands_report_what_happened(self):
-        one, two, _, four, five = self.grown(5)
+        one, two, _, four, five = self.grown(5, replicas=5)
         self.expect(one.cluster("replace", 2), 0, "nothing was changed")
         eventually(lambda: two.status()["nodes"][0]["leads"] == 4)
         until = time.monotonic() + 3  # several rounds of progress reports

@@ -71,7 +71,8 @@ TEST_CASE("a node without a majority answers stale reads, and says how old they 
 
 TEST_CASE("a node that was away while its cluster changed has everything when it is ready") {
   constexpr int away = 3, leaver = 2;
-  const Arguments short_holds{"--set", "orders.lifetime=3s", "--set", "cluster.spread_leads_at=0"};
+  const Arguments short_holds{"--set", "orders.lifetime=3s",  "--set", "cluster.spread_leads_at=0",
+                              "--set", "cluster.replicas=all"};
   Shop shop;
   for (const int node : all_nodes) shop.start(node, short_holds);
   REQUIRE(shop.becomes_ready());

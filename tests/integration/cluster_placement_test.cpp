@@ -33,7 +33,9 @@ std::string change(const ServerProcess& node, Arguments words) {
   return done.out;
 }
 
-Arguments in_zone(const std::string& zone) { return {"--set", "cluster.zone=" + zone}; }
+Arguments in_zone(const std::string& zone) {
+  return {"--set", "cluster.zone=" + zone, "--set", "cluster.replicas=all"};
+}
 
 bool shows_all(const Shop& shop, int node, const Acknowledged& known) {
   const std::set<std::string> all{known.tickets.begin(), known.tickets.end()};

@@ -247,6 +247,8 @@ TEST_CASE("zones, learners and who is to lead are told and kept") {
   standing.leads = {49, {true, {}}};
   for (ShardNumber shard = 0; shard < WantedHomes::moved_max; ++shard)
     standing.leads.homes.moved[shard] = 2;
+  standing.layout = {7, 5, 3, ReplicaMap(4'096, ReplicaSet{0b1110}), {0, 99}};
+  standing.layout.targets[9] = 0b11100;
   CHECK(encode(greeting).size() < greeting_bytes_max / 4);
   CHECK(decode_greeting(encode(greeting)).value().standing == standing);
   CHECK(decode_standing(encode(StandingTold{standing, true})).value().standing == standing);
@@ -254,6 +256,19 @@ TEST_CASE("zones, learners and who is to lead are told and kept") {
   const Membership membership{"shop", 2, standing};
   REQUIRE(write_membership(folder.path, membership));
   CHECK((read_membership(folder.path).value() == membership));
+}
+
+TEST_CASE("the cluster file of 0.2.0 opens with all replicas, and is written back unchanged") {
+  const std::string released =
+      "usher cluster 5\nversion 11\nballot 17\nleads 17 free 1 5 2\nname shop\nnode 1\n"
+      "store 000000000000000b\nphase founded\nstores 000000000000000b 000000000000000c\n"
+      "place 2 17 000000000000000c drained 0 - west\n";
+  const Folder folder;
+  REQUIRE(write_small_file(folder.path / "cluster", released));
+  const Membership read = read_membership(folder.path).value().value();
+  CHECK(read.standing.layout == Layout{});
+  REQUIRE(write_membership(folder.path, read));
+  CHECK(read_small_file(folder.path / "cluster").value() == released);
 }
 
 TEST_CASE("neighbouring versions talk, others say which they are") {

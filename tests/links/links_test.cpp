@@ -420,6 +420,7 @@ TEST_CASE("a node whose disk was lost joins with an empty one when an operator s
   const auto with_holds_of = [&](NodeNumber node, const std::string& lifetime) {
     auto options = cluster.options(node);
     options.agreements = {{"orders.lifetime", lifetime}};
+    options.version = link_version_of_metadata_log - 1;  // ballots need no shard
     return options;
   };
   for (const NodeNumber node : all_three) cluster.start(node, with_holds_of(node, "15m"));
@@ -477,6 +478,7 @@ TEST_CASE("a further node knocks, is added, and another one leaves for ever") {
     auto options = cluster.options(node);
     options.nodes.resize(3);
     options.agreements = {{"payments.currency", "usd"}};
+    options.version = link_version_of_metadata_log - 1;  // ballots need no shard
     return options;
   };
   for (const NodeNumber node : all_three) cluster.start(node, first_three(node));

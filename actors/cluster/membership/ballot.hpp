@@ -1,3 +1,5 @@
+// Used only below cluster version 12, during a rolling upgrade. proposal.hpp replaces it.
+//
 // How nodes agree on what an operator says of one of them. A word that a single node has stored can
 // be lost, and two who say something of one place at once may not know of each other. So the node
 // that is asked holds a ballot, in the manner of Paxos, by what nodes tell each other anyway

@@ -43,8 +43,11 @@ void add(std::vector<Placement>& places, const Placement& one) {
 // With what the other one knows, if it is of the same cluster.
 Standing together(Standing member, const Standing& theirs) {
   if (theirs.phase != Phase::founded || theirs.stores != member.stores) return member;
-  for (const Placement& one : theirs.places) add(member.places, one);
   member.version = std::max(member.version, theirs.version);
+  if (member.layout.revision > 0 || theirs.layout.revision > 0)
+    return with_committed(std::move(member), theirs);
+  for (const Placement& one : theirs.places) add(member.places, one);
+  member.layout.replicas = std::max(member.layout.replicas, theirs.layout.replicas);
   member.ballot = std::max(member.ballot, theirs.ballot);
   member.leads = std::max(member.leads, theirs.leads);
   return member;
@@ -110,6 +113,17 @@ std::string copied(NodeNumber one, NodeNumber other) {
          "instead";
 }
 
+bool is_quorum_of_all_targets(const Standing& cluster, const std::vector<bool>& nodes) {
+  if (!cluster.layout.is_placed()) return false;
+  ReplicaSet available;
+  for (NodeNumber node = 1; node <= nodes_max; ++node)
+    available.set(node, nodes[node - 1u] && counts(cluster, node));
+  const ReplicaMap& targets = cluster.layout.targets;
+  return std::all_of(targets.begin(), targets.end(), [&](ReplicaSet target) {
+    return 2 * (target & available).count() > target.count();
+  });
+}
+
 }  // namespace
 
 Placement place_at(const Standing& member, NodeNumber node) {
@@ -152,7 +166,8 @@ bool is_majority(const Standing& cluster, const std::vector<bool>& nodes, NodeNu
     leaving += is_leaving ? 1 : 0;
     (is_leaving ? of_those_who_leave : of_those_who_stay) += is_there ? 1 : -1;
   }
-  if (of_those_who_stay != 0) return of_those_who_stay > 0;
+  if (of_those_who_stay > 0 || is_quorum_of_all_targets(cluster, nodes)) return true;
+  if (of_those_who_stay < 0) return false;
   return leaving > 0 ? of_those_who_leave > 0 : joining == 1 && joining_here == 1;
 }
 
@@ -196,6 +211,18 @@ Standing with_new_address(Standing member, NodeNumber node, const std::string& a
   add(member.places, place_at(member, node));
   for (Placement& place : member.places)
     if (place.node == node) place.address = address;
+  return member;
+}
+
+Standing with_committed(Standing member, const Standing& committed) {
+  if (committed.layout.revision <= member.layout.revision) return member;
+  member.version = std::max(member.version, committed.version);
+  member.leads = committed.leads;
+  member.layout = committed.layout;
+  // Addresses change outside the log, so the revision may have older ones.
+  for (const Placement& known : std::exchange(member.places, committed.places))
+    if (!known.address.empty() && store_at(member, known.node) == known.store)
+      member = with_new_address(std::move(member), known.node, known.address);
   return member;
 }
 
@@ -312,7 +339,7 @@ std::optional<Standing> Founding::next_of_founded() const {
   Standing all = own_;
   for (const auto& theirs : heard_)
     if (theirs) all = together(std::move(all), *theirs);
-  see_off(all);
+  if (all.layout.revision == 0) see_off(all);
   return all == own_ ? std::nullopt : std::optional{std::move(all)};
 }
 

@@ -8,12 +8,11 @@
 // offer may take part as soon as any node of that list says that it is founded. A store that is not
 // of a founded list, or has forgotten it, is refused.
 //
-// The list never changes. What an operator says of the nodes later (node_changes.hpp) is written
-// down beside it, place by place, and told like it: that a new store takes a lost one's place, that
-// another node has come, that one is to leave. Most of them agree on each such word before it
-// counts (ballot.hpp), and of two on one place the later one holds. What it means for the data is
-// for the shards' logs to say (actors/runtime/placement/members.hpp), so nothing that counts hangs
-// on when a node hears of it. One more word, agreed upon alike, says who is to lead.
+// The list never changes. Later membership changes (node_changes.hpp) are stored beside it and
+// gossiped with it. They are committed in shard 0 (metadata_log.hpp), and the highest revision
+// wins. Below cluster version 12 they are agreed by ballot (ballot.hpp) and merged record by
+// record. Each shard's own log decides its voters, so no data depends on when a node hears of a
+// change.
 //
 // Who leaves has gone when all who stay have taken its votes away in every shard: before that one
 // of them could need it to elect a leader.
@@ -31,6 +30,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/cluster/membership/layout.hpp"
 #include "actors/runtime/roles.hpp"
 
 namespace usher {
@@ -81,6 +81,7 @@ struct Standing {
   std::uint16_t version = 0;           // that all its nodes speak (greeting.hpp); 0: nobody knows
   std::uint32_t ballot = 0;            // the latest one that it has heard of; 0: of none
   Leads leads = {};
+  Layout layout = {};
   bool operator==(const Standing&) const = default;
 };
 
@@ -98,7 +99,7 @@ struct Standing {
 // So any two such sets have a node in common, and who leaves can replace one of those who stay.
 // A learner counts for nothing. Nor does who is joining, but where just half are there, nobody
 // leaves and nobody else joins: it may have all its votes already, while the other half is lost.
-// `but_for` does not count.
+// `but_for` does not count. Nodes that form a quorum of every shard's target also suffice.
 [[nodiscard]] bool is_majority(const Standing& cluster, const std::vector<bool>& nodes,
                                NodeNumber but_for = 0);
 // Whose store that is; 0: nobody's.
@@ -116,6 +117,8 @@ struct Standing {
 // Overwrites a node's address. Needs no ballot: each node is the authority on its own address.
 [[nodiscard]] Standing with_new_address(Standing member, NodeNumber node,
                                         const std::string& address);
+// Adopts a revision of the metadata log, unless `member` has that one or a later one.
+[[nodiscard]] Standing with_committed(Standing member, const Standing& committed);
 [[nodiscard]] std::string name_of(NodeNumber node);
 // That it belongs to a node that was removed, in words for its operator.
 [[nodiscard]] std::string words_for_removed(NodeNumber node);

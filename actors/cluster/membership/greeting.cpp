@@ -194,6 +194,10 @@ std::string encode(const Greeting& greeting) {
   if (greeting.version >= link_version_of_ballots) out.u32(greeting.standing.ballot);
   if (greeting.version >= link_version_of_settings) write(out, greeting.settings);
   if (greeting.version >= link_version_of_placement) write_placement(out, greeting.standing);
+  if (greeting.version >= link_version_of_metadata_log) {
+    write_layout(out, greeting.standing.layout);
+    write_report(out, greeting.report);
+  }
   return out.take();
 }
 
@@ -223,6 +227,10 @@ std::optional<Greeting> decode_greeting(std::string_view bytes) {
   if (greeting.version >= link_version_of_settings)
     greeting.settings = read_settings(in, settings_max);
   if (greeting.version >= link_version_of_placement) read_placement(in, greeting.standing);
+  if (greeting.version >= link_version_of_metadata_log) {
+    greeting.standing.layout = read_layout(in);
+    greeting.report = read_report(in);
+  }
   // A newer version may have more to say behind it.
   if (!in.ok() || (greeting.version <= link_version && !in.done())) return std::nullopt;
   return greeting;
@@ -244,6 +252,8 @@ std::string encode(const StandingTold& told) {
   out.u16(told.standing.version).u32(told.standing.ballot);
   write_placement(out, told.standing);
   if (told.standing.version >= link_version_of_views) out.u16(told.view);
+  if (told.standing.version >= link_version_of_metadata_log)
+    write_layout(out, told.standing.layout);
   return out.take();
 }
 
@@ -257,6 +267,7 @@ std::optional<StandingTold> decode_standing(std::string_view bytes) {
   if (!in.rest().empty()) told.standing.ballot = in.u32();
   if (!in.rest().empty()) read_placement(in, told.standing);
   if (!in.rest().empty()) told.view = in.u16();
+  if (!in.rest().empty()) told.standing.layout = read_layout(in);
   if (!in.ok()) return std::nullopt;
   return told;
 }

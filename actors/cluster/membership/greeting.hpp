@@ -33,6 +33,8 @@ inline constexpr std::uint16_t link_version_of_settings = 8;
 inline constexpr std::uint16_t link_version_of_placement = 10;
 // From this version on, nodes share their peer views and address changes.
 inline constexpr std::uint16_t link_version_of_views = 12;
+// From this version on, shard 0 stores membership and placement, and no ballots are held.
+inline constexpr std::uint16_t link_version_of_metadata_log = 12;
 // What this program speaks: link_version. The tests of upgrades link a program of the next release,
 // with another link_version.cpp.
 [[nodiscard]] std::uint16_t newest_link_version();
@@ -61,6 +63,7 @@ struct Greeting {
   Standing standing;
   std::string address = {};  // where others find it; empty: where they have found it until now
   Settings settings = {};    // that may differ while nodes are restarted with new ones
+  NodeReport report = {};    // of a node that is not a member yet
 };
 
 [[nodiscard]] std::string encode(const Greeting& greeting);

@@ -10,6 +10,7 @@
 
 #include "actors/cluster/membership/greeting.hpp"
 #include "actors/cluster/membership/small_file.hpp"
+#include "base/bytes.hpp"
 #include "base/hex.hpp"
 
 namespace usher {
@@ -60,12 +61,39 @@ std::string line_of(const Leads& leads) {
   return line + "\n";
 }
 
+// The layout takes the place of the ballot's label, which 0.2.0 skips. So that release reads the
+// version and refuses the downgrade, instead of calling the file damaged.
+constexpr std::string_view layout_label = "layout=";
+
+std::string ballot_label(const Layout& layout) {
+  if (layout == Layout{}) return "ballot";
+  ByteWriter out;
+  write_layout(out, layout);
+  std::string label{layout_label};
+  for (const char byte : out.view()) append_hex(label, static_cast<std::uint8_t>(byte));
+  return label;
+}
+
+std::optional<Layout> layout_in(std::string_view label) {
+  if (!label.starts_with(layout_label)) return Layout{};
+  std::string bytes;
+  for (label.remove_prefix(layout_label.size()); label.size() >= 2; label.remove_prefix(2)) {
+    std::uint8_t byte = 0;
+    if (std::from_chars(label.data(), label.data() + 2, byte, 16).ptr != label.data() + 2) break;
+    bytes += static_cast<char>(byte);
+  }
+  ByteReader in{bytes};
+  Layout layout = read_layout(in);
+  return in.done() && label.empty() ? std::optional{std::move(layout)} : std::nullopt;
+}
+
 std::string to_text(const Membership& membership) {
   const Standing& standing = membership.standing;
   const int form = form_of(standing);
   std::string text = std::string{heading} + std::to_string(form) + "\n";
   if (form >= 3) text += "version " + std::to_string(standing.version) + "\n";
-  if (form >= 4) text += "ballot " + std::to_string(standing.ballot) + "\n";
+  if (form >= 4)
+    text += ballot_label(standing.layout) + " " + std::to_string(standing.ballot) + "\n";
   if (form >= 5) text += line_of(standing.leads);
   text += "name " + membership.cluster + "\nnode " + std::to_string(membership.node) + "\nstore " +
           to_hex(standing.store) + "\nphase " +
@@ -118,6 +146,9 @@ std::optional<Membership> from_text(const std::string& text) {
   lines >> form;
   if (form >= 3) lines >> word >> standing.version;
   if (form >= 4) lines >> word >> standing.ballot;
+  const auto layout = layout_in(word);
+  if (!layout) return std::nullopt;
+  standing.layout = *layout;
   if (form >= 5) standing.leads = read_leads(lines);
   lines >> word >> membership.cluster >> word >> membership.node >> word >> store >> word >>
       phase >> word;

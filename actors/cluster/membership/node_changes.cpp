@@ -101,6 +101,17 @@ class Changer {
     return Changed{node, with_word(own_, std::move(word))};
   }
 
+  [[nodiscard]] Answer replicate(std::uint8_t replicas) const {
+    if (own_.version < link_version_of_metadata_log)
+      return no("the replication factor needs cluster version " +
+                std::to_string(link_version_of_metadata_log) +
+                ": upgrade all nodes and unset cluster.version_max");
+    if (auto why = minority()) return no(*why);
+    Changed changed{0, own_};
+    changed.standing.layout.replicas = replicas;
+    return changed;
+  }
+
   [[nodiscard]] Answer admit(NodeNumber node) const {
     Placement word = place_at(own_, node);
     if (!word.is_joining) return Changed{node, own_};
@@ -219,7 +230,8 @@ class Changer {
     if (lead == 0)
       return "no node would be left to lead shards: run `usher cluster drain --undo` for another "
              "node, or add one";
-    if (role == Role::leaving && 2 * here <= stay)
+    // With a placement, quorum_risk() checks each shard instead.
+    if (role == Role::leaving && 2 * here <= stay && !own_.layout.is_placed())
       return "without " + name_of(node) + " only " + std::to_string(here) + " of " +
              std::to_string(stay) + " nodes would be connected, which is not a quorum";
     return std::nullopt;
@@ -298,6 +310,8 @@ tl::expected<Changed, std::string> change_nodes(const Standing& own, const NodeC
       return changer.set_role(change.node, Role::member);
     case NodeChange::What::remove:
       return changer.set_role(change.node, Role::leaving);
+    case NodeChange::What::replicate:
+      return changer.replicate(change.replicas);
     case NodeChange::What::admit:
       return changer.admit(change.node);
     case NodeChange::What::locate:
@@ -335,6 +349,7 @@ std::optional<NodeChange> own_change(const Standing& own, const OwnFacts& facts)
 
 Standing forced(const Standing& own, NodeNumber self, const std::function<StoreId()>& draw) {
   Standing alone{.phase = Phase::founded, .stores = {}, .contents = {}, .version = own.version};
+  alone.layout.replicas = own.layout.replicas;
   for (NodeNumber node = 1; node <= nodes_max; ++node) {
     const Placement was = place_at(own, node);
     if (was.store == 0) continue;

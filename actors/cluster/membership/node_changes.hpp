@@ -20,7 +20,8 @@ struct NodeChange {
     replace,  // a lost disk, by the empty one with which that node knocks
     drain,    // its leads go to others, and stay there
     undrain,
-    remove,  // it loses its votes, then its place
+    remove,     // it loses its votes, then its place
+    replicate,  // sets the replication factor
     // What a node says of itself (own_change).
     admit,   // it votes in all shards, and counts from now on
     locate,  // it is in that zone
@@ -37,6 +38,7 @@ struct NodeChange {
   std::string address = {};  // of who is added
   std::string zone = {};
   ShardNumber shard = 0;
+  std::uint8_t replicas = replicas_all;
   [[nodiscard]] bool is_of_leads() const { return what >= What::balance; }
 };
 
@@ -48,6 +50,7 @@ struct NodesSeen {
   std::vector<StoreId> returning;      // likewise: the empty store with which it knocks; 0: none
   std::map<std::string, StoreId> newcomers;         // who knocks and is no node yet, by address
   std::map<std::string, std::string> refused = {};  // who knocks and does not fit, likewise: why
+  std::map<StoreId, NodeReport> join_reports = {};  // of the newcomers and the returning
 };
 
 struct Changed {

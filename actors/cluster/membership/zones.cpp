@@ -2,11 +2,10 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace usher {
 namespace {
-
-constexpr std::size_t zones_min = 3;
 
 using Zones = std::map<std::string, std::vector<NodeNumber>>;
 
@@ -70,17 +69,19 @@ std::vector<NodeNumber> wanted_voters(const Standing& cluster,
 
 std::vector<std::string> vital_zones(const Standing& cluster) {
   if (!has_zones(cluster)) return {};
-  std::map<std::string, std::size_t> votes;
-  std::size_t all = 0;
+  const bool is_placed = cluster.layout.is_placed();
+  std::map<std::string, ReplicaSet> zones;
+  ReplicaSet voters;
   for (NodeNumber node = 1; node <= nodes_max; ++node) {
-    if (!counts(cluster, node)) continue;
-    ++votes[place_at(cluster, node).zone];
-    ++all;
+    if (!(is_placed ? stays(cluster, node) : counts(cluster, node))) continue;
+    zones[place_at(cluster, node).zone].set(node);
+    voters.set(node);
   }
-  std::vector<std::string> vital;
-  for (const auto& [zone, its] : votes)
-    if (2 * its >= all) vital.push_back(zone);
-  return vital;
+  std::set<std::string> vital;
+  for (const ReplicaSet target : is_placed ? cluster.layout.targets : ReplicaMap(1, voters))
+    for (const auto& [zone, nodes] : zones)
+      if (2 * (target & nodes).count() >= (target & voters).count()) vital.insert(zone);
+  return {vital.begin(), vital.end()};
 }
 
 std::size_t vital_nodes(const Standing& cluster, std::vector<bool> are_there) {

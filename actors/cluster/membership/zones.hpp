@@ -11,6 +11,9 @@
 
 namespace usher {
 
+// With fewer zones, one of them is always part of every quorum.
+inline constexpr std::size_t zones_min = 3;
+
 // Everybody who counts has said where it is.
 [[nodiscard]] bool has_zones(const Standing& cluster);
 

@@ -84,6 +84,7 @@ struct Peer {
   // When it first and last refused this process as the second one of its node; 0: it does not.
   std::int64_t twin_since_ms = 0, twin_last_ms = 0;
   // The empty store with which it was refused, and when.
+  NodeReport newcomer_report;
   StoreId newcomer = 0;
   std::int64_t newcomer_ms = 0;
   // The initial stores of the cluster from which it last called and was refused, and when.

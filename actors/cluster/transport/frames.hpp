@@ -25,8 +25,10 @@ enum class WireKind : std::uint8_t {
   refusal = 17,   // instead of a greeting: a sentence; then nothing more
   standing = 18,  // how far founding is, over there
   ping = 19,
-  pong = 20,   // with what was in the ping
-  clock = 21,  // what time it is there, in microseconds since the Unix epoch
+  pong = 20,      // with what was in the ping
+  clock = 21,     // what time it is there, in microseconds since the Unix epoch
+  proposal = 22,  // the next revision of the metadata, for the leader of shard 0
+  report = 23,    // a NodeReport
 };
 
 inline constexpr std::size_t frame_head_bytes = 5;

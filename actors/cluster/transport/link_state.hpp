@@ -2,6 +2,7 @@
 #pragma once
 
 #include <atomic>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -39,6 +40,7 @@ struct LinkState {
     are_here[self - 1u] = true;
     return are_here;
   }
+  [[nodiscard]] ClusterFacts facts();
 
   const NodeNumber self;
   std::vector<std::unique_ptr<Peer>> peers;  // by number - 1, this node among them
@@ -53,9 +55,15 @@ struct LinkState {
   std::atomic<std::uint64_t> strangers{0};
   std::atomic<std::uint64_t> cuts{0};   // sessions behind whose end no majority was left
   std::atomic<bool> is_cut_off{false};  // since the last of them
+  std::atomic<NodeNumber> metadata_leader{0};
+  std::atomic<bool> has_new_report{false};
   std::mutex mutex;
   Standing standing;  // of this node; this and the next guarded by `mutex`
   std::vector<std::string> addresses, newcomers;  // by number - 1; of who knocks and is no node yet
+  // These are guarded by `mutex` too.
+  std::shared_ptr<const ShardDirectory::View> shards;  // null until the node has started
+  decltype(ClusterFacts::reports) reports;
+  std::map<NodeNumber, Standing> proposals;  // the newest of each sender
 };
 
 }  // namespace usher

@@ -57,6 +57,7 @@ tl::expected<std::unique_ptr<Links>, std::string> Links::open(caf::actor_system&
   const auto socket = listen_at(at->front());
   if (!socket) return tl::unexpected(socket.error());
   auto state = std::make_shared<LinkState>(options.self, options.send);
+  state->reports[options.self] = options.report;
   state->is_bootstrap_held = options.holds_bootstrap;
   auto switchboard = spawn_switchboard(system, state, std::move(options), *socket);
   while (!state->has_begun && !state->has_ended)
@@ -125,6 +126,47 @@ void Links::change(NodeChange what, Done done) {
 }
 
 void Links::let_go(NodeNumber node) { caf::anon_send(switchboard_, LetGo{node}); }
+
+void Links::share_report(NodeReport report) {
+  const std::lock_guard lock{state_->mutex};
+  state_->reports[state_->self] = std::move(report);
+  state_->has_new_report = true;
+}
+
+void Links::note_shards(std::shared_ptr<const ShardDirectory::View> shards,
+                        NodeNumber metadata_leader) {
+  const std::lock_guard lock{state_->mutex};
+  state_->shards = std::move(shards);
+  state_->metadata_leader = metadata_leader;
+}
+
+ClusterFacts LinkState::facts() {
+  ClusterFacts known;
+  const std::lock_guard lock{mutex};
+  for (NodeNumber node = 1; node <= nodes_max; ++node) {
+    if (!of(node).is_node) continue;
+    known.connected.set(node, node == self || of(node).has_session);
+    known.reports[node] = reports[node];
+  }
+  if (!shards) return known;
+  known.shards = shards->shards;
+  known.stored = shards->stored;
+  return known;
+}
+
+ClusterFacts Links::facts() const { return state_->facts(); }
+
+std::vector<Standing> Links::take_proposals() {
+  std::vector<Standing> proposals;
+  const std::lock_guard lock{state_->mutex};
+  for (auto& [node, proposed] : std::exchange(state_->proposals, {}))
+    proposals.push_back(std::move(proposed));
+  return proposals;
+}
+
+void Links::adopt(Standing committed) {
+  caf::anon_send(switchboard_, AdoptRevision{std::move(committed)});
+}
 
 bool Links::is_removed() const { return state_->is_removed.load(); }
 

@@ -21,6 +21,7 @@
 
 #include "actors/cluster/membership/greeting.hpp"
 #include "actors/cluster/membership/node_changes.hpp"
+#include "actors/cluster/membership/shard_health.hpp"
 #include "actors/cluster/transport/frames.hpp"
 #include "actors/runtime/answers.hpp"
 #include "actors/runtime/peers.hpp"
@@ -44,6 +45,8 @@ struct LinkOptions {
   Settings settings;                     // that may differ
   std::uint16_t version = link_version;  // no newer one is spoken
   bool holds_bootstrap = false;          // until Links::allow_bootstrap()
+  std::uint8_t replicas = replicas_all;  // of a cluster that this node bootstraps
+  NodeReport report;                     // until Links::share_report()
 
   // Of this node's store. `keep` puts a new one on the disk, and false means that it could not:
   // then this node must end. While a cluster is founded the links wait for it.
@@ -122,12 +125,20 @@ class Links final : public Peers {
   [[nodiscard]] Settings settings_of(NodeNumber node) const;
   // Who knocks and is no node yet: addresses.
   [[nodiscard]] std::vector<std::string> newcomers() const;
-  // What an operator says of the nodes: whom it was about, or why not, as Ballot::Next has it.
+  // What an operator says of the nodes: whom it was about, or why not, as Proposal::Next has it.
   // `done` is called by the links' thread, and must not block.
   using Done = Callback<NodeNumber>;
   void change(NodeChange what, Done done);
   // This node counts that one no longer, in no shard: it was told to leave.
   void let_go(NodeNumber node);
+
+  // For the metadata log (metadata_log.hpp).
+  void share_report(NodeReport report);
+  void note_shards(std::shared_ptr<const ShardDirectory::View> shards, NodeNumber metadata_leader);
+  [[nodiscard]] ClusterFacts facts() const;
+  [[nodiscard]] std::vector<Standing> take_proposals();
+  void adopt(Standing committed);  // stores and gossips it
+
   // This node was removed from its cluster: it has to end, and never comes back.
   [[nodiscard]] bool is_removed() const;
   // By an exception: there are no links any more, and only a new start helps.

@@ -330,6 +330,8 @@ Greeting Switchboard::greeting() const {
   greeting.standing = founding_.own();
   greeting.address = options_.address;
   greeting.settings = options_.settings;
+  if (!founding_.is_founded()) greeting.report = own_report().value_or(NodeReport{});
+  greeting.report.records.clear();
   return greeting;
 }
 
@@ -447,6 +449,7 @@ void Switchboard::open(const ConnectionPtr& connection) {
   {
     const std::lock_guard lock{state_->mutex};
     state.refusal.clear();
+    state_->reports[node].reset();
   }
   if (options_.inform)
     options_.inform("session " + std::to_string(connection->number) + " with " + name_of(node) +
@@ -454,6 +457,7 @@ void Switchboard::open(const ConnectionPtr& connection) {
   compare_settings(node, connection->settings);
   tell_time(*connection);
   say(*connection, WireKind::standing, standing_frame());
+  send_report(*connection);
 }
 
 void Switchboard::refuse(Connection& connection, NodeNumber node, const std::string& why) {
@@ -531,7 +535,7 @@ void Switchboard::hear_standing(Connection& connection, std::string_view bytes) 
   founding_.hear(connection.node, std::move(told->standing));
   peer(connection.node).is_listening = told->is_listening;
   advance();
-  hold_ballots();
+  pursue_changes();
 }
 
 void Switchboard::hear_in_session(Connection& connection, const FrameReader::Frame& frame) {
@@ -557,6 +561,10 @@ void Switchboard::hear_in_session(Connection& connection, const FrameReader::Fra
       return hear_clock(connection.node, frame.body);
     case WireKind::standing:
       return hear_standing(connection, frame.body);
+    case WireKind::proposal:
+      return hear_proposal(connection.node, frame.body);
+    case WireKind::report:
+      return hear_report(connection.node, frame.body);
     case WireKind::refusal:
       return hear_refusal(connection, frame.body);
     default:
@@ -571,6 +579,7 @@ void Switchboard::beat() {
   // A beat that comes late says that this node stood still, not that the others were silent.
   const std::int64_t late = std::max<std::int64_t>(now - beat_due_ms_, 0);
   if (late > options_.session_silence_ms) doubts_clocks_until_ms_ = now + options_.ping_ms;
+  const bool has_new_report = state_->has_new_report.exchange(false);
   std::vector<ConnectionPtr> all;
   all.reserve(connections_.size());
   for (const auto& [_, each] : connections_) all.push_back(each);
@@ -591,6 +600,7 @@ void Switchboard::beat() {
     if (!state_->of(each->node).line.is_congested()) {
       say(*each, WireKind::ping, ByteWriter{}.i64(now_us()).view());
       tell_time(*each);
+      if (has_new_report) send_report(*each);
     }
   }
   forget_newcomers();
@@ -600,7 +610,7 @@ void Switchboard::beat() {
     state_->missed_by = 0;
     advance();
   }
-  hold_ballots();
+  pursue_changes();
   beat_due_ms_ = now + options_.ping_ms;
   tell_later(options_.ping_ms, Beat{});
 }
@@ -667,6 +677,7 @@ caf::actor spawn_switchboard(caf::actor_system& system, std::shared_ptr<LinkStat
         [=](ListenNow& now) { board->listen(std::move(now.listener)); },
         [=](ChangeNodes& now) { board->change(std::move(now.what), std::move(now.done)); },
         [=](LetGo now) { board->let_go(now.node); },
+        [=](const AdoptRevision& now) { board->adopt(now.committed); },
         [=](const HangUp& now) { board->hang_up(now.done); },
         [=](links::Farewell) { board->leave(); },
     };

@@ -28,6 +28,9 @@ struct ChangeNodes {
 struct LetGo {  // of a node that leaves
   NodeNumber node;
 };
+struct AdoptRevision {
+  Standing committed;
+};
 struct HangUp {
   std::shared_ptr<std::promise<void>> done;  // nobody is called any more
 };
@@ -38,4 +41,5 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::SomethingWaits)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::ListenNow)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::ChangeNodes)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::LetGo)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::AdoptRevision)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::HangUp)

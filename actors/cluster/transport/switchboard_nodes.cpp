@@ -26,6 +26,9 @@ std::string words_for(const NodeChange& change, const Placement& place) {
       return name_of(node) + " is drained: transferring its shard leadership";
     case NodeChange::What::undrain:
       return name_of(node) + " may lead shards again";
+    case NodeChange::What::replicate:
+      return "the replication factor is now " +
+             (change.replicas == replicas_all ? "all" : std::to_string(change.replicas));
     case NodeChange::What::admit:
       return name_of(node) + " has joined the cluster";
     case NodeChange::What::locate:
@@ -66,8 +69,38 @@ bool Switchboard::keep(const Standing& standing) {
     options_.inform("the cluster is bootstrapped");
   if (standing.version > before.version && options_.inform)
     options_.inform("the cluster now uses protocol version " + std::to_string(standing.version));
+  log_revision(before);
+  if (standing.version > before.version) state_->has_new_report = true;
   tell_standing();
   return true;
+}
+
+// The changes that no operator asked for.
+void Switchboard::log_revision(const Standing& before) const {
+  const Standing& now = founding_.own();
+  if (!options_.inform || now.layout.revision == before.layout.revision) return;
+  for (const Placement& place : now.places) {
+    const Placement was = place_at(before, place.node);
+    if (was.store != place.store || !remaining_nodes(now).test(place.node)) continue;
+    if (was.zone != place.zone) options_.inform(words_for({NodeChange::What::locate}, place));
+    if (has_vote(was.role) != has_vote(place.role))
+      options_.inform(words_for({NodeChange::What::revote}, place));
+    if (was.is_joining && !place.is_joining)
+      options_.inform(words_for({NodeChange::What::admit}, place));
+  }
+  if (now.layout.targets != before.layout.targets)
+    options_.inform("shard placement changed in metadata version " +
+                    std::to_string(now.layout.revision));
+}
+
+std::optional<std::uint16_t> Switchboard::newer_version(const Standing& cluster) const {
+  std::vector<std::uint16_t> spoken(nodes_max);
+  for (NodeNumber node = 1; node <= nodes_max; ++node)
+    if (const auto& session = peers_[node - 1u].session;
+        session && (is_heard(node) || !founding_.is_founded()))
+      spoken[node - 1u] = session->version;
+  spoken[options_.self - 1u] = options_.version;
+  return newly_spoken(cluster, spoken);
 }
 
 // What is to be kept next: what follows from what the others have said, or that the last of them
@@ -77,14 +110,16 @@ std::optional<Standing> Switchboard::next_standing() const {
     // Whoever holds an offer helps to found: each of them may be the one that is missed.
     const bool founds = !founding_.is_founded() &&
                         (next->phase == Phase::offered || next->stores.front() == next->store);
+    // The replication factor travels with the version, so the first revision cannot miss it.
+    if (founds && next->phase == Phase::founded && options_.replicas != replicas_all &&
+        newer_version(*next) >= link_version_of_metadata_log) {
+      next->version = link_version_of_metadata_log;
+      next->layout.replicas = options_.replicas;
+    }
     return founds && founds_from_ms_ != 0 ? std::nullopt : next;
   }
   if (!founding_.is_founded()) return std::nullopt;
-  std::vector<std::uint16_t> spoken(nodes_max);
-  for (NodeNumber node = 1; node <= nodes_max; ++node)
-    if (is_heard(node)) spoken[node - 1u] = peers_[node - 1u].session->version;
-  spoken[options_.self - 1u] = options_.version;
-  const auto version = newly_spoken(founding_.own(), spoken);
+  const auto version = newer_version(founding_.own());
   if (!version) return with_reported_addresses();
   Standing now = founding_.own();
   now.version = *version;
@@ -167,26 +202,32 @@ void Switchboard::change(NodeChange what, Links::Done done) {
       return no(Failure::unavailable, name_of(node) + " runs an older version: upgrade it first");
   if (changes_.size() >= changes_max)
     return no(Failure::overloaded, "too many membership changes are in progress: retry later");
-  changes_.push_back({Ballot{std::move(what), now_ms()}, std::move(done)});
-  hold_ballots();
+  changes_.push_back(
+      {Ballot{what, now_ms()}, Proposal{what, new_store_id(), now_ms()}, std::move(done)});
+  pursue_changes();
 }
 
-void Switchboard::hold_ballots() {
+std::optional<Answered<NodeNumber>> Switchboard::hold(Ballot& ballot) {
+  while (!uses_metadata_log()) {
+    auto next = ballot.next(founding_, nodes_seen(), now_ms());
+    if (!next.keep) return std::move(next.outcome);
+    if (!keep(*next.keep))
+      return tl::unexpected(Refusal{
+          Failure::unknown, 0, "this node failed to persist the change: retry on another node"});
+    advance();
+  }
+  return std::nullopt;
+}
+
+void Switchboard::pursue_changes() {
   while (!changes_.empty()) {
     Change& first = changes_.front();
-    auto [next, outcome] = first.ballot.next(founding_, nodes_seen(), now_ms());
-    if (next && keep(*next)) {
-      advance();
-      continue;
-    }
-    if (next)
-      outcome = tl::unexpected(Refusal{
-          Failure::unknown, 0, "this node failed to persist the change: retry on another node"});
+    auto outcome = uses_metadata_log() ? propose(first.proposal) : hold(first.ballot);
     if (!outcome) return;
     const Change ended = std::move(first);
     changes_.pop_front();
     if (*outcome) newcomers_.erase(ended.ballot.change().address);
-    if (*outcome && ended.ballot.has_spoken() && options_.inform)
+    if (*outcome && (uses_metadata_log() || ended.ballot.has_spoken()) && options_.inform)
       options_.inform(words_for(ended.ballot.change(), place_at(founding_.own(), **outcome)));
     ended.done(*std::move(outcome));
   }
@@ -199,13 +240,18 @@ NodesSeen Switchboard::nodes_seen() const {
     const bool knocks = now_ms() - them.newcomer_ms <= newcomer_ms_max;
     seen.are_connected.push_back(node == options_.self || is_heard(node));
     seen.returning.push_back(knocks ? them.newcomer : 0);
+    if (knocks) seen.join_reports[them.newcomer] = them.newcomer_report;
   }
-  for (const auto& [at, newcomer] : newcomers_) seen.newcomers[at] = newcomer.store;
+  for (const auto& [at, newcomer] : newcomers_) {
+    seen.newcomers[at] = newcomer.store;
+    seen.join_reports[newcomer.store] = newcomer.report;
+  }
   for (const auto& [at, refused] : refused_) seen.refused[at] = refused.why;
   return seen;
 }
 
 void Switchboard::let_go(NodeNumber node) {
+  if (uses_metadata_log()) return;
   const Standing now = with_let_go(founding_.own(), node, options_.self);
   if (now != founding_.own() && keep(now)) advance();
 }
@@ -252,6 +298,7 @@ void Switchboard::note_returning(const Greeting& theirs) {
   if (const auto why = mismatch(greeting(), theirs)) return note_refused(at, *why);
   refused_.erase(at);
   peer(theirs.node).newcomer = standing.store;
+  peer(theirs.node).newcomer_report = theirs.report;
   peer(theirs.node).newcomer_ms = now_ms();
 }
 
@@ -314,7 +361,8 @@ void Switchboard::hear_newcomer(Connection& connection, const Greeting& theirs) 
   refused_.erase(at);
   if (!founding_.is_founded()) return no("the cluster is not bootstrapped yet");
   if (const NodeNumber node = node_of_store(founding_.own(), theirs.standing.store)) {
-    if (!founding_.is_settled(place_at(founding_.own(), node)))
+    const Standing& own = founding_.own();
+    if (uses_metadata_log() ? own.layout.revision == 0 : !founding_.is_settled(place_at(own, node)))
       return no("the node is being added: waiting for a quorum to store the change");
     Greeting ours = greeting();
     ours.wanted = node;
@@ -330,7 +378,7 @@ void Switchboard::hear_newcomer(Connection& connection, const Greeting& theirs) 
     if (newcomers_.size() >= newcomers_max) return no("too many pending join requests");
     if (options_.inform) options_.inform(what);
   }
-  newcomers_[at] = {theirs.standing.store, now_ms()};
+  newcomers_[at] = {theirs.standing.store, now_ms(), theirs.report};
   look_at_nodes();
   no(what);
   // So that it knocks at all of them, and an operator can ask any. Former releases read no further.

@@ -24,6 +24,7 @@
 
 #include "actors/cluster/membership/ballot.hpp"
 #include "actors/cluster/membership/membership.hpp"
+#include "actors/cluster/membership/proposal.hpp"
 #include "actors/cluster/transport/addresses.hpp"
 #include "actors/cluster/transport/connection.hpp"
 #include "actors/cluster/transport/link_state.hpp"
@@ -67,6 +68,7 @@ class Switchboard {
   void listen(PeerListener listener);
   void change(NodeChange what, Links::Done done);
   void let_go(NodeNumber node);
+  void adopt(const Standing& committed);
   void hang_up(std::shared_ptr<std::promise<void>> done);
   void leave();
 
@@ -130,7 +132,19 @@ class Switchboard {
   }
   [[nodiscard]] NodesSeen nodes_seen() const;
   [[nodiscard]] std::vector<std::string> addresses_now() const;
-  void hold_ballots();
+  void pursue_changes();
+  [[nodiscard]] std::optional<Answered<NodeNumber>> hold(Ballot& ballot);
+  [[nodiscard]] std::optional<std::uint16_t> newer_version(const Standing& cluster) const;
+  void log_revision(const Standing& before) const;
+  // switchboard_metadata.cpp
+  [[nodiscard]] bool uses_metadata_log() const {
+    return founding_.own().version >= link_version_of_metadata_log;
+  }
+  [[nodiscard]] std::optional<Answered<NodeNumber>> propose(Proposal& proposal);
+  void hear_proposal(NodeNumber from, std::string_view bytes);
+  [[nodiscard]] std::optional<NodeReport> own_report() const;
+  void send_report(Connection& connection);
+  void hear_report(NodeNumber from, std::string_view bytes);
   // switchboard_views.cpp
   [[nodiscard]] std::string standing_frame() const;
   void share_view();
@@ -183,6 +197,7 @@ class Switchboard {
   struct Newcomer {
     StoreId store = 0;
     std::int64_t knocked_ms = 0;
+    NodeReport report;
   };
   std::map<std::string, Newcomer> newcomers_;  // by address: who is no node yet
   struct Refused {
@@ -192,9 +207,10 @@ class Switchboard {
   std::map<std::string, Refused> refused_;  // likewise: who has an empty store, and does not fit
   struct Change {
     Ballot ballot;
+    Proposal proposal;  // takes over when the cluster version rises
     Links::Done done;
   };
-  std::deque<Change> changes_;  // the first one's ballot is held, the others wait
+  std::deque<Change> changes_;  // the first one is in progress, the others wait
   std::uint64_t sessions_ = 0;
   std::int64_t majority_since_ms_ = 0;  // 0: it has none
   std::int64_t beat_due_ms_ = 0;
