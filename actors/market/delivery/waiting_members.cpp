@@ -1,6 +1,7 @@
 #include "actors/market/delivery/waiting_members.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 #include <variant>
 
@@ -48,9 +49,13 @@ bool LivenessCheck::finish(Members& members, TimeMs now) {
   is_running_ = false;
   ends_at_ = 0;
   members.reverse();  // the sort is stable: of equal times, the later arrival comes first
-  members.sort([this](const auto& a, const auto& b) {
-    return std::pair{health_of(a), -a.heard_at} < std::pair{health_of(b), -b.heard_at};
-  });
+  members.sort([](const auto& a, const auto& b) { return a.heard_at > b.heard_at; });
+  std::map<Health, Members> by_health;
+  while (!members.empty()) {
+    Members& group = by_health[health_of(members.front())];
+    group.splice(group.end(), members, members.begin());
+  }
+  for (auto& [health, group] : by_health) members.splice(members.end(), group);
   return true;
 }
 
