@@ -33,8 +33,9 @@
 namespace usher {
 
 using ShardNumber = std::uint16_t;
-using Offset = std::uint64_t;  // of a record in its shard: dense, from 0
-using Epoch = std::uint64_t;   // fencing number of a shard's incarnation
+using ShardSet = std::vector<ShardNumber>;  // ascending, without duplicates
+using Offset = std::uint64_t;               // of a record in its shard: dense, from 0
+using Epoch = std::uint64_t;                // fencing number of a shard's incarnation
 using StreamVersion =
     std::uint64_t;               // number of records in a stream; a record's version: 1, 2, ...
 using FeedSeq = std::uint64_t;   // of a record in this data directory: dense, from 1
@@ -138,12 +139,13 @@ struct Row {
   std::string value;
 };
 
-// A range of one view over all shards, by key, then by shard.
+// A range of one view over the held shards, by key, then by shard.
 struct RowQuery {
   std::uint8_t view = 0;
   std::string prefix;                // only keys that start with it
   std::optional<std::string> after;  // only keys behind this one, in the direction of the scan
   Direction direction = Direction::ascending;
+  const ShardSet* shards = nullptr;  // only these, which must all be held; outlives the scan
 };
 
 struct FeedRecord {
@@ -270,12 +272,46 @@ class Journal {
   [[nodiscard]] const keys::ShardTail& applied_tail(ShardNumber shard) const;
   [[nodiscard]] const keys::ShardTail& end_before(const LogPlace& entry) const;
 
+  // The end of a shard's log at one moment. Any thread, on a node of a cluster.
+  struct LogImage {
+    keys::ShardTail applied, logged;
+    std::vector<std::string> pending;  // the records between the two, as they will be stored
+  };
+  [[nodiscard]] LogImage log_image(ShardNumber shard) const;
+
   // A new incarnation of the shard: durable before it returns. Older epochs are fenced from now on.
   [[nodiscard]] tl::expected<Epoch, StorageError> begin_epoch(ShardNumber shard);
   // The same for several by one sync, so that a start costs one, however slow the disk; the epochs
   // in the order of the shards. A shard that is named twice begins twice.
   [[nodiscard]] tl::expected<std::vector<Epoch>, StorageError> begin_epochs(
       std::span<const ShardNumber> shards);
+
+  // ---- partial stores. A store holds every shard until one is dropped. Reading a shard that is
+  // not held fails with not_held, and appending to it with stale_epoch.
+
+  [[nodiscard]] bool holds(ShardNumber shard) const;
+  [[nodiscard]] bool holds_all() const;
+  [[nodiscard]] ShardSet held_shards() const;
+  // Dropped, and its data is still being deleted in the background.
+  [[nodiscard]] bool is_purging(ShardNumber shard) const;
+  // Rises with each drop and each hosting. Whoever combines reads compares it before and after.
+  [[nodiscard]] std::uint64_t holdings_version() const { return holdings_version_.load(); }
+  // False from the first drop until a start that finds every shard held. Without a feed,
+  // read_feed() fails with not_held, and seqs count applied records only for the life of this
+  // object.
+  [[nodiscard]] bool has_feed() const { return has_feed_.load(); }
+
+  // Both are durable when they return, together with the `meta` changes in `also`, and cost at most
+  // two syncs. Not between sync() and keep(). After a failure nothing can be written.
+  // Discards the shards with their logs and hard state. No later record may mention them. Shards
+  // that are not held are ignored.
+  [[nodiscard]] tl::expected<void, StorageError> drop_shards(std::span<const ShardNumber> shards,
+                                                             WriteBatch also = {});
+  // Holds them again, empty. None may be purging. Shards that are held are ignored.
+  [[nodiscard]] tl::expected<void, StorageError> host_shards(std::span<const ShardNumber> shards,
+                                                             WriteBatch also = {});
+
+  // ---- reading
 
   [[nodiscard]] tl::expected<std::vector<Record>, StorageError> read_stream(
       ShardNumber shard, std::string_view stream, StreamVersion after, std::size_t limit,
@@ -311,7 +347,7 @@ class Journal {
   [[nodiscard]] FeedSeq feed_end() const { return feed_end_.load(); }  // seq of the last record
   // The latest time in any record, also of one that waits: the clock may have been set back since.
   [[nodiscard]] CommitStamp newest_stamp() const { return newest_stamp_.load(); }
-  [[nodiscard]] Offset shard_end(ShardNumber shard) const;  // next offset
+  [[nodiscard]] Offset shard_end(ShardNumber shard) const;  // next offset; 0 if not held
   [[nodiscard]] ShardNumber shard_count() const { return options_.shard_count; }
   [[nodiscard]] const Store& store() const { return store_; }
 
@@ -345,6 +381,12 @@ class Journal {
   tl::expected<void, std::string> recover_waiting();
   tl::expected<void, std::string> check_ends() const;
 
+  // Partial stores (journal_holdings.cpp).
+  tl::expected<void, std::string> recover_holdings(const keys::Format& format);
+  tl::expected<void, std::string> restore_feed();
+  tl::expected<void, std::string> resume_purges();
+  tl::expected<void, StorageError> write_before_waiting(const WriteBatch& batch);
+
   // Writing.
   Refusal check(const Append& append);
   Refusal check_streams(const Append& append);
@@ -374,6 +416,9 @@ class Journal {
   std::vector<keys::ShardTail> tails_;           // by shard; what is applied
   std::unique_ptr<std::atomic<Offset>[]> ends_;  // the tails' ends, for other threads
   std::atomic<FeedSeq> feed_end_{0};
+  std::unique_ptr<std::atomic<bool>[]> dropped_;  // by shard
+  std::atomic<std::uint64_t> holdings_version_{0};
+  std::atomic<bool> has_feed_{true};
   std::unique_ptr<Waiting> waiting_;  // what is durable behind what is applied
   std::atomic<CommitStamp> newest_stamp_{0};
   std::unique_ptr<VersionCache> versions_;

@@ -21,10 +21,12 @@
 namespace usher::keys {
 
 inline constexpr std::uint32_t format_version = 5;
-// Read as they are: what they lack is taken for nothing. A start writes the number above.
+// Of a store that has dropped a shard, and with it the feed.
+inline constexpr std::uint32_t format_version_partial = 6;
+// Read as they are: what they lack is taken for nothing. A start writes format_version.
 inline constexpr std::uint32_t format_version_oldest = 4;
 [[nodiscard]] constexpr bool knows_format(std::uint32_t version) {
-  return version >= format_version_oldest && version <= format_version;
+  return version >= format_version_oldest && version <= format_version_partial;
 }
 // No shard has this number: it stands in front of the keys that belong to no shard.
 inline constexpr ShardNumber no_shard = 0xffff;
@@ -236,6 +238,19 @@ inline std::optional<LoggedPromise> read_promise_value(ShardNumber shard, std::s
 // meta: no_shard, "underived", shard -> nothing: what follows from its records is to be made anew
 inline std::string underived(ShardNumber shard) {
   return ByteWriter{}.u16(no_shard).raw("underived").u16(shard).take();
+}
+// meta: no_shard, "members", shard -> the members of its Raft group
+inline std::string members(ShardNumber shard) {
+  return ByteWriter{}.u16(no_shard).raw("members").u16(shard).take();
+}
+// meta: no_shard, "tombstone", shard -> the store does not hold it (wal/dropped_shards.hpp)
+inline std::string tombstone(ShardNumber shard) {
+  return ByteWriter{}.u16(no_shard).raw("tombstone").u16(shard).take();
+}
+inline std::optional<ShardNumber> read_tombstone_key(std::string_view key) {
+  if (key.size() < 2) return std::nullopt;
+  const ShardNumber shard = ByteReader{key.substr(key.size() - 2)}.u16();
+  return key == tombstone(shard) ? std::optional{shard} : std::nullopt;
 }
 // meta: no_shard, "copy", shard -> what has come of a copy
 inline std::string copied_part(ShardNumber shard) {

@@ -5,6 +5,7 @@
 
 #include "base/invariant.hpp"
 #include "persistence/key_layout.hpp"
+#include "persistence/wal/dropped_shards.hpp"
 #include "persistence/wal/redo.hpp"
 #include "persistence/wal/redo_start.hpp"
 
@@ -194,6 +195,32 @@ void MemoryDisk::forget_acknowledged() {
   acknowledged_.reset();
 }
 
+void MemoryDisk::pause_purges(bool are_paused) {
+  const std::lock_guard lock{mutex_};
+  are_purges_paused_ = are_paused;
+}
+
+void MemoryDisk::purge(std::uint16_t shard) {
+  ++moment_;
+  const auto erase_where = [this](Family family, const auto& goes) {
+    std::vector<std::string> found;
+    for (const auto& entry : entries(family))
+      if (goes(entry.first)) found.push_back(entry.first);
+    for (const std::string& key : found) assign(family, key, std::nullopt);
+  };
+  const std::string bytes = keys::shard_prefix(shard);
+  erase_where(Family::feed, [](const std::string&) { return true; });
+  for (const Family family : families_by_shard)
+    erase_where(family, [&](const std::string& key) { return key.starts_with(bytes); });
+  for (const std::string& key : meta_keys_of(shard)) assign(Family::meta, key, std::nullopt);
+  if (!are_purges_paused_) {
+    erase_where(Family::views, [&](const std::string& key) { return key.ends_with(bytes); });
+    assign(Family::meta, keys::tombstone(shard), std::string{tombstone_purged});
+  }
+  undo_.clear();
+  if (unflushed_) unflushed_.emplace();  // a real purge flushes too
+}
+
 std::uint64_t MemoryDisk::batches_written() const {
   const std::lock_guard lock{mutex_};
   return batches_written_;
@@ -363,6 +390,20 @@ std::optional<std::string> MemoryStore::failure() const {
   if (failed_) return "a write failed; its outcome is unknown until the restart";
   if (disk_->incarnation_ != incarnation_) return "another store was opened on this disk";
   return std::nullopt;
+}
+
+void MemoryStore::purge(std::uint16_t shard) {
+  const std::lock_guard lock{disk_->mutex_};
+  if (disk_->incarnation_ == incarnation_) disk_->purge(shard);
+}
+
+bool MemoryStore::is_purging(std::uint16_t shard) const {
+  const std::lock_guard lock{disk_->mutex_};
+  if (disk_->value_at(Family::meta, keys::tombstone(shard), disk_->moment_) != tombstone_purging)
+    return false;
+  if (disk_->are_purges_paused_ || disk_->incarnation_ != incarnation_) return true;
+  disk_->purge(shard);
+  return false;
 }
 
 std::uint64_t MemoryStore::approximate_bytes() const {

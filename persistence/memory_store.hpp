@@ -44,6 +44,9 @@ class MemoryDisk {
   void forget_unflushed(std::size_t caught = 0);
   // Forgets what was acknowledged: the operator accepts a loss.
   void forget_acknowledged();
+  // A purge normally finishes at once. While purges are paused it stops halfway, with the shard's
+  // rows left, and goes on at the first is_purging() or start after the pause.
+  void pause_purges(bool are_paused);
 
   [[nodiscard]] std::uint64_t batches_written() const;
 
@@ -77,6 +80,7 @@ class MemoryDisk {
   [[nodiscard]] std::optional<std::string> value_at(Family family, std::string_view key,
                                                     std::uint64_t moment);
   void end_reader();
+  void purge(std::uint16_t shard);
 
   mutable std::mutex mutex_;  // guards everything below
   std::array<Entries, family_count> families_;
@@ -98,6 +102,7 @@ class MemoryDisk {
   std::optional<NewestRecord> acknowledged_;
   std::optional<Outcome> fail_next_;
   WriteHook hook_;
+  bool are_purges_paused_ = false;
 };
 
 class MemoryStore final : public Store {
@@ -117,6 +122,8 @@ class MemoryStore final : public Store {
   std::unique_ptr<Moment> moment() const override;
   std::optional<NewestRecord> acknowledged() const override;
   std::optional<std::string> failure() const override;
+  void purge(std::uint16_t shard) override;
+  bool is_purging(std::uint16_t shard) const override;
   std::uint64_t approximate_bytes() const override;
 
  private:

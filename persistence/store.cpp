@@ -38,6 +38,8 @@ std::string_view name_of(StorageError error) {
       return "too large";
     case StorageError::not_in_memory:
       return "not in memory";
+    case StorageError::not_held:
+      return "not stored on this node";
   }
   return "unknown storage error";
 }

@@ -28,6 +28,7 @@ enum class StorageError {
   corrupt,        // a checksum, a hash or the order of keys is wrong
   too_large,      // past a named limit. Nothing was written.
   not_in_memory,  // a read that was not to go to the disk, or to wait, would have to
+  not_held,       // the store has no replica of the shard, or no feed; another node must answer
 };
 [[nodiscard]] std::string_view name_of(StorageError error);
 
@@ -149,6 +150,11 @@ class Store {
   [[nodiscard]] virtual std::optional<std::string> damage() const { return std::nullopt; }
   // Changes that are durable, and for which a reader may have to wait a moment. Any thread.
   [[nodiscard]] virtual std::size_t changes_waiting() const { return 0; }
+  // Starts deleting a shard whose tombstone has been applied (dropped_shards.hpp). Every logged
+  // record that mentions the shard must be `done`. By the thread that logs.
+  virtual void purge(std::uint16_t /*shard*/) {}
+  // True from purge() until the deletion is durable. Any thread.
+  [[nodiscard]] virtual bool is_purging(std::uint16_t /*shard*/) const { return false; }
   // Rough bytes on disk (or in memory). Any thread.
   [[nodiscard]] virtual std::uint64_t approximate_bytes() const = 0;
 };

@@ -7,6 +7,7 @@
 namespace usher {
 
 tl::expected<void, StorageError> begin_after_restore(Journal& journal) {
+  if (!journal.holds_all()) return tl::unexpected(StorageError::not_held);
   std::vector<LogPlace> ends, begun;
   for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
     const LogPlace end = journal.log_end(shard);

@@ -5,6 +5,7 @@
 
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
+#include "persistence/wal/dropped_shards.hpp"
 
 namespace usher {
 namespace {
@@ -63,10 +64,10 @@ tl::expected<CopiedPart, StorageError> copied_part(const Store& store, ShardNumb
 }
 
 tl::expected<std::vector<ShardNumber>, StorageError> half_copied(const Store& store) {
-  const auto count = Journal::stored_shard_count(store);
-  if (!count) return tl::unexpected(StorageError::corrupt);
+  const auto held = shards_held_by(store);
+  if (!held) return tl::unexpected(held.error());
   std::vector<ShardNumber> shards;
-  for (ShardNumber shard = 0; shard < count->value_or(0); ++shard) {
+  for (const ShardNumber shard : *held) {
     const auto stored = store.get(Family::meta, keys::tail(shard));
     if (!stored) return tl::unexpected(stored.error());
     const auto tail = *stored ? keys::read_tail_value(**stored) : keys::ShardTail{};

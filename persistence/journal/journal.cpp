@@ -51,6 +51,7 @@ Journal::Journal(Store& store, JournalOptions options)
       options_(std::move(options)),
       tails_(options_.shard_count),
       ends_(std::make_unique<std::atomic<Offset>[]>(options_.shard_count)),
+      dropped_(std::make_unique<std::atomic<bool>[]>(options_.shard_count)),
       waiting_(std::make_unique<Waiting>(options_.shard_count)),
       versions_(std::make_unique<VersionCache>(options_.version_cache_entries)) {}
 
@@ -108,7 +109,8 @@ Journal::Turn Journal::prepare(std::span<const Append> appends) {
       results[*next] = put_records(append, tail, turn);
       put_derived(shard, append.reminders, append.rows, turn.batch_);
     }
-    if (tail.next > end.next) turn.batch_.newest = {turn.next_seq_ - 1, shard, tail.next - 1};
+    if (tail.next > end.next && has_feed())
+      turn.batch_.newest = {turn.next_seq_ - 1, shard, tail.next - 1};
     if (turn.batch_.puts.size() == before) continue;
     for (auto in = accepted.begin() + static_cast<std::ptrdiff_t>(first); in != next; ++in)
       turn.entry_of_[*in] = turn.entries_.size();
@@ -202,7 +204,7 @@ std::vector<tl::expected<Appended, StorageError>> Journal::apply(Turn&& turn) {
 
 Journal::Refusal Journal::check(const Append& append) {
   // Nobody can own the epoch of a shard that doesn't exist, or one that never began.
-  if (append.shard >= options_.shard_count || append.epoch != end_of(append.shard).epoch)
+  if (!holds(append.shard) || append.epoch != end_of(append.shard).epoch)
     return StorageError::stale_epoch;
   if (!fits(append)) return StorageError::too_large;
   undo_.clear();
@@ -321,7 +323,7 @@ tl::expected<Epoch, StorageError> Journal::begin_epoch(ShardNumber shard) {
 tl::expected<std::vector<Epoch>, StorageError> Journal::begin_epochs(
     std::span<const ShardNumber> shards) {
   for (const ShardNumber shard : shards)
-    if (shard >= options_.shard_count) return tl::unexpected(StorageError::stale_epoch);
+    if (!holds(shard)) return tl::unexpected(StorageError::stale_epoch);
   std::map<ShardNumber, LogPlace> ends;
   std::vector<LogPlace> begun;
   std::vector<Epoch> epochs;

@@ -54,7 +54,8 @@ tl::expected<std::unique_ptr<Journal>, std::string> Journal::open(Store& store,
   if (!format) return failure("the format record is damaged");
   if (!keys::knows_format(format->version))
     return tl::unexpected("this is format " + std::to_string(format->version) +
-                          "; this version supports format " + std::to_string(keys::format_version));
+                          "; this version supports formats up to " +
+                          std::to_string(keys::format_version_partial));
   const auto ours = check_application(store, journal->options_.application);
   if (!ours) return tl::unexpected(ours.error());
   if (format->shard_count != journal->shard_count())
@@ -63,20 +64,23 @@ tl::expected<std::unique_ptr<Journal>, std::string> Journal::open(Store& store,
                           std::to_string(journal->shard_count()));
   // Whoever has named the wrong directory, or the wrong currency, hears that first.
   const auto recovered = refuse_other_label(store, journal->options_.label)
+                             .and_then([&] { return journal->recover_holdings(*format); })
                              .and_then([&] { return journal->recover(); })
                              .and_then([&] { return journal->check_label(); });
   if (!recovered) return tl::unexpected(recovered.error());
   // The store writes in front of what waits, so it has that until now.
   const auto raised = journal->raise_format(*format)
+                          .and_then([&] { return journal->restore_feed(); })
                           .and_then([&] { return journal->recover_waiting(); })
-                          .and_then([&] { return journal->check_ends(); });
+                          .and_then([&] { return journal->check_ends(); })
+                          .and_then([&] { return journal->resume_purges(); });
   if (!raised) return tl::unexpected(raised.error());
   return journal;
 }
 
 // What an older version wrote is read as it is; from now on it could not read all that we write.
 tl::expected<void, std::string> Journal::raise_format(const keys::Format& stored) {
-  if (stored.version == keys::format_version || store_.failure()) return {};
+  if (stored.version >= keys::format_version || store_.failure()) return {};
   WriteBatch batch;
   batch.put(Family::meta, keys::format(),
             keys::format_value({keys::format_version, options_.shard_count}));
@@ -148,6 +152,7 @@ tl::expected<void, std::string> Journal::create_format() {
 
 tl::expected<void, std::string> Journal::recover() {
   for (ShardNumber shard = 0; shard < options_.shard_count; ++shard) {
+    if (!holds(shard)) continue;
     const auto recovered = recover_shard(shard);
     if (!recovered) return recovered;
     newest_stamp_ = std::max(newest_stamp_.load(), tails_[shard].stamp);
@@ -184,6 +189,7 @@ tl::expected<void, std::string> Journal::recover_shard(ShardNumber shard) {
 // waits again; and those of a copy that has not come to its end are nobody's yet.
 tl::expected<void, std::string> Journal::check_ends() const {
   for (ShardNumber shard = 0; shard < options_.shard_count; ++shard) {
+    if (!holds(shard)) continue;
     const Offset end = end_of(shard).next;
     const auto behind = store_.get(Family::journal, keys::journal(shard, end));
     if (!behind) return failure(unreadable(place_name(shard, end), behind.error()));
@@ -199,6 +205,11 @@ tl::expected<void, std::string> Journal::check_ends() const {
 tl::expected<void, std::string> Journal::recover_feed() {
   FeedSeq records = 0;
   for (const keys::ShardTail& tail : tails_) records += tail.next;
+  // The store has checked the number of acknowledged writes, which covers the records.
+  if (!has_feed()) {
+    feed_end_.store(records);
+    return {};
+  }
   if (!options_.checks_feed) {
     feed_end_.store(records);
   } else if (const auto last = store_.scan(Family::feed, {{}, {}, Direction::descending});

@@ -6,6 +6,7 @@
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/journal/version_cache.hpp"
 #include "persistence/key_layout.hpp"
+#include "persistence/wal/dropped_shards.hpp"
 
 namespace usher {
 namespace {
@@ -14,6 +15,12 @@ namespace {
 constexpr std::size_t reserve_max = 1024;
 
 constexpr tl::unexpected<StorageError> corrupt{StorageError::corrupt};
+constexpr tl::unexpected<StorageError> not_held{StorageError::not_held};
+
+// Call it after a read has its value or cursor: a shard is marked before its data is deleted.
+bool is_dropped(const Journal& journal, ShardNumber shard) {
+  return shard < journal.shard_count() && !journal.holds(shard);
+}
 
 // A damaged snapshot counts as none: the records are the truth, and they are all there.
 tl::expected<std::optional<Snapshot>, StorageError> read_snapshot_value(
@@ -39,10 +46,15 @@ KeyRange range_of(const RowQuery& query) {
 
 // Until `visit` says false.
 template <class Visit>
-tl::expected<void, StorageError> each_row(Cursor& cursor, ShardNumber shard_count, Visit visit) {
+tl::expected<void, StorageError> each_row(Cursor& cursor, const Journal& journal,
+                                          const ShardSet* wanted, Visit visit) {
+  if (wanted)
+    for (const ShardNumber shard : *wanted)
+      if (!journal.holds(shard)) return not_held;
   for (Row row; cursor.valid(); cursor.next()) {
     const auto key = keys::read_row_key(cursor.key());
-    if (!key || key->shard >= shard_count) return corrupt;
+    if (!key || key->shard >= journal.shard_count()) return corrupt;
+    if (wanted ? !has_shard(*wanted, key->shard) : !journal.holds(key->shard)) continue;
     row.shard = key->shard;
     row.key = key->key;
     row.value = cursor.value();
@@ -61,6 +73,7 @@ Offset Journal::shard_end(ShardNumber shard) const {
 tl::expected<Record, StorageError> Journal::read_record(ShardNumber shard, Offset offset,
                                                         Reach reach) const {
   const auto bytes = store_.get(Family::journal, keys::journal(shard, offset), reach);
+  if (is_dropped(*this, shard)) return not_held;
   if (!bytes) return tl::unexpected(bytes.error());
   if (!*bytes) return corrupt;
   return decode_record(**bytes, shard, offset);
@@ -77,6 +90,7 @@ tl::expected<std::vector<Record>, StorageError> Journal::read_stream(ShardNumber
   KeyRange range = keys::all_with(prefix);
   range.lower = keys::with_version(prefix, after + 1);
   const auto cursor = store_.scan(Family::streams, std::move(range), reach);
+  if (is_dropped(*this, shard)) return not_held;
   for (; records.size() < limit && cursor->valid(); cursor->next()) {
     const auto key = keys::read_stream_key(cursor->key());
     const auto offset = keys::read_stream_value(cursor->value());
@@ -93,7 +107,9 @@ tl::expected<std::vector<Record>, StorageError> Journal::read_stream(ShardNumber
 tl::expected<std::optional<Snapshot>, StorageError> Journal::read_snapshot(ShardNumber shard,
                                                                            std::string_view stream,
                                                                            Reach reach) const {
-  return read_snapshot_value(store_.get(Family::snapshots, keys::snapshot(shard, stream), reach));
+  const auto value = store_.get(Family::snapshots, keys::snapshot(shard, stream), reach);
+  if (is_dropped(*this, shard)) return not_held;
+  return read_snapshot_value(value);
 }
 
 tl::expected<std::vector<std::string>, StorageError> Journal::read_bytes(
@@ -102,6 +118,7 @@ tl::expected<std::vector<std::string>, StorageError> Journal::read_bytes(
   std::size_t bytes = 0;
   const auto cursor =
       store_.scan(Family::journal, {keys::journal(shard, from), keys::journal(shard, until)});
+  if (is_dropped(*this, shard)) return not_held;
   for (; cursor->valid() && bytes <= bytes_max; cursor->next()) {
     if (cursor->key() != keys::journal(shard, from + records.size())) break;
     bytes += cursor->value().size();
@@ -118,6 +135,7 @@ tl::expected<std::vector<Record>, StorageError> Journal::read_shard(ShardNumber 
   KeyRange range = keys::all_with(keys::shard_prefix(shard));
   range.lower = keys::journal(shard, from);
   const auto cursor = store_.scan(Family::journal, std::move(range));
+  if (is_dropped(*this, shard)) return not_held;
   for (; records.size() < limit && cursor->valid(); cursor->next()) {
     const Offset offset = from + records.size();
     if (cursor->key() != keys::journal(shard, offset)) return corrupt;
@@ -139,6 +157,7 @@ tl::expected<std::vector<ReminderKey>, StorageError> Journal::read_reminders(
     range.upper = keys::reminders_from(shard, until + 1);
   if (range.lower >= range.upper) return reminders;
   const auto cursor = store_.scan(Family::reminders, std::move(range));
+  if (is_dropped(*this, shard)) return not_held;
   for (; reminders.size() < limit && cursor->valid(); cursor->next()) {
     auto reminder = keys::read_reminder(cursor->key());
     if (!reminder) return corrupt;
@@ -153,11 +172,13 @@ tl::expected<void, StorageError> Journal::scan_rows(
     const std::function<bool(const Row&, const SnapshotAt& snapshot_at)>& visit) const {
   const auto moment = store_.moment();
   const SnapshotAt snapshot_at = [&](ShardNumber shard, std::string_view stream) {
+    if (is_dropped(*this, shard)) return read_snapshot_value(not_held);
     return read_snapshot_value(moment->get(Family::snapshots, keys::snapshot(shard, stream)));
   };
 
   const auto cursor = moment->scan(Family::views, range_of(query));
-  return each_row(*cursor, shard_count(), [&](const Row& row) { return visit(row, snapshot_at); });
+  return each_row(*cursor, *this, query.shards,
+                  [&](const Row& row) { return visit(row, snapshot_at); });
 }
 
 tl::expected<std::vector<Row>, StorageError> Journal::read_rows(const RowQuery& query,
@@ -166,7 +187,7 @@ tl::expected<std::vector<Row>, StorageError> Journal::read_rows(const RowQuery& 
   std::vector<Row> rows;
   if (limit == 0) return rows;
   const auto cursor = store_.scan(Family::views, range_of(query), reach);
-  const auto read = each_row(*cursor, shard_count(), [&](const Row& row) {
+  const auto read = each_row(*cursor, *this, query.shards, [&](const Row& row) {
     rows.push_back(row);
     return rows.size() < limit;
   });
@@ -195,6 +216,7 @@ tl::expected<std::vector<Record>, StorageError> Journal::read_run(ShardNumber sh
 tl::expected<std::vector<FeedRecord>, StorageError> Journal::read_feed(FeedSeq after,
                                                                        std::size_t limit) const {
   std::vector<FeedRecord> records;
+  if (!has_feed()) return not_held;
   const FeedSeq end = feed_end();
   if (after >= end) return records;  // also what most polls find
   // The store shows a turn a moment before that is the end: a cursor there would be of no history.
@@ -202,6 +224,7 @@ tl::expected<std::vector<FeedRecord>, StorageError> Journal::read_feed(FeedSeq a
   records.reserve(std::min(limit, reserve_max));
   // The first entry that ends behind `after` may begin before it.
   const auto cursor = store_.scan(Family::feed, {keys::feed(after + 1), {}, Direction::ascending});
+  if (!has_feed()) return not_held;
   for (; records.size() < limit && cursor->valid(); cursor->next()) {
     const auto entry = keys::read_feed_entry(cursor->key(), cursor->value());
     const FeedSeq wanted = after + records.size() + 1;

@@ -123,6 +123,18 @@ std::vector<LoggedEntry> Journal::waiting(ShardNumber shard) const {
   return entries;
 }
 
+Journal::LogImage Journal::log_image(ShardNumber shard) const {
+  const std::lock_guard lock{waiting_->mutex};
+  LogImage image{tails_[shard], tails_[shard], {}};
+  for (const auto& entry : waiting_->shards[shard].entries()) {
+    if (entry.logged.kind == LogKind::copied) break;  // it carries only its last records
+    for (const RedoChange& change : read_entry_changes(entry.logged.changes))
+      if (change.family == Family::journal) image.pending.emplace_back(*change.value);
+    image.logged = entry.tail;
+  }
+  return image;
+}
+
 LoggedPromise Journal::promise(ShardNumber shard) const {
   LoggedPromise promise = waiting_->promises[shard];
   promise.shard = shard;
@@ -191,6 +203,7 @@ void Journal::lose() {
 // differ must not go on.
 void Journal::check_kept(const LoggedEntry& entry) const {
   const keys::ShardTail& before = end_of(entry.shard);
+  INVARIANT(holds(entry.shard));
   const bool is_copy = entry.kind == LogKind::copied;
   INVARIANT(is_copy ? entry.since == before.index : entry.index == before.index + 1);
   INVARIANT(entry.term >= before.epoch && entry.next == before.next + entry.records);
@@ -218,6 +231,7 @@ void Journal::store_promises() {
 
 void Journal::keep(RedoNumber number, std::string record, bool is_again) {
   if (const auto part = copied_part_in(record)) {
+    INVARIANT(holds(part->shard));
     store_promises();
     waiting_->last = number;
     const RedoNumber done = waiting_->forget_done();
@@ -225,8 +239,10 @@ void Journal::keep(RedoNumber number, std::string record, bool is_again) {
     if (tails_[part->shard].index == part->since) store_.apply(std::move(record), done);
     return;
   }
+  const std::lock_guard lock{waiting_->mutex};
   const auto turn = std::make_shared<Waiting::Turn>(Waiting::Turn{number, std::move(record), 0});
   for (const LoggedPromise& promise : read_logged_promises(turn->record)) {
+    INVARIANT(holds(promise.shard));
     waiting_->promises[promise.shard] = promise;
     auto& promised = waiting_->promised;
     if (std::find(promised.begin(), promised.end(), promise.shard) == promised.end())
@@ -278,6 +294,7 @@ void feed_of(const LoggedEntry& entry, const std::vector<RedoChange>& changes, F
 
 std::vector<AppliedEntry> Journal::apply(std::span<const LogPlace> committed,
                                          std::vector<FeedRecord>* feed) {
+  const std::lock_guard lock{waiting_->mutex};
   const std::vector<Waiting::Entry> taken = waiting_->take(committed);
   std::vector<AppliedEntry> applied;
   std::vector<LoggedEntry> logged;
@@ -301,7 +318,7 @@ std::vector<AppliedEntry> Journal::apply(std::span<const LogPlace> committed,
         versions_->put(VersionCache::stream_id(entry.shard, stream), version);
       });
       end += entry.records;
-      if (entry.records > 0) newest = {end, entry.shard, entry.next - 1};
+      if (entry.records > 0 && has_feed()) newest = {end, entry.shard, entry.next - 1};
     }
     const RedoNumber done = waiting_->forget_done();
     store_.apply(encode_committed(newest, logged, waiting_->take_promised()),
@@ -327,6 +344,7 @@ tl::expected<void, std::string> Journal::recover_waiting() {
   // The store has all promises, also those of records that wait no longer.
   waiting_->promised.clear();
   for (ShardNumber shard = 0; shard < options_.shard_count; ++shard) {
+    if (!holds(shard)) continue;
     const auto stored = store_.get(Family::meta, keys::promise(shard));
     if (!stored) return tl::unexpected<std::string>("the Raft hard state can't be read");
     if (!*stored) continue;

@@ -5,6 +5,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <span>
 #include <string>
@@ -57,6 +58,8 @@ struct Journal::Waiting {
   // Those that no store has been given yet. It has them from now on.
   std::vector<LoggedPromise> take_promised();
 
+  // For log_image(): held while the writer changes the entries, or the tails by applying them.
+  std::mutex mutex;
   std::vector<Shard> shards;
   std::deque<std::shared_ptr<Turn>> turns;  // by number
   std::vector<LoggedPromise> promises;      // by shard

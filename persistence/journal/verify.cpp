@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <exception>
+#include <iterator>
 #include <tuple>
 #include <utility>
 
 #include "persistence/journal/copied_parts.hpp"
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
+#include "persistence/wal/dropped_shards.hpp"
 
 namespace usher {
 namespace {
@@ -27,6 +29,10 @@ class Verification {
     if (!read_format()) return;
     read_tails();
     for (ShardNumber shard = 0; shard < report_.shard_count; ++shard) {
+      if (!has_shard(report_.held, shard)) {
+        check_purged(shard);
+        continue;
+      }
       if (is_half_copied(shard)) continue;
       walk_records(shard);
       walk_streams(shard);
@@ -36,7 +42,7 @@ class Verification {
     }
     walk_rows();
     look_for_unknown_shards();
-    walk_feed();
+    if (has_feed_) walk_feed();
     options_.progress(report_.records, records_expected_);
   }
 
@@ -55,6 +61,7 @@ class Verification {
   }
   bool read_format();
   void read_tails();
+  void check_purged(ShardNumber shard);
   bool is_half_copied(ShardNumber shard);
   void walk_records(ShardNumber shard);
   void check_record(const Record& record, bool chained);
@@ -93,6 +100,8 @@ class Verification {
   // its own node has ever decided for; else it is that in which shards' entries were committed.
   std::tuple<CommitStamp, ShardNumber, Offset> feed_before_{};
   bool was_alone_ = true;
+  bool has_feed_ = true;
+  ShardSet purged_;
 };
 
 bool Verification::read_format() {
@@ -104,12 +113,26 @@ bool Verification::read_format() {
   if (!keys::knows_format(format->version))
     return find({}, {}, "unknown format " + std::to_string(format->version)), false;
   report_.shard_count = format->shard_count;
+  has_feed_ = format->version != keys::format_version_partial;
+  auto held = shards_held_by(store_);
+  if (!held) return find({}, {}, "a tombstone " + unreadable(held.error())), false;
+  report_.held = *std::move(held);
   return true;
+}
+
+// Leftovers would reappear when the shard is hosted again.
+void Verification::check_purged(ShardNumber shard) {
+  const auto tombstone = store_.get(Family::meta, keys::tombstone(shard));
+  if (!tombstone || *tombstone != tombstone_purged) return;
+  purged_.push_back(shard);
+  for (const Family family : families_by_shard)
+    if (store_.scan(family, keys::all_with(keys::shard_prefix(shard)))->valid())
+      find(shard, {}, std::string{name_of(family)} + " has entries of this dropped shard");
 }
 
 void Verification::read_tails() {
   tails_.resize(report_.shard_count);
-  for (ShardNumber shard = 0; shard < report_.shard_count; ++shard) {
+  for (const ShardNumber shard : report_.held) {
     const auto stored = store_.get(Family::meta, keys::tail(shard));
     if (!stored) {
       find(shard, {}, "the shard's tail " + unreadable(stored.error()));
@@ -280,6 +303,8 @@ void Verification::walk_rows() {
       find({}, {}, "a row's key is damaged");
     else if (key->shard >= report_.shard_count)
       find(key->shard, {}, "a row refers to this shard, which doesn't exist");
+    else if (has_shard(purged_, key->shard))
+      find(key->shard, {}, "a row refers to this dropped shard");
   }
   if (cursor->error()) find({}, {}, "views " + unreadable(*cursor->error()));
 }
@@ -379,12 +404,20 @@ ReplicaComparison compare_replicas(const Store& here, const Store& there) {
   ReplicaComparison result;
   const auto shards_here = Journal::stored_shard_count(here);
   const auto shards_there = Journal::stored_shard_count(there);
-  if (!shards_here || !shards_there || *shards_here != *shards_there || !*shards_here) {
+  const auto held_here = shards_held_by(here), held_there = shards_held_by(there);
+  if (!held_here || !held_there || !shards_here || !shards_there || *shards_here != *shards_there ||
+      !*shards_here) {
     result.findings.push_back({std::nullopt, std::nullopt,
                                "the two stores are unreadable or have different shard counts"});
     return result;
   }
-  for (ShardNumber shard = 0; shard < **shards_here; ++shard) {
+  ShardSet common;
+  std::set_intersection(held_here->begin(), held_here->end(), held_there->begin(),
+                        held_there->end(), std::back_inserter(common));
+  if (common.empty())
+    result.findings.push_back({std::nullopt, std::nullopt,
+                               "nothing was compared: the two stores have no shard in common"});
+  for (const ShardNumber shard : common) {
     const KeyRange all = keys::all_with(keys::shard_prefix(shard));
     const auto one = here.scan(Family::journal, all);
     const auto other = there.scan(Family::journal, all);

@@ -46,6 +46,7 @@ struct ReplicaComparison {
 struct VerifyReport {
   std::uint64_t records = 0;  // that were read, intact or not
   ShardNumber shard_count = 0;
+  ShardSet held;  // the shards that were checked
   std::vector<Finding> findings;
   std::uint64_t findings_dropped = 0;
   std::optional<ReplicaComparison> replicas;  // if it was compared with another

@@ -19,6 +19,7 @@
 #include "persistence/rocksdb/rocksdb_database.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "persistence/rocksdb/unfinished_directory.hpp"
+#include "persistence/wal/dropped_shards.hpp"
 
 namespace usher {
 namespace {
@@ -296,6 +297,12 @@ tl::expected<BackupInfo, std::string> chosen_of(const std::vector<BackupInfo>& a
   return *found;
 }
 
+bool is_partial(const Store& store) {
+  const auto stored = store.get(Family::meta, keys::format()).value_or(std::nullopt);
+  const auto format = stored ? keys::read_format_value(*stored) : std::nullopt;
+  return format && format->version == keys::format_version_partial;
+}
+
 // What was copied becomes a store.
 tl::expected<void, std::string> begin_anew(const fs::path& data_dir, const AckedBound& bound,
                                            const RocksdbStore::Begin& begin) {
@@ -312,6 +319,11 @@ tl::expected<void, std::string> begin_anew(const fs::path& data_dir, const Acked
 tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
                                                            unsigned kept_max) const {
   if (!acked_) return tl::unexpected<std::string>("can't back up a store that is opened read-only");
+  if (is_partial(*this))
+    return tl::unexpected(
+        "this node stores only part of a cluster's data (shards " +
+        shard_ranges(shards_held_by(*this).value_or(ShardSet{})) +
+        "). Use `usher backup --node` on a running node, which collects all shards");
   const std::lock_guard lock{backup_mutex_};
   if (!check_is_there(dest))
     for (const std::string& fault : {fault_of_disk(dest), fault_of_contents(dest)})
@@ -339,6 +351,10 @@ tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
   const auto copied =
       engine.CreateNewBackupWithMetadata(options, database_->db.get(), bound, &number);
   if (!copied.ok()) return tl::unexpected("the backup failed: " + copied.ToString());
+  if (is_partial(*this)) {
+    (void)engine.DeleteBackup(number);
+    return tl::unexpected<std::string>("a shard left this node during the backup: try again");
+  }
   if (const auto damage = damage_brought_by(engine, number, dest)) {
     const bool is_gone = engine.DeleteBackup(number).ok();
     return tl::unexpected(
@@ -371,7 +387,10 @@ std::optional<BackupInfo> RocksdbStore::newest_backup_in(const fs::path& folder)
   const auto all = backups_in(folder).value_or(std::vector<BackupInfo>{});
   const auto newest = std::find_if(
       all.rbegin(), all.rend(),
-      [origin = origin_of(*this)](const BackupInfo& each) { return is_of(each, origin); });
+      [origin = origin_of(*this), is_unknown = is_partial(*this)](const BackupInfo& each) {
+        // A partial store may lack the record that identifies the shop.
+        return is_unknown ? each.is_whole : is_of(each, origin);
+      });
   return newest == all.rend() ? std::nullopt : std::optional{*newest};
 }
 
@@ -416,6 +435,33 @@ tl::expected<BackupInfo, std::string> RocksdbStore::restore(const fs::path& back
     return tl::unexpected(name + " can't be used: " + begun.error());
   if (auto moved = (*place)->move_up(); !moved) return tl::unexpected(moved.error());
   return *chosen;
+}
+
+tl::expected<void, std::string> RocksdbStore::replace(const fs::path& data_dir,
+                                                      const fs::path& source) {
+  std::error_code failed;
+  if (!fs::exists(source, failed) && !failed) return {};
+  const auto locked = lock_to_change(data_dir);
+  if (!locked) return tl::unexpected(data_dir.string() + " is in use by another process");
+  const auto failure = [&](const std::string& why) {
+    return tl::unexpected("can't move the store in " + source.string() + " into place: " + why);
+  };
+  if (fs::exists(database_folder(source), failed)) {
+    const auto bound = read_acked(acked_path(source));
+    if (!bound) return failure("its acked file " + bound.error());
+    const auto acked =
+        AckedFile::create(acked_path(data_dir), *bound, RocksdbOptions{}.acked_sync_interval);
+    if (!acked) return failure(acked.error());
+    fs::remove_all(database_folder(data_dir), failed);
+    if (!failed) fs::rename(database_folder(source), database_folder(data_dir), failed);
+  }
+  if (failed) return failure(failed.message());
+  std::unique_ptr<rocksdb::Directory> directory;
+  auto synced = rocksdb::Env::Default()->NewDirectory(data_dir, &directory);
+  if (synced.ok()) synced = directory->Fsync();
+  if (!synced.ok()) return failure(synced.ToString());
+  fs::remove_all(source, failed);
+  return {};
 }
 
 }  // namespace usher

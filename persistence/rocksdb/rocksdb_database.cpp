@@ -20,8 +20,11 @@ namespace usher {
 namespace {
 
 constexpr const char* redo_family = "redo";
-constexpr std::size_t shard_bytes = 2;     // in front of a key
-constexpr std::size_t view_bytes = 1;      // likewise, of a row
+// The shard and one more byte. RocksDB 7.8 shares insert hints between a memtable's keys and its
+// range deletions, which corrupts both lists. A deleted range starts at two bytes and so has no
+// hint.
+constexpr std::size_t hint_bytes = 3;
+constexpr std::size_t view_bytes = 1;      // in front of a row's key
 constexpr double bloom_bits_per_key = 10;  // one look-up in a hundred reads a block for nothing
 // A table goes to the disk while it is made. All at its end, it would hold up the syncs of the log:
 // by 25 ms for 16 MiB.
@@ -217,7 +220,7 @@ rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Famil
   column.memtable_factory = skip_lists_by_bytes();
   // Within a shard, or a view, most keys grow: the search for a key's place starts at the last one.
   column.memtable_insert_with_hint_prefix_extractor.reset(
-      rocksdb::NewFixedPrefixTransform(family == Family::views ? view_bytes : shard_bytes));
+      rocksdb::NewFixedPrefixTransform(family == Family::views ? view_bytes : hint_bytes));
   column.write_buffer_size = options.write_buffer_bytes;
   column.compression = rocksdb::kLZ4Compression;
   size_levels(column, family, options);

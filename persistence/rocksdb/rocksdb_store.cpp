@@ -12,6 +12,7 @@
 #include "persistence/checksum.hpp"
 #include "persistence/files/file_owner.hpp"
 #include "persistence/key_layout.hpp"
+#include "persistence/rocksdb/purger.hpp"
 #include "persistence/rocksdb/rocksdb_bulk.hpp"
 #include "persistence/rocksdb/rocksdb_cursor.hpp"
 #include "persistence/rocksdb/rocksdb_database.hpp"
@@ -385,6 +386,7 @@ tl::expected<void, std::string> RocksdbStore::open_to_write(const fs::path& data
   bulk_ = std::make_unique<BulkLoad>(*database_, options);
   redo_number_ = redo.end.number;
   bound_at_start_ = bound_of(redo.end);
+  purger_ = std::make_unique<Purger>(*database_, *behind_);
   if (auto made = make_acked(bound_at_start_); !made) return made;
   for (const fs::path& each : {acked_path(data_dir), data_dir / "lock", database_folder(data_dir)})
     places_.emplace_back(each);
@@ -533,6 +535,12 @@ FailedReads RocksdbStore::failed_reads() const { return database_->read_failures
 DiskReads RocksdbStore::disk_reads() const { return database_->reads->counted(); }
 
 std::size_t RocksdbStore::changes_waiting() const { return behind_ ? behind_->waiting() : 0; }
+
+void RocksdbStore::purge(std::uint16_t shard) {
+  if (purger_) purger_->add(shard);
+}
+
+bool RocksdbStore::is_purging(std::uint16_t shard) const { return purger_ && purger_->has(shard); }
 
 // No backup has RocksDB's own, so a restored store gets another one.
 std::uint32_t RocksdbStore::identity() const {

@@ -30,6 +30,7 @@ namespace usher {
 
 class BulkLoad;
 class FirstFailure;
+class Purger;
 class RedoOverlay;
 struct RedoEnd;
 class WriteBehind;
@@ -119,6 +120,8 @@ class RocksdbStore final : public Store {
   DiskReads disk_reads() const override;
   std::optional<std::string> damage() const override;
   std::size_t changes_waiting() const override;  // those that are not in their families yet
+  void purge(std::uint16_t shard) override;
+  bool is_purging(std::uint16_t shard) const override;
   std::uint64_t approximate_bytes() const override;
   // Nothing had ever been acknowledged in this directory when it was opened.
   [[nodiscard]] bool is_new() const { return bound_at_start_.writes == 0; }
@@ -158,6 +161,10 @@ class RocksdbStore final : public Store {
   [[nodiscard]] static tl::expected<BackupInfo, std::string> restore(
       const std::filesystem::path& backups, const std::filesystem::path& data_dir,
       std::optional<std::uint32_t> number = std::nullopt, const Begin& begin = {});
+  // Replaces the store in `data_dir` with the closed one in `source`, on the same file system, and
+  // removes `source`. Repeat it after a crash; it does nothing once `source` is gone.
+  [[nodiscard]] static tl::expected<void, std::string> replace(
+      const std::filesystem::path& data_dir, const std::filesystem::path& source);
 
  private:
   RocksdbStore();
@@ -181,6 +188,7 @@ class RocksdbStore final : public Store {
   std::vector<WaitingRecord> waiting_;          // from the start
   std::unique_ptr<BulkLoad> bulk_;              // null when it is only read
   std::unique_ptr<WriteBehind> behind_;         // null when read_only
+  std::unique_ptr<Purger> purger_;              // likewise
   std::shared_ptr<const RedoOverlay> overlay_;  // of a store that is only read; mostly null
   mutable std::mutex backup_mutex_;             // one backup at a time
 };

@@ -67,11 +67,15 @@ void Sweeper::note(Walk walk) noexcept {
 // and a crash would find the others behind the mark of the redo log (its pull request 11148).
 // What fails here RocksDB tells to the database's first_failure, as of any compaction.
 std::uint64_t Sweeper::sweep(const Walk& walk, const std::stop_token& stop) {
+  const TablePace::Awaited by_lists{*database_.pace};
+  if (stop.stop_requested() || database_.first_failure->happened()) return 0;
+  return database_.flush().ok() ? compact(walk, stop) : 0;
+}
+
+std::uint64_t Sweeper::compact(const Walk& walk, const std::stop_token& stop) {
   const auto may_go_on = [&] {
     return !stop.stop_requested() && !database_.first_failure->happened();
   };
-  const TablePace::Awaited by_lists{*database_.pace};
-  if (!may_go_on() || !database_.flush().ok()) return 0;
   const int levels = database_.db->NumberLevels(database_.family(walk.family));
   std::uint64_t rewritten = 0;
   for (int level = 0, pauses = 0; level < levels && pauses < pauses_max && may_go_on();) {

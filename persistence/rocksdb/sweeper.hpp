@@ -43,6 +43,9 @@ class Sweeper {
   // The walk that makes a sweep due says where, so each place has its turn by what it costs. The
   // sweep has a thread for as long as it runs; without one it is left out. Any thread; never waits.
   void note(Walk walk) noexcept;
+  // Compacts the flushed tables of the range down to the last level, on the calling thread. Returns
+  // the number of entries rewritten.
+  std::uint64_t compact(const Walk& walk, const std::stop_token& stop);
 
  private:
   // Both give the entries that they have rewritten.

@@ -17,6 +17,7 @@ struct Shard {
   LogIndex commit = 0;       // stored
   LogIndex replaced = 0;     // from here on by records that were looked at already; 0: nothing
   std::uint64_t copied = 0;  // CopiedPart::next: up to here there may be records of copies
+  bool is_dropped = false;   // by one of the records; none after that one mentions the shard
 };
 
 class Plan {
@@ -27,6 +28,7 @@ class Plan {
 
   RedoStart make() {
     look_back();
+    if (const auto format = read_(Family::meta, keys::format())) note_format(*format);
     for (std::size_t i = 0; i < records_.size(); ++i) {
       const RedoNumber number = applied_ + 1 + i;
       if (is_proposal(records_[i]))
@@ -54,10 +56,28 @@ class Plan {
     return found->second;
   }
 
+  void note_format(std::string_view value) {
+    const auto format = keys::read_format_value(value);
+    has_feed_ = !format || format->version != keys::format_version_partial;
+  }
+
+  // The values that a plain batch puts into `meta`.
+  static std::vector<RedoChange> meta_puts(std::string_view record) {
+    std::vector<RedoChange> changes;
+    if (is_conditional(record) || !read_logged_entries(record).empty()) return changes;
+    (void)read_redo_changes(record, changes);
+    std::erase_if(changes,
+                  [](const auto& one) { return one.family != Family::meta || !one.value; });
+    return changes;
+  }
+
   // From the last record to the first: which entries were replaced, and what is committed.
   void look_back() {
     cut_.resize(records_.size());
     for (std::size_t i = records_.size(); i-- > 0;) {
+      for (const RedoChange& put : meta_puts(records_[i]))
+        if (const auto dropped = keys::read_tombstone_key(put.key))
+          shard(*dropped).is_dropped = true;
       for (const LoggedPromise& promise : read_logged_promises(records_[i]))
         shard(promise.shard).commit = std::max(shard(promise.shard).commit, promise.commit);
       const auto entries = read_logged_entries(records_[i]);
@@ -85,6 +105,8 @@ class Plan {
     } else if (!start_.waiting.empty()) {
       start_.waiting.back().holds_up_batch = true;
     }
+    for (const RedoChange& put : meta_puts(records_[i]))
+      if (put.key == keys::format()) note_format(*put.value);
     if (const auto newest = read_redo_newest(records_[i])) feed_end_ = newest->seq;
     for (const LoggedEntry& entry : read_logged_entries(records_[i]))
       shard(entry.shard).applied = std::max(shard(entry.shard).applied, entry.index);
@@ -110,13 +132,13 @@ class Plan {
       const bool is_committed =
           entry.index <= log.commit || i < whole_ || entry.kind == LogKind::copied;
       if (!is_committed) {
-        waiting.push_back(entry);
+        if (!log.is_dropped) waiting.push_back(entry);
         continue;
       }
       log.applied = entry.index;
       committed.push_back(entry);
       feed_end_ += entry.records;
-      if (entry.records > 0) newest = {feed_end_, entry.shard, entry.next - 1};
+      if (entry.records > 0 && has_feed_) newest = {feed_end_, entry.shard, entry.next - 1};
     }
     start_.steps.push_back(
         {encode_committed(newest, committed, read_logged_promises(records_[i])), 0});
@@ -131,6 +153,7 @@ class Plan {
   std::map<std::uint16_t, Shard> shards_;
   std::vector<std::vector<bool>> cut_;  // by record, by entry
   std::size_t whole_ = 0;               // before this place nothing waits
+  bool has_feed_ = true;
   RedoStart start_;
 };
 
