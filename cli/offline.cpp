@@ -16,11 +16,9 @@
 #include "actors/market/ticket_shop.hpp"
 #include "base/hex.hpp"
 #include "cli/commands.hpp"
-#include "http/views/export_view.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "persistence/rocksdb/unfinished_directory.hpp"
 #include "server/data_directory.hpp"
-#include "server/label.hpp"
 #include "service/cluster.hpp"
 #include "service/process/output.hpp"
 
@@ -77,6 +75,7 @@ std::string as_json(const VerifyReport& report, const Replay::Tally& counts) {
             {"reminders", counts.reminders},
             {"snapshots", counts.snapshots},
             {"findings", findings}};
+  if (report.held.size() < report.shard_count) json["heldShards"] = report.held;
   if (const auto& replicas = report.replicas)
     json["against"] = {{"alike", replicas->alike},
                        {"onlyHere", replicas->only_here},
@@ -130,30 +129,6 @@ int verify(const std::filesystem::path& data, const std::filesystem::path& again
   return verify_directory<TicketShop>(data, against, json ? as_json : as_text);
 }
 
-int export_events(const std::filesystem::path& data) {
-  const auto store = open_to_look<TicketShop>(data);
-  if (!store) return 1;
-  const auto journal = open_journal_of<TicketShop>(*store);
-  if (!journal) return fail(journal.error());
-  if (!*journal) return 0;
-  const auto label = Journal::stored_label(*store);
-  if (!label) return fail(label.error());
-  const Currency* currency = currency_of_label(*label);
-  if (!currency) return fail("the data uses a currency that this version does not support");
-  constexpr std::size_t page_records = 1'000;
-  Output out;
-  http::ExportView view{*currency};
-  for (FeedSeq after = 0;;) {
-    const auto records = (*journal)->read_feed(after, page_records);
-    if (!records) return out.finish(fail("the feed cannot be read; run `usher verify`"));
-    for (const auto& record : *records) {
-      after = record.seq;
-      out.print(view.lines_of(feed_entry(record)));
-    }
-    if (out.failed() || records->size() < page_records) return out.finish(0);
-  }
-}
-
 int rebuild(const std::filesystem::path& data) { return rebuild_directory<TicketShop>(data); }
 
 int rebuild_in_shards(const std::filesystem::path& data, std::uint16_t shards,
@@ -171,6 +146,8 @@ int rebuild_in_shards(const std::filesystem::path& data, std::uint16_t shards,
   const auto journal = open_journal_of<TicketShop>(*store, of_shards);
   if (!journal) return fail(journal.error());
   if (!*journal) return fail("nothing was ever written to " + data.string());
+  if (!(*journal)->holds_all())
+    return fail(data.string() + " holds only some shards: restore a backup and reshard that");
   if ((*journal)->shard_count() == shards && !store->damage())
     return fail(data.string() + " has " + std::to_string(shards) + " shards already");
   // What waits for other nodes to agree counts for who is alone, as at a start.

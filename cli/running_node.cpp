@@ -278,6 +278,8 @@ tl::expected<std::string, std::string> post_to_cluster(const std::string& node,
                                                        const std::string& body) {
   return answer_of_cluster(node, path,
                            [&](Client& client, const char* target, const auto& headers) {
+                             // Force may copy as much data as a backup.
+                             if (path == "/force") client.set_read_timeout(backup_patience);
                              return client.Post(target, headers, body, "application/json");
                            });
 }

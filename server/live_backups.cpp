@@ -5,6 +5,7 @@
 
 #include "actors/runtime/runtime.hpp"
 #include "base/log/log.hpp"
+#include "service/cluster/collected_store.hpp"
 
 namespace usher::cli {
 namespace {
@@ -59,7 +60,8 @@ void LiveBackups::make(const Callback<http::BackupTaken>& done) {
            "no quorum, so this node may lack acknowledged writes. To back up its local data, stop "
            "it and run `usher backup` on its data directory");
   };
-  runtime_.fence ? runtime_.fence(begin) : begin(true);
+  // A collected backup fences each shard where it is stored.
+  runtime_.fence && !needs_collecting(runtime_) ? runtime_.fence(begin) : begin(true);
 }
 
 void LiveBackups::back_up(const Callback<http::BackupTaken>& done) {
@@ -67,7 +69,9 @@ void LiveBackups::back_up(const Callback<http::BackupTaken>& done) {
   if (signals_.stop_requested()) return refuse(done, "the node is shutting down");
   // An exception that leaves this thread would end the process.
   try {
-    const auto made = store_.backup(folder_, static_cast<unsigned>(kept_max_));
+    const auto kept = static_cast<unsigned>(kept_max_);
+    const auto made = needs_collecting(runtime_) ? back_up_cluster(runtime_, folder_, kept)
+                                                 : store_.backup(folder_, kept);
     if (!made) return refuse(done, made.error());
     newest_s_ = made->backup.taken_s;
     log_made(*made, folder_);

@@ -20,6 +20,7 @@ struct Sales {
   std::atomic<std::uint64_t> accounts{0};
 
   void count(const std::vector<FeedRecord>& committed);
+  void count_one(const Record& record);
 };
 
 }  // namespace usher::cli

@@ -8,6 +8,8 @@
 #include <string>
 
 #include "actors/runtime/projections/offline.hpp"
+#include "persistence/journal/kept_rows.hpp"
+#include "persistence/wal/dropped_shards.hpp"
 #include "service/process/output.hpp"
 #include "service/process/progress.hpp"
 
@@ -104,17 +106,18 @@ int forget_directory(const std::filesystem::path& data) {
     return fail("nothing was deleted, because " + *why);
   WriteBatch batch;
   for (const auto family : {Family::views, Family::snapshots}) {
-    const auto entry = store->scan(family, {});
+    // Kept rows, such as the cluster's metadata, cannot be derived again.
+    const std::string end = family == Family::views ? keys::row_prefix(kept_views_from, {}) : "";
+    const auto entry = store->scan(family, {{}, end});
     for (; entry->valid(); entry->next()) batch.erase(family, std::string{entry->key()});
     // Half of it would stay, and count for all that there is.
     if (entry->error())
       return fail("a read failed: nothing was deleted; run `rebuild` to recreate the derived data");
   }
   const std::size_t entries = batch.puts.size();
-  const auto shards = Journal::stored_shard_count(*store);
-  if (!shards) return fail(shards.error());
-  for (ShardNumber shard = 0; shard < shards->value_or(0); ++shard)
-    batch.put(Family::meta, keys::underived(shard), "");
+  const auto shards = shards_held_by(*store);
+  if (!shards) return fail("a read failed: nothing was deleted");
+  for (const ShardNumber shard : *shards) batch.put(Family::meta, keys::underived(shard), "");
   if (!store->write(batch)) return fail("a write failed");
   return print_only("deleted " + std::to_string(entries) + " entries\n");
 }

@@ -9,6 +9,7 @@
 #include "cli/cluster/asking.hpp"
 #include "cli/cluster/wholeness.hpp"
 #include "cli/commands.hpp"
+#include "persistence/wal/dropped_shards.hpp"
 #include "service/process/output.hpp"
 #include "service/process/progress.hpp"
 
@@ -23,6 +24,10 @@ struct Holder {
   std::uint64_t node = 0;
   std::vector<std::uint64_t> records;  // how many it has, by shard
   std::uint64_t history = 0;           // of its cluster; 0: it does not say
+  std::optional<ShardSet> held = {};   // nullopt: every shard
+  [[nodiscard]] bool holds(std::size_t shard) const {
+    return shard < records.size() && (!held || has_shard(*held, shard));
+  }
 };
 
 // Records of a shard that were hashed as one: up to where they were asked for, or fewer.
@@ -42,9 +47,9 @@ struct Comparison {
   std::size_t nodes = 0;
   std::uint64_t compared = 0, not_on_all = 0;  // records
   std::vector<Difference> differences;
+  bool is_partial = false;  // some node lacks some shard
+  ShardSet uncompared;      // fewer than two of the nodes hold these
 };
-
-std::string node_label(std::uint64_t node) { return "node " + std::to_string(node); }
 
 // What `read` makes of the answer; nullopt after saying why there is none.
 template <class Read>
@@ -64,8 +69,10 @@ auto read_records(const std::string& node, const std::string& path, Read read) {
 
 std::optional<Holder> holder_at(const std::string& node) {
   return read_records(node, "", [&](const Json& answer) {
-    return Holder{node, answer.at("node"), answer.at("records"),
+    Holder holder{node, answer.at("node"), answer.at("records"),
                   answer.value("history", std::uint64_t{0})};
+    if (answer.contains("held")) holder.held = answer.at("held").get<ShardSet>();
+    return holder;
   });
 }
 
@@ -134,13 +141,21 @@ std::optional<std::vector<Difference>> differences_in(const std::vector<Holder>&
 }
 
 // False after saying why it has not come to the end; what was found until then is in `comparison`.
-bool compare(const std::vector<Holder>& holders, Comparison& comparison) {
+bool compare(const std::vector<Holder>& nodes, Comparison& comparison) {
   Progress progress{"verify"};
-  const std::size_t shards = holders.front().records.size();
+  const std::size_t shards = nodes.front().records.size();
   for (std::size_t shard = 0; shard < shards; ++shard) {
+    std::vector<Holder> holders;
+    for (const Holder& each : nodes)
+      if (each.holds(shard)) holders.push_back(each);
+    if (holders.size() < nodes.size()) comparison.is_partial = true;
+    if (holders.size() < std::min<std::size_t>(2, nodes.size())) {
+      comparison.uncompared.push_back(static_cast<ShardNumber>(shard));
+      continue;
+    }
     std::uint64_t count = holders.front().records[shard], most = count;
     for (const Holder& each : holders) {
-      const std::uint64_t theirs = shard < each.records.size() ? each.records[shard] : 0;
+      const std::uint64_t theirs = each.records[shard];
       count = std::min(count, theirs);
       most = std::max(most, theirs);
     }
@@ -166,17 +181,25 @@ bool are_of_one_cluster(const std::vector<Holder>& holders) {
 }
 
 std::string text_of(const Comparison& comparison, bool is_clean) {
-  const auto& [nodes, compared, not_on_all, differences] = comparison;
+  const auto& [nodes, compared, not_on_all, differences, is_partial, uncompared] = comparison;
+  if (is_clean && is_partial)
+    return "the replicas on " + std::to_string(nodes) + " nodes hold the same " +
+           std::to_string(compared) + " records" +
+           (not_on_all == 0 ? ""
+                            : "; " + std::to_string(not_on_all) + " were not on all replicas yet") +
+           "\n";
   if (is_clean)
     return std::to_string(nodes) + " nodes hold the same " + std::to_string(compared) + " records" +
            (not_on_all == 0 ? ""
                             : "; " + std::to_string(not_on_all) + " were not on all nodes yet") +
            "\n";
   std::string text;
+  if (!uncompared.empty())
+    text += "shards " + shard_ranges(uncompared) +
+            " were not compared, because fewer than two of these nodes hold them: list all nodes\n";
   for (const auto& [shard, one, other, offset] : differences)
-    text += "shard " + std::to_string(shard) + ": " + node_label(one) + " and " +
-            node_label(other) + " hold different records from offset " + std::to_string(offset) +
-            " on\n";
+    text += "shard " + std::to_string(shard) + ": " + name_of(one) + " and " + name_of(other) +
+            " hold different records from offset " + std::to_string(offset) + " on\n";
   return text;
 }
 
@@ -184,11 +207,12 @@ std::string json_of(const Comparison& comparison, bool is_clean) {
   Json differences = Json::array();
   for (const auto& [shard, one, other, offset] : comparison.differences)
     differences.push_back({{"shard", shard}, {"nodes", {one, other}}, {"offset", offset}});
-  const Json report{{"clean", is_clean},
-                    {"nodes", comparison.nodes},
-                    {"records", comparison.compared},
-                    {"notOnAllYet", comparison.not_on_all},
-                    {"differences", differences}};
+  Json report{{"clean", is_clean},
+              {"nodes", comparison.nodes},
+              {"records", comparison.compared},
+              {"notOnAllYet", comparison.not_on_all},
+              {"differences", differences}};
+  if (comparison.is_partial) report["uncomparedShards"] = comparison.uncompared;
   return report.dump() + "\n";
 }
 
@@ -201,15 +225,17 @@ int verify_nodes(const std::vector<std::string>& nodes, bool json) {
     auto holder = holder_at(node);
     if (!holder) return 1;
     if (!named.insert(holder->node).second)
-      return fail(node + " is " + node_label(holder->node) + ", which is listed twice");
+      return fail(node + " is " + name_of(holder->node) + ", which is listed twice");
     holders.push_back(*std::move(holder));
   }
   if (holders.empty()) return 1;
   Comparison comparison;
   comparison.nodes = holders.size();
   const bool is_one = are_of_one_cluster(holders);
-  const bool is_clean = compare(holders, comparison) && comparison.differences.empty() && is_one;
-  return print_only((json ? json_of : text_of)(comparison, is_clean), is_clean ? 0 : 1);
+  const bool is_clean = compare(holders, comparison) && comparison.differences.empty() &&
+                        comparison.uncompared.empty() && is_one;
+  return print_only(json ? json_of(comparison, is_clean) : text_of(comparison, is_clean),
+                    is_clean ? 0 : 1);
 }
 
 }  // namespace usher::cli

@@ -6,6 +6,7 @@
 #include "actors/cluster/membership/small_file.hpp"
 #include "actors/runtime/codec/forms.hpp"
 #include "base/log/log.hpp"
+#include "service/cluster/salvage.hpp"
 
 namespace usher {
 namespace {
@@ -29,6 +30,7 @@ tl::expected<void, std::string> finish_forcing(const std::filesystem::path& data
   const auto forced = read_membership(data, Belonging::forced);
   if (!forced) return tl::unexpected(forced.error());
   if (!*forced) return {};
+  if (auto moved = RocksdbStore::replace(data, salvaged_store(data)); !moved) return moved;
   const auto store = RocksdbStore::open(data, options);
   if (!store) return tl::unexpected(store.error());
   log::warn("this node was forced: starting a new cluster and history from its data",

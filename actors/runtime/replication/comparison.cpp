@@ -43,14 +43,16 @@ void complain(std::string_view what, const ComparedRecords& records, NodeNumber 
       {{"shard", records.shard}, {"from", records.from}, {"until", records.until}, {"node", node}});
 }
 
-// Of no records: the first can't be read, and that has been said.
-RecordsSum sum_here(const Runtime& runtime, const ComparedRecords& records) {
+// Of no records: the first can't be read, and that has been said. nullopt: the shard has left.
+std::optional<RecordsSum> sum_here(const Runtime& runtime, const ComparedRecords& records) {
   const auto sum = sum_of_records(runtime.journal, static_cast<ShardNumber>(records.shard),
                                   records.from, records.until, piece_bytes_max);
   if (sum && sum->until > records.from) return *sum;
+  if (runtime.journal.shard_end(static_cast<ShardNumber>(records.shard)) < records.until)
+    return std::nullopt;
   complain("a stored record is unreadable", {records.shard, records.from, records.from + 1},
            runtime.cluster.self);
-  return {records.from, {}};
+  return RecordsSum{records.from, {}};
 }
 
 // Calls `unlike` for each that holds something else.
@@ -92,7 +94,8 @@ void answer_comparison(const Runtime& runtime, const std::string& question, Call
   job.run = [&runtime, records = *records, done = std::move(done)] {
     const bool has_all =
         runtime.journal.shard_end(static_cast<ShardNumber>(records.shard)) >= records.until;
-    done(Told{0, has_all ? bytes_of(sum_here(runtime, records)) : std::string{}});
+    const auto sum = has_all ? sum_here(runtime, records) : std::nullopt;
+    done(Told{0, sum ? bytes_of(*sum) : std::string{}});
     return caf::message{};
   };
   caf::anon_send(runtime.lists, std::move(job));
@@ -147,7 +150,9 @@ void Comparison::compare(const Runtime& runtime, const std::shared_ptr<void>& un
       job.client = comparing_client;
       job.run = [&runtime, under_way, seen = seen_,
                  records = ComparedRecords{shard_, from, until}]() mutable {
-        const RecordsSum here = sum_here(runtime, records);
+        const auto sum = sum_here(runtime, records);
+        if (!sum) return caf::message{};
+        const RecordsSum& here = *sum;
         const bool is_readable = here.until > records.from;
         // What can't be read is found again in the next round; what lies behind it comes next.
         records.until = is_readable ? here.until : records.from + 1;
