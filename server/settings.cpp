@@ -19,7 +19,6 @@ RocksdbOptions rocksdb_options(const Sized& sized) {
   options.write_buffer_bytes = config.journal.write_buffer_bytes;
   options.write_buffers_bytes = config.journal.write_buffers_bytes;
   options.wal_bytes_max = config.journal.wal_bytes_max;
-  options.bulk_wal_bytes_max = config.journal.write_buffers_bytes / 2;  // it is in them, too
   options.acked_sync_interval = std::chrono::milliseconds(config.journal.acked_sync_ms);
   return options;
 }
@@ -76,6 +75,12 @@ ClusterOptions cluster_options(const Config& config, std::string key) {
   options.join = cluster.join;
   options.advertise = cluster.advertise;
   options.zone = cluster.zone;
+  options.supports_partial = true;
+  if (cluster.replicas == "all")
+    options.replicas = replicas_all;
+  else if (cluster.replicas != "auto")
+    options.replicas = static_cast<std::uint8_t>(std::stoi(cluster.replicas));
+  options.disk_reserve_bytes = cluster.disk_reserve;
   options.version_max = static_cast<std::uint16_t>(cluster.version_max);
   options.heartbeat_ms = cluster.heartbeat_ms;
   options.election_ms = cluster.election_ms;

@@ -263,21 +263,6 @@ rocksdb::Status RocksdbDatabase::flush() {
   return db->Flush({}, handles);
 }
 
-void RocksdbDatabase::resize(const RocksdbOptions& options, Load load) {
-  RocksdbOptions sized = options;
-  if (load == Load::bulk) sized.wal_bytes_max = options.bulk_wal_bytes_max;
-  for (const Family large : {Family::journal, Family::streams, Family::snapshots, Family::views}) {
-    if (first_failure->happened()) return;
-    rocksdb::ColumnFamilyOptions column;
-    size_levels(column, large, sized);
-    (void)db->SetOptions(family(large), {{"max_bytes_for_level_base",
-                                          std::to_string(column.max_bytes_for_level_base)}});
-  }
-  pace->let_flushes_lag(flush_lag_max(sized));
-  if (!first_failure->happened())
-    (void)db->SetDBOptions({{"max_total_wal_size", std::to_string(sized.wal_bytes_max)}});
-}
-
 void RocksdbDatabase::end_background_work() {
   const TablePace::Awaited here{*pace};
   rocksdb::CancelAllBackgroundWork(db.get(), /*wait=*/true);

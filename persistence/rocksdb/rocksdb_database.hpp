@@ -107,8 +107,6 @@ class LockKeeper final : public rocksdb::FileSystemWrapper {
   bool has_let_go_ = false;
 };
 
-enum class Load { usual, bulk };  // rocksdb_bulk.hpp
-
 struct RocksdbDatabase {
   RocksdbDatabase() = default;
   ~RocksdbDatabase();
@@ -124,9 +122,6 @@ struct RocksdbDatabase {
   void end_background_work();
   // Of all families, without rests; returns when it is done.
   [[nodiscard]] rocksdb::Status flush();
-  // The log, and the levels behind it; what the log has too much then is flushed. `options`: that
-  // it was opened with. Where it fails all stays right, and only takes longer. Any thread.
-  void resize(const RocksdbOptions& options, Load load);
 
   [[nodiscard]] rocksdb::ColumnFamilyHandle* family(Family family) const {
     return handles[static_cast<std::size_t>(family)];

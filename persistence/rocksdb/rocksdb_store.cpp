@@ -13,7 +13,6 @@
 #include "persistence/files/file_owner.hpp"
 #include "persistence/key_layout.hpp"
 #include "persistence/rocksdb/purger.hpp"
-#include "persistence/rocksdb/rocksdb_bulk.hpp"
 #include "persistence/rocksdb/rocksdb_cursor.hpp"
 #include "persistence/rocksdb/rocksdb_database.hpp"
 #include "persistence/rocksdb/unfinished_directory.hpp"
@@ -383,7 +382,6 @@ tl::expected<void, std::string> RocksdbStore::open_to_write(const fs::path& data
     waiting_.clear();  // the loss is accepted of these, too: the mark is behind them
     behind_ = std::make_unique<WriteBehind>(*database_, redo.end, options.write_behind);
   }
-  bulk_ = std::make_unique<BulkLoad>(*database_, options);
   redo_number_ = redo.end.number;
   bound_at_start_ = bound_of(redo.end);
   purger_ = std::make_unique<Purger>(*database_, *behind_);
@@ -445,7 +443,6 @@ tl::expected<void, StorageError> RocksdbStore::write(const WriteBatch& batch) {
 }
 
 void RocksdbStore::apply(std::string entries, RedoNumber done) {
-  if (copied_part_in(entries)) bulk_->came(entries.size());
   behind_->add(std::move(entries), done);
 }
 

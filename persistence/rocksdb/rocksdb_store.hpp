@@ -28,7 +28,6 @@ class Env;
 
 namespace usher {
 
-class BulkLoad;
 class FirstFailure;
 class Purger;
 class RedoOverlay;
@@ -49,9 +48,6 @@ struct RocksdbOptions {
   std::size_t write_buffer_bytes = 32 << 20;    // of one family, until it is flushed
   std::size_t write_buffers_bytes = 256 << 20;  // of all families together
   std::size_t wal_bytes_max = 128 << 20;        // bounds the time of a start after a crash
-  // Instead, if it is more, while large copies come (rocksdb_bulk.hpp); and when those have ended.
-  std::size_t bulk_wal_bytes_max = 0;
-  std::chrono::milliseconds bulk_pause_max{5'000};
   int open_files_max = 1'000;
   int background_jobs_max = 2;
   std::size_t log_file_bytes_max = 8 << 20;  // of RocksDB's own log (db/LOG), of which it keeps
@@ -186,7 +182,6 @@ class RocksdbStore final : public Store {
   std::optional<std::string> loss_;
   RedoNumber redo_number_ = 0;                  // of the last record
   std::vector<WaitingRecord> waiting_;          // from the start
-  std::unique_ptr<BulkLoad> bulk_;              // null when it is only read
   std::unique_ptr<WriteBehind> behind_;         // null when read_only
   std::unique_ptr<Purger> purger_;              // likewise
   std::shared_ptr<const RedoOverlay> overlay_;  // of a store that is only read; mostly null
