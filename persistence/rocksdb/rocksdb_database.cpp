@@ -14,7 +14,6 @@
 #include <ctime>
 
 #include "persistence/files/file_owner.hpp"
-#include "persistence/rocksdb/rocksdb_memtable.hpp"
 
 namespace usher {
 namespace {
@@ -217,7 +216,6 @@ rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Famil
   }
   column.table_properties_collector_factories.push_back(TablePace::rests_by(pace));
   column.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
-  column.memtable_factory = skip_lists_by_bytes();
   // Within a shard, or a view, most keys grow: the search for a key's place starts at the last one.
   column.memtable_insert_with_hint_prefix_extractor.reset(
       rocksdb::NewFixedPrefixTransform(family == Family::views ? view_bytes : hint_bytes));
