@@ -128,8 +128,6 @@ void Replicas::start(Node& node) {
   options.append_bytes_max = plan_.seed % 5 == 0 ? 150 : 1 << 20;
   options.spread_leads_at = plan_.seed % 2 == 0 ? 70 : 0;
   options.log_again_after = plan_.seed % 4 % 3 == 0 ? 40 : 1;
-  // A tick has hardly more than one turn here.
-  if (plan_.mutant == Mutant::none && plan_.seed % 11 < 5) options.thrift.turns_min = 0;
   options.copies.coming_max = 2;
   options.copies.held_bytes_max = plan_.seed % 4 < 2 ? 100 : 1 << 20;
   node.replicator =

@@ -163,66 +163,6 @@ TEST_CASE("given a node without its vote yet, then it hears of writes with the n
   CHECK(lacks(4) == 0);
 }
 
-TEST_CASE("given a busy leader that spares a node") {
-  Scene scene;
-  scene.write(0, 5);
-  scene.pass(1);
-  const Journal& leader = *scene.at(1).journal;
-  const auto lacks = [&](NodeNumber node) {
-    return leader.log_end(0).index - scene.at(node).journal->log_end(0).index;
-  };
-  const auto is_all_applied = [&] { return leader.applied_end(0) == leader.log_end(0); };
-  scene.write(0, 5);
-  REQUIRE(is_all_applied());
-  REQUIRE(lacks(3) == 5);
-
-  SUBCASE("then that gets all in one append with the next tick, and applies it") {
-    std::vector<std::size_t> appends;
-    scene.loses = [&](NodeNumber, NodeNumber, std::string_view bytes) {
-      const auto frame = parse_frame(bytes);
-      if (const auto* core = std::get_if<CoreMessages>(&frame.value()))
-        for (const auto& one : core->messages)
-          if (!one.entries.empty()) appends.push_back(one.entries.size());
-      return false;
-    };
-    scene.pass(1);
-    CHECK(appends == std::vector<std::size_t>{5});
-    CHECK(scene.at(3).journal->applied_end(0) == leader.log_end(0));
-  }
-  SUBCASE("when a tick has very many turns, then it never lacks many") {
-    for (int turns = 0; turns < 200; ++turns) {
-      scene.write(0, 1);
-      REQUIRE(lacks(3) <= ThriftOptions{}.turns_max);
-    }
-  }
-  SUBCASE("when a list is read there, then that has all, and waits for no tick") {
-    scene.at(3).replicator->read_all(1);
-    scene.turn(3);
-    CHECK(scene.at(3).fresh_reads == 1);
-    CHECK(scene.at(3).journal->applied_end(0) == leader.log_end(0));
-  }
-  SUBCASE("when the other one's disk hangs, then a write waits only") {
-    scene.at(2).has_hung_disk = true;
-    scene.write(0, 1);
-    REQUIRE_FALSE(is_all_applied());
-    SUBCASE("for the next tick") { scene.pass(1); }
-    SUBCASE("or for the next turn, of any shard") { scene.write(3, 1); }
-    CHECK(is_all_applied());
-  }
-  SUBCASE("when the other one stays away, then the two change places") {
-    scene.at(2).is_away = true;
-    for (int ticks = 0; ticks < 3; ++ticks) scene.write(0, 5), scene.pass(1);
-    scene.write(0, 1);
-    CHECK(is_all_applied());
-  }
-  SUBCASE("when the leader dies, then it gets all that was acknowledged from the next") {
-    scene.at(1).is_away = true;
-    scene.end_session(3, 1), scene.end_session(2, 1);
-    scene.pass(2);
-    CHECK(scene.at(3).journal->shard_end(0) == 10);
-  }
-}
-
 // A leader asks only now and then who the nodes are. In between it had decided to give the vote,
 // and then a shard waited for one that was on its way out.
 TEST_CASE("given a node that is told to leave before it has its votes, then it gets none") {

@@ -34,9 +34,8 @@ struct CopyOptions {
   // Of records of each that are held in memory, but for the last piece. They are there several
   // times until they are written.
   std::size_t held_bytes_max = 1 << 20;
-  // What comes slowly does so for the sake of clients (copy_pace.hpp), and a whole MiB of it would
-  // keep a processor from them for a tenth of a second. So from so many bytes on records are held
-  // only for so many ticks of the replicator.
+  // A slow transfer is written in smaller parts, because deriving a whole MiB occupies a processor
+  // for a tenth of a second. From this size on, records are held only for this many ticks.
   std::size_t part_bytes_min = 64 << 10;
   std::uint64_t held_for_max = 2;
   // In ticks of the replicator: without a word for so long it is asked again, or given up.

@@ -16,7 +16,6 @@
 #include "actors/runtime/failures.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/replication/copy_flow.hpp"
-#include "actors/runtime/replication/copy_pace.hpp"
 #include "actors/runtime/replication/feed_publisher.hpp"
 #include "actors/runtime/replication/gathering.hpp"
 #include "actors/runtime/replication/replicator.hpp"
@@ -78,8 +77,7 @@ struct WaitingTurn {
   std::vector<Append> appends;
   std::vector<caf::response_promise> responses;
   std::size_t left = 0;       // appends that were not answered
-  std::int64_t came_us = 0;   // steady_us(), of the first of them
-  std::int64_t began_us = 0;  // likewise, of the turn
+  std::int64_t began_us = 0;  // steady_us()
 };
 
 void count_commit(const Runtime& runtime, std::size_t appends, std::size_t records,
@@ -252,8 +250,6 @@ class JournalActor {
     take(std::move(news), {});
     sync();
     ++ticks_;
-    pace_.tick(replicator().led(), runtime_->journal.shard_count());
-    give_copies();
     answer_if_handed_over();
   }
 
@@ -304,7 +300,7 @@ class JournalActor {
     auto responses = std::exchange(responses_, {});
     runtime_->gauges.append_queue.fetch_sub(static_cast<std::int64_t>(appends.size()),
                                             std::memory_order_relaxed);
-    const auto came = appends_came_us_, began = steady_us(*self_);
+    const auto began = steady_us(*self_);
     if (waiting_.empty())  // else it is the oldest proposal's
       runtime_->gauges.commit_began_ms.store(std::max<DurationMs>(began / 1000, 1),
                                              std::memory_order_relaxed);
@@ -327,7 +323,7 @@ class JournalActor {
     }
     count_commit(*runtime_, appends.size() - waiting, committed.size(), steady_us(*self_) - began);
     if (waiting > 0)
-      waiting_[written.turn] = {std::move(appends), std::move(responses), waiting, came, began};
+      waiting_[written.turn] = {std::move(appends), std::move(responses), waiting, began};
     take(std::move(written.news), std::move(committed));
   }
 
@@ -399,7 +395,6 @@ class JournalActor {
     WaitingTurn& turn = found->second;
     answer(*runtime_, turn.responses[resolved.append], resolved.outcome);
     const auto now = steady_us(*self_);
-    pace_.took(now - turn.came_us);
     if (resolved.outcome)
       count_commit(*runtime_, 1, count_records(turn.appends[resolved.append]), now - turn.began_us);
     if (--turn.left > 0) return;
@@ -462,18 +457,17 @@ class JournalActor {
     caf::anon_send(runtime_->readers, std::move(job));  // nobody waits for what becomes of it
   }
 
-  // One piece after the other, of all shards by turns, and no faster than clients can bear: they
-  // wait for the same readers.
+  // One piece at a time, of all shards in turn: clients wait for the same readers.
   void give_copies() {
-    if (is_giving_ || copies_asked_.empty() || !pace_.may_give()) return;
+    if (is_giving_ || copies_asked_.empty()) return;
     auto next = copies_asked_.upper_bound(gave_last_);
     if (next == copies_asked_.end()) next = copies_asked_.begin();
     gave_last_ = next->first;
     is_giving_ = true;
     const NodeNumber by = next->first.first;
     const CopyAsk ask = next->second;
-    const std::size_t bytes_max = std::min(
-        {pace_.piece_bytes(), flows_[by].piece_bytes(), runtime_->options.copy_piece_bytes});
+    const std::size_t bytes_max =
+        std::min(flows_[by].piece_bytes(), runtime_->options.copy_piece_bytes);
     Job job;
     job.run = [runtime = runtime_, by, ask, bytes_max] {
       const auto records = runtime->journal.read_bytes(ask.shard, ask.from, ask.until, bytes_max);
@@ -488,7 +482,6 @@ class JournalActor {
     const auto gave = [this, by, ask](std::size_t bytes) {
       if (bytes > 0) note_sent(by, ask, bytes);
       is_giving_ = false;
-      pace_.gave(bytes);
       give_copies();
     };
     self_->request(runtime_->readers, caf::infinite, std::move(job))
@@ -580,7 +573,6 @@ class JournalActor {
   std::int64_t appends_came_us_ = 0;  // the first of them
   std::int64_t looks_again_us_ = 0;
   Gathering gathering_;
-  CopyPace pace_;
   std::map<NodeNumber, CopyFlow> flows_;
   std::uint64_t ticks_ = 0;
   std::map<std::pair<NodeNumber, ShardNumber>, CopyAsk> copies_asked_;

@@ -40,7 +40,6 @@ Replicator::Replicator(Journal& journal, std::shared_ptr<consensus::ConsensusCor
       applied_at_(nodes_max + std::size_t{1}, {std::vector<LogIndex>(journal.shard_count())}),
       rounds_(journal.shard_count(),
               {.self = options.self, .nodes = is_in_cluster() ? nodes_max : NodeNumber{1}}),
-      thrift_(options.self, options.thrift),
       copies_(options.copies),
       witnesses_(
           {.self = options.self, .nodes = options.nodes, .patience = options.greeting_patience}),
@@ -181,8 +180,6 @@ Replicator::Written Replicator::write(std::span<const Append> appends) {
   INVARIANT(!is_syncing());
   Step step;
   step.number = ++turns_;
-  thrift_.begin_turn();
-  if (waiting_ > 0) thrift_.suspend();  // the caller has given up waiting for the last one
   // What is refused here was never proposed, so it certainly has not happened.
   std::vector<std::size_t> taken;
   taken.reserve(appends.size());
@@ -212,7 +209,6 @@ Replicator::News Replicator::tick(bool is_cut_off) {
   for (auto& [node, posts] : untold_) posts.clear();  // heartbeats follow
   operations_->tick_all();
   rounds_.tick(is_cut_off);
-  thrift_.tick();
   copies_.tick();
   witnesses_.tick();
   const RedoNumber held_by = std::exchange(holding_up_, journal_.holding_up());

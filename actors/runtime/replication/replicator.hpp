@@ -49,7 +49,6 @@
 #include "actors/runtime/replication/kept_log.hpp"
 #include "actors/runtime/replication/replica_frames.hpp"
 #include "actors/runtime/replication/rounds.hpp"
-#include "actors/runtime/replication/thrift.hpp"
 #include "persistence/journal.hpp"
 
 namespace usher {
@@ -77,7 +76,6 @@ struct ReplicaOptions {
   std::uint64_t greeting_patience = 100;  // at a start, for nodes that do not answer
   std::uint64_t log_again_after = 40;     // an entry that still waits is written once more
   std::uint8_t spread_leads_at = 0;       // Homes
-  ThriftOptions thrift = {};
   CopyOptions copies;
 };
 
@@ -364,7 +362,6 @@ class Replicator {
   KeptLog kept_;
   std::vector<AppliedWord> applied_at_;  // by node, this one too: the last that it has told
   Rounds rounds_;
-  Thrift thrift_;
   Copies copies_;
   Witnesses witnesses_;
   NodeStores stores_;

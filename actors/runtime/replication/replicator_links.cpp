@@ -116,16 +116,12 @@ void Replicator::tell_readers(News& news) {
   }
 }
 
-// No write waits for a replica that has yet to get its vote, or that is spared. So it hears of them
+// No write waits for a replica that has yet to get its vote. So it hears of them
 // once in a tick, which costs it one sync and everybody a few wake-ups, instead of as many with
 // each turn.
 bool Replicator::may_postpone(const Post& post) const {
-  if (reads_now(post.to)) return false;
-  const Group& group = groups_[post.shard];
-  if (std::ranges::count(group.newcomers, post.to, node_of) > 0) return true;
-  const bool are_voters_known = group.has_right_members || !group.newcomers.empty();
-  return post.type == consensus::MessageType::append && are_voters_known && !group.change &&
-         thrift_.spares(post.to, group.voters);
+  return !reads_now(post.to) &&
+         std::ranges::count(groups_[post.shard].newcomers, post.to, node_of) > 0;
 }
 
 bool Replicator::Post::take_in(Post& next, std::size_t bytes_max) {
@@ -277,9 +273,6 @@ void Replicator::hear_messages(NodeNumber from, const CoreMessages& frame) {
     const auto entries = entries_of(one, message, stores_.cluster);
     if (!entries) continue;
     if (message.type == consensus::MessageType::timeout_now) group.offered_in = message.term;
-    if (message.type == consensus::MessageType::append_answer && !message.refuses &&
-        message.index > journal_.applied_end(one.shard).index)
-      thrift_.note_in_time(from);
     if (!entries->empty()) holding_.push_back(one.shard);
     for (std::size_t i = 0; i < entries->size(); ++i)
       group.held[{(*entries)[i].index, (*entries)[i].term}] =
@@ -319,7 +312,6 @@ void Replicator::lose(NodeNumber node) {
   are_open_[node] = false;
   homes_.lose(node);
   reports_.lose(node);
-  thrift_.suspend();
   if (replica_at(node) == 0) return;
   for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard) {
     const bool has_led = groups_[shard].leader == node;
@@ -501,7 +493,6 @@ void Replicator::hand_over() {
     const bool is_busy = lacking.contains(store_of(replica)) && !groups_[shard].needs_other_leader;
     if (can_wait && (is_busy || moved == moves_at_once || offers_.rests(node))) continue;
     operations_->hand_over(shard, replica);
-    thrift_.suspend();
     if (can_wait) offers_.made(shard, node);
     ++moved;
   }
