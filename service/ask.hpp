@@ -68,14 +68,19 @@ asio::awaitable<Answered<History<A>>> history(AnyDoor& door, typename A::Key key
 }
 
 // `read(journal)`, which gives an Answered<T>, by one of the runtime's readers. Clients take turns
-// with them.
+// with them. Unavailable on a node that lacks a shard: only a registered query can run elsewhere.
 template <class T, class RuntimesDoor, class Read>
 asio::awaitable<Answered<T>> read_by(RuntimesDoor& door, std::string client, Read read) {
   auto start = [&door, client = std::move(client),
                 read = std::move(read)](Callback<T> done) mutable {
     const auto& runtime = door.runtime();
     door.run(runtime.lists, client, std::move(done),
-             [&journal = runtime.journal, read = std::move(read)] { return read(journal); });
+             [&runtime, read = std::move(read)]() -> Answered<T> {
+               if (!runtime.directory.are_all_readable()) return failed_with(Failure::unavailable);
+               Answered<T> result = read(runtime.journal);
+               if (!runtime.directory.are_all_readable()) return failed_with(Failure::unavailable);
+               return result;
+             });
   };
   return answer_of<T>(std::move(start));
 }

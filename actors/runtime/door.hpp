@@ -69,7 +69,8 @@ class Door {
   template <class A>
   void get_recent(typename A::Key key, DurationMs lag_ms_max, TimeMs deadline,
                   Callback<Seen<A>> done) {
-    if (!may_peek(lag_ms_max)) return get<A>(std::move(key), deadline, std::move(done));
+    if (!is_readable(key) || !may_peek(lag_ms_max))
+      return get<A>(std::move(key), deadline, std::move(done));
     auto found = stored_here<A>(runtime_, key, Reach::memory);
     if (found || std::holds_alternative<Rejection>(found.error().why))
       return done(std::move(found));
@@ -77,10 +78,18 @@ class Door {
     // From this disk, not the leader's: or it would never come into this memory.
     get_stale<A>(std::move(key), deadline, std::move(done));
   }
-  // What this node's journal has, whatever the others have by now (lag_ms).
+  // What this node's journal has, whatever the others have by now (lag_ms). Without a replica here,
+  // it is get().
   template <class A>
   void get_stale(typename A::Key key, TimeMs deadline, Callback<Seen<A>> done) {
-    run_stale(runtime_.readers, {}, std::move(done),
+    if (!is_readable(key) || must_fence_stale_reads())
+      return get<A>(std::move(key), deadline, std::move(done));
+    Callback<Seen<A>> then = [this, key, deadline,
+                              done = std::move(done)](Answered<Seen<A>> found) {
+      if (!found && !is_readable(key)) return get<A>(key, deadline, done);  // the replica has left
+      done(std::move(found));
+    };
+    run_stale(runtime_.readers, {}, std::move(then),
               not_behind(deadline, [&runtime = runtime_, key = std::move(key)] {
                 return stored_here<A>(runtime, key, Reach::disk);
               }));
@@ -89,7 +98,14 @@ class Door {
   // knows, as this node has not had all since its start, or since a copy began.
   [[nodiscard]] std::optional<DurationMs> lag_ms() const {
     if (!runtime_.forwarding) return 0;
-    return runtime_.freshness.lag_ms(runtime_.forwarding->steady_ms());
+    const auto lag = runtime_.freshness.lag_ms(runtime_.forwarding->steady_ms());
+    if (!lag && runtime_.directory.is_placed()) return 0;  // must_fence_stale_reads()
+    return lag;
+  }
+  // An arriving replica makes the lag unknown for a moment, which must not fail a request.
+  [[nodiscard]] bool must_fence_stale_reads() const {
+    return runtime_.directory.is_placed() &&
+           !runtime_.freshness.lag_ms(runtime_.forwarding->steady_ms());
   }
   // To this application's door on the node that leads the slot: for what is kept there and is no
   // aggregate's. Only where there are other nodes.
@@ -108,15 +124,19 @@ class Door {
     run_stale(pool, client, std::move(done), std::move(work));
   }
   // Likewise on any pool, once this node has applied every write acknowledged before the call.
+  // `shards`: the only ones that `work` reads; empty: all that this node holds.
   template <class T, class Work>
-  void run_fresh(const caf::actor& pool, const std::string& client, Callback<T> done, Work work) {
+  void run_fresh(const caf::actor& pool, const std::string& client, Callback<T> done, Work work,
+                 ShardSet shards = {}) {
     if (!runtime_.fence) return run_stale(pool, client, std::move(done), std::move(work));
     auto admitted = admit(std::move(done));
     if (!admitted) return;
     auto job = std::make_shared<Job>(job_of(client, std::move(admitted), std::move(work)));
-    runtime_.fence([pool, job = std::move(job)](bool is_fresh) {
+    std::function<void(bool)> then = [pool, job = std::move(job)](bool is_fresh) {
       is_fresh ? caf::anon_send(pool, std::move(*job)) : job->abandoned();
-    });
+    };
+    if (shards.empty() || !runtime_.directory.is_placed()) return runtime_.fence(std::move(then));
+    runtime_.fence_shards(std::move(shards), std::move(then));
   }
   // Likewise, without waiting until this node has what others were told.
   template <class T, class Work>
@@ -129,13 +149,18 @@ class Door {
   void read(TimeMs deadline, Callback<T> done, Work work) {
     run(runtime_.readers, {}, std::move(done), not_behind(deadline, std::move(work)));
   }
+  // These two read only this node. With partial replication, use a remote query and ClusterLog.
   template <class A>
   void history(typename A::Key key, Piece piece, Callback<std::vector<HistoryEntry<A>>> done) {
     const std::string client = piece.client;
     const ShardNumber shard = runtime_.shards.shard_of(slot_of(key));
     run(runtime_.lists, client, std::move(done),
-        [&journal = runtime_.journal, shard, key = std::move(key), piece = std::move(piece)] {
-          return read_history<A>(journal, shard, key, piece.after, piece.limit);
+        [&runtime = runtime_, shard, key = std::move(key),
+         piece = std::move(piece)]() -> Answered<std::vector<HistoryEntry<A>>> {
+          if (!runtime.directory.is_readable(shard)) return failed_with(Failure::unavailable);
+          auto entries = read_history<A>(runtime.journal, shard, key, piece.after, piece.limit);
+          if (!runtime.directory.is_readable(shard)) return failed_with(Failure::unavailable);
+          return entries;
         });
   }
   void feed(Piece piece, Callback<std::vector<FeedRecord>> done) {
@@ -185,12 +210,17 @@ class Door {
   }
 
  private:
+  template <class Key>
+  [[nodiscard]] bool is_readable(const Key& key) const {
+    return runtime_.directory.is_readable(runtime_.shards.shard_of(slot_of(key)));
+  }
+
   template <class A>
   static Answered<Seen<A>> stored_here(const Runtime& runtime, const typename A::Key& key,
                                        Reach reach) {
-    auto stored =
-        stored_aggregate<A>(runtime.journal, runtime.shards.shard_of(slot_of(key)), key, reach);
-    if (!stored) return failed_with(Failure::unavailable);
+    const ShardNumber shard = runtime.shards.shard_of(slot_of(key));
+    auto stored = stored_aggregate<A>(runtime.journal, shard, key, reach);
+    if (!stored || !runtime.directory.is_readable(shard)) return failed_with(Failure::unavailable);
     if (stored->version == 0) return tl::unexpected(Refusal{rejections::not_found, 0, {}});
     return *std::move(stored);
   }

@@ -1,18 +1,14 @@
 // Chooses the replicas that answer a query. Pure.
 #pragma once
 
-#include <bitset>
 #include <cstddef>
 #include <optional>
 #include <vector>
 
-#include "actors/runtime/roles.hpp"
+#include "actors/runtime/shard_directory.hpp"
 #include "actors/runtime/shard_scan.hpp"
 
 namespace usher {
-
-using ReplicaSet = std::bitset<nodes_max + 1>;  // by node number; bit 0 is unused
-using ReplicaMap = std::vector<ReplicaSet>;     // by shard
 
 struct CoverPart {
   NodeNumber node = 0;

@@ -3,16 +3,20 @@
 //   using Item                                   a row; Q and Item have a form (forms.hpp)
 //   ListPlan plan(const Context&) const
 //   Answered<Page<Item>> read(const Context&, const ShardScan&) const
+//   std::string share_key() const                optional, for public lists: concurrent remote
+//                                                reads with equal keys share an execution
 // Keys are unique across shards, and a cursor is a key in hex. The context is the application's
 // own, and must outlive the node's readers.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "actors/runtime/codec/forms.hpp"
+#include "actors/runtime/queries/query_codec.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "base/hex.hpp"
 
@@ -70,6 +74,22 @@ Callback<std::vector<std::string>> merging_pages(const ListPlan& plan, Callback<
   };
 }
 
+template <class Q>
+void gather_list(RemoteQueries& queries, const Q& query, const ListPlan& plan,
+                 Callback<Page<typename Q::Item>> done) {
+  QueryRequest request{Q::id, plan.shard ? ShardSet{*plan.shard} : queries.all_shards(),
+                       query_bytes(query)};
+  auto merge = merging_pages(plan, std::move(done));
+  if constexpr (requires { query.share_key(); })
+    queries.gather_shared(query.share_key(), std::move(request), std::move(merge));
+  else
+    queries.gather(std::move(request), std::move(merge));
+}
+
+inline bool is_local(const RemoteQueries& queries, const ListPlan& plan) {
+  return plan.shard ? queries.holds(*plan.shard) : queries.holds_all();
+}
+
 }  // namespace detail
 
 template <class Q, class Context>
@@ -95,22 +115,27 @@ template <class Q, class Context>
 void run_list(RemoteQueries& queries, const Context& context, Q query,
               Callback<Page<typename Q::Item>> done) {
   const ListPlan plan = query.plan(context);
-  if (plan.shard ? !queries.holds(*plan.shard) : !queries.holds_all()) {
-    ByteWriter arguments;
-    put(arguments, query);
-    ShardSet shards = plan.shard ? ShardSet{*plan.shard} : queries.all_shards();
-    return queries.gather({Q::id, std::move(shards), arguments.take()},
-                          detail::merging_pages(plan, std::move(done)));
-  }
+  if (!detail::is_local(queries, plan))
+    return detail::gather_list(queries, query, plan, std::move(done));
+  using Result = Answered<Page<typename Q::Item>>;
   Door& door = queries.door();
+  const auto shared = std::make_shared<const Q>(std::move(query));
+  if (const Runtime& runtime = door.runtime(); runtime.forwarding)
+    done = [&queries, &journal = runtime.journal, holdings = runtime.journal.holdings_version(),
+            shared, plan, then = std::move(done)](Result page) {
+      if (detail::is_local(queries, plan) && journal.holdings_version() == holdings)
+        return then(std::move(page));
+      detail::gather_list(queries, *shared, plan, then);  // a replica moved during the read
+    };
   auto read = [&context, &clock = door.runtime().clock, start_by = plan.start_by,
-               query = std::move(query)]() -> Answered<Page<typename Q::Item>> {
+               shared]() -> Result {
     if (start_by && clock.now_ms() > *start_by) return failed_with(Failure::timed_out);
-    return query.read(context, ShardScan{});
+    return shared->read(context, ShardScan{});
   };
-  if (plan.may_be_stale)
+  if (plan.may_be_stale && !door.must_fence_stale_reads())
     return door.run_stale(plan.queue, plan.client, std::move(done), std::move(read));
-  door.run_fresh(plan.queue, plan.client, std::move(done), std::move(read));
+  door.run_fresh(plan.queue, plan.client, std::move(done), std::move(read),
+                 plan.shard ? ShardSet{*plan.shard} : ShardSet{});
 }
 
 }  // namespace usher

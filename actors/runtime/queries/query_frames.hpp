@@ -13,11 +13,12 @@
 
 namespace usher {
 
-inline constexpr std::size_t query_request_bytes_max = 64 << 10;
+inline constexpr std::size_t query_request_bytes_max = 1 << 20;
 inline constexpr std::size_t query_result_bytes_max = 8 << 20;  // from one replica
 inline constexpr std::size_t query_entries_max = 1 << 20;       // of one page
 
 // Chosen by the application. A query whose arguments or rows change their format needs a new id.
+// Ids from 0xfe00 on are reserved for the runtime.
 using QueryId = std::uint16_t;
 
 struct QueryRequest {

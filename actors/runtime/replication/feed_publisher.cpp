@@ -38,6 +38,7 @@ class FeedPublisher {
 
   void publish(std::vector<FeedRecord> records) {
     if (has_given_up_) return;
+    if (!runtime_->journal.has_feed()) return hand_on(std::move(records));
     if (records.front().seq > told_ + 1) return read_before(std::move(records));
     const auto before_gap = std::ranges::adjacent_find(
         records, [](const FeedRecord& a, const FeedRecord& b) { return b.seq > a.seq + 1; });
@@ -68,6 +69,7 @@ class FeedPublisher {
     self_->request(runtime_->duty, caf::infinite, std::move(job))
         .await(
             [this, rest](FeedBatch& read) {
+              if (!runtime_->journal.has_feed()) return hand_on(std::move(*rest));
               if (read.records.empty()) return give_up();
               hand_on(std::move(read.records));
               publish(std::move(*rest));

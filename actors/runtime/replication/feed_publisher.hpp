@@ -1,5 +1,6 @@
 // Formatting events for the feed is not the journal's work: this actor hands them on, to
-// Runtime::on_committed, in the order of the feed and without a gap.
+// Runtime::on_committed, in the order of the feed and without a gap. A partial store has no feed:
+// it hands on what it applies, with gaps and repeats when replicas move. LogTail is complete.
 #pragma once
 
 #include <caf/actor.hpp>

@@ -22,7 +22,7 @@ struct RefusedForm {  // not in a nameless namespace: fields() is found by its o
 };
 using AnswerForm = std::variant<Told, RefusedForm>;
 
-static constexpr AskFrame::What last_of(AskFrame::What) { return AskFrame::What::query; }
+static constexpr AskFrame::What last_of(AskFrame::What) { return AskFrame::What::replica_export; }
 
 static auto fields(As<AskFrame> auto& x) {  // behind the number
   return std::tie(x.what, x.left_ms, x.to, x.body, x.if_version, x.is_duty, x.until);

@@ -25,13 +25,14 @@ inline constexpr std::uint16_t link_version_of_queries = 12;
 
 struct AskFrame {
   enum class What : std::uint8_t {
-    ask = 1,   // `to` an aggregate's stream: a command
-    get,       // likewise: its state
-    question,  // `to` a slot: of the application's own door, for its door there
-    lines,     // `to` the node itself: what its log has of the request in the body
-    records,   // likewise: what these records come to there (comparison.hpp)
-    news,      // likewise: something that its application should know, and may miss
-    query,     // likewise: a read of shards that it holds (query_frames.hpp)
+    ask = 1,         // `to` an aggregate's stream: a command
+    get,             // likewise: its state
+    question,        // `to` a slot: of the application's own door, for its door there
+    lines,           // `to` the node itself: what its log has of the request in the body
+    records,         // likewise: what these records come to there (comparison.hpp)
+    news,            // likewise: something that its application should know, and may miss
+    query,           // likewise: a read of shards that it holds (query_frames.hpp)
+    replica_export,  // likewise: a replica's contents, for backup and force (replica_export.hpp)
   };
   std::uint64_t number = 0;  // of this try: the answer to another one is for nobody
   What what = What::ask;

@@ -10,6 +10,7 @@
 #include "actors/runtime/exactly_once.hpp"
 #include "actors/runtime/failures.hpp"
 #include "actors/runtime/replication/comparison.hpp"
+#include "actors/runtime/replication/replica_export.hpp"
 #include "actors/runtime/roles.hpp"
 #include "actors/runtime/steady_time.hpp"
 #include "base/log/log.hpp"
@@ -108,14 +109,19 @@ void Forwarding::ask_door(Slot slot, std::string question, TimeMs deadline, bool
 
 void Forwarding::ask_node(NodeNumber node, AskFrame::What what, std::string body, TimeMs deadline,
                           Callback<Told> done) {
-  const std::uint16_t version =
-      what == AskFrame::What::lines ? link_version_of_traces : link_version_of_comparisons;
-  if (node != runtime_.cluster.self && versions_.at(node) < version)
+  // The caller of these tries another replica.
+  const bool reads_replica =
+      what == AskFrame::What::query || what == AskFrame::What::replica_export;
+  std::uint16_t version = reads_replica ? link_version_of_queries : link_version_of_comparisons;
+  if (what == AskFrame::What::lines) version = link_version_of_traces;
+  if ((reads_replica && is_closed_) ||
+      (node != runtime_.cluster.self && versions_.at(node) < version))
     return done(refused(Failure::unavailable));
   AskFrame frame;
   frame.what = what;
   frame.body = std::move(body);
-  const Errand::Manner manner{true, true, false};
+  const Errand::Manner manner{
+      .changes_nothing = true, .is_repeatable = !reads_replica, .is_single_attempt = reads_replica};
   forward(
       std::make_shared<Question>(ShardNumber{0}, manner, node, std::move(frame), std::move(done)),
       deadline);
@@ -123,15 +129,7 @@ void Forwarding::ask_node(NodeNumber node, AskFrame::What what, std::string body
 
 void Forwarding::ask_replica(NodeNumber node, std::string query, TimeMs deadline,
                              Callback<Told> done) {
-  if (is_closed_ || (node != runtime_.cluster.self && versions_.at(node) < link_version_of_queries))
-    return done(refused(Failure::unavailable));
-  AskFrame frame;
-  frame.what = AskFrame::What::query;
-  frame.body = std::move(query);
-  const Errand::Manner manner{.changes_nothing = true, .is_single_attempt = true};
-  forward(
-      std::make_shared<Question>(ShardNumber{0}, manner, node, std::move(frame), std::move(done)),
-      deadline);
+  ask_node(node, AskFrame::What::query, std::move(query), deadline, std::move(done));
 }
 
 void Forwarding::ask_for_lines(NodeNumber node, std::string request_id, TimeMs deadline,
@@ -326,6 +324,8 @@ void Forwarding::answer_here(const AskFrame& frame, TimeMs deadline, Callback<To
   }
   if (frame.what == AskFrame::What::records)
     return answer_comparison(runtime_, frame.body, std::move(done));
+  if (frame.what == AskFrame::What::replica_export)
+    return answer_replica_export(runtime_, frame.body, std::move(done));
   if (frame.what == AskFrame::What::news) {
     if (on_news_) on_news_(frame.body);
     return done(Told{});
