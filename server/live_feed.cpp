@@ -33,18 +33,8 @@ http::FeedCursor end_of_feed(const Journal& journal) {
   return http::behind(feed_entry(last->front()));
 }
 
-}  // namespace
-
-std::shared_ptr<http::EventStreams> open_streams(http::EventStreamOptions options,
-                                                 const Journal& journal, Market& market,
-                                                 const Currency& currency, FeedNames* names) {
-  if (names) options.end_id = [names] { return names->of_end(); };
-  return std::make_shared<http::EventStreams>(std::move(options), end_of_feed(journal),
-                                              replay_from(market, currency, names));
-}
-
-void publish(http::EventStreams& streams, const std::vector<FeedRecord>& records,
-             const Currency& currency, FeedNames* names) {
+void publish_local(http::EventStreams& streams, const std::vector<FeedRecord>& records,
+                   const Currency& currency, FeedNames* names) {
   streams.publish(http::behind(feed_entry(records.back())), [&records, &currency, names] {
     std::vector<http::PublicEvent> events;
     for (const auto& record : records)
@@ -55,6 +45,32 @@ void publish(http::EventStreams& streams, const std::vector<FeedRecord>& records
     return events;
   });
   if (names) names->see(records);
+}
+
+}  // namespace
+
+std::shared_ptr<http::EventStreams> open_streams(http::EventStreamOptions options,
+                                                 const Journal& journal, Market& market,
+                                                 const Currency& currency, FeedNames* names,
+                                                 ClusterFeed* feed) {
+  if (names) options.end_id = [names] { return names->of_end(); };
+  auto replay = replay_from(market, currency, names);
+  if (feed) return feed->open_streams(std::move(options), end_of_feed(journal), std::move(replay));
+  return std::make_shared<http::EventStreams>(std::move(options), end_of_feed(journal),
+                                              std::move(replay));
+}
+
+FeedFormat feed_format(const Currency& currency) {
+  return {[&currency](const FeedRecord& record) {
+            return http::public_events(feed_entry(record), currency);
+          },
+          2};
+}
+
+void publish(http::EventStreams& streams, const std::vector<FeedRecord>& records,
+             const Currency& currency, FeedNames* names, ClusterFeed* feed) {
+  if (!feed) return publish_local(streams, records, currency, names);
+  feed->tail().pass_local(records, [&] { publish_local(streams, records, currency, names); });
 }
 
 }  // namespace usher::cli

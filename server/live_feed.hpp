@@ -9,20 +9,23 @@
 #include "base/currency.hpp"
 #include "http/front/event_streams.hpp"
 #include "persistence/journal.hpp"
+#include "service/cluster/cluster_feed.hpp"
 #include "service/cluster/feed_names.hpp"
 
 namespace usher::cli {
 
-// Streams that are at the feed's end, before the first record of this run. `names`: null on a node
-// that is alone. `market` and `names` outlive them.
+// Streams that are at the feed's end, before the first record of this run. `names` and `feed` are
+// null on a standalone node. They and `market` outlive the streams.
 [[nodiscard]] std::shared_ptr<http::EventStreams> open_streams(http::EventStreamOptions options,
                                                                const Journal& journal,
                                                                Market& market,
                                                                const Currency& currency,
-                                                               FeedNames* names);
+                                                               FeedNames* names, ClusterFeed* feed);
+
+[[nodiscard]] FeedFormat feed_format(const Currency& currency);
 
 // Gives them the public events of committed records: not empty, the next ones of the feed.
 void publish(http::EventStreams& streams, const std::vector<FeedRecord>& records,
-             const Currency& currency, FeedNames* names);
+             const Currency& currency, FeedNames* names, ClusterFeed* feed);
 
 }  // namespace usher::cli

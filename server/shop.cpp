@@ -17,6 +17,7 @@
 #include "server/live_feed.hpp"
 #include "server/node_figures.hpp"
 #include "server/payment_figures.hpp"
+#include "server/placement_figures.hpp"
 #include "server/settings.hpp"
 #include "service/serving.hpp"
 
@@ -86,11 +87,13 @@ Shop::Shop(const ShopParts& parts, std::shared_ptr<const http::StaticFiles> page
                    parts.config.payments.reconcile_every_ms}) {
   const Config& config = parts_.config;
   delivery_parts(node_.runtime()).limits = subscription_limits(config);
-  if (cluster_)
-    names_ = std::make_shared<FeedNames>(node_.runtime(),
-                                         [cluster = cluster_] { return cluster->history(); });
-  streams_ =
-      open_streams(stream_options(config), parts_.journal, node_.market(), currency_, names_.get());
+  if (cluster_) {
+    const auto history = [cluster = cluster_] { return cluster->history(); };
+    names_ = std::make_shared<FeedNames>(node_.runtime(), history);
+    feed_ = std::make_shared<ClusterFeed>(node_.tail(), history, feed_format(currency_));
+  }
+  streams_ = open_streams(stream_options(config), parts_.journal, node_.market(), currency_,
+                          names_.get(), feed_.get());
   http::Router router;
   context_ = http::add_routes(
       router, node_.market(),
@@ -112,19 +115,33 @@ NodeParts Shop::node_parts() {
           .id_seed = (std::uint64_t{std::random_device{}()} << 32) | std::random_device{}(),
           .on_committed = [this](const auto& records) { take_committed(records); },
           .log = [](const std::string& text) { log::warn(text); },
-          .on_news = [this](const std::string& news) { http::hear_of_guess(*context_, news); },
+          .on_news = [this](const std::string& news) { hear(news); },
           .core = parts_.place.core(),
           .cluster = parts_.place.members()};
 }
 
 void Shop::take_committed(const std::vector<FeedRecord>& records) {
   sales_.count(records);
+  for (const auto& [seq, record] : records)
+    if (!cluster_ || node_.runtime().epochs[record.shard].load() == record.epoch)
+      led_sales_.count_one(record);
+  relay_.offer(node_.runtime(), records);
+  tell_routes(records);
+  publish(*streams_, records, currency_, names_.get(), feed_.get());
+}
+
+void Shop::hear(const std::string& news) {
+  const auto relayed = RecordRelay::records_in(news);
+  relayed.empty() ? http::hear_of_guess(*context_, news) : tell_routes(relayed);
+}
+
+// Records of this node's shards, and those that RecordRelay brings from the others.
+void Shop::tell_routes(const std::vector<FeedRecord>& records) {
   for (const auto& record : records) {
     if (const auto sign_out = sign_out_in(record)) http::hear_of_sign_out(*context_, *sign_out);
     if (const auto token = revocation_in(record)) http::hear_of_revocation(*context_, *token);
     note_payment_outcome(context_->declines, record.record);
   }
-  publish(*streams_, records, currency_, names_.get());
 }
 
 http::RouteServices Shop::route_services() {
@@ -133,6 +150,7 @@ http::RouteServices Shop::route_services() {
   services.not_ready_because = [this] { return not_ready_because(); };
   services.backup = [this](const Callback<http::BackupTaken>& done) { backups_.make(done); };
   services.feed_names = names_;
+  services.cluster_feed = feed_;
   services.gateway = &parts_.gateway;
   services.reconciler = &reconciler_;
   services.history = [this, own = parts_.store.identity()] {
@@ -145,13 +163,14 @@ http::RouteServices Shop::route_services() {
 }
 
 std::vector<http::Figure> Shop::figures() const {
+  const ClusterWorries worries = cluster_ ? cluster_->worries() : ClusterWorries{};
   auto all = node_figures(node_.runtime(), node_.gauges(), parts_.journal,
-                          {parts_.data, certificate_ends_s_.load(), backups_.newest_s(),
-                           cluster_ ? cluster_->worries() : ClusterWorries{}},
+                          {parts_.data, certificate_ends_s_.load(), backups_.newest_s(), worries},
                           front_->stats(), sales_, subscriptions_seen_.rows(),
                           cluster_ ? std::optional{cluster_->figures()} : std::nullopt);
   add_payment_figures(all, parts_.gateway.mode(), node_.gauges(), context_->payment_counters,
                       reconciler_.gauges());
+  add_placement_figures(all, node_.runtime(), worries, led_sales_);
   return all;
 }
 
@@ -196,6 +215,7 @@ int Shop::wait_until_over() {
 void Shop::look_around() {
   if (looks_ % looks_per_subscriptions == 0)
     subscriptions_seen_.look(node_.runtime(), node_.market());
+  if (looks_ % looks_per_subscriptions == 0) relay_.flush(node_.runtime());
   if (looks_ % looks_per_sign_ins == 0) keep_sign_ins();
   // One node reconciles for the whole cluster: the leader of the first shard.
   const Runtime& runtime = node_.runtime();

@@ -21,6 +21,7 @@
 #include "http/routes/routes.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "server/live_backups.hpp"
+#include "server/record_relay.hpp"
 #include "server/sales.hpp"
 #include "server/subscriptions_seen.hpp"
 #include "service/cluster.hpp"
@@ -71,6 +72,8 @@ class Shop {
   [[nodiscard]] std::vector<http::Figure> figures() const;
   [[nodiscard]] std::optional<std::string> not_ready_because() const;
   void take_committed(const std::vector<FeedRecord>& records);
+  void tell_routes(const std::vector<FeedRecord>& records);
+  void hear(const std::string& news);
   void reload_certificate();
   void look_around();  // now and then, by the thread that waits
   void remember_sign_ins();
@@ -81,6 +84,9 @@ class Shop {
   const Currency& currency_;
   ClusterPart* const cluster_;  // null on a node that is alone
   Sales sales_;
+  Sales led_sales_;  // of the records that this node wrote as leader
+  RecordRelay relay_;
+  std::shared_ptr<ClusterFeed> feed_;  // null on a standalone node
   SubscriptionsSeen subscriptions_seen_;
   std::atomic<std::int64_t> certificate_ends_s_;  // since 1970; 0: there is none
   std::shared_ptr<http::EventStreams> streams_;

@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "actors/market/codec/subscription_codec.hpp"
+#include "actors/market/delivery/delivery_parts.hpp"
+#include "actors/market/delivery/remote_log.hpp"
 #include "actors/market/projections/subscription_lists.hpp"
 #include "actors/runtime/runtime.hpp"
 
@@ -21,8 +23,13 @@ void keep_awake(Market& market, const SubscriptionId& id) {
 }  // namespace
 
 void SubscriptionsSeen::look(const Runtime& runtime, Market& market) {
-  auto rows = list_subscriptions(runtime.journal, std::nullopt);
+  // The subscriptions in this node's shards, with their backlog in all shards.
+  RemoteLog& remote = *delivery_parts(runtime).log;
+  const ShardSet shards = runtime.directory.readable();
+  std::vector<ShardScan::Entry> entries;
+  auto rows = list_subscriptions(runtime.journal, std::nullopt, {shards, entries}, remote.ends());
   if (!rows) return;
+  if (!rows->empty() && remote.is_needed()) remote.refresh();
   const bool is_alone = runtime.cluster.peers == nullptr;
   for (const auto& row : *rows) {
     const auto shard = runtime.shards.shard_of(slot_of(row.id));

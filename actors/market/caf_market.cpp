@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <atomic>
 #include <functional>
-#include <limits>
 
+#include "actors/market/buyer_queries.hpp"
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/codec/question_codec.hpp"
 #include "actors/market/hosting.hpp"
@@ -24,32 +24,15 @@ constexpr DurationMs told_within_ms = 5 * 60'000;
 constexpr DurationMs tell_ms_max = 5'000;
 constexpr int tell_times_max = 3;
 
-// Of whom the live orders are remembered; of others they are read again.
-constexpr std::size_t live_buyers_max = 50'000;
-
 // Whoever hears that an order has ended waits so long for the node that counts it. One that is not
 // there does not count, and its successor reads the journal.
 constexpr DurationMs count_ms_max = 500;
-
-// A buyer is read from a journal that lags by no more than this.
-constexpr DurationMs count_lag_ms_max = 1'000;
 
 // Thousands stand before this payment: who asked again at once would only add to them.
 Refusal not_awaited() {
   Refusal refusal{Failure::unknown, 0, {}};
   refusal.retry_after_ms = 10'000;
   return refusal;
-}
-
-Slot slot_of_buyer(const UserId& buyer) { return slot_of_text(buyer.text); }
-
-// For how long nothing has been reserved for him by the word of another node. What that one has let
-// through is decided before its deadline, and answered soon behind that or not at all.
-DurationMs counted_here_ms(const Runtime& runtime, const UserId& buyer) {
-  if (!runtime.forwarding) return std::numeric_limits<DurationMs>::max();
-  if (runtime.epochs[runtime.shards.shard_of(slot_of_buyer(buyer))] == 0) return 0;
-  return runtime.forwarding->steady_ms() - runtime.opened_ms -
-         2 * runtime.options.stalled_append_ms;
 }
 
 // What is certainly not executed takes no place, nor does the repeat of what was bought long ago.
@@ -60,12 +43,6 @@ LiveReservations::Outcome outcome_of(const Answered<Seen<Ticket>>& answer) {
   const auto* failure = std::get_if<Failure>(&answer.error().why);
   return failure && *failure == Failure::unknown ? LiveReservations::Outcome::unknown
                                                  : LiveReservations::Outcome::not_done;
-}
-
-// Only where there are others can it be that nobody knows, and the node goes on.
-std::function<DurationMs()> steady_time_of(const Runtime& runtime) {
-  if (!runtime.forwarding) return {};
-  return [&forwarding = *runtime.forwarding] { return forwarding.steady_ms(); };
 }
 
 template <class R>
@@ -87,32 +64,8 @@ CafMarket::CafMarket(const Runtime& runtime, const MarketOptions& options, caf::
       options_(options),
       passwords_(std::move(passwords)),
       scrypt_(scrypt),
-      live_(std::make_shared<LiveReservations>(live_per_buyer_max, live_buyers_max,
-                                               std::bind_front(&CafMarket::read_live_orders, this),
-                                               steady_time_of(runtime))) {}
-
-// In a sale nearly each reservation is the first of its buyer, so this must not cost much. All his
-// orders are older than both `quiet_ms` and counted_here_ms(): a journal that lags by less has
-// them. (An end that it lacks is found before he is refused: count_again.)
-void CafMarket::read_live_orders(const UserId& buyer, DurationMs quiet_ms,
-                                 const LiveReservations::Loaded& done) {
-  const Runtime& runtime = door_.runtime();
-  std::optional<std::vector<OrderId>> at_hand;
-  contained(runtime, "reading a buyer's orders", [&] {  // or his claims would wait for ever
-    if (door_.may_peek(std::min({quiet_ms, counted_here_ms(runtime, buyer), count_lag_ms_max})))
-      at_hand = live_orders_of(runtime.journal, buyer, Reach::memory);
-  });
-  if (at_hand) return done(std::move(at_hand));
-  auto on_read = [done](Answered<std::vector<OrderId>> orders) {
-    done(orders ? std::optional{*std::move(orders)} : std::nullopt);
-  };
-  door_.read(now() + runtime.options.stalled_append_ms, Callback<std::vector<OrderId>>{on_read},
-             [&journal = runtime.journal, buyer]() -> Answered<std::vector<OrderId>> {
-               auto orders = live_orders_of(journal, buyer);
-               if (!orders) return failed_with(Failure::unavailable);
-               return *std::move(orders);
-             });
-}
+      live_(std::make_shared<const BuyerLimit>(passwords_.home_system(), lists.remote(),
+                                               live_per_buyer_max)) {}
 
 // ---- ids
 
@@ -222,27 +175,16 @@ void CafMarket::count_and_reserve(TicketId id, Ticket::Reserve reservation, AskO
 // keeps no list from anybody else.
 void CafMarket::count_again(TicketId id, Ticket::Reserve reservation, AskOptions options,
                             Callback<Seen<Ticket>> done) {
-  const Runtime& runtime = door_.runtime();
   const UserId buyer = reservation.buyer;
-  auto look = [&journal = runtime.journal,
-               taken = live_->taken_by(buyer)]() -> Answered<std::vector<OrderId>> {
-    auto ended = ended_among(journal, taken);
-    if (!ended) return failed_with(Failure::unavailable);
-    return *std::move(ended);
-  };
   auto then = [this, id, reservation = std::move(reservation), options,
                deadline = KeptDeadline{options.deadline, now()},
-               done = std::move(done)](const Answered<std::vector<OrderId>>& ended) mutable {
-    const bool is_known = ended.has_value();
-    if (!is_known && ended.error().why != decltype(Refusal::why){Failure::overloaded})
-      return done(tl::unexpected(ended.error()));
-    if (is_known)
-      for (const OrderId& order : *ended) live_->ended(order);
+               done = std::move(done)](const Answered<std::monostate>& counted) mutable {
+    if (!counted && counted.error().why != decltype(Refusal::why){Failure::overloaded})
+      return done(tl::unexpected(counted.error()));
     options.deadline = deadline.seen_at(now());
     count_and_reserve(id, reservation, options, done, /*is_sure=*/true);
   };
-  door_.run(runtime.lists, "buyer " + buyer.text, Callback<std::vector<OrderId>>{std::move(then)},
-            std::move(look));
+  live_->recount(buyer, std::move(then));
 }
 
 Callback<Seen<Order>> CafMarket::noting_the_end(OrderId id, Callback<Seen<Order>> done) {
@@ -351,7 +293,7 @@ void CafMarket::get(Email id, TimeMs deadline, Callback<Seen<Account>> done) {
 
 void CafMarket::get_recent(Email id, DurationMs lag_ms_max, TimeMs deadline,
                            Callback<Seen<Account>> done) {
-  door_.get_recent<Account>(std::move(id), lag_ms_max, deadline, std::move(done));
+  get_recent_account(lists_.remote(), std::move(id), lag_ms_max, deadline, std::move(done));
 }
 void CafMarket::get_stale(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) {
   door_.get_stale<Ticket>(id, deadline, std::move(done));

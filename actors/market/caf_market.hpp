@@ -6,8 +6,8 @@
 #include <memory>
 #include <utility>
 
+#include "actors/market/buyer_limit.hpp"
 #include "actors/market/caf_payments.hpp"
-#include "actors/market/live_reservations.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/options.hpp"
 #include "actors/market/shop_lists.hpp"
@@ -73,14 +73,13 @@ class CafMarket : public Market {
 
   // From now on everything is refused as unavailable.
   void close() { door_.close(); }
+  [[nodiscard]] const caf::actor& limit_actor() const { return live_->actor(); }
 
  private:
   void start_payment(OrderId id, Order::StartPayment start, AskOptions options,
                      Callback<Seen<Order>> done);
   void reserve(TicketId id, Ticket::Reserve reserve, AskOptions options,
                Callback<Seen<Ticket>> done);
-  void read_live_orders(const UserId& buyer, DurationMs quiet_ms,
-                        const LiveReservations::Loaded& done);
   // Where the buyer's live orders are counted. `is_sure`: what counts was just looked at.
   void count_and_reserve(TicketId id, Ticket::Reserve reserve, AskOptions options,
                          Callback<Seen<Ticket>> done, bool is_sure = false);
@@ -104,7 +103,7 @@ class CafMarket : public Market {
   const MarketOptions& options_;
   caf::actor passwords_;
   ScryptParameters scrypt_;
-  std::shared_ptr<LiveReservations> live_;  // callbacks may outlive us
+  std::shared_ptr<const BuyerLimit> live_;  // callbacks may outlive us
   // Calls of pay() that wait for an outcome; likewise.
   const std::shared_ptr<std::atomic<std::size_t>> awaited_ =
       std::make_shared<std::atomic<std::size_t>>(0);

@@ -18,29 +18,26 @@ void LiveReservations::claim(const UserId& buyer, const OrderId& order,
   Claim decided = Claim::unavailable;
   bool loads = false;
   DurationMs quiet_ms = 0;
-  {
-    const std::lock_guard lock{mutex_};
-    auto [named, is_new] = by_name_.try_emplace(buyer.text);
-    if (is_new) {
-      make_room();
-      buyers_.push_front({});
-      buyers_.front().user = buyer;
-      buyers_.front().epoch = epoch;
-      named->second = buyers_.begin();
-      loads = true;
-      if (steady_ms_) quiet_ms = steady_ms_() - forgotten_ms_;
-    } else {
-      buyers_.splice(buyers_.begin(), buyers_, named->second);
-      loads = is_to_be_read_again(*named->second, order, epoch);
-      if (loads) forget_what_is_read(named->second);
-      named->second->epoch = epoch;
-    }
-    Buyer& found = *named->second;
-    if (!found.is_known)
-      found.waiting.push_back({order, std::exchange(then, nullptr)});
-    else
-      decided = decide(found, order);
+  auto [named, is_new] = by_name_.try_emplace(buyer.text);
+  if (is_new) {
+    make_room();
+    buyers_.push_front({});
+    buyers_.front().user = buyer;
+    buyers_.front().epoch = epoch;
+    named->second = buyers_.begin();
+    loads = true;
+    if (steady_ms_) quiet_ms = steady_ms_() - forgotten_ms_;
+  } else {
+    buyers_.splice(buyers_.begin(), buyers_, named->second);
+    loads = is_to_be_read_again(*named->second, order, epoch);
+    if (loads) forget_what_is_read(named->second);
+    named->second->epoch = epoch;
   }
+  Buyer& found = *named->second;
+  if (!found.is_known)
+    found.waiting.push_back({order, std::exchange(then, nullptr)});
+  else
+    decided = decide(found, order);
   if (loads) return load(buyer, epoch, quiet_ms);
   if (then) then(decided);
 }
@@ -96,36 +93,32 @@ LiveReservations::Claim LiveReservations::decide(Buyer& buyer, const OrderId& or
 void LiveReservations::on_loaded(const UserId& user, std::uint64_t epoch,
                                  std::optional<std::vector<OrderId>> orders) {
   Told decided;
-  {
-    const std::lock_guard lock{mutex_};
-    const auto named = by_name_.find(user.text);
-    INVARIANT(named != by_name_.end() && !named->second->is_known);  // nobody forgets it meanwhile
-    Buyer& buyer = *named->second;
-    if (buyer.epoch != epoch) orders.reset();  // others may have counted since
-    auto waiting = std::exchange(buyer.waiting, {});
-    buyer.is_known = orders.has_value();
-    if (orders) {
-      for (const OrderId& order : *orders) {
-        if (ended_lately_.contains(order)) continue;
-        if (!buyer.live.contains(order)) by_order_.emplace(order, named->second);
-        buyer.live[order].is_taken = true;
-      }
+  const auto named = by_name_.find(user.text);
+  INVARIANT(named != by_name_.end() && !named->second->is_known);  // nobody forgets it meanwhile
+  Buyer& buyer = *named->second;
+  if (buyer.epoch != epoch) orders.reset();  // others may have counted since
+  auto waiting = std::exchange(buyer.waiting, {});
+  buyer.is_known = orders.has_value();
+  if (orders) {
+    for (const OrderId& order : *orders) {
+      if (ended_lately_.contains(order)) continue;
+      if (!buyer.live.contains(order)) by_order_.emplace(order, named->second);
+      buyer.live[order].is_taken = true;
     }
-    for (auto& each : waiting)
-      decided.emplace_back(std::move(each.then),
-                           orders ? decide(buyer, each.order) : Claim::unavailable);
-    if (!orders && buyer.open_claims == 0) {
-      forget(named->second);
-    } else if (!orders) {  // who asks next has him read
-      buyer.is_known = true;
-      buyer.epoch = never;
-    }
+  }
+  for (auto& each : waiting)
+    decided.emplace_back(std::move(each.then),
+                         orders ? decide(buyer, each.order) : Claim::unavailable);
+  if (!orders && buyer.open_claims == 0) {
+    forget(named->second);
+  } else if (!orders) {  // who asks next has him read
+    buyer.is_known = true;
+    buyer.epoch = never;
   }
   for (auto& [then, claim] : decided) then(claim);
 }
 
 void LiveReservations::conclude(const UserId& user, const OrderId& order, Outcome outcome) {
-  const std::lock_guard lock{mutex_};
   const auto named = by_name_.find(user.text);
   INVARIANT(named != by_name_.end() && named->second->open_claims > 0);
   Buyer& buyer = *named->second;
@@ -147,7 +140,6 @@ void LiveReservations::conclude(const UserId& user, const OrderId& order, Outcom
 }
 
 void LiveReservations::ended(const OrderId& order) {
-  const std::lock_guard lock{mutex_};
   note_end(order);
   const auto [first, last] = by_order_.equal_range(order);
   for (auto found = first; found != last; ++found) {
@@ -159,7 +151,6 @@ void LiveReservations::ended(const OrderId& order) {
 }
 
 std::vector<OrderId> LiveReservations::taken_by(const UserId& buyer) const {
-  const std::lock_guard lock{mutex_};
   std::vector<OrderId> taken;
   const auto named = by_name_.find(buyer.text);
   if (named == by_name_.end()) return taken;
@@ -183,10 +174,7 @@ void LiveReservations::forget_order(const OrderId& order, Buyers::iterator of) {
   if (found != last) by_order_.erase(found);
 }
 
-std::size_t LiveReservations::buyers() const {
-  const std::lock_guard lock{mutex_};
-  return buyers_.size();
-}
+std::size_t LiveReservations::buyers() const { return buyers_.size(); }
 
 void LiveReservations::forget(Buyers::iterator buyer) {
   forgotten_ms_ = std::max(forgotten_ms_, buyer->concluded_ms);

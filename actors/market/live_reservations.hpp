@@ -2,8 +2,8 @@
 // never stored: a buyer's orders are read from the view of them when he first asks, and followed
 // from then on; a restart reads them again. Among several nodes the one that leads the buyer's slot
 // counts, and the next one reads. The claim is made before the ticket is asked, so two
-// reservations that are decided on two shards at the same time can't both take the last place. Its
-// lock guards no aggregate: what it counts are facts of others.
+// reservations that are decided on two shards at the same time can't both take the last place. Not
+// thread-safe: it is the state of one actor (buyer_limit.hpp).
 #pragma once
 
 #include <cstddef>
@@ -11,7 +11,6 @@
 #include <deque>
 #include <functional>
 #include <list>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <unordered_map>
@@ -25,7 +24,7 @@ namespace usher {
 
 class LiveReservations {
  public:
-  // The live orders that are durable now; nullopt: they can't be read. Calls back once, any thread.
+  // The live orders that are durable now; nullopt: they can't be read. Calls back once.
   using Loaded = std::function<void(std::optional<std::vector<OrderId>>)>;
   // `quiet_ms`: for so long no claim of his has been concluded here; 0 if that is not known.
   using Load = std::function<void(const UserId& buyer, DurationMs quiet_ms, Loaded done)>;
@@ -55,9 +54,7 @@ class LiveReservations {
         load_(std::move(load)),
         steady_ms_(std::move(steady_ms)) {}
 
-  [[nodiscard]] bool is_on() const { return live_max_ > 0; }
-
-  // Calls `then` once: at once, or when the buyer's orders were read. Any thread, as all of these.
+  // Calls `then` once: at once, or when the buyer's orders were read.
   // `epoch`: of the shard by which it is here that he is counted. Under another one he is read
   // again, as others may have counted in between.
   void claim(const UserId& buyer, const OrderId& order, std::function<void(Claim)> then,
@@ -113,7 +110,6 @@ class LiveReservations {
   const std::size_t buyers_max_;
   const Load load_;
   const std::function<DurationMs()> steady_ms_;
-  mutable std::mutex mutex_;
   Buyers buyers_;
   std::unordered_map<std::string, Buyers::iterator> by_name_;
   // Of those that count. An order is one buyer's, but another may name it.

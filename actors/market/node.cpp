@@ -7,10 +7,12 @@
 #include "actors/market/caf_market.hpp"
 #include "actors/market/delivery/caf_subscriptions.hpp"
 #include "actors/market/delivery/delivery_parts.hpp"
+#include "actors/market/delivery/remote_log.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/payments/gateway_actor.hpp"
 #include "actors/market/search/list_readers.hpp"
 #include "actors/market/ticket_shop.hpp"
+#include "actors/runtime/queries/log_tail.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/runtime_node.hpp"
 #include "actors/runtime/scheduling/fair_line.hpp"
@@ -77,10 +79,18 @@ struct Node::Impl {
                                   parts.log)),
         readers(system, node.runtime(), options, gauges),
         queries(node.runtime()),
+        tail(system, cluster_log, LogTail::Starts::without_a_shard),
         lists(queries, readers),
         market(node.runtime(), lists, options, passwords, parts.scrypt, parts.id_seed,
                parts.live_per_buyer_max, lists, PaymentParts{parts.gateway, gauges, scheduler}) {
+    gauges.delivery.log = &remote_log;
     node.outside(gateway);
+  }
+
+  // `others`, then the actors that read.
+  std::vector<caf::actor> with_readers(std::vector<caf::actor> others) const {
+    others.insert(others.end(), {market.limit_actor(), tail.actor()});
+    return readers.actors_after(std::move(others));
   }
 
   void announce(const std::string& call) const {
@@ -108,13 +118,16 @@ struct Node::Impl {
   caf::actor passwords;
   ListReaders readers;
   RemoteQueries queries;
+  ClusterLog cluster_log{queries};
+  RemoteLog remote_log{cluster_log, gauges.delivery.doorbell};
+  LogTail tail;
   ShopLists lists;
   ShopDoor market;
 };
 
 Node::Node(caf::actor_system& system, NodeParts parts)
     : impl_(std::make_unique<Impl>(system, std::move(parts))) {}
-Node::~Node() = default;
+Node::~Node() { impl_->queries.abort(); }  // while the objects that await results still exist
 
 void Node::start() {
   impl_->node.start();
@@ -125,6 +138,7 @@ PeerListener Node::listener() { return impl_->node.listener(); }
 
 Market& Node::market() { return impl_->market; }
 RemoteQueries& Node::queries() { return impl_->queries; }
+LogTail& Node::tail() { return impl_->tail; }
 MarketGauges& Node::gauges() const { return impl_->gauges; }
 const Runtime& Node::runtime() const { return impl_->node.runtime(); }
 
@@ -136,7 +150,7 @@ bool Node::stop(DurationMs limit_ms) {
   impl_->market.close_all();
   impl_->queries.door().close();
   return impl_->node.stop(
-      limit_ms, impl_->readers.actors_after(
+      limit_ms, impl_->with_readers(
                     {impl_->gateway, impl_->scheduler, impl_->passwords, impl_->password_workers}));
 }
 
@@ -146,7 +160,7 @@ void Node::kill() {
   for (auto* actor :
        {&impl_->gateway, &impl_->scheduler, &impl_->passwords, &impl_->password_workers})
     caf::anon_send_exit(*actor, caf::exit_reason::kill);
-  for (const auto& actor : impl_->readers.actors_after({}))
+  for (const auto& actor : impl_->with_readers({}))
     caf::anon_send_exit(actor, caf::exit_reason::kill);
   impl_->node.kill();
 }

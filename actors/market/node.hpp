@@ -26,6 +26,7 @@ namespace consensus {
 class ConsensusCore;
 }
 
+class LogTail;
 class RemoteQueries;
 
 struct NodeParts {
@@ -65,6 +66,7 @@ class Node {
 
   [[nodiscard]] Market& market();
   [[nodiscard]] RemoteQueries& queries();
+  [[nodiscard]] LogTail& tail();
   [[nodiscard]] MarketGauges& gauges() const;
   [[nodiscard]] const Runtime& runtime() const;
 

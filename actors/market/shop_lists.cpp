@@ -55,7 +55,8 @@ Callback<Page<R>> rows_only(Callback<std::vector<R>> done) {
   };
 }
 
-// The ids and fields below are part of the peer protocol: never reuse an id.
+// The ids and fields below are part of the peer protocol: never reuse an id. Those from 0x1000 on
+// belong to buyer_queries.cpp and delivery/remote_log.cpp.
 
 struct ForSale {
   static constexpr QueryId id = 1;
@@ -71,6 +72,9 @@ struct ForSale {
   }
   Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
     return node.read_for_sale(search, scan);
+  }
+  std::string share_key() const {
+    return query_bytes(search.sort, search.text, search.page.limit, search.page.after);
   }
 };
 auto fields(As<ForSale> auto& x) { return std::tie(x.search.sort, x.search.text, x.search.page); }
@@ -165,7 +169,7 @@ struct SalesOf {
   PageRequest page;
 
   ListPlan plan(const ListReaders& node) const {
-    return paged(node.runtime().lists, page, keys_descending);
+    return paged(node.queue_for(page), page, keys_descending);
   }
   Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
     return list_sales_of(node.journal(), seller, page, scan);
@@ -179,7 +183,7 @@ struct AllOrders {
   PageRequest page;
 
   ListPlan plan(const ListReaders& node) const {
-    return paged(node.runtime().lists, page, keys_descending);
+    return paged(node.queue_for(page), page, keys_descending);
   }
   Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
     return list_all_orders(node.journal(), page, scan);
@@ -325,7 +329,7 @@ void ShopLists::subscriptions(std::optional<std::string> service,
     run_list(queries_, readers_, shop_query::Subscriptions{service, *std::move(ends)},
              shop_query::rows_only(done));
   };
-  if (queries_.holds_all()) return list(Places{});
+  if (!readers_.runtime().forwarding) return list(Places{});
   end_of_log(std::move(list));
 }
 

@@ -25,6 +25,7 @@ class ShopLists {
  public:
   // Defines the queries. Both arguments must outlive this object.
   ShopLists(RemoteQueries& queries, const ListReaders& readers);
+  [[nodiscard]] RemoteQueries& remote() const { return queries_; }
 
   void tickets_for_sale(TicketSearch search, Callback<Page<TicketRow>> done) const;
   void tickets_of(UserId owner, PageRequest page, Callback<Page<TicketRow>> done) const;

@@ -12,11 +12,13 @@
 #include "http/requests/error_codes.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/listing.hpp"
+#include "http/routes/partial_node.hpp"
 #include "http/routes/queries.hpp"
 #include "http/routes/services.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/feed_view.hpp"
 #include "http/views/problem.hpp"
+#include "service/cluster/cluster_feed.hpp"
 #include "service/cluster/feed_names.hpp"
 
 namespace usher::http {
@@ -253,8 +255,8 @@ ReplayPage page_of(const FeedNames::Missed& missed, const Currency& currency) {
 void go_on_behind(OpenStream& stream, Context& context, ShardPlaces seen, FeedNames::Gaps gaps) {
   stream.after = behind(gaps.from);
   if (gaps.until == gaps.from) return;
-  auto read = [&context, seen = std::move(seen), until = gaps.until](
-                  FeedCursor after, std::size_t limit, const std::string& client, auto done) {
+  ReadAfter read = [&context, seen = std::move(seen), until = gaps.until](
+                       FeedCursor after, std::size_t limit, const std::string& client, auto done) {
     // One more: the entry at the cursor may come again.
     context.services.feed_names->missed(
         seen, {feed_after(after), until}, limit + 1, client,
@@ -262,8 +264,71 @@ void go_on_behind(OpenStream& stream, Context& context, ShardPlaces seen, FeedNa
           done(missed ? std::optional{page_of(*missed, currency)} : std::nullopt);
         });
   };
+  if (const auto& cluster = context.services.cluster_feed)
+    read = cluster->while_local(std::move(read));
   stream.own_past =
       std::make_shared<const OwnPast>(OwnPast{behind(gaps.until).seq, std::move(read)});
+}
+
+// ---- with partial replication: the shards' logs are merged
+
+asio::awaitable<Answered<Poll>> poll_cluster(Context& context, Wanted wanted, Start start) {
+  const auto& limits = context.options.feed;
+  ClusterFeed& cluster = *context.services.cluster_feed;
+  auto position =
+      cluster.position_of(start.name.value_or(text_of(start.number.value_or(FeedCursor{}))));
+  Poll poll;
+  poll.other_history = !position;
+  if (poll.other_history) co_return poll;
+  bool goes_on = true;
+  for (std::size_t scanned = 0; goes_on && scanned < limits.records_scanned_max;) {
+    auto reading = answer_of<LogPage>([&](Callback<LogPage> done) {
+      cluster.read(*position, limits.records_per_read, wanted.client, std::move(done));
+    });
+    const auto page = co_await std::move(reading);
+    poll.other_history = !page && is(page.error(), Rejection::not_found);
+    if (poll.other_history) co_return poll;
+    if (!page) co_return tl::unexpected{page.error()};
+    goes_on = page->has_more;
+    scanned += page->records.size();
+    for (const FeedRecord& each : page->records) {
+      auto events = public_events(feed_entry(each), context.options.currency());
+      std::erase_if(events,
+                    [&](const PublicEvent& event) { return !may_see(wanted.filter, event); });
+      if (!events.empty() && poll.events.size() >= wanted.limit) {
+        goes_on = false;
+        break;
+      }
+      ++(*position)[each.record.shard];
+      cluster.note_polled(events, *position);
+      std::move(events.begin(), events.end(), std::back_inserter(poll.events));
+    }
+  }
+  poll.name = cluster.name_of(*position);
+  co_return poll;
+}
+
+// A read of the local feed is discarded if the node has lost a shard meanwhile.
+asio::awaitable<Answered<Poll>> poll_among_nodes(Context& context, Wanted wanted, Start start) {
+  if (!is_partial(context)) {
+    auto reading = poll_by_places(context, wanted, start);
+    auto polled = co_await std::move(reading);
+    if (!is_partial(context)) co_return polled;
+  }
+  auto merging = poll_cluster(context, std::move(wanted), std::move(start));
+  co_return co_await std::move(merging);
+}
+
+asio::awaitable<Response> seek_in_cluster(Context& context, const Request& request,
+                                          Response response) {
+  auto seeking = answer_of<OpenStream>([&](Callback<OpenStream> done) {
+    context.services.cluster_feed->seek(*response.stream, stream_cursor_in(request),
+                                        std::move(done));
+  });
+  auto stream = co_await std::move(seeking);
+  if (!stream) co_return problem(stream.error());
+  response.stream = *std::move(stream);
+  co_return response;
 }
 
 // ----
@@ -288,11 +353,16 @@ asio::awaitable<Response> answer_poll(Context& context, const Request& request, 
   if (!asking) co_return std::move(asking.error());
   Wanted wanted{std::move(asking->filter), static_cast<std::size_t>(*limit),
                 client_key(request.client)};
+  const bool is_by_number = start.number.has_value();
   auto polling = context.services.feed_names
-                     ? poll_by_places(context, std::move(wanted), std::move(start))
+                     ? poll_among_nodes(context, std::move(wanted), std::move(start))
                      : poll(context, std::move(wanted), start.number.value_or(FeedCursor{}));
   const auto polled = co_await std::move(polling);
   if (!polled) co_return problem(polled.error());
+  if (polled->other_history && is_by_number && is_partial(context))
+    co_return error_response(
+        410, code::history_gone,
+        "This seq is no longer a valid cursor: follow the Link header, or start again from 0");
   if (polled->other_history) co_return history_gone();
   auto response = json_response(
       200, json_of([&](JsonWriter& json) { json.array(polled->events, write_event); }));
@@ -336,18 +406,25 @@ asio::awaitable<Response> get_events(Context& context, const Request& request) {
   stream.has_ended = std::move(asking->has_ended);
   end_when_not_ready(context, stream);
   stream.is_lost = is_lost;
+  if (context.services.cluster_feed) context.services.cluster_feed->attach(stream);
   auto response = stream_answer(request, std::move(stream));
-  if (!start.name) co_return response;
-  response.stream->after.reset();
-  response.stream->is_lost = true;
-  auto seen = context.services.feed_names->places_in(*start.name);
-  if (!seen) co_return response;
-  auto finding = gaps_in(*context.services.feed_names, *seen, client_key(request.client));
-  const auto gaps = co_await std::move(finding);
-  if (!gaps) co_return problem(gaps.error());
-  response.stream->is_lost = !*gaps;
-  if (*gaps) go_on_behind(*response.stream, context, *std::move(seen), **gaps);
-  co_return response;
+  if (!is_partial(context)) {
+    if (!start.name) co_return response;
+    response.stream->after.reset();
+    response.stream->is_lost = true;
+    auto seen = context.services.feed_names->places_in(*start.name);
+    if (!seen) co_return response;
+    auto finding = gaps_in(*context.services.feed_names, *seen, client_key(request.client));
+    const auto gaps = co_await std::move(finding);
+    if (!is_partial(context)) {
+      if (!gaps) co_return problem(gaps.error());
+      response.stream->is_lost = !*gaps;
+      if (*gaps) go_on_behind(*response.stream, context, *std::move(seen), **gaps);
+      co_return response;
+    }
+  }
+  auto seeking = seek_in_cluster(context, request, std::move(response));
+  co_return co_await std::move(seeking);
 }
 
 }  // namespace

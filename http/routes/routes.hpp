@@ -17,6 +17,7 @@
 #include "http/requests/options.hpp"
 
 namespace usher {
+class ClusterFeed;
 class FeedNames;
 class PaymentGateway;
 class Reconciler;
@@ -40,6 +41,7 @@ struct RouteServices {
   std::function<void(Callback<BackupTaken> done)> backup;
   // Cursors of the feed that hold on every node of a cluster. Null: this node is alone.
   std::shared_ptr<FeedNames> feed_names;
+  std::shared_ptr<ClusterFeed> cluster_feed = {};  // for when the node lacks shards; may be null
   // Which past the versions of this shop belong to (http/views/conditional.hpp). Null: its only
   // one.
   std::function<std::uint32_t()> history;

@@ -11,6 +11,7 @@
 #include "http/front/bearer.hpp"
 #include "http/front/errors.hpp"
 #include "http/requests/subscription_codes.hpp"
+#include "http/routes/partial_node.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -71,9 +72,18 @@ asio::awaitable<tl::expected<Caller, Response>> caller_of(Context& context, cons
 
 std::function<bool()> end_of_token(const Context& context, const Caller& caller) {
   if (!caller.token) return {};
-  return [versions = context.session_versions, name = name_of(*caller.token)] {
+  auto has_ended = [versions = context.session_versions, name = name_of(*caller.token)] {
     return versions->has_ended(name, 0);
   };
+  return rechecking(context, std::move(has_ended), [&context, id = *caller.token] {
+    door_of(context)->get(
+        id, context.deadline(),
+        [known = context.session_versions, id, now = context.market.now(),
+         steady_now = context.steady_now()](const Answered<Seen<ServiceToken>>& token) {
+          if (token && !token->state->is_in_force(now))
+            known->learn(name_of(id), revoked, steady_now);
+        });
+  });
 }
 
 void hear_of_revocation(Context& context, const TokenId& token) {

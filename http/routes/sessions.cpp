@@ -6,6 +6,7 @@
 #include "http/front/errors.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/validation.hpp"
+#include "http/routes/partial_node.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -95,9 +96,18 @@ asio::awaitable<Answered<std::monostate>> end_sessions(Context& context, Session
 
 std::function<bool()> end_of_session(const Context& context, const Session& session) {
   if (!context.session_versions->is_on()) return {};
-  return [versions = context.session_versions, user = session.user, version = session.version] {
-    return versions->has_ended(user, version);
-  };
+  auto has_ended = [versions = context.session_versions, user = session.user,
+                    version = session.version] { return versions->has_ended(user, version); };
+  return rechecking(context, std::move(has_ended), [&context, session] {
+    const auto& known = context.session_versions;
+    const DurationMs lag_ms = lag_ms_max(*known);
+    for (const Email& name : accounts_of(session))
+      context.market.get_recent(
+          name, lag_ms, context.deadline(),
+          [known, as_of = context.steady_now() - lag_ms](const Answered<Seen<Account>>& account) {
+            if (account) known->learn(account->state->user, account->state->session_version, as_of);
+          });
+  });
 }
 
 void end_when_not_ready(const Context& context, OpenStream& stream) {

@@ -110,12 +110,13 @@ asio::awaitable<tl::expected<Subscription::Start, Response>> find_start(Context&
     const auto& names = context.services.feed_names;
     const auto seen = names ? names->places_in(begin.from) : std::nullopt;
     if (!seen) co_return gone();
-    auto looking = answer_of<std::optional<FeedSeq>>([&](Callback<std::optional<FeedSeq>> done) {
-      names->last_within(*seen, "subscriptions", std::move(done));
-    });
-    const auto is_there = co_await std::move(looking);
-    if (!is_there) co_return tl::unexpected{problem(is_there.error())};
-    if (!*is_there) co_return gone();
+    auto looking = answer_of<Places>(
+        [&](Callback<Places> done) { door_of(context)->end_of_log(std::move(done)); });
+    const auto ends = co_await std::move(looking);
+    if (!ends) co_return tl::unexpected{problem(ends.error())};
+    const auto exists = [](Offset records, Place end) { return records <= end / 2; };
+    if (!std::equal(seen->begin(), seen->end(), ends->begin(), ends->end(), exists))
+      co_return gone();
     Subscription::Start named{begin.from, {}};
     for (const auto records : *seen) named.places.push_back(2 * records);
     co_return named;

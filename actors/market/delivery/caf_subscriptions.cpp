@@ -4,6 +4,7 @@
 
 #include "actors/market/delivery/delivery_codec.hpp"
 #include "actors/market/delivery/delivery_parts.hpp"
+#include "actors/market/delivery/remote_log.hpp"
 #include "actors/market/delivery/subscription_hosting.hpp"
 #include "actors/market/projections/subscription_lists.hpp"
 
@@ -60,13 +61,26 @@ void CafSubscriptions::letters(SubscriptionId id, Callback<std::vector<DeadLette
   get(std::move(id), door_.runtime().clock.now_ms() + 5'000,
       [this, done = std::move(done)](Answered<Seen<Subscription>> answer) {
         if (!answer) return done(tl::unexpected(std::move(answer.error())));
-        door_.run(door_.runtime().lists, reader_client, done,
-                  [&journal = door_.runtime().journal, state = answer->state] {
-                    return read_letters(journal, *state);
-                  });
+        std::vector<Unsettled> listed;
+        for (const auto& letter : answer->state->letters)
+          listed.push_back({letter.shard, letter.place});
+        auto then = [state = answer->state,
+                     done](const Answered<std::vector<LoggedEvent>>& events) {
+          if (!events) return done(tl::unexpected(events.error()));
+          std::vector<DeadLetter> found;
+          for (const LoggedEvent& event : *events)
+            found.push_back({state->letters[found.size()], event, feed_entry({0, *event.record})});
+          done(std::move(found));
+        };
+        delivery_parts(door_.runtime()).log->read_listed(reader_client, std::move(listed), then);
       });
 }
 void CafSubscriptions::find_start(BeginAt begin, Callback<Subscription::Start> done) {
+  if (begin.is_end)
+    return end_of_log([from = begin.from, done = std::move(done)](const Answered<Places>& ends) {
+      if (!ends) return done(tl::unexpected(ends.error()));
+      done(Subscription::Start{from, *ends});
+    });
   door_.run(door_.runtime().lists, reader_client, std::move(done),
             [&journal = door_.runtime().journal, begin = std::move(begin)] {
               return start_at(journal, begin);

@@ -14,6 +14,7 @@
 #include "actors/market/delivery/delivery_found.hpp"
 #include "actors/market/delivery/delivery_parts.hpp"
 #include "actors/market/delivery/delivery_reads.hpp"
+#include "actors/market/delivery/remote_log.hpp"
 #include "actors/market/delivery/subscription_hosting.hpp"
 #include "actors/market/delivery/waiting_members.hpp"
 #include "actors/market/delivery/webhook_calls.hpp"
@@ -251,6 +252,7 @@ class Host {
       for (auto& ask : std::exchange(held_, {})) hear(ask);
     serve();
     send_webhooks();
+    watch_other_nodes();
     read_on();
     find_next();
     send_letters();
@@ -379,10 +381,12 @@ class Host {
   // is nothing.
   void hear_behind_all(Ask<Delivery> ask) {
     std::get<Delivery::Next>(ask.command).wait_ms = 1;  // heard when it comes again
-    runtime().fence([shard = place_.shard_actor,
-                     waiting = std::make_shared<Ask<Delivery>>(std::move(ask))](bool) {
+    const auto again = [shard = place_.shard_actor,
+                        waiting = std::make_shared<Ask<Delivery>>(std::move(ask))] {
       caf::anon_send(shard, std::move(*waiting));
-    });
+    };
+    if (parts().log->is_needed()) return parts().log->verify(again);
+    runtime().fence([again](bool) { again(); });
   }
 
   void hear(Ask<Delivery>& ask) {
@@ -512,13 +516,16 @@ class Host {
 
   // Who has waited long enough: behind all that work() begins, as that may bring something.
   void dismiss() {
-    const DurationMs more_ms = may_have_more() ? look_ms_max : 0;
+    // An empty answer would hide the events of a shard that cannot be reached. (Forwarding would
+    // repeat a request that is refused as unavailable, with its whole wait.)
+    const bool is_unsure = parts().log->is_needed() && !parts().log->is_verified();
+    const DurationMs more_ms = is_unsure || may_have_more() ? look_ms_max : 0;
     for (auto member = members_.begin(); member != members_.end();) {
       if (now() < member->until + more_ms && !parts().doorbell.is_closed()) {
         ++member;
         continue;
       }
-      answer_with({}, member->ask);
+      is_unsure ? refuse(member->ask, Failure::timed_out) : answer_with({}, member->ask);
       member = members_.erase(member);
     }
   }
@@ -540,6 +547,13 @@ class Host {
 
   // ---- the log
 
+  // Commits on other nodes ring no doorbell here, so their ends are polled while somebody waits.
+  void watch_other_nodes() {
+    if (!parts().log->is_needed() || (members_.empty() && calls_left() == 0)) return;
+    parts().log->refresh();
+    tick_later();
+  }
+
   void read_on() {
     // Who has events comes back for as many: they are listed meanwhile, so that he needs not wait.
     std::size_t limit = dispatcher_->in_flight() > 0 ? asked_for_ : 0;
@@ -557,8 +571,7 @@ class Host {
   bool is_behind() const {
     const auto& marks = dispatcher_->marks();
     for (std::size_t shard = 0; shard < marks.size(); ++shard)
-      if (marks[shard] / 2 < runtime().journal.shard_end(static_cast<ShardNumber>(shard)))
-        return true;
+      if (marks[shard] / 2 < parts().log->end_of(static_cast<ShardNumber>(shard))) return true;
     return false;
   }
 

@@ -15,12 +15,15 @@
 
 namespace usher {
 
+class RemoteLog;
+
 struct DeliveryParts {
   Doorbell doorbell;                               // of those who wait for the next commit
   std::atomic<std::uint64_t> handed_out{0};        // events, to members and webhooks
   std::atomic<std::uint64_t> handed_out_again{0};  // of these: not for the first time
 
   // Set before the node starts, not changed after it.
+  RemoteLog* log = nullptr;
   SubscriptionLimits limits;
   WebhookOptions webhooks;
   std::function<std::string(const LoggedEvent&)> body_of;  // what a webhook is sent; any thread

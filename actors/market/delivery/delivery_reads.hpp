@@ -1,5 +1,5 @@
-// What the host of a subscription reads of this node's log. Readers do it, and what they find comes
-// to the host as a message (delivery_found.hpp), also when it could not be read.
+// What the host of a subscription reads of the log. Local or remote readers do it, and what they
+// find comes to the host as a message (delivery_found.hpp), also when it could not be read.
 #pragma once
 
 #include <caf/event_based_actor.hpp>
@@ -41,6 +41,8 @@ class DeliveryReads {
  private:
   template <class Found, class Read>
   void read_as_known(const Known& known, Read read) const;
+  template <class Found>
+  [[nodiscard]] auto if_still_known(const Known& known) const;
 
   caf::event_based_actor* host_;
   const Runtime& runtime_;

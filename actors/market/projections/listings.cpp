@@ -60,11 +60,12 @@ Answered<Page<OrderRow>> list_orders_of(const Journal& journal, const UserId& bu
 
 // Each order as it is now, not at one moment: whoever counts hears of those that end meanwhile.
 std::optional<std::vector<OrderId>> live_orders_of(const Journal& journal, const UserId& buyer,
-                                                   Reach reach) {
+                                                   Reach reach, const ShardSet* shards) {
   constexpr std::size_t page_rows = 32;  // all that who must not wait has time for
   RowQuery query;
   query.view = static_cast<std::uint8_t>(View::orders_by_buyer);
   query.prefix = owner_prefix(buyer);
+  query.shards = shards;
   for (std::vector<OrderId> live;;) {
     const auto rows = journal.read_rows(query, page_rows, reach);
     if (!rows || (reach == Reach::memory && rows->size() == page_rows)) return std::nullopt;

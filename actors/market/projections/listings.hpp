@@ -29,7 +29,8 @@ namespace usher {
 // at once from memory.
 [[nodiscard]] std::optional<std::vector<OrderId>> live_orders_of(const Journal& journal,
                                                                  const UserId& buyer,
-                                                                 Reach reach = Reach::disk);
+                                                                 Reach reach = Reach::disk,
+                                                                 const ShardSet* shards = nullptr);
 // Which of these orders have ended; nullopt: they can't be read.
 [[nodiscard]] std::optional<std::vector<OrderId>> ended_among(const Journal& journal,
                                                               const std::vector<OrderId>& orders);

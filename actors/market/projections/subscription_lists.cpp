@@ -1,7 +1,6 @@
 #include "actors/market/projections/subscription_lists.hpp"
 
 #include <algorithm>
-#include <memory>
 #include <utility>
 
 #include "actors/market/codec/subscription_codec.hpp"
@@ -24,8 +23,8 @@ Places ends_of(const Journal& journal, const ShardScan& scan) {
 }
 
 Answered<Subscription::Start> start_at(const Journal& journal, const BeginAt& begin) {
-  if (begin.is_end) return Subscription::Start{begin.from, ends_of(journal)};
   if (!begin.after || *begin.after == 0) return Subscription::Start{begin.from, {}};
+  if (!journal.has_feed()) return tl::unexpected(Refusal{Rejection::not_found, 0, {}});
   const auto found = journal.read_feed(*begin.after - 1, 1);
   if (!found) return failed_with(Failure::unavailable);
   if (found->empty() || (begin.mark && *begin.mark != feed_entry(found->front()).mark))
@@ -54,7 +53,7 @@ Answered<std::vector<SubscriptionRow>> list_subscriptions(const Journal& journal
         scan.add_entry(stored.key);
       },
       scan);
-  if (!scan.is_partial()) ends = ends_of(journal);
+  if (!scan.is_partial() && ends.empty()) ends = ends_of(journal);
   if (!read || ends.size() != journal.shard_count()) return failed_with(Failure::unavailable);
   for (auto& row : rows) {
     const auto last = read_position(journal, row.id);
@@ -68,20 +67,6 @@ Answered<std::vector<SubscriptionRow>> list_subscriptions(const Journal& journal
     }
   }
   return rows;
-}
-
-Answered<std::vector<DeadLetter>> read_letters(const Journal& journal,
-                                               const Subscription::State& state) {
-  std::vector<DeadLetter> letters;
-  for (const auto& letter : state.letters) {
-    auto records = journal.read_shard(static_cast<ShardNumber>(letter.shard), letter.place / 2, 1);
-    if (!records || records->empty()) return failed_with(Failure::unavailable);
-    const FeedRecord fed{0, std::move(records->front())};
-    letters.push_back({letter,
-                       {letter.shard, letter.place, std::make_shared<const Record>(fed.record)},
-                       feed_entry(fed)});
-  }
-  return letters;
 }
 
 Answered<Page<TokenRow>> list_tokens(const Journal& journal, const PageRequest& request,

@@ -12,17 +12,16 @@
 
 namespace usher {
 
-// `ends`: of all shards. Only a partial scan needs them.
+// `ends`: of all shards. May be empty if the journal holds them all.
 [[nodiscard]] Answered<std::vector<SubscriptionRow>> list_subscriptions(
     const Journal& journal, const std::optional<std::string>& service, const ShardScan& scan = {},
     Places ends = {});
-[[nodiscard]] Answered<std::vector<DeadLetter>> read_letters(const Journal& journal,
-                                                             const Subscription::State& state);
 [[nodiscard]] Answered<Page<TokenRow>> list_tokens(const Journal& journal,
                                                    const PageRequest& request,
                                                    const ShardScan& scan = {});
 
 [[nodiscard]] Places ends_of(const Journal& journal, const ShardScan& scan = {});
+// At the beginning, or at a number of the local feed.
 [[nodiscard]] Answered<Subscription::Start> start_at(const Journal& journal, const BeginAt& begin);
 
 }  // namespace usher

@@ -14,7 +14,11 @@ namespace usher {
 
 struct ListReaders::Shared {
   Shared(const Runtime& runtime, const MarketOptions& options, MarketGauges& market_gauges)
-      : index(runtime.journal, {.bytes_max = options.search_index_bytes_max, .log = runtime.log}),
+      : index(runtime.journal,
+              {.bytes_max = options.search_index_bytes_max,
+               .log = runtime.log,
+               .is_readable =
+                   [&runtime](ShardNumber shard) { return runtime.directory.is_readable(shard); }}),
         scan_rows_max(options.search_rows_max),
         gauges(market_gauges) {}
 
@@ -30,14 +34,16 @@ struct ListReaders::Shared {
   }
 
   [[nodiscard]] bool is_batch_due() const {
-    return index.journal().feed_end() >= last_run_at + index_batch_records;
+    return index.journal().feed_end() >= last_run_at + index_batch_records ||
+           index.journal().holdings_version() != last_holdings;
   }
 
   search::TicketIndex index;
   const std::size_t scan_rows_max;
   MarketGauges& gauges;
-  std::atomic<FeedSeq> last_run_at{0};   // the feed's end when the last IndexRun began
-  std::atomic<bool> is_indexing{false};  // an IndexRun exists
+  std::atomic<FeedSeq> last_run_at{0};          // the feed's end when the last IndexRun began
+  std::atomic<std::uint64_t> last_holdings{0};  // likewise: a departed shard frees its entries
+  std::atomic<bool> is_indexing{false};         // an IndexRun exists
 };
 
 // Indexes up to the journal's present end as a chain of short jobs, so that shutdown never waits
@@ -66,6 +72,7 @@ class ListReaders::IndexRun : public std::enable_shared_from_this<IndexRun> {
  private:
   void aim_at_end() {
     shared_->last_run_at = shared_->index.journal().feed_end();
+    shared_->last_holdings = shared_->index.journal().holdings_version();
     ends_ = shared_->index.journal_ends();
   }
 

@@ -54,8 +54,11 @@ std::optional<std::vector<SortKey>> TicketIndex::find(const Query& query, const 
   do {
     const std::shared_lock lock{mutex_};
     if (!first_behind(ends)) {
-      for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
-        if (scan.covers(shard)) shards_[shard].titles.collect(collector);
+      for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard) {
+        if (!scan.covers(shard)) continue;
+        if (shards_[shard].phase != Phase::following || !is_wanted(shard)) return std::nullopt;
+        shards_[shard].titles.collect(collector);
+      }
       return collector.take();
     }
   } while (step_towards(ends) != Step::unavailable);
@@ -65,6 +68,7 @@ std::optional<std::vector<SortKey>> TicketIndex::find(const Query& query, const 
 TicketIndex::Step TicketIndex::step_towards(const std::vector<Offset>& ends) {
   const std::lock_guard lock{mutex_};
   if (journal_.feed_end() < suspended_until_) return Step::unavailable;
+  drop_departed();
   const auto behind = first_behind(ends);
   if (!behind) return Step::done;
   const bool was_read = shards_[*behind].phase == Phase::following ? follow(*behind) : load_rows();
@@ -78,6 +82,23 @@ void TicketIndex::drop_shard(ShardNumber shard) {
   enforce_memory_limit();
 }
 
+bool TicketIndex::is_wanted(ShardNumber shard) const {
+  return journal_.holds(shard) && (!options_.is_readable || options_.is_readable(shard));
+}
+
+// A shard's log is the same when it returns, so entries that follow it stay valid. A load may have
+// missed rows, though, if its shard left and returned between two steps.
+void TicketIndex::drop_departed() {
+  const std::uint64_t before = std::exchange(holdings_, journal_.holdings_version());
+  for (ShardNumber number = 0; number < journal_.shard_count(); ++number) {
+    Shard& shard = shards_[number];
+    if (shard.phase == Phase::absent) continue;
+    if (is_wanted(number) && (shard.phase == Phase::following || holdings_ <= before + 1)) continue;
+    shard = {};
+    enforce_memory_limit();
+  }
+}
+
 bool TicketIndex::has_shard_in(Phase phase) const {
   return std::any_of(shards_.begin(), shards_.end(),
                      [&](const Shard& shard) { return shard.phase == phase; });
@@ -85,7 +106,9 @@ bool TicketIndex::has_shard_in(Phase phase) const {
 
 std::optional<ShardNumber> TicketIndex::first_behind(const std::vector<Offset>& ends) const {
   for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
-    if (shards_[shard].phase != Phase::following || shards_[shard].next < ends[shard]) return shard;
+    if ((shards_[shard].phase != Phase::following || shards_[shard].next < ends[shard]) &&
+        is_wanted(shard))
+      return shard;
   return std::nullopt;
 }
 
@@ -112,7 +135,7 @@ bool TicketIndex::load_rows() {
   if (!has_shard_in(Phase::loading)) {
     loaded_until_.reset();
     for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
-      if (shards_[shard].phase == Phase::absent)
+      if (shards_[shard].phase == Phase::absent && is_wanted(shard))
         shards_[shard] = {Phase::loading, journal_.shard_end(shard), {}};
   }
   RowQuery query;
@@ -131,6 +154,7 @@ bool TicketIndex::load_rows() {
     if (!id || !index_stored(row.shard, *id)) return false;
   }
   loaded_until_ = std::move(query.after);
+  drop_departed();
   if (rows->size() < options_.step_rows)
     for (Shard& shard : shards_)
       if (shard.phase == Phase::loading) shard.phase = Phase::following;
@@ -142,7 +166,7 @@ bool TicketIndex::follow(ShardNumber number) {
   // During a snapshot transfer the store holds records past the shard's end: leave those.
   const auto count = std::min<Offset>(journal_.shard_end(number) - shard.next, options_.step_rows);
   const auto records = journal_.read_shard(number, shard.next, count);
-  if (records && records->size() == count &&
+  if (records && count > 0 && records->size() == count &&
       std::all_of(records->begin(), records->end(),
                   [&](const Record& record) { return index_record(record); })) {
     shard.next += count;

@@ -28,6 +28,8 @@ struct TicketIndexOptions {
   std::size_t bytes_max = 0;      // checked after each step; beyond it the index is discarded
   std::size_t step_rows = 8'192;  // rows or records read by one step
   std::function<void(const std::string&)> log = {};  // warnings; may be empty
+  // Whether a shard that the journal holds is complete. Empty: all are.
+  std::function<bool(ShardNumber)> is_readable = {};
 };
 
 class TicketIndex {
@@ -38,7 +40,7 @@ class TicketIndex {
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
 
   // The first matches in the window, reflecting everything applied to the journal before the call.
-  // nullopt: the index is over its memory limit, or the store could not be read.
+  // nullopt: the index is over its memory limit, or a shard could not be read.
   [[nodiscard]] std::optional<std::vector<SortKey>> find(const Query& query, const Window& window,
                                                          const ShardScan& scan = {});
 
@@ -58,9 +60,12 @@ class TicketIndex {
     TitleIndex titles;
   };
 
+  [[nodiscard]] bool is_wanted(ShardNumber shard) const;
+
   // These need the mutex. A false result of the last four means that a read failed.
   [[nodiscard]] bool has_shard_in(Phase phase) const;
   [[nodiscard]] std::optional<ShardNumber> first_behind(const std::vector<Offset>& ends) const;
+  void drop_departed();
   void enforce_memory_limit();
   bool load_rows();
   bool follow(ShardNumber number);
@@ -74,6 +79,7 @@ class TicketIndex {
   std::shared_mutex mutex_;  // guards the members below
   std::vector<Shard> shards_;
   std::optional<std::string> loaded_until_;  // the last row key read for the loading shards
+  std::uint64_t holdings_ = 0;               // Journal::holdings_version() at the last step
   FeedSeq suspended_until_ = 0;              // after the memory limit was exceeded
 };
 

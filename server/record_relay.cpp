@@ -1,0 +1,58 @@
+#include "server/record_relay.hpp"
+
+#include <utility>
+
+#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/delivery/subscription_door.hpp"
+#include "actors/runtime/queries/log_pages.hpp"
+#include "actors/runtime/routing/forwarding.hpp"
+
+namespace usher::cli {
+namespace {
+
+constexpr std::string_view relayed_prefix = "records:";
+
+}  // namespace
+
+void RecordRelay::offer(const Runtime& runtime, const std::vector<FeedRecord>& records) {
+  if (!runtime.directory.is_placed()) return;
+  bool has_urgent = false;
+  for (const FeedRecord& each : records) {
+    const Record& record = each.record;
+    if (!runtime.directory.is_readable(record.shard)) continue;  // old records of an arriving shard
+    const auto type = static_cast<RecordType>(record.type);
+    // Every replica sends these, so that they survive the loss of the leader.
+    const bool is_urgent =
+        sign_out_in(each) || revocation_in(each) || type == RecordType::order_payment_declined;
+    if (!is_urgent &&
+        (type != RecordType::order_paid || runtime.leaders[record.shard] != runtime.cluster.self))
+      continue;
+    has_urgent = has_urgent || is_urgent;
+    ByteWriter out;
+    put_log_record(out, record);
+    std::unique_lock lock{mutex_};
+    const bool is_full = batch_.append(out.view()).size() >= batch_bytes_max;
+    lock.unlock();
+    if (is_full) flush(runtime);
+  }
+  if (has_urgent) flush(runtime);
+}
+
+void RecordRelay::flush(const Runtime& runtime) {
+  std::unique_lock lock{mutex_};
+  const std::string batch = std::exchange(batch_, {});
+  lock.unlock();
+  if (!batch.empty()) runtime.forwarding->tell_others(std::string{relayed_prefix} + batch);
+}
+
+std::vector<FeedRecord> RecordRelay::records_in(std::string_view news) {
+  if (!news.starts_with(relayed_prefix)) return {};
+  std::vector<FeedRecord> records;
+  for (ByteReader in{news.substr(relayed_prefix.size())}; !in.done();) {
+    records.push_back({0, get_log_record(in)});
+    if (!in.ok()) return {};
+  }
+  return records;
+}
+
+}  // namespace usher::cli

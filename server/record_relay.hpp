@@ -1,0 +1,37 @@
+// Sends sign-outs, token revocations and payment outcomes to the other nodes under partial
+// replication, because every node's routes act on them. A record may be lost or arrive repeatedly.
+// Any thread may call.
+#pragma once
+
+#include <cstddef>
+#include <mutex>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "persistence/journal.hpp"
+
+namespace usher {
+struct Runtime;
+}
+
+namespace usher::cli {
+
+class RecordRelay {
+ public:
+  static constexpr std::size_t batch_bytes_max = 32 << 10;
+
+  // Call with what this node applies.
+  void offer(const Runtime& runtime, const std::vector<FeedRecord>& records);
+  // Call about once a second. Successful payments are frequent and not urgent, so they wait for it.
+  void flush(const Runtime& runtime);
+
+  // The records in another node's news; none if it is other news.
+  [[nodiscard]] static std::vector<FeedRecord> records_in(std::string_view news);
+
+ private:
+  std::mutex mutex_;  // guards batch_
+  std::string batch_;
+};
+
+}  // namespace usher::cli
