@@ -30,6 +30,7 @@ int serve(const Arguments& arguments) {
   const auto data = open_data<Blog>(arguments.data, clock, options.shard_count);
   if (!data) return fail(data.error());
   ClusterOptions in_cluster = arguments.cluster;
+  in_cluster.supports_partial = true;  // every read is a query
   in_cluster.is_over = [&signals](auto pause) {
     return signals.wait(pause) == Signals::Event::stop;
   };
@@ -46,12 +47,16 @@ int serve(const Arguments& arguments) {
                 options,
                 arguments.moderation == "on",
                 id_seed,
-                [&streams](const auto& records) { publish(*streams, records); },
+                [&](const std::vector<FeedRecord>& records) {
+                  node.tail().pass_local(records, [&] { publish(*streams, records); });
+                },
                 *place};
-  streams = live_stream(node.door());
+  ClusterFeed feed{node.tail(), [&place] { return place->cluster ? place->cluster->history() : 0; },
+                   feed_format()};
+  streams = live_stream(node.door(), feed);
 
   const char* token = std::getenv("USHER_OPERATOR_TOKEN");
-  const std::shared_ptr<BlogService> blog{new BlogService{node, token ? token : ""}};
+  const std::shared_ptr<BlogService> blog{new BlogService{node, feed, token ? token : ""}};
   http::Router router;
   add_operator_routes(router, *place, node.runtime(), blog->operator_token);
   http::OpenRoutes routes{router};

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "examples/blog/queries.hpp"
+
 namespace usher {
 
 BlogNode::BlogNode(caf::actor_system& system, const Clock& clock, Journal& journal,
@@ -19,7 +21,10 @@ BlogNode::BlogNode(caf::actor_system& system, const Clock& clock, Journal& journ
              .cluster = place.members()},
             hosting_of<Blog>()),
       moderator_(spawn_moderator(system, node_.runtime(), moderation_)),
-      door_(node_.runtime(), id_seed) {
+      door_(node_.runtime(), id_seed),
+      tail_(system, log_) {
+  define_list<PostsQuery>(queries_, node_.runtime());
+  define_list<CommentsQuery>(queries_, node_.runtime());
   moderation_.is_on.store(moderates);
   node_.outside(moderator_);
 }

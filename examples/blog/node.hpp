@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "actors/runtime/door.hpp"
+#include "actors/runtime/queries/log_tail.hpp"
+#include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/runtime_node.hpp"
 #include "examples/blog/blog.hpp"
 #include "examples/blog/moderator.hpp"
@@ -25,6 +27,8 @@ class BlogNode {
   [[nodiscard]] PeerListener listener() { return node_.listener(); }
   [[nodiscard]] const Runtime& runtime() const { return node_.runtime(); }
   [[nodiscard]] Door& door() { return door_; }
+  [[nodiscard]] RemoteQueries& queries() { return queries_; }
+  [[nodiscard]] LogTail& tail() { return tail_; }
   [[nodiscard]] Gauges& gauges() { return gauges_; }
 
   [[nodiscard]] bool moderates() const { return moderation_.is_on.load(); }
@@ -36,7 +40,8 @@ class BlogNode {
   // Lets what is in flight finish; false: not everything had, when the time was over.
   bool stop(DurationMs limit_ms) {
     door_.close();
-    return node_.stop(limit_ms, {moderator_});
+    queries_.door().close();
+    return node_.stop(limit_ms, {moderator_, tail_.actor()});
   }
 
  private:
@@ -45,6 +50,9 @@ class BlogNode {
   RuntimeNode node_;
   caf::actor moderator_;
   Door door_;
+  RemoteQueries queries_{node_.runtime()};
+  ClusterLog log_{queries_};
+  LogTail tail_;
 };
 
 }  // namespace usher

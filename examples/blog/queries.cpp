@@ -1,5 +1,6 @@
 #include "examples/blog/queries.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "actors/runtime/projections/page_of_rows.hpp"
@@ -26,12 +27,22 @@ std::optional<std::string> place_in(const After& cursor) {
 }
 
 // Whether an answer of so many entries, and so much text, has room for another entry.
-bool is_full(const ListLimits& limits, const Json& entries, std::size_t text_bytes) {
+bool is_full(const ListLimits& limits, const auto& entries, std::size_t text_bytes) {
   return entries.size() == limits.rows_max || text_bytes > limits.text_bytes_max;
 }
 
-Json comment_json(const CommentId& id, const std::string& content, Status status) {
-  return {{"id", own_part(id).hex()}, {"content", content}, {"status", name_of(status)}};
+ShownComment shown(const CommentId& id, const std::string& content, Status status) {
+  return {own_part(id).hex(), content, std::string{name_of(status)}};
+}
+
+Json comment_json(const ShownComment& comment) {
+  return {{"id", comment.id}, {"content", comment.content}, {"status", comment.status}};
+}
+
+Json comments_json(const std::vector<ShownComment>& comments) {
+  Json all = Json::array();
+  for (const ShownComment& comment : comments) all.push_back(comment_json(comment));
+  return all;
 }
 
 // ---- events: one overload for each aggregate
@@ -43,7 +54,7 @@ Json event_of(const PostId& id, const Post::Event& event) {
 
 Json event_of(const CommentId& id, const Comment::Event& event) {
   const auto json = [&](std::string_view type, const std::string& content, Status status) {
-    Json data = comment_json(id, content, status);
+    Json data = comment_json(shown(id, content, status));
     data["postId"] = post_of(id).hex();
     return Json{{"type", type}, {"data", std::move(data)}};
   };
@@ -76,23 +87,29 @@ Json event_of(const Record& record) {
 
 // One walk over neighbouring rows: a post, its comments, the next post. The comments beyond the
 // first ones of a post are stepped over, by a walk that begins behind them.
-Answered<Listing> list_posts(const Journal& journal, const ListLimits& limits, const After& after) {
+Answered<Page<ShownPost>> read_posts(const Journal& journal, ListLimits limits, const After& after,
+                                     const ShardScan& scan) {
+  // A replica's result needs room for one more post with all its comments.
+  if (scan.is_partial())
+    limits.text_bytes_max = std::min(scan.share_of(limits.text_bytes_max, journal.shard_count()),
+                                     query_result_bytes_max / 4);
   auto last = after ? place_in(after) : std::string{};  // what all rows of the last post begin with
   if (!last) return refuse(rejections::not_found);
-  Json posts = Json::object();
-  Json* comments = nullptr;  // of the last post
+  std::vector<ShownPost> posts;
+  std::vector<ShownComment>* comments = nullptr;  // of the last post
   std::size_t bytes = 0;
   bool is_readable = true, is_more = false, steps_over = false;
   const auto visit = [&](const Row& row, const Journal::SnapshotAt& snapshot_at) {
+    if (!scan.covers(row.shard)) return true;
     if (key_of<Post>(row.value)) {
       is_more = is_full(limits, posts, bytes);
       if (is_more) return false;
       const auto post = state_of<Post>(row, journal, snapshot_at);
       if (!post) return is_readable = false;
       last = post_prefix(post->key, post->state.at_us);
-      const auto id = post->key.hex();
-      posts[id] = {{"id", id}, {"title", post->state.title}, {"comments", Json::array()}};
-      comments = &posts[id]["comments"];
+      scan.add_entry(*last);
+      posts.push_back({post->key.hex(), post->state.title});
+      comments = &posts.back().comments;
       bytes += row.key.size() + post->state.title.size();
       return true;
     }
@@ -100,7 +117,7 @@ Answered<Listing> list_posts(const Journal& journal, const ListLimits& limits, c
     if (steps_over) return false;
     const auto comment = state_of<Comment>(row, journal, snapshot_at);
     if (!comment || !comments) return is_readable = false;  // a walk begins at a post
-    comments->push_back(comment_json(comment->key, comment->state.content, comment->state.status));
+    comments->push_back(shown(comment->key, comment->state.content, comment->state.status));
     bytes += row.key.size() + comment->state.content.size();
     return true;
   };
@@ -110,27 +127,43 @@ Answered<Listing> list_posts(const Journal& journal, const ListLimits& limits, c
     if (!journal.scan_rows(rows_behind({}, behind), visit) || !is_readable)
       return refuse(Failure::unavailable);
   } while (steps_over);
-  return Listing{posts.dump(), is_more ? After{to_hex(*last)} : std::nullopt};
+  return Page<ShownPost>{std::move(posts), is_more ? After{to_hex(*last)} : std::nullopt};
 }
 
-Answered<Listing> list_comments(const Journal& journal, const ListLimits& limits,
-                                const CommentsOf& wanted) {
+Answered<Page<ShownComment>> read_comments(const Journal& journal, const ListLimits& limits,
+                                           const CommentsOf& wanted, const ShardScan& scan) {
   const auto place = wanted.after ? place_in(wanted.after) : std::string{};
   if (!place) return refuse(rejections::not_found);
   const auto prefix = comments_prefix(wanted.post, wanted.post_at_us);
   const auto behind = wanted.after ? After{prefix + *place} : std::nullopt;
-  Json comments = Json::array();
+  std::vector<ShownComment> comments;
   std::size_t bytes = 0;
   const auto last = read_page_of<Comment>(
       journal, rows_behind(prefix, behind), [&] { return is_full(limits, comments, bytes); },
       [&](const Row& row, const RowState<Comment>& comment) {
         const bool is_new = comment.key == wanted.just_written;
-        comments.push_back(comment_json(comment.key, comment.state.content,
-                                        is_new ? Status::pending : comment.state.status));
+        scan.add_entry(row.key.substr(prefix.size()));
+        comments.push_back(shown(comment.key, comment.state.content,
+                                 is_new ? Status::pending : comment.state.status));
         bytes += row.key.size() + comment.state.content.size();
       });
   if (!last) return refuse(Failure::unavailable);
-  return Listing{comments.dump(), *last ? After{to_hex((*last)->substr(prefix.size()))} : After{}};
+  return Page<ShownComment>{std::move(comments),
+                            *last ? After{to_hex((*last)->substr(prefix.size()))} : After{}};
+}
+
+Answered<Listing> listing_of(const Answered<Page<ShownPost>>& page) {
+  if (!page) return tl::unexpected(page.error());
+  Json posts = Json::object();
+  for (const ShownPost& post : page->rows)
+    posts[post.id] = {
+        {"id", post.id}, {"title", post.title}, {"comments", comments_json(post.comments)}};
+  return Listing{posts.dump(), page->next};
+}
+
+Answered<Listing> listing_of(const Answered<Page<ShownComment>>& page) {
+  if (!page) return tl::unexpected(page.error());
+  return Listing{comments_json(page->rows).dump(), page->next};
 }
 
 Answered<Listing> list_events(const Journal& journal, const ListLimits& limits,

@@ -43,19 +43,22 @@ After after_in(const Request& request) {
   return after ? After{*after} : std::nullopt;
 }
 
-// `make(journal, limits)` gives the Listing; one of the runtime's readers calls it.
-template <class Make>
-Awaitable<Response> list(BlogService& blog, const Request& request, int status, std::string path,
-                         Make make) {
-  auto reading = read_by<Listing>(blog.node.door(), request.client,
-                                  [limits = blog.limits.lists, make = std::move(make)](
-                                      const Journal& journal) { return make(journal, limits); });
-  auto listing = co_await std::move(reading);
-  if (!listing && std::holds_alternative<Rejection>(listing.error().why)) co_return no_cursor();
-  if (!listing) co_return refused(listing.error());
+Response respond(int status, const std::string& path, Answered<Listing> listing) {
+  if (!listing && std::holds_alternative<Rejection>(listing.error().why)) return no_cursor();
+  if (!listing) return refused(listing.error());
   auto response = http::json_response(status, std::move(listing->json));
   if (listing->next) response.header("Link", http::next_link(path, {{"after", *listing->next}}));
-  co_return response;
+  return response;
+}
+
+template <class Query>
+Awaitable<Response> list(BlogService& blog, int status, std::string path, Query query) {
+  auto reading = answer_of<Listing>([&](Callback<Listing> done) {
+    run_list(blog.node.queries(), blog.node.runtime(), query,
+             [done](const auto& page) { done(listing_of(page)); });
+  });
+  auto listing = co_await std::move(reading);
+  co_return respond(status, path, std::move(listing));
 }
 
 // ---- posts
@@ -74,10 +77,8 @@ Awaitable<Response> post_post(BlogService& blog, const Request& request) {
 
 // GET /posts?after  ->  200 {id: {id,title,comments}} | 400 | 503
 Awaitable<Response> get_posts(BlogService& blog, const Request& request) {
-  return list(blog, request, 200, "/posts",
-              [after = after_in(request)](auto& journal, auto& limits) {
-                return list_posts(journal, limits, after);
-              });
+  return list(blog, 200, "/posts",
+              PostsQuery{request.client, blog.limits.lists, after_in(request)});
 }
 
 // ---- comments
@@ -85,10 +86,8 @@ Awaitable<Response> get_posts(BlogService& blog, const Request& request) {
 Awaitable<Response> comments(BlogService& blog, const Request& request, int status,
                              CommentsOf wanted) {
   const auto path = "/posts/" + wanted.post.hex() + "/comments";
-  return list(blog, request, status, path,
-              [wanted = std::move(wanted)](auto& journal, auto& limits) {
-                return list_comments(journal, limits, wanted);
-              });
+  return list(blog, status, path,
+              CommentsQuery{request.client, blog.limits.lists, std::move(wanted)});
 }
 
 // Whose comments the path names, if there is such a post. What exists does so for ever: no race.
@@ -133,19 +132,56 @@ Awaitable<Response> post_comment(BlogService& blog, const Request& request) {
 
 // ---- events
 
+Awaitable<Response> stream_events(BlogService& blog, const Request& request) {
+  const auto after = after_in(request);
+  http::OpenStream stream{{}, http::parse_cursor(after.value_or(""))};
+  blog.feed.attach(stream);
+  const bool is_local = !blog.feed.is_active();
+  if (after && !stream.after && (is_local || !blog.feed.position_of(*after))) co_return no_cursor();
+  auto response = http::stream_answer(request, stream);
+  if (is_local) co_return response;
+  auto seeking = answer_of<http::OpenStream>([&](Callback<http::OpenStream> done) {
+    blog.feed.seek(stream, stream_cursor_in(request), std::move(done));
+  });
+  auto positioned = co_await std::move(seeking);
+  if (!positioned) co_return refused(positioned.error());
+  response.stream = *std::move(positioned);
+  co_return response;
+}
+
+// The node's own feed while every node holds every shard, and the merged logs from then on.
+Awaitable<Response> page_events(BlogService& blog, const Request& request) {
+  const auto after = after_in(request);
+  const ListLimits limits = blog.limits.lists;
+  if (!blog.feed.is_active()) {
+    auto reading = read_by<Listing>(blog.node.door(), request.client, [=](const Journal& journal) {
+      return list_events(journal, limits, after);
+    });
+    auto listing = co_await std::move(reading);
+    if (!blog.feed.is_active()) co_return respond(200, "/events", std::move(listing));
+  }
+  auto position = blog.feed.position_of(after.value_or("0"));
+  if (!position) co_return no_cursor();
+  auto merging = answer_of<LogPage>([&](Callback<LogPage> done) {
+    blog.feed.read(*position, limits.rows_max, request.client, std::move(done));
+  });
+  const auto page = co_await std::move(merging);
+  if (!page) co_return respond(200, "/events", tl::unexpected{page.error()});
+  Json events = Json::array();
+  for (const FeedRecord& each : page->records) {
+    events.push_back(event_of(each.record));
+    ++(*position)[each.record.shard];
+  }
+  Listing listing{events.dump(), {}};
+  if (page->has_more) listing.next = blog.feed.name_of(*position);
+  co_return respond(200, "/events", std::move(listing));
+}
+
 // GET /events?after  ->  200 [{type,data}] | a stream of them | 400 | 503
 Awaitable<Response> get_events(BlogService& blog, const Request& request) {
-  const auto after = after_in(request);
   const auto accept = request.headers.joined("Accept").value_or("");
-  if (http::accept_names(accept, "text/event-stream")) {
-    const auto from = http::parse_cursor(after.value_or(""));
-    if (after && !from) co_return no_cursor();
-    co_return http::stream_answer(request, {{}, from});
-  }
-  auto listing = list(blog, request, 200, "/events", [after](auto& journal, auto& limits) {
-    return list_events(journal, limits, after);
-  });
-  co_return co_await std::move(listing);
+  if (http::accept_names(accept, "text/event-stream")) return stream_events(blog, request);
+  return page_events(blog, request);
 }
 
 // POST /events {type,data}  ->  200 {"status":"OK"} | 400 | 429 | 503
@@ -245,7 +281,11 @@ void publish(http::EventStreams& streams, const std::vector<FeedRecord>& records
   streams.publish({records.back().seq, {}}, [&records] { return public_events(records); });
 }
 
-std::shared_ptr<http::EventStreams> live_stream(Door& door) {
+FeedFormat feed_format() {
+  return {[](const FeedRecord& record) { return public_events({record}); }};
+}
+
+std::shared_ptr<http::EventStreams> live_stream(Door& door, ClusterFeed& feed) {
   auto replay = [&door](http::FeedCursor after, std::size_t limit, const std::string& client,
                         auto done) {
     door.feed({after.seq == 0 ? 0 : after.seq - 1, limit + 1, client},
@@ -255,6 +295,7 @@ std::shared_ptr<http::EventStreams> live_stream(Door& door) {
               });
   };
   const http::FeedCursor end{door.runtime().journal.feed_end(), {}};
+  if (door.runtime().forwarding) return feed.open_streams({}, end, replay);
   return std::make_shared<http::EventStreams>(http::EventStreamOptions{}, end, replay);
 }
 

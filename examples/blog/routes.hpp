@@ -10,6 +10,7 @@
 #include "http/front/event_streams.hpp"
 #include "http/front/open_routes.hpp"
 #include "http/front/rate_limit.hpp"
+#include "service/cluster/cluster_feed.hpp"
 
 namespace usher {
 
@@ -28,6 +29,7 @@ struct BlogLimits {
 // What the routes share.
 struct BlogService {
   BlogNode& node;
+  ClusterFeed& feed;
   std::string operator_token;  // empty: there is no operator
   BlogLimits limits = {};
   http::RateLimiter outside_events{limits.outside_events, limits.rate_limit_clients_max};
@@ -37,7 +39,8 @@ struct BlogService {
 void add_blog_routes(http::OpenRoutes& routes, std::shared_ptr<BlogService> blog);
 
 // The live stream: each committed record is one event, numbered as the journal's feed does.
-[[nodiscard]] std::shared_ptr<http::EventStreams> live_stream(Door& door);
+[[nodiscard]] FeedFormat feed_format();
+[[nodiscard]] std::shared_ptr<http::EventStreams> live_stream(Door& door, ClusterFeed& feed);
 void publish(http::EventStreams& streams, const std::vector<FeedRecord>& records);
 
 }  // namespace usher

@@ -95,11 +95,12 @@ TEST_CASE(
   blog.post("third", third);
   for (int i = 0; i < 5; ++i) blog.comment(first, at, std::to_string(i));
   const auto posts = [&](ListLimits limits) {
-    return sizes([&](const After& after) { return list_posts(blog.journal(), limits, after); });
+    return sizes(
+        [&](const After& after) { return listing_of(read_posts(blog.journal(), limits, after)); });
   };
   const auto comments = [&](ListLimits limits) {
     return sizes([&](const After& after) {
-      return list_comments(blog.journal(), limits, {first, at, after});
+      return listing_of(read_comments(blog.journal(), limits, {first, at, after}));
     });
   };
   const auto events = [&](ListLimits limits) {
@@ -125,7 +126,7 @@ TEST_CASE("a post of many comments shows the first ones, and hides no other post
   const auto second_at = blog.post("second", second).state->at_us;
   for (int i = 0; i < 5; ++i) blog.comment(first, at, std::to_string(i));
   blog.comment(second, second_at, "of the second");
-  const auto page = list_posts(blog.journal(), {.rows_max = 2}, std::nullopt);
+  const auto page = listing_of(read_posts(blog.journal(), {.rows_max = 2}, std::nullopt));
   REQUIRE(page.has_value());
   CHECK_FALSE(page->next.has_value());
   const auto posts = Json::parse(page->json);

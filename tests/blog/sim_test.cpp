@@ -165,7 +165,7 @@ class BlogSimulation {
     CHECK(pending().empty());
     check_comments();
     // What was acknowledged is shown.
-    const auto shown = list_posts(*journal_, {}, std::nullopt);
+    const auto shown = listing_of(read_posts(*journal_, {}, std::nullopt));
     REQUIRE(shown.has_value());
     const auto posts = Json::parse(shown->json);
     for (const auto& [id, at_us] : posts_) CHECK(posts.contains(id.hex()));
