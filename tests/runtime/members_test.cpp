@@ -31,7 +31,7 @@ struct Shard {
   std::string go_on() {
     const NextChange next = next_change(progress, wanted, leader);
     if (!next.change) return next.is_done ? "done" : "waits";
-    const auto& [kind, replica, after] = *next.change;
+    const auto& [kind, replica, after, map_version] = *next.change;
     auto& peers = progress.peers;
     std::erase_if(peers, [gone = replica](const auto& peer) { return peer.replica == gone; });
     if (kind != EntryKind::remove_member)
@@ -116,6 +116,15 @@ TEST_CASE("given one comes while another leaves, then the vote of who leaves goe
   shard.wanted[1].role = Role::gone;
   CHECK(shard.go_on() == "remove 2");
   CHECK(shard.go_on() == "done");
+}
+
+TEST_CASE("the third live voter stays while the node that replaces it is unreachable") {
+  Shard shard;
+  shard.wanted[3] = {fourth};
+  shard.wanted[1].role = Role::leaving;
+  CHECK(shard.go_on() == "add 4");
+  shard.peer(fourth).is_active = false;
+  CHECK(shard.go_on() == "waits");
 }
 
 TEST_CASE("given a voter is dead and another one leaves, then nobody goes who is needed") {
