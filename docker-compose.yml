@@ -61,6 +61,26 @@ services:
     command: [serve, --config, /etc/usher/usher.toml, --data, /var/lib/usher, --set, cluster.node=3]
     volumes: ["data-3:/var/lib/usher", "backups-3:/var/lib/usher.backups", "key:/run/usher:ro", "./deploy/compose/usher.toml:/etc/usher/usher.toml:ro"]
 
+  # To grow to six nodes, start these by name and run `usher cluster add` for each.
+  node-4:
+    <<: *node
+    profiles: [six]
+    restart: on-failure # a removed node exits with 0 and stays down
+    command: [serve, --config, /etc/usher/usher.toml, --data, /var/lib/usher, --set, "cluster.advertise=node-4:4100"]
+    volumes: ["data-4:/var/lib/usher", "backups-4:/var/lib/usher.backups", "key:/run/usher:ro", "./deploy/compose/joining.toml:/etc/usher/usher.toml:ro"]
+  node-5:
+    <<: *node
+    profiles: [six]
+    restart: on-failure
+    command: [serve, --config, /etc/usher/usher.toml, --data, /var/lib/usher, --set, "cluster.advertise=node-5:4100"]
+    volumes: ["data-5:/var/lib/usher", "backups-5:/var/lib/usher.backups", "key:/run/usher:ro", "./deploy/compose/joining.toml:/etc/usher/usher.toml:ro"]
+  node-6:
+    <<: *node
+    profiles: [six]
+    restart: on-failure
+    command: [serve, --config, /etc/usher/usher.toml, --data, /var/lib/usher, --set, "cluster.advertise=node-6:4100"]
+    volumes: ["data-6:/var/lib/usher", "backups-6:/var/lib/usher.backups", "key:/run/usher:ro", "./deploy/compose/joining.toml:/etc/usher/usher.toml:ro"]
+
   nginx:
     image: nginx:stable
     # It asks for the nodes' addresses again and again, and has to be told whom.
@@ -80,6 +100,12 @@ volumes:
   data-1:
   data-2:
   data-3:
+  data-4:
+  data-5:
+  data-6:
   backups-1:
   backups-2:
   backups-3:
+  backups-4:
+  backups-5:
+  backups-6:

@@ -183,12 +183,16 @@ void add_verify(CommandSet& all) {
 
 void add_export(CommandSet& all) {
   struct Told {
-    std::string data;
+    std::vector<std::string> data;
   };
   auto [exports, told] =
       all.add<Told>(&all.app(), "export", "Write every event of a stopped node as a line of JSON",
                     [](const Told& it) { return export_events(it.data); });
-  take_path(exports, "data", told.data, "Data directory (opened read-only)");
+  exports
+      ->add_option("data", told.data,
+                   "Data directory (opened read-only), or several that together hold every shard")
+      ->required()
+      ->check(is_named);
 }
 
 void add_rebuild(CommandSet& all) {
@@ -478,7 +482,7 @@ void add_changes_of_nodes(CommandSet& all, CLI::App* cluster) {
       ->required()
       ->check(is_named);
   auto [drain, drained] =
-      add_change(all, cluster, "drain", "Transfer all shard leadership off a node",
+      add_change(all, cluster, "drain", "Move leadership and, if possible, replicas off a node",
                  [](const ToldChange& it) { return drain_node(it, it.number); });
   take_number(drain, "number", drained.number, "Node number")->required();
   drain->add_flag("--undo", drained.undo, "Allow the node to lead shards again");
@@ -512,6 +516,15 @@ void add_changes_of_leads(CommandSet& all, CLI::App* cluster) {
       ->check(is_named);
   take_number(move, "--to", moved.number, "Number of the preferred leader node")
       ->excludes(move->add_flag("--undo", moved.undo, "Return the shard to automatic placement"));
+}
+
+void add_replicas(CommandSet& all, CLI::App* cluster) {
+  auto [command, told] = add_change(all, cluster, "replicas", "Set how many nodes hold each shard",
+                                    [](const ToldChange& it) { return set_replicas(it, it.name); });
+  command->add_option("count", told.name, "3 tolerates one failed node, 5 two, and all a minority")
+      ->option_text("3|5|all")
+      ->check(CLI::IsMember({"3", "5", "all"}))
+      ->required();
 }
 
 void add_force(CommandSet& all, CLI::App* cluster) {
@@ -580,6 +593,7 @@ void add_cluster(CommandSet& all) {
   add_explain(all, cluster);
   add_changes_of_nodes(all, cluster);
   add_changes_of_leads(all, cluster);
+  add_replicas(all, cluster);
   add_force(all, cluster);
   add_roll(all, cluster);
   add_verify_nodes(all, cluster);

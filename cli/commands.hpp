@@ -21,7 +21,8 @@ namespace usher::cli {
 int verify(const std::filesystem::path& data, const std::filesystem::path& against, bool json);
 
 // Writes every event as a line of JSON, in feed order, to standard output.
-int export_events(const std::filesystem::path& data);
+// Several directories of one cluster are merged by time.
+int export_events(const std::vector<std::string>& paths);
 
 // Payments in doubt of a running node, as JSON lines: asked over HTTP with USHER_OPERATOR_TOKEN.
 int list_unsettled(const std::string& node);
@@ -71,6 +72,7 @@ int replace_node(const Changing& changing, std::uint16_t number);
 int drain_node(const Changing& changing, std::uint16_t number);
 int remove_node(const Changing& changing, std::uint16_t number);
 int balance_leads(const Changing& changing);
+int set_replicas(const Changing& changing, const std::string& replicas);  // "3", "5" or "all"
 // `shard`: its number, or the id of a ticket in it.
 int move_shard(const Changing& changing, const std::string& shard, std::uint16_t to);
 // The node that is asked goes on without the others (service/cluster/forcing.hpp).

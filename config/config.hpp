@@ -219,6 +219,8 @@ struct ClusterSettings {
   std::string advertise;                 // empty: as `listen` says
   std::string zone;                      // empty: nobody says
   std::size_t version_max = 0;           // of what it says to the others; 0: the newest
+  std::string replicas = "auto";         // or "3", "5", "all"
+  std::size_t disk_reserve = 64 << 20;   // bytes
   std::int64_t heartbeat_ms = 100;
   std::int64_t election_ms = 300;
   std::int64_t leader_wait_ms = 3'000;

@@ -302,8 +302,7 @@ std::vector<Setting> all_settings() {
       bytes(SETTING(journal, wal_bytes_max), 0, 1'024 * gib,
             "Write-ahead log size that forces a flush; bounds crash recovery time. 0: 1/16 of "
             "memory, at most 128MiB (16MiB in a cluster). Cluster nodes use up to 25% less to "
-            "stagger their flushes. A node receiving snapshot transfers larger than this "
-            "temporarily uses half of write_buffers_bytes."),
+            "stagger their flushes."),
       duration(SETTING(journal, acked_sync_ms), 10, minute,
                "How often the highest acknowledged position is saved outside the log, to detect "
                "lost writes."),
@@ -444,6 +443,13 @@ std::vector<Setting> all_settings() {
             "Highest cluster protocol version this node uses (see `usher cluster status`). While "
             "any node pins a version, all nodes can be rolled back to the release with that "
             "version. 0: the newest supported."),
+      choice(SETTING(cluster, replicas), {"auto", "3", "5", "all"},
+             "Number of nodes that hold each shard. Node 1 reads it when it bootstraps a cluster; "
+             "afterwards use `usher cluster replicas`. auto: the length of first_nodes, at least "
+             "3."),
+      bytes(SETTING(cluster, disk_reserve), 0, 1'024 * gib * 1'024,
+            "A cluster command is refused if the replicas that it moves to this node would leave "
+            "less free disk space than this."),
       duration(SETTING(cluster, heartbeat_ms), 50, 10 * second,
                "Interval between a shard leader's heartbeats. A multiple of 50ms."),
       duration(SETTING(cluster, election_ms), 100, minute,

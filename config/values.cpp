@@ -87,6 +87,9 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
 }  // namespace
 
 bool assign(Config& config, const Setting& setting, const RawValue& value) {
+  // A numeric choice needs no quotes.
+  if (const auto* digits = std::get_if<std::int64_t>(&value); digits && !setting.choices.empty())
+    return assign(config, setting, std::to_string(*digits));
   const bool is_none = setting.unit == Unit::duration_or_none &&
                        std::holds_alternative<std::string>(value) &&
                        std::get<std::string>(value) == "none";

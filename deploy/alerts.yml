@@ -165,6 +165,20 @@ groups:
         annotations:
           summary: "The cluster of {{ $labels.instance }} can lose quorum if one more node fails"
           action: "`usher cluster status` shows which node is down or not yet a voter. Do not restart any other node."
+      - alert: UsherUnderReplicated
+        expr: max by (job) (usher_shards_under_replicated) > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $value }} shards have fewer up-to-date replicas than they should"
+          action: "`usher cluster status` names the node. Start, replace or remove it: replicas do not move by themselves."
+      - alert: UsherMovesStalled
+        expr: max by (job) (usher_shards_moving > 0 and changes(usher_shards_moving[1h]) == 0)
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} shards are moving, and none has finished for an hour"
+          action: "Check in `usher cluster status` that the target nodes are connected and have disk space."
       - alert: UsherNodesDiffer
         expr: increase(usher_records_unlike_total[1d]) > 0
         labels: {severity: page}

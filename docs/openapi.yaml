@@ -1443,6 +1443,7 @@ paths:
                   node: {type: integer, description: The responding node.}
                   history: {type: integer, description: Identifies the cluster and is the same on all its nodes; 0 before bootstrap.}
                   records: {type: array, items: {type: integer}}
+                  held: {type: array, items: {type: integer}, description: The shards that this node holds. The others have a count of 0.}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '404': {$ref: '#/components/responses/NotFound'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1516,7 +1517,7 @@ paths:
     post:
       tags: [operations]
       operationId: drainNode
-      summary: Transfer all shard leadership off a node.
+      summary: Move leadership and, if possible, replicas off a node.
       security: [{operator: []}, {service: []}]
       responses:
         '200': {$ref: '#/components/responses/NodeChanged'}
@@ -1549,6 +1550,29 @@ paths:
       security: [{operator: []}, {service: []}]
       responses:
         '200': {$ref: '#/components/responses/NodeChanged'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/NodeUnchanged'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/cluster/replicas:
+    post:
+      tags: [operations]
+      operationId: setReplicas
+      summary: Set how many nodes hold each shard.
+      security: [{operator: []}, {service: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [replicas]
+              properties: {replicas: {enum: [3, 5, '3', '5', all]}}
+      responses:
+        '200': {$ref: '#/components/responses/LeadsChanged'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -2025,6 +2049,24 @@ components:
         version: {type: integer, description: The protocol and record version in use on all nodes.}
         shards: {type: integer}
         shardsWithoutLeader: {type: integer}
+        replicas: {type: [integer, string], description: 'The replication factor: a number, or `all`.'}
+        isPlaced: {type: boolean, description: False as long as every node has always held every shard.}
+        metadataVersion: {type: integer, description: Rises with each committed change of membership or placement.}
+        shardsMoving: {type: integer}
+        shardsUnderReplicated: {type: integer}
+        placement:
+          type: array
+          items:
+            type: object
+            required: [shard, leader, target, voters, learners, isMoving, isUnderReplicated]
+            properties:
+              shard: {type: integer}
+              leader: {type: integer, description: '0: none.'}
+              target: {type: array, items: {type: integer}, description: The nodes that should hold the shard.}
+              voters: {type: array, items: {type: integer}}
+              learners: {type: array, items: {type: integer}}
+              isMoving: {type: boolean}
+              isUnderReplicated: {type: boolean, description: Fewer voters are reachable and caught up than the shard should have.}
         hasMajority: {type: boolean, description: "Present after bootstrap. False: too few nodes are connected for a quorum."}
         nodes:
           type: array
@@ -2040,7 +2082,12 @@ components:
               leads: {type: integer, description: Number of shards the node leads.}
               votesIn: {type: integer, description: Number of shards the node votes in.}
               applied: {type: integer, description: "Log entries the node has applied, as last reported."}
-              behind: {type: integer, description: Log entries the node has yet to apply.}
+              behind: {type: integer, description: 'Log entries the node has yet to apply; with `isPlaced`, records.'}
+              assigned: {type: integer, description: Number of shards the node should hold.}
+              holds: {type: integer, description: 'Number of shards on its disk, including those being copied or deleted.'}
+              records: {type: integer, description: Records in the shards that it holds.}
+              diskUsedBytes: {type: integer}
+              diskFreeBytes: {type: integer}
               starts: {type: integer, description: Number of starts with this data directory.}
               version: {type: integer, description: The node's protocol version; 0 if it has not connected yet.}
               waitingFor: {type: array, items: {type: integer}, description: Voters that have yet to confirm the removal of this leaving node.}

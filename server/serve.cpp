@@ -275,6 +275,7 @@ int serve(const ServeArguments& arguments) {
     unfinished.add(arguments.data / "past");
   }
   ClusterOptions in_cluster = cluster_options(config, open->key);
+  in_cluster.backups = arguments.backups;
   in_cluster.processors = machine.processors;
   in_cluster.clock = &common_clock;
   in_cluster.settings = settings_of(config);

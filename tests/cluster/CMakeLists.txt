@@ -30,4 +30,29 @@ if(Python3_FOUND AND TARGET usher AND TARGET usher_raft)
     set_tests_properties(${name} PROPERTIES TIMEOUT 400 ENVIRONMENT USHER_BUILD=${CMAKE_BINARY_DIR})
   endforeach()
   set_tests_properties(cluster_grown_largetransfer cluster_grown_slowtransfer PROPERTIES LABELS long)
+
+  function(loopback_suites subject)
+    foreach(suite IN LISTS ARGN)
+      string(TOLOWER cluster_${subject}_${suite} name)
+      add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} -B
+               ${CMAKE_CURRENT_SOURCE_DIR}/${subject}_test.py --buffer ${suite})
+      set_tests_properties(${name} PROPERTIES TIMEOUT 400 ENVIRONMENT USHER_BUILD=${CMAKE_BINARY_DIR})
+    endforeach()
+  endfunction()
+  loopback_suites(placement Upgrade Removals Moves Repairs)
+  loopback_suites(recovery Backup Force ForceFromBackup)
+  loopback_suites(partial_reads Shop Blog)
+
+  function(resize_test name)
+    add_test(NAME cluster_resize_${name}
+             COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/run --seed 1 --resize ${ARGN}
+                     --build ${CMAKE_BINARY_DIR} --out ${CMAKE_CURRENT_BINARY_DIR}/out-${name})
+    set_tests_properties(cluster_resize_${name} PROPERTIES TIMEOUT 900 SKIP_RETURN_CODE 77
+                         PROCESSORS 4)
+  endfunction()
+  resize_test(short calm --shards 12 --rate 30)
+  resize_test(calm calm)
+  resize_test(faults faults)
+  set_tests_properties(cluster_resize_calm cluster_resize_faults cluster_recovery_force
+                       cluster_recovery_forcefrombackup PROPERTIES LABELS long)
 endif()

@@ -9,6 +9,7 @@ import re
 import threading
 import time
 from collections import Counter
+from contextlib import closing, suppress
 from dataclasses import dataclass, field
 
 from hosts import HTTP_PORT, NETWORK
@@ -56,6 +57,9 @@ class Memory:
     surprises: list[str] = field(default_factory=list)
     history: list[dict] = field(default_factory=list)  # docs/lab/history_format.md
     polled: Counter = field(default_factory=Counter)  # tickets' events, by id and version
+    streamed: Counter | None = None  # likewise, if somebody listens
+    serving: list[int] = field(default_factory=list)  # the nodes behind the balancer; empty: all
+    failures: list[str] = field(default_factory=list)  # 503 or no answer
 
 
 class Client(threading.Thread):
@@ -68,10 +72,13 @@ class Client(threading.Thread):
         self.connections: dict[int, http.client.HTTPConnection] = {}
         self.link = ""  # of the last answer
 
+    def any_node(self) -> int:
+        return self.dice.choice(self.memory.serving or range(1, self.nodes + 1))
+
     def ask(self, expected: tuple[int, ...], method: str, path: str, body: dict | None = None,
             user: str = "seller", headers: dict | None = None, node: int = 0):
         """Status 0: no answer, so nobody knows whether it was done."""
-        node = node or self.dice.randint(1, self.nodes)
+        node = node or self.any_node()
         headers = {"Cookie": cookie(user), "Content-Type": "application/json", **(headers or {})}
         connection = self.connections.get(node) or http.client.HTTPConnection(
             f"{NETWORK}.{node}", HTTP_PORT, timeout=ANSWER_SECONDS_MAX)
@@ -91,6 +98,9 @@ class Client(threading.Thread):
         kind = f"{method} {'/'.join(path.partition('?')[0].split('/')[:3])}"
         with self.memory.lock:
             self.memory.answers[f"{kind} {status}"] += 1
+            if status in (0, 503):
+                self.memory.failures.append(
+                    f"{time.strftime('%H:%M:%S')} {kind} at node {node}: {status} {said}")
             if status not in (*expected, 0, 503):
                 self.memory.surprises.append(f"{method} {path} {body} at node {node}: {status} {said}")
             if status in (200, 201) and path.startswith("/api/tickets"):
@@ -166,9 +176,54 @@ class Follower(Client):
         return bool(events)
 
 
+class Listener(Client):
+    """Reads the event stream, and resumes it at another node every few seconds."""
+    last_id = ""
+
+    def turn(self) -> None:
+        node, before = self.any_node(), self.last_id
+        connection = http.client.HTTPConnection(f"{NETWORK}.{node}", HTTP_PORT, timeout=2)
+        headers = {"Accept": "text/event-stream", **({"Last-Event-ID": before} if before else {})}
+        until, fields = time.monotonic() + 3, {}
+        with suppress(OSError, http.client.HTTPException), closing(connection):
+            connection.request("GET", "/api/events?subject=ticket:*" + ("" if before else "&after=0"),
+                               headers=headers)
+            stream = connection.getresponse()
+            while time.monotonic() < until and (line := stream.readline().decode()):
+                if line == "\n":
+                    self.take(fields)
+                    fields = {}
+                name, _, value = line.partition(":")
+                fields[name] = value.strip()
+
+    def take(self, fields: dict) -> None:
+        if fields.get("event") == "reset":
+            self.memory.surprises.append(f"the stream was reset after {self.last_id}")
+        elif fields.get("event", "").startswith("ticket:"):
+            ticket = json.loads(fields["data"])
+            self.memory.streamed[ticket["id"], ticket["version"]] += 1
+        self.last_id = fields.get("id", self.last_id)
+
+
+class Lister(Client):
+    """A buyer's list has every acknowledged order, wherever its shard is."""
+
+    def turn(self) -> None:
+        with self.memory.lock:
+            orders = [(order, buyer) for order, (buyer, _) in self.memory.orders.items()
+                      if buyer.startswith(KEYED)]
+        if not orders:
+            return
+        order, buyer = self.dice.choice([orders[-1], self.dice.choice(orders)])
+        status, listed, *_ = self.ask((200,), "GET", "/api/orders", user=buyer)
+        if status == 200 and [each["id"] for each in listed] != [order]:
+            self.memory.surprises.append(f"the orders of {buyer} are {listed}, not {order}")
+
+
 class Historian(Client):
     """Hammers a few tickets, and writes down what the checker of linearizability reads."""
     hot: list[list] = []  # [ticket, operations so far], shared by all
+    operations_max = HOT_OPERATIONS_MAX
 
     def record(self, ticket: str, op: str, args: dict, asked: int, answered: int, outcome: str,
                result: dict | None = None) -> None:
@@ -186,7 +241,7 @@ class Historian(Client):
             self.hot.append([said["id"], 0])
 
     def turn(self) -> None:
-        self.hot[:] = [entry for entry in self.hot if entry[1] < HOT_OPERATIONS_MAX]
+        self.hot[:] = [entry for entry in self.hot if entry[1] < self.operations_max]
         if len(self.hot) < HOT_TICKETS:
             return self.new_ticket()
         entry = self.dice.choice(self.hot)

@@ -68,6 +68,7 @@ class Host:
         self.disk_faults: list[str] = []  # its rules
         self.child: subprocess.Popen | None = None
         self.may_fail = False  # its disk was full since it was started
+        self.is_leaving = self.has_left = False  # a removed node exits, and refuses to start
         self.strange_ends: list[str] = []
         self.disk.mkdir(parents=True)
         run("mount", "-t", "tmpfs", "-o", f"size={DISK_BYTES}", "tmpfs", str(self.disk))
@@ -96,7 +97,9 @@ class Host:
         if status is None:
             return True
         self.child = None
-        if status != -signal.SIGKILL and not (self.may_fail and status > 0):
+        if self.is_leaving and status in (0, 1):
+            self.has_left = True
+        elif status != -signal.SIGKILL and not (self.may_fail and status > 0):
             self.strange_ends.append(f"node {self.number} has ended by itself with {status}")
         return False
 
@@ -171,10 +174,10 @@ class Host:
 
 class Cluster:
     def __init__(self, count: int, program: Path, next_program: Path, arguments: list[str],
-                 env: dict[str, str], out: Path, is_grown: bool = False):
+                 env: dict[str, str], out: Path, founders: int):
         self.program, self.next_program = program, next_program
         self.is_upgraded = False  # there is no way back from the next release
-        self.founders = 1 if is_grown else count
+        self.founders = founders
         first_nodes = ",".join(f"{NETWORK}.{n}:{LINK_PORT}" for n in range(1, self.founders + 1))
         self.hosts: dict[int, Host] = {}
         for number in range(1, count + 1):

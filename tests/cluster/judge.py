@@ -130,6 +130,8 @@ def judge(memory: Memory, events: dict, charges: dict[str, str], refunded: set[s
     wrong.expect(back_in_time(memory.sightings), "reads are stale")
     wrong.expect(done_twice(events), "requests with a key were done twice")
     wrong.expect(not_polled_once(memory.polled, events), "events were not polled once")
+    if memory.streamed is not None:
+        wrong.expect(not_polled_once(memory.streamed, events), "events were not streamed once")
 
     holder, payments, ended = {}, defaultdict(list), set()
     twice = []

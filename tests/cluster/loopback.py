@@ -89,6 +89,7 @@ class Node:
         self.http = Port(stack)
         self.url = f"http://{self.http.address}"
         self.program, self.env = BUILD / "usher", dict(ENV)
+        self.config = ROOT / "config" / "course.toml"
         self.settings = {"journal.shard_count": 4, "log.access": "false"}
         stack.callback(self.kill)
 
@@ -98,7 +99,7 @@ class Node:
         self.settings["cluster.advertise"] = self.proxy.address
 
     def start(self):
-        command = [self.program, "serve", "--config", ROOT / "config" / "course.toml",
+        command = [self.program, "serve", "--config", self.config,
                    "--data", self.data, "--listen", self.http.address]
         for name, value in self.settings.items():
             command += ["--set", f"{name}={value}"]

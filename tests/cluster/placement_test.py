@@ -10,7 +10,7 @@ from grown_test import Case, kill, start
 from loopback import BUILD, ROOT, TOKEN, eventually
 
 SHARDS = 12
-WAIT = ("--wait", "2m")
+WAIT = ("--wait", "1m")
 
 
 def is_settled(nodes):

@@ -259,6 +259,28 @@ tests:
               summary: "No consumer is keeping up with the subscription paused of mail"
               action: "Check that the service is running; its events are retained. If it has been retired, delete the subscription."
 
+  - interval: 1m
+    input_series:
+      - {series: 'usher_shards_under_replicated{job="usher", instance="a"}', values: "0 22x200"}
+      - {series: 'usher_shards_under_replicated{job="usher", instance="b"}', values: "0 22x200"}
+      - {series: 'usher_shards_moving{job="usher", instance="a"}', values: "62-1x40 22x160"}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: UsherUnderReplicated, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UsherUnderReplicated
+        exp_alerts:
+          - exp_labels: {severity: page, job: usher}
+            exp_annotations:
+              summary: "22 shards have fewer up-to-date replicas than they should"
+              action: "`usher cluster status` names the node. Start, replace or remove it: replicas do not move by themselves."
+      - {eval_time: 80m, alertname: UsherMovesStalled, exp_alerts: []}
+      - eval_time: 180m
+        alertname: UsherMovesStalled
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: usher}
+            exp_annotations:
+              summary: "22 shards are moving, and none has finished for an hour"
+              action: "Check in `usher cluster status` that the target nodes are connected and have disk space."
   # Payments. Node b has the result of an older reconciliation, which must not fire.
   - interval: 1m
     input_series:

@@ -237,7 +237,7 @@ def metrics_in_cluster(binary, folder):
 
 
 # No other nodes have them.
-IN_CLUSTERS = re.compile(r"usher_(node\b|(link|shards?|replicated|records|clock|vital)_)")
+IN_CLUSTERS = re.compile(r"usher_(node\b|(link|shards?|replicat(ed|ion)|records|clock|vital)_)")
 
 
 def test_metrics(binary, folder, _):

@@ -27,12 +27,15 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
        ${CMAKE_SOURCE_DIR}/actors/market/workers/sealing.cpp
        ${CMAKE_SOURCE_DIR}/actors/runtime/model/*.cpp ${CMAKE_SOURCE_DIR}/actors/runtime/codec/*.cpp
        ${CMAKE_SOURCE_DIR}/actors/runtime/routing/ask_frames.cpp
+       ${CMAKE_SOURCE_DIR}/actors/runtime/replication/replica_frames.cpp
+       ${CMAKE_SOURCE_DIR}/actors/cluster/membership/layout.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/payments/currency_scale.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_amounts.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_json.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_objects.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_webhook.cpp
        ${CMAKE_SOURCE_DIR}/actors/runtime/queries/query_frames.cpp
+       ${CMAKE_SOURCE_DIR}/actors/runtime/queries/log_pages.cpp
        ${CMAKE_SOURCE_DIR}/config/*.cpp ${CMAKE_SOURCE_DIR}/consensus/*.cpp
        ${CMAKE_SOURCE_DIR}/persistence/wal/acked_file.cpp
        ${CMAKE_SOURCE_DIR}/persistence/checksum.cpp ${CMAKE_SOURCE_DIR}/persistence/journal/record_codec.cpp)

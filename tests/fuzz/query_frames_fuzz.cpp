@@ -5,6 +5,7 @@
 #include <string>
 
 #include "actors/market/list_codec.hpp"
+#include "actors/runtime/queries/log_pages.hpp"
 #include "actors/runtime/queries/query_frames.hpp"
 
 namespace {
@@ -40,12 +41,22 @@ void check_page(const std::string& bytes) {
     demand(!merged->stopped_at || entry.key <= *merged->stopped_at);
 }
 
+void check_log_part(const std::string& bytes) {
+  LogRange range{LogPosition(4), {}, 2};
+  const auto page = merge_log_parts({bytes}, range);
+  if (!page) return;
+  demand(page->records.size() <= range.limit && (!page->has_more || !page->records.empty()));
+  for (const FeedRecord& each : page->records)
+    demand(each.record.offset == range.after.at(each.record.shard)++);
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string bytes{reinterpret_cast<const char*>(data), size};
   if (const auto request = parse_query_request(bytes)) demand(encode(*request) == bytes);
   check_page(bytes);
+  check_log_part(bytes);
   check_row<TicketRow>(bytes);
   check_row<TicketChecked<OrderRow>>(bytes);
   check_row<HistoryEntry<Order>>(bytes);

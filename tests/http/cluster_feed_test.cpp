@@ -1,5 +1,7 @@
 // The feed at a node among others. Each node has an order of its own, so there a client's cursor
 // says how much of each shard he has seen (service/cluster/feed_names.hpp).
+#include "service/cluster/cluster_feed.hpp"
+
 #include "actors/market/domain/ids.hpp"
 #include "http/requests/auth.hpp"
 #include "service/cluster/feed_names.hpp"
@@ -90,6 +92,21 @@ TEST_CASE("who polls a node among others sees no orders but his own") {
   CHECK(count_orders(one.poll_all("bob", 100)) == 4);
   CHECK(count_orders(one.poll_all("eve", 100)) == 2);
   CHECK(count_orders(one.poll_all("ada", 100)) == 0);
+}
+
+TEST_CASE("a polled seq is a cursor only while it is recent and means one position") {
+  PolledNumbers numbers{10};
+  numbers.add(9, {4, 5});
+  numbers.add(10, {5, 5});
+  numbers.add(11, {5, 6});
+  numbers.add(11, {6, 5});
+  CHECK_FALSE(numbers.find(9));
+  CHECK(numbers.find(10) == LogPosition{5, 5});
+  CHECK_FALSE(numbers.find(11));
+  for (std::size_t i = 0; i < PolledNumbers::kept_max; ++i) numbers.add(12 + i, {6, 6 + i});
+  numbers.add(10, {4, 6});
+  CHECK_FALSE(numbers.find(10));
+  CHECK(numbers.find(12) == LogPosition{6, 6});
 }
 
 }  // namespace cluster_feed_test

@@ -47,8 +47,10 @@ inline const std::vector<ModularLayer>& modular_layers() {
         {"queries", {"queries/"}, {"door.hpp"}},
         {"entities", {"entities/"}, {"routing", "projections"}},
         {"replication", {"replication/"}, {"routing", "placement"}},
-        // Routing passes a peer's scrub request to its handler.
-        {"routing", {"routing/", "outbox."}, {"replication/comparison.hpp"}},
+        // Routing passes a peer's scrub and export requests to their handlers.
+        {"routing",
+         {"routing/", "outbox."},
+         {"replication/comparison.hpp", "replication/replica_export.hpp"}},
         {"placement", {"placement/"}, {}},
         {"scheduling", {"scheduling/"}, {}},
         {"projections", {"projections/"}, {}},

@@ -6,6 +6,9 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../base
+# To grow, raise the count and run `usher cluster add` for each new pod: docs/deployment.md.
+replicas:
+  - {name: usher, count: 3}
 secretGenerator:
   - name: usher
     literals:

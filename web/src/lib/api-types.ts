@@ -1026,7 +1026,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Transfer all shard leadership off a node. */
+        /** Move leadership and, if possible, replicas off a node. */
         post: operations["drainNode"];
         /** Allow the node to lead shards again. */
         delete: operations["undrainNode"];
@@ -1049,6 +1049,23 @@ export interface paths {
         put?: never;
         /** Readmit a node that lost its disk and restarted with an empty one. */
         post: operations["replaceNode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/cluster/replicas": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Set how many nodes hold each shard. */
+        post: operations["setReplicas"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1227,6 +1244,26 @@ export interface components {
             version?: number;
             shards: number;
             shardsWithoutLeader: number;
+            /** @description The replication factor: a number, or `all`. */
+            replicas?: number | string;
+            /** @description False as long as every node has always held every shard. */
+            isPlaced?: boolean;
+            /** @description Rises with each committed change of membership or placement. */
+            metadataVersion?: number;
+            shardsMoving?: number;
+            shardsUnderReplicated?: number;
+            placement?: {
+                shard: number;
+                /** @description 0: none. */
+                leader: number;
+                /** @description The nodes that should hold the shard. */
+                target: number[];
+                voters: number[];
+                learners: number[];
+                isMoving: boolean;
+                /** @description Fewer voters are reachable and caught up than the shard should have. */
+                isUnderReplicated: boolean;
+            }[];
             /** @description Present after bootstrap. False: too few nodes are connected for a quorum. */
             hasMajority?: boolean;
             nodes: {
@@ -1243,8 +1280,16 @@ export interface components {
                 votesIn: number;
                 /** @description Log entries the node has applied, as last reported. */
                 applied: number;
-                /** @description Log entries the node has yet to apply. */
+                /** @description Log entries the node has yet to apply; with `isPlaced`, records. */
                 behind: number;
+                /** @description Number of shards the node should hold. */
+                assigned?: number;
+                /** @description Number of shards on its disk, including those being copied or deleted. */
+                holds?: number;
+                /** @description Records in the shards that it holds. */
+                records?: number;
+                diskUsedBytes?: number;
+                diskFreeBytes?: number;
                 /** @description Number of starts with this data directory. */
                 starts: number;
                 /** @description The node's protocol version; 0 if it has not connected yet. */
@@ -4152,6 +4197,8 @@ export interface operations {
                         /** @description Identifies the cluster and is the same on all its nodes; 0 before bootstrap. */
                         history?: number;
                         records: number[];
+                        /** @description The shards that this node holds. The others have a count of 0. */
+                        held?: number[];
                     };
                 };
             };
@@ -4294,6 +4341,32 @@ export interface operations {
         requestBody?: never;
         responses: {
             200: components["responses"]["NodeChanged"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["NodeUnchanged"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    setReplicas: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @enum {unknown} */
+                    replicas: 3 | 5 | "3" | "5" | "all";
+                };
+            };
+        };
+        responses: {
+            200: components["responses"]["LeadsChanged"];
+            400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];

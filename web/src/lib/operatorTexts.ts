@@ -33,7 +33,7 @@ export const operatorTexts = {
   route: { route: 'Route', requests: 'Requests', rate: 'per s', errors4: '4xx', errors5: '5xx', p50: 'p50', p99: 'p99' },
   nodes: {
     title: 'Nodes',
-    head: ['Node', 'Address', 'State', 'Shards led', 'Voter in', 'Entries behind'],
+    head: ['Node', 'Address', 'State', 'Shards led', 'Voter in', 'Behind', 'Shards held', 'Records'],
     states: { member: 'Up', founding: 'Bootstrapping', joining: 'Joining', leaving: 'Leaving', drained: 'Drained', learner: 'Up, non-voting' },
     choice: 'Show metrics for',
     name: (node: number) => `Node ${node}`,
@@ -44,6 +44,15 @@ export const operatorTexts = {
     elected: (count: string) => `Leaders elected since this page was opened: ${count}`,
     inZone: (address: string, zone: string) => `${address} in ${zone}`,
     vital: (zone: string) => `Quorum is lost if zone ${zone} fails.`,
+  },
+  placement: {
+    title: 'Placement',
+    head: ['Shards', 'State', 'Voters', 'Learners', 'Target nodes'],
+    states: { healthy: 'Healthy', moving: 'Moving', underReplicated: 'Under-replicated', leaderless: 'No leader' },
+    none: 'None',
+    factor: (replicas: number | string) => `Replication factor: ${replicas}`,
+    underReplicated: (shards: number) => `Under-replicated shards: ${shards}. Start or replace the missing nodes before you stop another.`,
+    moving: (shards: number) => `Shards moving between nodes: ${shards}`,
   },
   worries: {
     vital: 'Quorum is at risk: one more node failure can stop all sales.',

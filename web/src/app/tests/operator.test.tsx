@@ -88,6 +88,19 @@ test('the nodes of a cluster are shown, and which of them is away', async () => 
   expect(screen.getByText(/^32 shards have no leader/)).toBeInTheDocument();
 });
 
+test('placement groups shards by their replicas and shows which need attention', async () => {
+  const healthy = { leader: 1, target: [1, 2, 3], voters: [1, 2, 3], learners: [], isMoving: false, isUnderReplicated: false };
+  const moving = { ...healthy, target: [1, 2, 4], learners: [4], isMoving: true };
+  const placement = [healthy, healthy, moving, healthy, { ...healthy, isUnderReplicated: true }].map((each, shard) => ({ ...each, shard }));
+  await enter(token, [], { node: 1, shards: 5, shardsWithoutLeader: 0, nodes: [], replicas: 3, shardsMoving: 1, shardsUnderReplicated: 1, placement });
+  const table = within(await screen.findByRole('region', { name: 'Placement' }));
+  expect(table.getByRole('row', { name: '0–1, 3 Healthy 1, 2, 3 None 1, 2, 3' })).toBeInTheDocument();
+  expect(table.getByRole('row', { name: '2 Moving 1, 2, 3 4 1, 2, 4' })).toBeInTheDocument();
+  expect(table.getByRole('row', { name: /^4 Under-replicated/ })).toBeInTheDocument();
+  expect(screen.getByText(/^Under-replicated shards: 1/)).toBeInTheDocument();
+  expect(screen.getByText('Shards moving between nodes: 1')).toBeInTheDocument();
+});
+
 test('elections are counted while one watches', async () => {
   const cluster = { node: 1, shards: 3, shardsWithoutLeader: 0, nodes: [], leaders: [1, 1, 2] };
   await enter(token, [], cluster);

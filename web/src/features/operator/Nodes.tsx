@@ -6,6 +6,7 @@ import { hasStatus, send } from '@/lib/api';
 import { formatCount } from '@/lib/format';
 import { operatorTexts } from '@/lib/operatorTexts';
 import type { Cluster } from '@/lib/schema';
+import { Placement } from './Placement';
 import { Table } from './Table';
 import { patience_ms } from './useStats';
 
@@ -35,20 +36,25 @@ export function Nodes({ token, shown }: { token: string; shown: number | undefin
   return (
     <>
       {data.shardsWithoutLeader > 0 && <Notice tone="bad">{leaderless(data.shardsWithoutLeader)}</Notice>}
+      {!!data.shardsUnderReplicated && <Notice tone="bad">{operatorTexts.placement.underReplicated(data.shardsUnderReplicated)}</Notice>}
+      {!!data.shardsMoving && <Notice tone="wait">{operatorTexts.placement.moving(data.shardsMoving)}</Notice>}
       {data.vitalZones?.map((zone) => <Notice key={zone}>{vital(zone)}</Notice>)}
       <Table title={title} head={head}>
-        {data.nodes.map(({ node, address, zone, state, isConnected, leads, votesIn, behind }) => (
+        {data.nodes.map(({ node, address, zone, state, isConnected, leads, votesIn, behind, assigned, holds, records }) => (
           <tr key={node}>
             <th scope="row">{node === (shown || data.node) ? here(node) : node}</th>
             <td>{zone ? inZone(address, zone) : address}</td>
             <td data-bad={!isConnected}>{isConnected ? states[state] : away}</td>
             <td>{of(leads, data.shards)}</td>
-            <td>{of(votesIn, data.shards)}</td>
+            <td>{of(votesIn, Math.max(votesIn, assigned ?? data.shards))}</td>
             <td>{formatCount(behind)}</td>
+            <td>{holds}</td>
+            <td>{records !== undefined && formatCount(records)}</td>
           </tr>
         ))}
       </Table>
       <p className="soft">{elected(formatCount(elections))}</p>
+      {data.placement && <Placement placement={data.placement} replicas={data.replicas ?? 'all'} />}
     </>
   );
 }
