@@ -48,6 +48,14 @@ if(TARGET usher_raft)
   target_compile_definitions(payment_sim_tests PRIVATE USHER_RAFT_LIBRARY="${raft_library}")
   usher_unity(payment_sim_tests)
   in_the_background(payment_sim)
+
+  add_executable(placement_sim_tests payments/model_gateway.cpp placement/move_clients.cpp
+                 placement/move_mutants.cpp placement/move_oracle.cpp placement/moves_test.cpp
+                 placement/moving_cluster.cpp $<TARGET_OBJECTS:usher_test_main>)
+  target_link_libraries(placement_sim_tests PRIVATE usher_simulation dep_doctest)
+  target_compile_definitions(placement_sim_tests PRIVATE USHER_RAFT_LIBRARY="${raft_library}")
+  usher_unity(placement_sim_tests)
+  in_the_background(placement_sim)
 endif()
 
 # The same world with the front's routes over memory connections.
