@@ -183,6 +183,8 @@ int backup(const std::filesystem::path& data, const std::filesystem::path& backu
     return fail("--to " + backups.string() + ": " + why);
   const auto store = open_to_change<TicketShop>(data);
   if (!store) return 1;
+  // A node that holds every shard again gets its feed back when its journal is opened.
+  if (why_not_alone(data)) (void)open_journal_of<TicketShop>(*store);
   const auto done = store->backup(backups, static_cast<unsigned>(kept_max));
   if (!done) return fail(done.error());
   std::string text = "backed up " + data.string() + " to " + backups.string() + ": " +

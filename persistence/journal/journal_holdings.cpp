@@ -48,6 +48,9 @@ tl::expected<void, StorageError> Journal::write_before_waiting(const WriteBatch&
     if (!again) return lose(), tl::unexpected(again.error());
     keep(*again, std::move(pending), true);
   }
+  // The store expects a gap before a batch to be announced: earlier records may have applied
+  // nothing.
+  store_.apply(encode_committed(std::nullopt, {}, {}), *number - 1);
   store_.apply(std::move(record), *number);
   return {};
 }

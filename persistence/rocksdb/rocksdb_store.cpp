@@ -318,10 +318,12 @@ tl::expected<void, std::string> RocksdbStore::open_to_read(const fs::path& data_
   if (!complete) loss_ = complete.error();
   if (redo.damage) loss_ = redo.damage;
   std::vector<std::string> committed;
-  if (auto start = start_of(*database_, redo))
+  if (auto start = start_of(*database_, redo)) {
     for (auto& step : start->steps) committed.push_back(std::move(step.entries));
-  else
+    waiting_ = std::move(start->waiting);
+  } else {
     loss_ = start.error();
+  }
   if (!committed.empty()) overlay_ = std::make_shared<const RedoOverlay>(std::move(committed));
   if (!bound) loss_ = unusable(data_dir, bound.error());
   first_failure_->set("opened read-only");

@@ -166,6 +166,16 @@ TEST_CASE("a process that is killed before or after the purge never gets the sha
   }
 }
 
+TEST_CASE("a new replica that has applied nothing can drop every shard") {
+  JournalOn<DiskPlace> journal;
+  const std::string start = encode_proposal({}, {});
+  journal->keep(journal->sync(start).value(), start);
+  drop_and_purge(*journal, {0, 1, 2, 3});
+  journal.restart();
+  CHECK(journal->held_shards().empty());
+  check_returns_empty(*journal, 2);
+}
+
 TEST_CASE("dropping three of four shards frees their disk space") {
   JournalOn<DiskPlace> journal;
   std::mt19937 random{1};
