@@ -12,7 +12,7 @@
 #include "persistence/checksum.hpp"
 #include "persistence/files/file_owner.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/rocksdb/rocksdb_bulk.hpp"
+#include "persistence/rocksdb/purger.hpp"
 #include "persistence/rocksdb/rocksdb_cursor.hpp"
 #include "persistence/rocksdb/rocksdb_database.hpp"
 #include "persistence/rocksdb/unfinished_directory.hpp"
@@ -318,10 +318,12 @@ tl::expected<void, std::string> RocksdbStore::open_to_read(const fs::path& data_
   if (!complete) loss_ = complete.error();
   if (redo.damage) loss_ = redo.damage;
   std::vector<std::string> committed;
-  if (auto start = start_of(*database_, redo))
+  if (auto start = start_of(*database_, redo)) {
     for (auto& step : start->steps) committed.push_back(std::move(step.entries));
-  else
+    waiting_ = std::move(start->waiting);
+  } else {
     loss_ = start.error();
+  }
   if (!committed.empty()) overlay_ = std::make_shared<const RedoOverlay>(std::move(committed));
   if (!bound) loss_ = unusable(data_dir, bound.error());
   first_failure_->set("opened read-only");
@@ -382,9 +384,9 @@ tl::expected<void, std::string> RocksdbStore::open_to_write(const fs::path& data
     waiting_.clear();  // the loss is accepted of these, too: the mark is behind them
     behind_ = std::make_unique<WriteBehind>(*database_, redo.end, options.write_behind);
   }
-  bulk_ = std::make_unique<BulkLoad>(*database_, options);
   redo_number_ = redo.end.number;
   bound_at_start_ = bound_of(redo.end);
+  purger_ = std::make_unique<Purger>(*database_, *behind_);
   if (auto made = make_acked(bound_at_start_); !made) return made;
   for (const fs::path& each : {acked_path(data_dir), data_dir / "lock", database_folder(data_dir)})
     places_.emplace_back(each);
@@ -443,7 +445,6 @@ tl::expected<void, StorageError> RocksdbStore::write(const WriteBatch& batch) {
 }
 
 void RocksdbStore::apply(std::string entries, RedoNumber done) {
-  if (copied_part_in(entries)) bulk_->came(entries.size());
   behind_->add(std::move(entries), done);
 }
 
@@ -533,6 +534,12 @@ FailedReads RocksdbStore::failed_reads() const { return database_->read_failures
 DiskReads RocksdbStore::disk_reads() const { return database_->reads->counted(); }
 
 std::size_t RocksdbStore::changes_waiting() const { return behind_ ? behind_->waiting() : 0; }
+
+void RocksdbStore::purge(std::uint16_t shard) {
+  if (purger_) purger_->add(shard);
+}
+
+bool RocksdbStore::is_purging(std::uint16_t shard) const { return purger_ && purger_->has(shard); }
 
 // No backup has RocksDB's own, so a restored store gets another one.
 std::uint32_t RocksdbStore::identity() const {

@@ -28,8 +28,8 @@ class Env;
 
 namespace usher {
 
-class BulkLoad;
 class FirstFailure;
+class Purger;
 class RedoOverlay;
 struct RedoEnd;
 class WriteBehind;
@@ -48,9 +48,6 @@ struct RocksdbOptions {
   std::size_t write_buffer_bytes = 32 << 20;    // of one family, until it is flushed
   std::size_t write_buffers_bytes = 256 << 20;  // of all families together
   std::size_t wal_bytes_max = 128 << 20;        // bounds the time of a start after a crash
-  // Instead, if it is more, while large copies come (rocksdb_bulk.hpp); and when those have ended.
-  std::size_t bulk_wal_bytes_max = 0;
-  std::chrono::milliseconds bulk_pause_max{5'000};
   int open_files_max = 1'000;
   int background_jobs_max = 2;
   std::size_t log_file_bytes_max = 8 << 20;  // of RocksDB's own log (db/LOG), of which it keeps
@@ -119,6 +116,8 @@ class RocksdbStore final : public Store {
   DiskReads disk_reads() const override;
   std::optional<std::string> damage() const override;
   std::size_t changes_waiting() const override;  // those that are not in their families yet
+  void purge(std::uint16_t shard) override;
+  bool is_purging(std::uint16_t shard) const override;
   std::uint64_t approximate_bytes() const override;
   // Nothing had ever been acknowledged in this directory when it was opened.
   [[nodiscard]] bool is_new() const { return bound_at_start_.writes == 0; }
@@ -158,6 +157,10 @@ class RocksdbStore final : public Store {
   [[nodiscard]] static tl::expected<BackupInfo, std::string> restore(
       const std::filesystem::path& backups, const std::filesystem::path& data_dir,
       std::optional<std::uint32_t> number = std::nullopt, const Begin& begin = {});
+  // Replaces the store in `data_dir` with the closed one in `source`, on the same file system, and
+  // removes `source`. Repeat it after a crash; it does nothing once `source` is gone.
+  [[nodiscard]] static tl::expected<void, std::string> replace(
+      const std::filesystem::path& data_dir, const std::filesystem::path& source);
 
  private:
   RocksdbStore();
@@ -179,8 +182,8 @@ class RocksdbStore final : public Store {
   std::optional<std::string> loss_;
   RedoNumber redo_number_ = 0;                  // of the last record
   std::vector<WaitingRecord> waiting_;          // from the start
-  std::unique_ptr<BulkLoad> bulk_;              // null when it is only read
   std::unique_ptr<WriteBehind> behind_;         // null when read_only
+  std::unique_ptr<Purger> purger_;              // likewise
   std::shared_ptr<const RedoOverlay> overlay_;  // of a store that is only read; mostly null
   mutable std::mutex backup_mutex_;             // one backup at a time
 };
