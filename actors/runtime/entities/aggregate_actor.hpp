@@ -352,6 +352,9 @@ class AggregateHost {
     const std::string stream = stream_of(place_->key);
     Derived derived = derive<A>(place_->key, state_.get(), version_, batch.events, *batch.state);
     batch.gave_birth = !derived.births.empty();
+    if (runtime().options.attaches)
+      Hosted<A>::attach({stream, slot_of(place_->key), version_, now()}, place_->key, state_.get(),
+                        batch.events, *batch.state, derived);
     Append append;
     append.shard = place_->shard;
     append.epoch = place_->epoch;

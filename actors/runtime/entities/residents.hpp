@@ -9,6 +9,7 @@
 #include <list>
 #include <optional>
 #include <unordered_map>
+#include <unordered_set>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -48,7 +49,7 @@ class Residents {
   template <class M>
   [[nodiscard]] bool deliver(M message, DurationMs now) {
     auto& resident = residents_[message.key];
-    if (!resident.actor || resident.has_left) {
+    if (!resident.actor || resident.has_left || is_locked(message.key)) {
       resident.held.emplace_back(std::move(message));
       return !resident.actor && resident.held.size() == 1;
     }
@@ -61,7 +62,7 @@ class Residents {
   // From the door inside. Nobody there any more: nothing.
   void let_in(const Key& key, DurationMs now) {
     const auto found = residents_.find(key);
-    if (found == residents_.end() || found->second.actor) return;
+    if (found == residents_.end() || found->second.actor || is_locked(key)) return;
     auto& resident = found->second;
     if (resident.held.empty()) return static_cast<void>(residents_.erase(found));
     activate(key, resident, now);
@@ -71,6 +72,27 @@ class Residents {
     }
     for (auto& message : std::exchange(resident.held, {}))
       std::visit([&](auto& each) { hand_in(resident, std::move(each)); }, message);
+  }
+
+  // Messages for a locked aggregate wait. True: it still has an actor, which is told to leave.
+  [[nodiscard]] bool lock(const Key& key) {
+    locked_.insert(key);
+    const auto found = residents_.find(key);
+    if (found == residents_.end() || !found->second.actor) return false;
+    if (auto& resident = found->second; !std::exchange(resident.is_told, true)) {
+      order_.erase(resident.position);
+      home_->parent->send(resident.actor, Notice{Passivate{}});
+    }
+    return true;
+  }
+  // True: messages have come for it, so it is at the door.
+  [[nodiscard]] bool unlock(const Key& key) {
+    locked_.erase(key);
+    return residents_.contains(key);
+  }
+  [[nodiscard]] bool has_locks() const { return !locked_.empty(); }
+  [[nodiscard]] bool is_locked(const Key& key) const {
+    return has_locks() && locked_.contains(key);
   }
 
   // It looks at nothing more.
@@ -214,6 +236,7 @@ class Residents {
 
   std::optional<Home> home_;
   std::unordered_map<Key, Resident> residents_;
+  std::unordered_set<Key> locked_;  // by a transaction
   // Those that wait for aggregates that are not in memory.
   std::unordered_map<Key, std::vector<Watch<A>>> away_;
   std::list<Key> order_;  // of those that stay: least recently used first

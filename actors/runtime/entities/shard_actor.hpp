@@ -10,12 +10,16 @@
 #include <deque>
 #include <functional>
 #include <limits>
+#include <list>
+#include <set>
+#include <string>
 #include <tuple>
 #include <type_traits>
 #include <utility>
 #include <vector>
 
 #include "actors/runtime/application.hpp"
+#include "actors/runtime/entities/locks.hpp"
 #include "actors/runtime/entities/reminder_actor.hpp"
 #include "actors/runtime/entities/residents.hpp"
 #include "actors/runtime/failures.hpp"
@@ -48,6 +52,8 @@ class Shard {
     const auto own = std::make_tuple(
         [&shard](Start start) { shard.start(start.epoch); }, [&shard](Deposed) { shard.depose(); },
         [&shard](const Due& due) { shard.remind(due.reminder, due.not_before); },
+        [&shard](const LockRequest& request) { return shard.lock(request); },
+        [&shard](const Unlock& message) { shard.unlock(message); },
         [&shard](Tick) { shard.tick(); }, [&shard](Stop) { return shard.stop(); });
     return std::apply([](auto... handlers) { return caf::behavior{std::move(handlers)...}; },
                       std::tuple_cat(shard.handlers(typename AllResidents<App>::List{}), own));
@@ -158,6 +164,7 @@ class Shard {
   void gone(Gone<A> gone) {
     const auto key = gone.key;
     const bool has_successor = of<A>().on_gone(std::move(gone));
+    if (of<A>().is_locked(key)) grant_locks_after(stream_of(key));
     if (stopping_ || !is_open_) {
       of<A>().close_behind(key);
       open_if_empty();
@@ -183,6 +190,52 @@ class Shard {
           }
         });
     INVARIANT(is_known);
+  }
+
+  // ---- locks
+
+  struct PendingLock {
+    std::set<std::string> active;  // streams whose actors have not left yet
+    caf::typed_response_promise<LockAnswer> answer;
+  };
+
+  template <class Visit>
+  void each_aggregate(const std::vector<std::string>& streams, Visit visit) {
+    for (const std::string& stream : streams)
+      with_aggregate_of(AllAggregates<App>{}, stream, [&]<class A>(std::type_identity<A>) {
+        visit(this->template of<A>(), *key_of<A>(stream));
+      });
+  }
+
+  caf::result<LockAnswer> lock(const LockRequest& request) {
+    bool is_refused = !is_open_ || stopping_ || request.epoch != runtime_->epochs[number_].load();
+    each_aggregate(request.streams, [&](const auto& residents, const auto& key) {
+      is_refused = is_refused || residents.is_locked(key);
+    });
+    if (is_refused) return LockAnswer{false};
+    std::set<std::string> active;
+    each_aggregate(request.streams, [&](auto& residents, const auto& key) {
+      if (residents.lock(key)) active.insert(stream_of(key));
+    });
+    if (active.empty()) return LockAnswer{true};
+    pending_locks_.push_back(
+        {std::move(active), self_->template make_response_promise<LockAnswer>()});
+    return pending_locks_.back().answer;
+  }
+
+  void grant_locks_after(const std::string& gone_stream) {
+    for (auto pending = pending_locks_.begin(); pending != pending_locks_.end(); ++pending) {
+      if (pending->active.erase(gone_stream) == 0 || !pending->active.empty()) continue;
+      pending->answer.deliver(LockAnswer{true});
+      pending_locks_.erase(pending);
+      return;
+    }
+  }
+
+  void unlock(const Unlock& message) {
+    each_aggregate(message.streams, [this]<class A>(Residents<A>& residents, const auto& key) {
+      if (residents.unlock(key)) this->template at_the_door<A>(key);
+    });
   }
 
   // ---- passivation
@@ -234,7 +287,9 @@ class Shard {
     const auto began = runtime_->gauges.commit_began_ms.load(std::memory_order_relaxed);
     if (began != 0 && steady_now() - began > runtime_->options.stalled_append_ms)
       each([this](auto& residents) { residents.tell_overdue(now()); });
-    if (!door_.empty()) each([this](auto& residents) { residents.expire_held(now()); });
+    each([this](auto& residents) {
+      if (!door_.empty() || residents.has_locks()) residents.expire_held(now());
+    });
     each([this](auto& residents) { residents.expire_away(now()); });
     self_->delayed_send(self_, shard_tick, Tick{});
   }
@@ -291,6 +346,7 @@ class Shard {
   typename AllResidents<App>::template Tuple<Residents> residents_;
   std::deque<std::function<void()>> door_;  // those that wait to be let in
   std::vector<UsedActor> to_dismiss_;       // of an epoch that is over; the last ones first
+  std::list<PendingLock> pending_locks_;
   bool is_open_ = false;
   bool stopping_ = false;
   bool ticks_ = false;
