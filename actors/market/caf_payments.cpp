@@ -46,6 +46,7 @@ void CafPayments::read_sale(OrderId order, TimeMs deadline, Callback<Sale> done)
   const KeptDeadline kept{deadline, market_.now()};
   market_.get(order, deadline, [this, kept, done](const Answered<Seen<Order>>& seen) {
     if (!seen) return done(tl::unexpected(seen.error()));
+    if (const UserId* payee = seen->state->payee()) return done(Sale{*seen, *payee});
     market_.get(seen->state->ticket.id, kept.seen_at(market_.now()),
                 [seen, done](const Answered<Seen<Ticket>>& ticket) {
                   if (!ticket) return done(tl::unexpected(ticket.error()));
@@ -75,6 +76,7 @@ void CafPayments::add_terms(OrderId order, Order::StartPayment start, TimeMs dea
     if (!sale) return done(tl::unexpected(sale.error()));
     const Order::State& state = *sale->order.state;
     if (state.find_payment(start.payment)) return done(start);  // a repeat keeps its first terms
+    if (state.is_free()) return done(start);
     // The order's own reasons come first, so that a stranger learns nothing about the seller.
     const auto decided = Order::decide(&state, start, market_.now());
     if (!decided) return done(rejected_as(decided.error()));
@@ -129,7 +131,7 @@ void CafPayments::sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline
     const Order::Payment* found = seen->state->find_payment(payment.payment);
     if (!found) return done(rejected_as(Rejection::not_found));
     const auto endpoint = read_for(*found, topic);
-    if (!endpoint) return done(seen);
+    if (!endpoint || seen->state->is_free()) return done(seen);
     Order::GatewayCall call = gateway_call(*endpoint, *seen->state, *found);
     call.order = payment.order;
     // News of a refund or a dispute can overtake the news of the payment itself.

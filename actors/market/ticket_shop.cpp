@@ -2,13 +2,16 @@
 
 #include <string>
 
+#include "actors/market/admission/admission_check.hpp"
+#include "actors/market/allocation/allocation_check.hpp"
+
 namespace usher {
 
 std::vector<ReminderRule> TicketShop::reminder_rules(const MarketOptions& options) {
   std::vector<ReminderRule> rules;
-  for (const auto name :
-       {ReminderName::expire, ReminderName::settle, ReminderName::tell_ticket, ReminderName::refund,
-        ReminderName::look_up, ReminderName::poll, ReminderName::recheck}) {
+  for (const auto name : {ReminderName::expire, ReminderName::settle, ReminderName::tell_ticket,
+                          ReminderName::refund, ReminderName::look_up, ReminderName::show_work,
+                          ReminderName::poll, ReminderName::recheck}) {
     const bool settles = name == ReminderName::settle || name == ReminderName::poll;
     rules.push_back({name, repeats_an_effect(name),
                      settles ? options.settle_retry_ms_min : options.reminder_retry_ms_min,
@@ -16,6 +19,8 @@ std::vector<ReminderRule> TicketShop::reminder_rules(const MarketOptions& option
                      is_about_money(name)});
     rules.back().is_routine = name == ReminderName::poll || name == ReminderName::recheck;
   }
+  rules.push_back({ReminderName::pay_reseller, true, options.reminder_retry_ms_min,
+                   options.reminder_retry_ms_max, false});
   for (ReminderRule& rule : rules)
     if (rule.name == ReminderName::expire) rule.delay_ms_max = options.hold_ms_max;
   return rules;
@@ -58,12 +63,14 @@ void TicketShop::check(const ReplayedShard<TicketShop>& shard, Tally& tally,
     const auto& order = found->second.state;
     if (hold.sold != (order.status == Order::Status::complete) && (hold.sold || !order.has_ended()))
       report("P1: ticket " + id + " and its order disagree about the sale");
-    const auto outcome = Order::outcome_for_ticket(order);
-    const ReminderKey tell{outcome.ended_at, stream_of(hold.order),
+    const TicketReturn* returned = order.find_return(*key_of<Ticket>(stream));
+    const ReminderKey tell{returned ? returned->at : order.ended_at, stream_of(hold.order),
                            static_cast<std::uint8_t>(ReminderName::tell_ticket)};
-    if (order.has_ended() && (!hold.sold || outcome.relist) && !shard.has(tell))
+    if (order.has_ended() && (!hold.sold || (returned && !hold.voided)) && !shard.has(tell))
       report("P4: ticket " + id + " is held by an ended order and nothing frees it");
   }
+  check_admission(shard, report);
+  check_allocations(shard.of<Show>(), tickets, orders, report);
   tally.tickets += tickets.size();
   tally.orders += orders.size();
   tally.accounts += shard.of<Account>().size();

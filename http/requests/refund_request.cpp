@@ -26,10 +26,12 @@ tl::unexpected<BodyError> refund_error(std::string message, const char* field) {
 
 }  // namespace
 
-tl::expected<RefundRequest, BodyError> read_refund_request(const Request& request) {
+tl::expected<RefundRequest, BodyError> read_refund_request(const Request& request,
+                                                           bool relists_by_default) {
   if (const auto checked = parse_body(request, {}); !checked)
     return tl::unexpected{checked.error()};
   RefundRequest refund;
+  refund.relist = relists_by_default;
   if (request.body.empty()) return refund;
   const auto body = nlohmann::json::parse(request.body, nullptr, /*allow_exceptions=*/false);
   if (!body.is_object() || body.size() != body.count("ticketIds") + body.count("relist"))

@@ -2,12 +2,16 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/market/codec/show_codec.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/front/json_body.hpp"
 #include "http/requests/idempotency.hpp"
+#include "http/requests/order_request.hpp"
 #include "http/requests/validation.hpp"
+#include "http/routes/allocation.hpp"
 #include "http/routes/context.hpp"
+#include "http/routes/customers/waiting_room.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/preconditions.hpp"
 #include "http/routes/queries.hpp"
@@ -24,12 +28,12 @@ namespace {
 constexpr const char* never_stored = "private, no-store";
 
 Response order_response(const Context& context, int status, const OrderId& id, Version version,
-                        const Order::State& order) {
-  auto response =
-      json_response(status, json_of([&](JsonWriter& json) {
-                      write_order(json, id, version, order, context.market.now(),
-                                  context.options.currency(), context.options.marks_test_orders());
-                    }));
+                        const Order::State& order, bool lists_tickets = false) {
+  auto response = json_response(status, json_of([&](JsonWriter& json) {
+                                  write_order(json, id, version, order, context.market.now(),
+                                              context.options.currency(),
+                                              context.options.marks_test_orders(), lists_tickets);
+                                }));
   response.header("ETag", order_etag(version, order));
   response.header("Cache-Control", never_stored);
   return response;
@@ -65,24 +69,102 @@ asio::awaitable<Response> list_orders(Context& context, const Request& request) 
   co_return response;
 }
 
-// POST /api/orders {ticketId}  ->  201 | 400 | 401 | 404 | 422 | 503
+Response placed_response(const Context& context, const OrderId& id, Version version,
+                         const Order::State& order) {
+  auto response = order_response(context, 201, id, version, order, /*lists_tickets=*/true);
+  response.header("Location", "/api/orders/" + id.hex());
+  return response;
+}
+
+asio::awaitable<Response> order_from_show(Context& context, const Request& request, UserId buyer,
+                                          OrderRequest wanted, MadeOnce once) {
+  const ShowId show = wanted.show ? *wanted.show : show_of(*wanted.items.front().ticket);
+  auto admitting = refuse_unless_admitted(context, request, show, buyer);
+  auto refusal = co_await std::move(admitting);
+  if (refusal) co_return *std::move(refusal);
+  OrderId id = context.market.new_order_id(show.slot());
+  if (once.key) {
+    auto claiming = claimed(context.market, once, id.bytes());
+    const auto claim = co_await std::move(claiming);
+    if (!claim) co_return problem(claim.error());
+    id = OrderId{claim->id};
+  }
+  Allocator::Hold hold{id, buyer, std::move(wanted.items), context.options.order_lifetime_ms};
+  auto holding = await_allocation(context, show, std::move(hold));
+  const auto held = co_await std::move(holding);
+  if (!held) co_return problem(held.error());
+  note_order_placed(context, show, buyer);
+  co_return placed_response(context, id, held->version, *held->state->order);
+}
+
+// Clients that send ticketId may send other fields, which have always been ignored.
+Validated<OrderRequest> wanted_by(const JsonBody& body, const Request& request) {
+  if (body.find("ticketId") ||
+      !(body.find("showId") || body.find("ticketIds") || body.find("items")))
+    return validate_order(body).map([](const TicketId& id) {
+      return OrderRequest{std::nullopt, {WantedItem{{}, 1, false, id}}};
+    });
+  return read_order_request(request.body).map_error([](const Complaint& complaint) {
+    return Complaints{complaint};
+  });
+}
+
+// One ticket named by its id may be standalone or on resale.
+bool names_one_ticket(const OrderRequest& wanted) {
+  return !wanted.show && wanted.items.size() == 1 && wanted.items.front().category.empty();
+}
+
+Parts order_fingerprint(const OrderRequest& wanted) {
+  if (names_one_ticket(wanted)) return {wanted.items.front().ticket->hex()};
+  Parts parts{wanted.show ? wanted.show->hex() : ""};
+  for (const WantedItem& item : wanted.items) {
+    parts.push_back(item.category);
+    parts.push_back(item.ticket
+                        ? item.ticket->hex()
+                        : std::to_string(item.quantity) + (item.together ? " together" : ""));
+  }
+  return parts;
+}
+
+// The ticket of a seat that nobody has held yet does not exist.
+bool may_be_a_seat(Market& market, const Refusal& refusal) {
+  return is(refusal, Rejection::ticket_in_show) ||
+         (is(refusal, Rejection::not_found) && market.shows() && all_nodes_read_shows());
+}
+
+// POST /api/orders {ticketId} | {ticketIds} | {showId, items}
+//   ->  201 | 400 | 401 | 403 | 404 | 422 | 503
 asio::awaitable<Response> post_order(Context& context, const Request& request) {
   const auto body = parse_body(request, context.options.body);
   if (!body) co_return problem(body.error());
   auto asking_who = signed_in(context, request);
   const auto session = co_await std::move(asking_who);
   if (!session) co_return session.error();
-  const auto ticket_id = validate_order(*body);
-  if (!ticket_id) co_return problem(ticket_id.error());
+  auto wanted = wanted_by(*body, request);
+  if (!wanted) co_return problem(wanted.error());
   auto key = key_of(request, context.options.idempotency_key_length_max);
   if (!key) co_return problem(Complaints{key.error()});
 
-  auto once = once_of(*key, request, session->user.text, "POST /api/orders", {ticket_id->hex()},
-                      context.deadline());
-  auto reserving = reserve(context.market, *ticket_id, session->user,
-                           context.options.order_lifetime_ms, std::move(once));
-  const auto reserved = co_await std::move(reserving);
-  if (!reserved) co_return problem(reserved.error());
+  const auto once = once_of(*key, request, session->user.text, "POST /api/orders",
+                            order_fingerprint(*wanted), context.deadline());
+  std::optional<Reservation> reserved;
+  if (names_one_ticket(*wanted)) {
+    auto reserving = reserve(context.market, *wanted->items.front().ticket, session->user,
+                             context.options.order_lifetime_ms, once);
+    auto answer = co_await std::move(reserving);
+    if (!answer && !may_be_a_seat(context.market, answer.error()))
+      co_return problem(answer.error());
+    if (answer) reserved = *std::move(answer);
+  }
+  if (!reserved) {
+    auto ordering = order_from_show(context, request, session->user, *std::move(wanted), once);
+    co_return co_await std::move(ordering);
+  }
+  if (!body->find("ticketId")) {  // the answer must have `tickets`
+    auto reading = get<Order>(context.market, reserved->order, context.deadline());
+    const auto order = co_await std::move(reading);
+    if (order) co_return placed_response(context, reserved->order, order->version, *order->state);
+  }
   // A repeated request may find a deadline from before the clock was set back.
   const TimeMs now =
       std::max(context.market.now(), reserved->deadline - context.options.order_lifetime_ms);
@@ -194,6 +276,7 @@ void add_order_routes(Routes& routes) {
       .on("GET", "/api/orders/:id", get_order)
       .on("DELETE", "/api/orders/:id", delete_order, Conditions::judged)
       .on("GET", "/api/orders/:id/history", get_order_history);
+  add_waiting_list_routes(routes);
 }
 
 }  // namespace usher::http

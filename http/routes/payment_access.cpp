@@ -25,15 +25,21 @@ asio::awaitable<tl::expected<SaleAccess, Response>> access_sale(Context& context
   auto reading_order = get<Order>(context.market, *id, context.deadline());
   const auto order = co_await std::move(reading_order);
   if (!order) co_return tl::unexpected{problem(order.error())};
-  auto reading_ticket = get<Ticket>(context.market, order->state->ticket.id, context.deadline());
-  const auto ticket = co_await std::move(reading_ticket);
-  if (!ticket) co_return tl::unexpected{problem(ticket.error())};
+  UserId seller;
+  if (const UserId* payee = order->state->payee()) {
+    seller = *payee;
+  } else {
+    auto reading_ticket = get<Ticket>(context.market, order->state->ticket.id, context.deadline());
+    const auto ticket = co_await std::move(reading_ticket);
+    if (!ticket) co_return tl::unexpected{problem(ticket.error())};
+    seller = ticket->state->listing.owner;
+  }
 
   sale.id = *id;
   sale.order = *order;
   sale.viewer.is_operator = !sale.user;
   sale.viewer.is_buyer = sale.user == order->state->buyer;
-  sale.viewer.is_seller = !sale.user || sale.user == ticket->state->listing.owner;
+  sale.viewer.is_seller = !sale.user || sale.user == seller;
   if (!sale.viewer.is_buyer && !sale.viewer.is_seller) co_return tl::unexpected{not_authorized()};
   co_return sale;
 }

@@ -38,7 +38,11 @@ asio::awaitable<Response> post_refund(Context& context, const Request& request) 
   const auto sale = co_await std::move(accessing);
   if (!sale) co_return sale.error();
   if (!sale->viewer.is_seller) co_return not_authorized();
-  auto refund = read_refund_request(request);
+  const Order::State& sold = *sale->order.state;
+  // Otherwise a reseller could take the ticket away from the second-hand buyer.
+  if (sold.resale && sold.resale->by_payout && !sale->viewer.is_operator)
+    co_return not_authorized();
+  auto refund = read_refund_request(request, /*relists_by_default=*/sold.show.has_value());
   if (!refund) co_return problem(refund.error());
   refund->seller = sale->user;
   const auto key = key_of(request, context.options.idempotency_key_length_max);

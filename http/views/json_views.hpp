@@ -21,9 +21,10 @@ constexpr Version outside(Version version) { return version == 0 ? 0 : version -
 
 void write_ticket(JsonWriter& json, const TicketId& id, Version version,
                   const Ticket::State& ticket, const Currency& currency);
-// `now`: for the time that is left.
+// `now`: for the time that is left. An order for a show always lists its tickets.
 void write_order(JsonWriter& json, const OrderId& id, Version version, const Order::State& order,
-                 TimeMs now, const Currency& currency, bool marks_test = false);
+                 TimeMs now, const Currency& currency, bool marks_test = false,
+                 bool lists_tickets = false);
 
 // The order that it has made, at version 0.
 void write_reservation(JsonWriter& json, const Reservation& reservation, TimeMs now,

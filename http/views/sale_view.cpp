@@ -18,6 +18,8 @@ std::string_view refund_source(Refund::Origin origin) {
     case Refund::Origin::dashboard:
       return "gateway";
     case Refund::Origin::automatic:
+    case Refund::Origin::resale:
+    case Refund::Origin::show_cancelled:
       break;
   }
   return "automatic";
@@ -42,8 +44,11 @@ std::string_view attempt_status(const Order::Payment& payment) {
   return "declined";
 }
 
-std::string_view item_status(const TicketReturn* returned) {
-  if (!returned) return "valid";
+std::string_view item_status(const Order::State& order, const TicketId& ticket) {
+  if (!order.captured_payment()) return "unpaid";
+  if (order.find_resale(ticket)) return "resold";
+  const TicketReturn* returned = order.find_return(ticket);
+  if (!returned) return order.is_called_off ? "void" : "valid";
   return returned->relisted ? "relisted" : "void";
 }
 
@@ -153,13 +158,13 @@ void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, 
   json.field("createdAt", iso_time(order.placed_at))
       .field("holdUntil", iso_time(order.hold_until()));
   json.field("currency", currency.code).field("test", payment && payment->is_test());
+  if (order.show) json.field("showId", order.show->id.hex());
+  if (order.resale && order.resale->by_payout) json.field("operatorRefunds", true);
   json.key("items").begin_array();
   for (const LineItem& item : order.items()) {
     json.begin_object().field("ticketId", item.ticket.hex()).field("title", item.title);
     money("price", item.price);
-    json.field("status",
-               order.captured_payment() ? item_status(order.find_return(item.ticket)) : "unpaid")
-        .end_object();
+    json.field("status", item_status(order, item.ticket)).end_object();
   }
   json.end_array();
   money("total", order.total());
@@ -187,8 +192,37 @@ void write_sale_status(JsonWriter& json, const Order::State& order, bool marks_t
     json.field("refundStatus", status_name(payment->refunds.back().status));
   if (!payment->disputes.empty())
     json.field("disputeStatus", status_name(payment->disputes.back().status));
-  if (const auto* returned = order.find_return(order.ticket.id))
-    json.field("ticketStatus", item_status(returned));
+  if (const auto status = item_status(order, order.ticket.id); status != "valid")
+    json.field("ticketStatus", status);
+}
+
+void write_ordered_tickets(JsonWriter& json, const Order::State& order, const Currency& currency) {
+  const auto write_one = [&](const OrderedSeat& seat) {
+    const auto label = [&](const char* name, const std::string& text) {
+      if (seat.number.empty())
+        json.key(name).null();
+      else
+        json.field(name, text);
+    };
+    json.begin_object().field("id", seat.ticket.hex());
+    label("section", seat.section);
+    label("row", seat.row);
+    label("seat", seat.number);
+    if (!seat.category.empty()) json.field("category", seat.category);
+    json.key("price").raw(to_decimal(seat.price, currency));
+    json.field("status", item_status(order, seat.ticket)).end_object();
+  };
+  json.key("total").raw(to_decimal(order.total(), currency));
+  json.key("tickets").begin_array();
+  if (order.show)
+    std::for_each(order.show->seats.begin(), order.show->seats.end(), write_one);
+  else
+    write_one({order.ticket.id, order.ticket.price});
+  json.end_array();
+  if (!order.show) return;
+  json.field("showId", order.show->id.hex());
+  if (order.show->is_offer) json.field("offer", true);
+  if (order.is_called_off) json.field("showCancelled", true);
 }
 
 void SellerTotals::add(const Order::State& order) {

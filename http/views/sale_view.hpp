@@ -29,6 +29,9 @@ void write_refunds(JsonWriter& json, const Order::State& order, const Currency& 
 // `test` if `marks_test` is set. Each is left out until it applies.
 void write_sale_status(JsonWriter& json, const Order::State& order, bool marks_test);
 
+// The fields total and tickets; for a show also showId, offer and showCancelled.
+void write_ordered_tickets(JsonWriter& json, const Order::State& order, const Currency& currency);
+
 // Test payments are added up apart from real ones.
 struct SellerTotals {
   struct Sum {

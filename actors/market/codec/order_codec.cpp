@@ -8,7 +8,7 @@
 namespace usher {
 
 static constexpr Order::Status last_of(Order::Status) { return Order::Status::cancelled; }
-static constexpr Order::Reason last_of(Order::Reason) { return Order::Reason::payment_unclear; }
+static constexpr Order::Reason last_of(Order::Reason) { return Order::Reason::show_cancelled; }
 static constexpr Order::PaymentStatus last_of(Order::PaymentStatus) {
   return Order::PaymentStatus::written_off;
 }
@@ -17,8 +17,22 @@ static constexpr Order::Verdict last_of(Order::Verdict) { return Order::Verdict:
 static auto fields(As<Order::Bought> auto& x) {
   return std::tie(x.id, x.title, x.price, x.version);
 }
+static auto fields(As<OrderedSeat> auto& x) {
+  return std::tie(x.ticket, x.price, x.category, x.section, x.row, x.number, x.capacity);
+}
+static auto fields(As<OrderedShow> auto& x) {
+  return std::tie(x.id, x.seller, x.seats, x.limit_per_buyer, x.is_offer);
+}
+static auto fields(As<OrderedResale> auto& x) {
+  return std::tie(x.seller, x.reseller, x.by_payout);
+}
+static auto fields(As<TicketResale> auto& x) {
+  return std::tie(x.ticket, x.to, x.price, x.by_payout, x.at);
+}
+static auto fields(As<Order::TicketResold> auto& x) { return std::tie(x.buyer, x.resale); }
+static auto fields(As<Order::CalledOff> auto& x) { return std::tie(x.buyer); }
 static auto fields(As<Order::Placed> auto& x) {
-  return std::tie(x.ticket, x.buyer, x.at, x.deadline);
+  return std::tie(x.ticket, x.buyer, x.at, x.deadline, x.show, x.resale);
 }
 static auto fields(As<Order::PaymentStarted> auto& x) {
   return std::tie(x.buyer, x.payment, x.token, x.at, x.terms);
@@ -63,7 +77,7 @@ static auto fields(As<Order::Payment> auto& x) {
 }
 static auto fields(As<Order::State> auto& x) {
   return std::tie(x.ticket, x.buyer, x.status, x.placed_at, x.deadline, x.ended_at, x.payments,
-                  x.returns);
+                  x.returns, x.show, x.resale, x.resold, x.is_called_off);
 }
 
 // ---- schema 1: before a refusal had a code
@@ -153,6 +167,25 @@ static Order::State lifted(OrderStateV2 old) {
   return std::move(old.state);
 }
 
+// ---- before shows and resales: likewise
+
+struct OrderPlacedV1 {
+  Order::Placed event;
+};
+struct OrderStateV3 {
+  Order::State state;
+};
+
+static auto plain_fields(As<Order::Placed> auto& x) {
+  return std::tie(x.ticket, x.buyer, x.at, x.deadline);
+}
+static auto fields(As<OrderPlacedV1> auto& x) { return plain_fields(x.event); }
+static auto fields(As<OrderStateV3> auto& x) {
+  return std::tuple_cat(plain_fields(x.state), std::tie(x.state.payments, x.state.returns));
+}
+static Order::Placed lifted(OrderPlacedV1 old) { return std::move(old.event); }
+static Order::State lifted(OrderStateV3 old) { return std::move(old.state); }
+
 template <class T>
 static void put_plain(ByteWriter& out, const T& value) {
   std::apply([&](const auto&... field) { (put(out, field), ...); }, plain_fields(value));
@@ -175,7 +208,9 @@ struct Earlier<Order::StartPayment> : EarlierForms<OrderStartPaymentV1> {};
 template <>
 struct Earlier<Order::PaymentDeclined> : EarlierForms<OrderPaymentDeclinedV1> {};
 template <>
-struct Earlier<Order::State> : EarlierForms<OrderStateV1, OrderStateV2> {};
+struct Earlier<Order::State> : EarlierForms<OrderStateV1, OrderStateV2, OrderStateV3> {};
+template <>
+struct Earlier<Order::Placed> : EarlierForms<OrderPlacedV1> {};
 
 template <>
 struct RecordForm<Order::Placed> : RecordNumber<RecordType::order_placed> {};
@@ -207,8 +242,18 @@ template <>
 struct RecordForm<Order::TicketReturned> : RecordNumber<RecordType::order_ticket_returned> {};
 template <>
 struct RecordForm<Order::RecheckScheduled> : RecordNumber<RecordType::order_recheck_scheduled> {};
+template <>
+struct RecordForm<Order::TicketResold> : RecordNumber<RecordType::order_ticket_resold> {};
+template <>
+struct RecordForm<Order::CalledOff> : RecordNumber<RecordType::order_called_off> {};
 
 NewRecord encode(const Order::Event& event) {
+  const auto* placed = std::get_if<Order::Placed>(&event);
+  if (placed && !placed->show && !placed->resale) {
+    ByteWriter plain;
+    put_plain(plain, *placed);
+    return {static_cast<std::uint16_t>(RecordType::order_placed), /*schema=*/1, plain.take()};
+  }
   const auto* started = std::get_if<Order::PaymentStarted>(&event);
   if (!started || started->terms != PaymentTerms{}) return encode_event(event);
   ByteWriter out;
@@ -224,9 +269,16 @@ tl::expected<Order::Event, CodecError> decode_event<Order>(std::uint16_t type, s
 
 std::string encode_state(const Order::State& state) {
   const auto& payments = state.payments;
-  if (!state.returns.empty() || !std::all_of(payments.begin(), payments.end(), is_plain_payment))
+  if (state.show || state.resale || !state.resold.empty() || state.is_called_off)
     return encode_state_fields(state);
   ByteWriter out;
+  if (!state.returns.empty() || !std::all_of(payments.begin(), payments.end(), is_plain_payment)) {
+    out.u8(3);  // OrderStateV3
+    put_plain(out, state);
+    put(out, payments);
+    put(out, state.returns);
+    return out.take();
+  }
   out.u8(2);  // OrderStateV2
   put_plain(out, state);
   out.varint(payments.size());
@@ -262,6 +314,10 @@ static auto fields(As<Order::Observe> auto& x) {
 static auto fields(As<Order::RequestRefund> auto& x) {
   return std::tie(x.refund, x.by_operator, x.tickets, x.relist);
 }
+static auto fields(As<Order::Place> auto& x) {
+  return std::tie(x.ticket, x.buyer, x.deadline, x.show);
+}
+static auto fields(As<Order::CallOff> auto&) { return std::tie(); }
 static auto fields(As<Order::ChargeNotFound> auto& x) {
   return std::tie(x.payment, x.interval_ms_min);
 }
@@ -286,6 +342,12 @@ template <>
 struct RecordForm<Order::RequestRefund> : CommandNumber<9> {};
 template <>
 struct RecordForm<Order::ChargeNotFound> : CommandNumber<10> {};
+template <>
+struct RecordForm<Order::Place> : CommandNumber<11> {};
+template <>
+struct RecordForm<Order::NoteResale> : CommandNumber<12> {};
+template <>
+struct RecordForm<Order::CallOff> : CommandNumber<13> {};
 
 std::string encode_command(const Order::Command& command) {
   const auto* start = std::get_if<Order::StartPayment>(&command);

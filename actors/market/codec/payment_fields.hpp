@@ -8,7 +8,7 @@ namespace usher {
 
 constexpr PaymentMode last_of(PaymentMode) { return PaymentMode::live; }
 constexpr Intent::Phase last_of(Intent::Phase) { return Intent::Phase::closed; }
-constexpr Refund::Origin last_of(Refund::Origin) { return Refund::Origin::manual; }
+constexpr Refund::Origin last_of(Refund::Origin) { return Refund::Origin::show_cancelled; }
 constexpr Refund::Status last_of(Refund::Status) { return Refund::Status::failed; }
 constexpr Dispute::Status last_of(Dispute::Status) { return Dispute::Status::won; }
 constexpr GatewayEndpoint last_of(GatewayEndpoint) { return GatewayEndpoint::reports; }

@@ -66,6 +66,7 @@ Order::Decision handle(const Order::State& order, const Order::StartPayment& sta
   }
   if (is_expired(order, now)) return reject(Rejection::order_expired);  // O2
   if (order.payments.size() >= Order::payments_max) return reject(Rejection::too_many_payments);
+  if (order.is_free()) return accept(paid_for_nothing(order.buyer, start.payment, now));
   return accept({Order::PaymentStarted{order.buyer, start.payment, start.token, now, start.terms}});
 }
 
@@ -221,6 +222,19 @@ Order::Decision handle(const Order::State& order, const Order::ChargeNotFound& m
   return decided;
 }
 
+Order::Decision handle(const Order::State&, const Order::Place&, TimeMs) {
+  return reject(Rejection::already_exists);
+}
+
+Order::Decision handle(const Order::State& order, const Order::NoteResale& resale, TimeMs now) {
+  return note_resale(order, resale, now);
+}
+
+Order::Decision handle(const Order::State& order, const Order::CallOff&, TimeMs) {
+  if (order.is_called_off || order.status == Status::cancelled) return accept({});
+  return accept({Order::CalledOff{order.buyer}});
+}
+
 // ---- gateway calls: they follow from the state
 
 using Effects = std::vector<Order::Effect>;
@@ -318,11 +332,9 @@ Order::Decision on_reminder(const Order::State& order, ReminderName name, TimeMs
       return give_back(order);
     case ReminderName::look_up:
       return look_up(order);
-    case ReminderName::poll:
-    case ReminderName::recheck:
-      break;
+    default:
+      return accept({});
   }
-  return accept({});
 }
 
 Order::Decision handle(const Order::State& order, const Order::Remind& remind, TimeMs now) {
@@ -334,7 +346,7 @@ Order::Decision handle(const Order::State& order, const Order::Remind& remind, T
 // ---- what an event sets off at once, and its reminder again until the answer is recorded
 
 void set_off(const Order::State& order, const Order::PaymentStarted& e, Effects& out) {
-  if (e.terms.uses_intent) return;
+  if (e.terms.uses_intent || order.is_free()) return;
   out.emplace_back(Order::ChargeCard{
       e.payment, order.total(), e.token, e.at, /*again=*/false, {}, order.ticket.title});
 }
@@ -365,9 +377,7 @@ void set_off(const Order::State& order, const Order::OperatorSettled& e, Effects
 }
 
 void set_off(const Order::State&, const Order::TicketReturned& e, Effects& out) {
-  if (e.returned.relisted)
-    out.emplace_back(
-        Order::TellTicket{e.returned.ticket, /*sold=*/false, e.returned.at, /*relist=*/true});
+  out.emplace_back(outcome_of_return(e.returned));
 }
 
 void set_off(const Order::State&, const Order::Placed&, Effects&) {}
@@ -379,6 +389,8 @@ void set_off(const Order::State&, const Order::RefundChanged&, Effects&) {}
 void set_off(const Order::State&, const Order::DisputeChanged&, Effects&) {}
 void set_off(const Order::State&, const Order::TransferReversed&, Effects&) {}
 void set_off(const Order::State&, const Order::RecheckScheduled&, Effects&) {}
+void set_off(const Order::State&, const Order::TicketResold&, Effects&) {}
+void set_off(const Order::State&, const Order::CalledOff&, Effects&) {}
 
 // ---- events
 
@@ -394,6 +406,8 @@ void apply(Order::State& order, const Order::Placed& e) {
   order.buyer = e.buyer;
   order.placed_at = e.at;
   order.deadline = e.deadline;
+  order.show = e.show;
+  order.resale = e.resale;
 }
 
 void apply(Order::State& order, const Order::PaymentStarted& e) {
@@ -503,6 +517,10 @@ void apply(Order::State& order, const Order::RecheckScheduled& e) {
   payment_of(order, e.payment).recheck_at = e.due;
 }
 
+void apply(Order::State& order, const Order::TicketResold& e) { order.resold.push_back(e.resale); }
+
+void apply(Order::State& order, const Order::CalledOff&) { order.is_called_off = true; }
+
 // When the payment wants the reminder, if it does.
 std::optional<TimeMs> due_for(const Order::State& order, const Order::Payment& payment,
                               ReminderName kind) {
@@ -552,13 +570,9 @@ bool Order::Payment::is_in_doubt(ReminderName kind) const {
       return status == PaymentStatus::refund_due || status == PaymentStatus::refund_refused;
     case ReminderName::look_up:
       return status == PaymentStatus::written_off;
-    case ReminderName::expire:
-    case ReminderName::tell_ticket:
-    case ReminderName::poll:
-    case ReminderName::recheck:
-      break;
+    default:
+      return false;
   }
-  return false;
 }
 
 const Order::Payment* Order::State::find_payment(const PaymentId& id) const {
@@ -568,15 +582,25 @@ const Order::Payment* Order::State::find_payment(const PaymentId& id) const {
 }
 
 Order::Decision Order::decide(const State* state, const Command& command, TimeMs now) {
+  if (const auto* place = std::get_if<Place>(&command); place && !state)
+    return place_order(*place, now);
   if (!state) return reject(Rejection::not_found);
   auto decided = std::visit([&](const auto& c) { return handle(*state, c, now); }, command);
-  if (!decided || decided->events.empty()) return decided;
+  if (!decided) return decided;
+  if (decided->events.empty()) {
+    tell_seats_together(*state, decided->effects);
+    return decided;
+  }
   State after = *state;
-  for (const auto& event : decided->events) {
+  const auto take = [&](const Event& event) {
     std::visit([&](const auto& e) { set_off(*state, e, decided->effects); }, event);
     std::visit([&](const auto& e) { apply(after, e); }, event);
-  }
+  };
+  for (const auto& event : decided->events) take(event);
+  for (auto& event : follow_call_off(after, now))
+    take(decided->events.emplace_back(std::move(event)));
   add_new_writes(*state, after, now, decided->effects);
+  tell_seats_together(after, decided->effects);
   return decided;
 }
 
@@ -600,7 +624,7 @@ std::vector<Reminder> Order::reminders(const State& state) {
       break;
     case Status::complete:
     case Status::cancelled:
-      wanted.push_back({ReminderName::tell_ticket, outcome_for_ticket(state).ended_at});
+      add_ticket_reminders(state, wanted);
       break;
   }
   // A refund that was refused has nothing more to set off, but it is still owed: its reminder keeps
@@ -612,8 +636,8 @@ std::vector<Reminder> Order::reminders(const State& state) {
 }
 
 Order::TellTicket Order::outcome_for_ticket(const State& state) {
-  if (const auto* returned = state.find_return(state.ticket.id); returned && returned->relisted)
-    return {state.ticket.id, /*sold=*/false, returned->at, /*relist=*/true};
+  if (const auto* returned = state.find_return(state.ticket.id))
+    return outcome_of_return(*returned);
   return {state.ticket.id, state.status == Status::complete, state.ended_at};
 }
 

@@ -16,7 +16,9 @@
 //       succeeded or is cancelled (order_intents.cpp). During a challenge the buyer may cancel.
 //   O7  A ticket is refunded at most once, and is taken back when the gateway accepts the refund
 //       (order_refunds.cpp). The order stays complete.
+//   O8  Once its show is cancelled, an order is cancelled or refunded as soon as O2 allows.
 // The order is born by its ticket: Ticket::Reserved and Placed are one atomic append.
+// An order for a show is placed by the allocator, in one append with the holds of all its tickets.
 #pragma once
 
 #include <cstddef>
@@ -28,6 +30,7 @@
 
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/money.hpp"
+#include "actors/market/domain/order_parts.hpp"
 #include "actors/market/domain/payment.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/market/domain/reminder_name.hpp"
@@ -40,6 +43,9 @@ struct Order {
 
   static constexpr std::size_t payments_max = 20;  // attempts; past it: too_many_payments
   static constexpr std::size_t refunds_max = 20;   // requests per payment; then too_many_refunds
+  static constexpr std::size_t tickets_max = 100;  // each after the first allows one more refund
+  // The charge of an order that costs nothing. No gateway knows it.
+  static constexpr std::string_view no_charge = "free";
   // How long a charge that the gateway could not find is still looked for.
   static constexpr DurationMs recheck_ms_max = DurationMs{90} * 24 * 3'600'000;
 
@@ -60,6 +66,7 @@ struct Order {
     by_buyer = 1,
     expired = 2,
     payment_unclear = 3,  // writes the payment in flight off
+    show_cancelled = 4,
   };
 
   // The ticket as it was when it was reserved; `version` is the ticket's version before that.
@@ -144,8 +151,22 @@ struct Order {
     DurationMs interval_ms_min = 0;
     bool operator==(const ChargeNotFound&) const = default;
   };
-  using Command = std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, LetGo,
-                               Cancel, Remind, Observe, RequestRefund, ChargeNotFound>;
+  // Only in the transaction that holds the tickets.
+  struct Place {
+    Bought ticket;  // the first one
+    UserId buyer;
+    TimeMs deadline = 0;
+    OrderedShow show;
+    bool operator==(const Place&) const = default;
+  };
+  // Refunds the price to the buyer, unless a payout covers it.
+  using NoteResale = TicketResale;
+  struct CallOff {  // its show is cancelled
+    bool operator==(const CallOff&) const = default;
+  };
+  using Command =
+      std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, LetGo, Cancel,
+                   Remind, Observe, RequestRefund, ChargeNotFound, Place, NoteResale, CallOff>;
 
   // ---- events: each names the buyer, so that the feed can be filtered by one record
   struct Placed {
@@ -153,6 +174,8 @@ struct Order {
     UserId buyer;
     TimeMs at;
     TimeMs deadline;
+    std::optional<OrderedShow> show = {};
+    std::optional<OrderedResale> resale = {};
     bool operator==(const Placed&) const = default;
   };
   struct PaymentStarted {
@@ -250,9 +273,19 @@ struct Order {
     TimeMs due = 0;  // 0: no further check
     bool operator==(const RecheckScheduled&) const = default;
   };
-  using Event = std::variant<Placed, PaymentStarted, PaymentDeclined, Paid, Cancelled, RefundDue,
-                             Refunded, RefundRefused, OperatorSettled, IntentChanged, RefundChanged,
-                             DisputeChanged, TransferReversed, TicketReturned, RecheckScheduled>;
+  struct TicketResold {
+    UserId buyer;
+    TicketResale resale;
+    bool operator==(const TicketResold&) const = default;
+  };
+  struct CalledOff {
+    UserId buyer;
+    bool operator==(const CalledOff&) const = default;
+  };
+  using Event =
+      std::variant<Placed, PaymentStarted, PaymentDeclined, Paid, Cancelled, RefundDue, Refunded,
+                   RefundRefused, OperatorSettled, IntentChanged, RefundChanged, DisputeChanged,
+                   TransferReversed, TicketReturned, RecheckScheduled, TicketResold, CalledOff>;
 
   // ---- state
   enum class PaymentStatus : std::uint8_t {
@@ -298,6 +331,10 @@ struct Order {
     TimeMs ended_at = 0;            // 0 while it has not
     std::vector<Payment> payments;  // oldest first, at most payments_max
     std::vector<TicketReturn> returns = {};
+    std::optional<OrderedShow> show = {};  // then `ticket` is the first of its seats
+    std::optional<OrderedResale> resale = {};
+    std::vector<TicketResale> resold = {};
+    bool is_called_off = false;
     bool operator==(const State&) const = default;
     [[nodiscard]] bool has_ended() const {
       return status == Status::complete || status == Status::cancelled;
@@ -309,6 +346,10 @@ struct Order {
     [[nodiscard]] const Payment* challenged_payment() const;  // null unless a challenge is open
     [[nodiscard]] TimeMs hold_until() const;  // the deadline, extended during a challenge
     [[nodiscard]] const TicketReturn* find_return(const TicketId& id) const;
+    [[nodiscard]] const TicketResale* find_resale(const TicketId& id) const;
+    [[nodiscard]] bool is_free() const { return (show || resale) && total() == Money{}; }
+    // Who gets the money. Null for the first sale of a standalone ticket: ask the ticket.
+    [[nodiscard]] const UserId* payee() const;
     [[nodiscard]] SaleAmounts amounts() const;  // all zero unless complete
     // Payment::is_in_doubt, and under `refund` also a sale whose refund or reversal is outstanding.
     [[nodiscard]] bool is_unsettled(const Payment& payment, ReminderName kind) const;
@@ -336,12 +377,19 @@ struct Order {
     std::string charge;
     bool operator==(const GiveBack&) const = default;
   };
-  struct TellTicket {  // Ticket::Release, Ticket::Sell or Ticket::Relist
+  struct TellTicket {  // Ticket::Release, Sell, Relist or Void
     TicketId ticket;
     bool sold = false;
     TimeMs ended_at = 0;
     bool relist = false;  // then `ended_at` is the time of the return
+    bool voids = false;   // likewise
     bool operator==(const TellTicket&) const = default;
+  };
+  struct TellSeats {  // replaces TellTicket for a show; the allocator applies all in one append
+    ShowId show;
+    std::vector<TellTicket> tickets;  // the order's end for each, then the returns
+    bool is_resale = false;
+    bool operator==(const TellSeats&) const = default;
   };
   struct GatewayCall {  // see PaymentGateway::perform; answered by Observe
     GatewayEndpoint endpoint = GatewayEndpoint::retrieve_intent;
@@ -352,10 +400,10 @@ struct Order {
     OrderId order = {};    // set by the host
     bool operator==(const GatewayCall&) const = default;
   };
-  using Effect = std::variant<ChargeCard, LookUp, GiveBack, TellTicket, GatewayCall>;
+  using Effect = std::variant<ChargeCard, LookUp, GiveBack, TellTicket, GatewayCall, TellSeats>;
   using Decision = Decided<Event, Effect>;
 
-  // `state` is null before the first event. No command gives birth to an order: not_found.
+  // `state` is null before the first event. Then all commands but Place get not_found.
   // StartPayment of a known payment: started -> accepted, no events (the caller waits for the
   // outcome); captured -> accepted; declined -> payment_declined.
   static Decision decide(const State* state, const Command& command, TimeMs now);
@@ -367,6 +415,7 @@ struct Order {
   static std::vector<Reminder> reminders(const State& state);
   // What an order that has ended tells its ticket.
   static TellTicket outcome_for_ticket(const State& state);
+  static TellSeats outcome_for_seats(const State& state);  // of an order for a show
 };
 
 }  // namespace usher

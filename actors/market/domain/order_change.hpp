@@ -1,4 +1,4 @@
-// Shared by the files that hold the order's rules: order.cpp, order_intents.cpp, order_refunds.cpp.
+// Shared by the files that hold the order's rules: order.cpp and order_*.cpp.
 #pragma once
 
 #include <optional>
@@ -74,5 +74,21 @@ void observe_charge(OrderChange& change, const GatewayReport& report);
                                                  const Order::OperatorSettled& verdict);
 // Refunds, disputes and reversals.
 void observe_returns(OrderChange& change, const Order::Observe& observed);
+[[nodiscard]] Order::Decision note_resale(const Order::State& order, const TicketResale& resale,
+                                          TimeMs now);
+// Requests the refund of all that is left, once. Nothing while the order cannot be refunded.
+[[nodiscard]] std::vector<Order::Event> refund_called_off(const Order::State& order, TimeMs now);
+
+// ---- order_shows.cpp
+
+[[nodiscard]] Order::Decision place_order(const Order::Place& place, TimeMs now);
+[[nodiscard]] std::vector<Order::Event> paid_for_nothing(const UserId& buyer,
+                                                         const PaymentId& payment, TimeMs now);
+// O8: the events that the state calls for.
+[[nodiscard]] std::vector<Order::Event> follow_call_off(const Order::State& order, TimeMs now);
+[[nodiscard]] Order::TellTicket outcome_of_return(const TicketReturn& returned);
+void add_ticket_reminders(const Order::State& order, std::vector<Reminder>& out);
+// For a show, replaces every TellTicket by one TellSeats.
+void tell_seats_together(const Order::State& order, std::vector<Order::Effect>& effects);
 
 }  // namespace usher

@@ -109,18 +109,27 @@ void observe_dispute(OrderChange& change, Dispute report) {
 
 void take_back_tickets(OrderChange& change) {
   const Order::Payment payment = change.payment();
-  const bool all_returned = returned_of(payment) >= change.order().total().minor;
-  // Later than the sale, whatever the clock says: the time tells the two reminders apart.
-  const TimeMs at = std::max(change.now(), change.order().ended_at + 1);
+  // Money that went back outside the shop names no tickets.
+  const std::int64_t unnamed = sum_in(payment.disputes, Dispute::Status::lost) +
+                               sum_of(payment.refunds, [](const Refund& each) {
+                                 return is_accepted(each) && each.tickets.empty();
+                               });
+  const bool all_returned = unnamed > 0 && returned_of(payment) >= change.order().total().minor;
+  // Later than the sale and earlier returns, whatever the clock says: the time tells their
+  // reminders apart.
+  const auto& returns = change.order().returns;
+  TimeMs at =
+      std::max(change.now(), (returns.empty() ? change.order().ended_at : returns.back().at) + 1);
   for (const LineItem& item : change.order().items()) {
     const auto refund =
         std::find_if(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& each) {
           return is_accepted(each) && names_ticket(each.tickets, item.ticket);
         });
     const bool is_refunded = refund != payment.refunds.end();
+    if (change.order().find_resale(item.ticket)) continue;
     if (change.order().find_return(item.ticket) || !(is_refunded || all_returned)) continue;
     change.record(Order::Event{Order::TicketReturned{
-        change.order().buyer, {item.ticket, is_refunded && refund->relist, at}}});
+        change.order().buyer, {item.ticket, is_refunded && refund->relist, at++}}});
   }
 }
 
@@ -136,6 +145,41 @@ void settle_late_money(OrderChange& change) {
   for (const Refund& refund : payment.refunds)
     if (refund.status == Refund::Status::failed)
       return change.record<Order::RefundRefused>(refund.failure, change.now());
+}
+
+bool is_covered(const Order::Payment& payment, const TicketId& ticket) {
+  return std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& each) {
+    return each.status != Refund::Status::failed && names_ticket(each.tickets, ticket);
+  });
+}
+
+bool is_disputed(const Order::Payment& payment) {
+  return std::any_of(payment.disputes.begin(), payment.disputes.end(), [](const Dispute& each) {
+    return each.status == Dispute::Status::open || each.status == Dispute::Status::lost;
+  });
+}
+
+std::int64_t refundable(const Order::State& order, const Order::Payment& payment) {
+  return std::max<std::int64_t>(0, order.total().minor - sum_of(payment.refunds, is_accepted) -
+                                       sum_in(payment.refunds, Refund::Status::requested));
+}
+
+// What a resale entitles the buyer to from this order's payment.
+std::int64_t resale_refund(const TicketResale* resale, const LineItem& item) {
+  return !resale || resale->by_payout ? 0 : std::min(resale->price, item.price).minor;
+}
+
+void record_refund(OrderChange& change, Refund refund) {
+  const Order::Payment& payment = change.payment();
+  const bool moves_money = refund.amount != Money{};
+  // After a bounce or a separate reversal, the seller's share may be with the shop already. A
+  // refusal may mean that the seller's balance is short. The transfer is then reversed on its own.
+  refund.reverses_transfer = moves_money && !payment.terms.destination.empty() &&
+                             payment.reversed == Money{} &&
+                             !has_refund_in(payment, Refund::Status::failed);
+  if (!moves_money) refund.status = Refund::Status::succeeded;
+  change.record<Order::RefundChanged>(std::move(refund));
+  if (!moves_money) take_back_tickets(change);
 }
 
 }  // namespace
@@ -175,29 +219,72 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
   Refund refund{.id = request.refund, .relist = request.relist, .at = now};
   if (request.by_operator) refund.origin = Refund::Origin::shop_operator;
   std::int64_t prices = 0;
+  std::int64_t stays_paid = 0;
   for (const LineItem& item : items) {
     const bool is_wanted = request.tickets.empty() || names_ticket(request.tickets, item.ticket);
-    const bool is_covered = std::any_of(refunds.begin(), refunds.end(), [&](const Refund& each) {
-      return each.status != Refund::Status::failed && names_ticket(each.tickets, item.ticket);
-    });
-    if (!is_wanted || is_covered) continue;
+    const bool is_gone =
+        order.find_resale(item.ticket) || (item.price == Money{} && order.find_return(item.ticket));
+    if (is_covered(*payment, item.ticket)) continue;
+    if (!is_wanted && !is_gone && !order.find_return(item.ticket)) stays_paid += item.price.minor;
+    if (!is_wanted || is_gone) continue;
     refund.tickets.push_back(item.ticket);
     prices += item.price.minor;
   }
   const std::int64_t in_flight = sum_in(refunds, Refund::Status::requested);
-  const std::int64_t left = order.total().minor - sum_of(refunds, is_accepted) - in_flight;
-  refund.amount.minor = std::min(left, std::max(prices, order.amounts().owed.minor - in_flight));
-  if (refund.amount.minor <= 0) return change.finish();
-  for (const Dispute& dispute : payment->disputes)
-    if (dispute.status == Dispute::Status::open || dispute.status == Dispute::Status::lost)
-      return reject(Rejection::payment_disputed);
-  if (refunds.size() >= Order::refunds_max) return reject(Rejection::too_many_refunds);
-  // After a bounce or a separate reversal, the seller's share may be with the shop already. A
-  // refusal may mean that the seller's balance is short. The transfer is then reversed on its own.
-  refund.reverses_transfer = !payment->terms.destination.empty() && payment->reversed == Money{} &&
-                             !has_refund_in(*payment, Refund::Status::failed);
-  change.record<Order::RefundChanged>(std::move(refund));
+  // Another ticket's refund may have repaid part of one that failed.
+  const std::int64_t most = refundable(order, *payment) -
+                            (has_refund_in(*payment, Refund::Status::failed) ? stays_paid : 0);
+  refund.amount.minor = std::min(std::max<std::int64_t>(most, 0),
+                                 std::max(prices, order.amounts().owed.minor - in_flight));
+  const bool are_free = prices == 0 && !refund.tickets.empty();
+  if (refund.amount.minor <= 0 && !are_free) return change.finish();
+  if (is_disputed(*payment)) return reject(Rejection::payment_disputed);
+  if (refunds.size() >= Order::refunds_max + items.size() - 1)
+    return reject(Rejection::too_many_refunds);
+  record_refund(change, std::move(refund));
   return change.finish();
+}
+
+// During a dispute the gateway refuses the refund, which is then owed.
+Order::Decision note_resale(const Order::State& order, const TicketResale& resale, TimeMs now) {
+  const Order::Payment* payment = order.captured_payment();
+  if (!payment) return reject(Rejection::order_not_paid);
+  const auto items = order.items();
+  const auto item = std::find_if(items.begin(), items.end(), [&](const LineItem& each) {
+    return each.ticket == resale.ticket;
+  });
+  if (item == items.end()) return reject(Rejection::ticket_not_in_order);
+  OrderChange change{order, payment->id, now};
+  if (order.find_resale(resale.ticket)) return change.finish();
+  change.record(Order::Event{Order::TicketResold{order.buyer, resale}});
+  const Money amount{std::min(resale_refund(&resale, *item), refundable(order, *payment))};
+  const bool is_repaid = is_covered(*payment, resale.ticket) || order.find_return(resale.ticket);
+  if (amount != Money{} && !is_repaid)
+    record_refund(change, {.id = RefundId{resale.to.bytes()},
+                           .origin = Refund::Origin::resale,
+                           .amount = amount,
+                           .tickets = {resale.ticket},
+                           .at = now});
+  return change.finish();
+}
+
+std::vector<Order::Event> refund_called_off(const Order::State& order, TimeMs now) {
+  const Order::Payment* payment = order.captured_payment();
+  if (!payment || is_disputed(*payment)) return {};
+  auto bytes = payment->id.bytes();
+  bytes.back() ^= 2U;
+  Refund refund{.id = RefundId{bytes},
+                .origin = Refund::Origin::show_cancelled,
+                .amount = {refundable(order, *payment)},
+                .at = now};
+  if (payment->find_refund(refund.id)) return {};
+  for (const LineItem& item : order.items())
+    if (!is_covered(*payment, item.ticket) && !order.find_return(item.ticket))
+      refund.tickets.push_back(item.ticket);
+  if (refund.tickets.empty() && refund.amount == Money{}) return {};
+  OrderChange change{order, payment->id, now};
+  record_refund(change, std::move(refund));
+  return change.finish()->events;
 }
 
 Order::Decision settle_owed_refund(const Order::State& order,
@@ -253,16 +340,6 @@ const Refund* Order::Payment::find_refund(const RefundId& refund) const {
   return nullptr;
 }
 
-std::vector<LineItem> Order::State::items() const {
-  return {{ticket.id, ticket.title, ticket.price}};
-}
-
-Money Order::State::total() const {
-  Money sum;
-  for (const LineItem& item : items()) sum.minor += item.price.minor;
-  return sum;
-}
-
 const Order::Payment* Order::State::captured_payment() const {
   for (const Payment& payment : payments)
     if (payment.status == PaymentStatus::captured) return &payment;
@@ -282,10 +359,17 @@ SaleAmounts Order::State::amounts() const {
   const std::int64_t refunded = sum_of(payment->refunds, is_accepted);
   const std::int64_t lost = sum_in(payment->disputes, Dispute::Status::lost);
   std::int64_t taken_back = 0;
-  for (const LineItem& item : items())
-    if (find_return(item.ticket)) taken_back += item.price.minor;
-  const std::int64_t owed = std::clamp<std::int64_t>(taken_back - refunded - lost, 0,
-                                                     sum_of(payment->refunds, has_bounced));
+  // The buyer is owed the money of a failed refund if the ticket is gone all the same.
+  const std::int64_t failed = sum_of(payment->refunds, [this](const Refund& refund) {
+    return has_bounced(refund) ||
+           (refund.status == Refund::Status::failed && (is_called_off || !resold.empty()));
+  });
+  if (failed > 0)
+    for (const LineItem& item : items())
+      taken_back += is_called_off || find_return(item.ticket)
+                        ? item.price.minor
+                        : resale_refund(find_resale(item.ticket), item);
+  const std::int64_t owed = std::clamp<std::int64_t>(taken_back - refunded - lost, 0, failed);
   // A reversal stays when its refund fails or its dispute is won on appeal.
   const std::int64_t gone =
       std::min(gross, std::max(refunded + lost + owed, reversed_of(*payment)));

@@ -59,6 +59,8 @@ struct Refund {
     dashboard = 3,  // made at the gateway; has no `id`
     automatic = 4,  // the money arrived after the payment was given up
     manual = 5,     // the operator returned the money outside the gateway
+    resale = 6,     // pays the buyer for a ticket that was sold on
+    show_cancelled = 7,
   };
   // Only advances. A bank can return a refund, so `failed` may follow `succeeded`.
   enum class Status : std::uint8_t { requested = 1, pending = 2, succeeded = 3, failed = 4 };

@@ -11,5 +11,8 @@ namespace usher {
 // before `reserved`, which is the one that the buyer saw.
 [[nodiscard]] Order::Placed placed_by(const TicketId& ticket, const Ticket::Reserved& reserved,
                                       Version ticket_version_before);
+[[nodiscard]] Order::Placed placed_by(const TicketId& ticket,
+                                      const Ticket::ResaleReserved& reserved,
+                                      Version ticket_version_before);
 
 }  // namespace usher

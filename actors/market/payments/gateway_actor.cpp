@@ -231,7 +231,8 @@ class Gateway {
     ask_for(std::move(question));
   }
 
-  void on(const OrderId&, const Order::TellTicket&) {}   // not the gateway's
+  void on(const OrderId&, const Order::TellTicket&) {}  // not the gateway's
+  void on(const OrderId&, const Order::TellSeats&) {}
   void on(const OrderId&, const Order::GatewayCall&) {}  // the scheduler's
 
   void ask_for(Question question) {

@@ -184,6 +184,7 @@ bool GatewayLedger::keeps_money(const GatewayRecord& charge) const {
 std::vector<PaymentDifference> GatewayLedger::compare(const OrderId& id,
                                                       const Order::State& order) {
   std::vector<PaymentDifference> found;
+  if (order.is_free()) return found;
   for (const Order::Payment& payment : order.payments) {
     if (payment.mode() != scope_.mode && payment.mode() != PaymentMode::unrecorded) continue;
     if (by_payment_.contains(payment.id)) compared_.insert(payment.id);

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <limits>
+#include <map>
 #include <utility>
 
 #include "actors/market/codec/event_codec.hpp"
+#include "actors/market/projections/order_rows.hpp"
 #include "actors/market/projections/rows.hpp"
 #include "actors/runtime/projections/view_page.hpp"
 #include "actors/runtime/shard_map.hpp"
@@ -29,12 +31,13 @@ Answered<Page<R>> read_view(const Journal& journal, View view, std::string prefi
 // Returns false if they cannot be read.
 bool add_sales(const Journal& journal, const TicketRow& ticket, std::vector<OrderRow>& out) {
   std::optional<OrderId> holder;
-  if (const auto& hold = ticket.state.hold) {
+  const auto hold = ticket.state.resale ? ticket.state.resale->sale : ticket.state.hold;
+  if (hold) {
     const ShardNumber shard = ShardMap{journal.shard_count()}.shard_of(ticket.id.slot());
     const auto order = stored_aggregate<Order>(journal, shard, hold->order);
     if (!order || !order->state) return false;
     holder = hold->order;
-    if (order->state->status == Order::Status::complete)
+    if (order->state->status == Order::Status::complete && !order->state->payee())
       out.push_back({hold->order, order->version, *order->state});
   }
   if (ticket.version < relisted_version_min) return true;
@@ -70,14 +73,41 @@ Answered<PaymentLocation> locate_payment(const Answered<Page<OrderRow>>& found,
 
 Answered<Page<OrderRow>> list_sales_of(const Journal& journal, const UserId& seller,
                                        const PageRequest& request, const ShardScan& scan) {
-  const auto tickets = read_view<Ticket, TicketRow>(journal, View::tickets_by_owner,
-                                                    owner_prefix(seller), request, scan);
-  if (!tickets) return tl::unexpected(tickets.error());
-  Page<OrderRow> page{{}, tickets->next};
-  for (std::size_t i = 0; i < tickets->rows.size(); ++i) {
-    const std::size_t before = page.rows.size();
-    if (!add_sales(journal, tickets->rows[i], page.rows)) return failed_with(Failure::unavailable);
-    scan.set_rows(i, page.rows.size() - before);
+  // Standalone sales are found by their tickets, and the others directly. The two views have the
+  // same key layout, so one cursor serves both.
+  RowQuery query{0, owner_prefix(seller), std::nullopt, Direction::descending};
+  if (request.after) {
+    query.after = from_hex(*request.after);
+    if (!query.after || !query.after->starts_with(query.prefix)) return Page<OrderRow>{};
+  }
+  std::map<std::string, std::vector<OrderRow>, std::greater<>> entries;
+  std::vector<std::pair<std::string, TicketRow>> tickets;
+  query.view = static_cast<std::uint8_t>(View::tickets_by_owner);
+  const auto more_tickets = read_page_of<Ticket>(
+      journal, query, [&] { return tickets.size() >= request.limit; },
+      [&](const Row& row, RowState<Ticket>&& found) {
+        tickets.emplace_back(row.key, TicketRow{found.key, found.version, std::move(found.state)});
+      },
+      scan);
+  query.view = static_cast<std::uint8_t>(orders_by_payee);
+  const auto more_orders = read_page_of<Order>(
+      journal, query, [&] { return entries.size() >= request.limit; },
+      [&](const Row& row, RowState<Order>&& found) {
+        entries[row.key].push_back({found.key, found.version, std::move(found.state)});
+      },
+      scan);
+  if (!more_tickets || !more_orders) return failed_with(Failure::unavailable);
+  for (const auto& [key, ticket] : tickets)
+    if (!add_sales(journal, ticket, entries[key])) return failed_with(Failure::unavailable);
+
+  const bool has_more = *more_tickets || *more_orders || entries.size() > request.limit;
+  Page<OrderRow> page;
+  std::size_t taken = 0;
+  for (auto& [key, rows] : entries) {
+    if (taken++ == request.limit) break;
+    scan.add_entry(key, rows.size());
+    for (OrderRow& row : rows) page.rows.push_back(std::move(row));
+    if (has_more) page.next = to_hex(key);
   }
   return page;
 }

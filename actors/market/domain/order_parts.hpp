@@ -1,0 +1,54 @@
+// What an order records about shows and resales.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "actors/market/domain/ids.hpp"
+#include "actors/market/domain/money.hpp"
+
+namespace usher {
+
+struct OrderedSeat {
+  TicketId ticket;
+  Money price;
+  std::string category = {};
+  std::string section = {};  // the labels are empty for general admission
+  std::string row = {};
+  std::string number = {};
+  std::uint64_t capacity = 0;  // of its quota when it was ordered, for `verify`
+  bool operator==(const OrderedSeat&) const = default;
+};
+
+// "Stalls, row A, seat 7", or the category for general admission.
+[[nodiscard]] std::string seat_text(const OrderedSeat& seat);
+
+struct OrderedShow {
+  ShowId id;
+  UserId seller;
+  std::vector<OrderedSeat> seats = {};
+  std::uint64_t limit_per_buyer = 0;  // when it was ordered, for `verify`; 0: none
+  bool is_offer = false;              // placed for a buyer on the waiting list
+  bool operator==(const OrderedShow&) const = default;
+};
+
+// The order buys a ticket second-hand.
+struct OrderedResale {
+  UserId seller;  // the original one
+  UserId reseller;
+  bool by_payout = false;  // otherwise the seller is paid, and the reseller is refunded
+  bool operator==(const OrderedResale&) const = default;
+};
+
+// One of the order's tickets was sold on.
+struct TicketResale {
+  TicketId ticket;
+  OrderId to;
+  Money price;
+  bool by_payout = false;
+  TimeMs at = 0;
+  bool operator==(const TicketResale&) const = default;
+};
+
+}  // namespace usher

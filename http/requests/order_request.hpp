@@ -1,0 +1,24 @@
+// The bodies that order several tickets and join a waiting list.
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "actors/market/allocation/allocator.hpp"
+#include "http/front/errors.hpp"
+
+namespace usher::http {
+
+struct OrderRequest {
+  std::optional<ShowId> show;
+  std::vector<WantedItem> items;  // 1 to Order::tickets_max tickets; all chosen if there is no show
+};
+
+// The body must have passed parse_body.
+// {showId?, ticketIds?, items?: [{category, quantity, together?} | {ticketIds, category?}]}
+[[nodiscard]] tl::expected<OrderRequest, Complaint> read_order_request(std::string_view body);
+// {category?, quantity?}
+[[nodiscard]] tl::expected<WantedItem, Complaint> read_wish(std::string_view body);
+
+}  // namespace usher::http
