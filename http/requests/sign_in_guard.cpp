@@ -18,7 +18,7 @@ std::string pair_name(std::string_view account, std::string_view client) {
 }
 
 // What guards tell each other: how it went, the client's address, a blank, the account.
-constexpr char has_failed = '-', has_succeeded = '+';
+constexpr char has_failed = '-', has_succeeded = '+', has_closed = '~';
 std::string news_of(char how, std::string_view account, std::string_view client) {
   return std::string{how}.append(client).append(" ").append(account);
 }
@@ -106,12 +106,28 @@ void SignInGuard::succeeded(std::string_view account, std::string_view client) {
   if (tell_) tell_(news_of(has_succeeded, account, client));
 }
 
+void SignInGuard::closed(std::string_view account) {
+  forget_friends(account);
+  if (tell_) tell_(news_of(has_closed, account, ""));
+}
+
+void SignInGuard::forget_friends(std::string_view account) {
+  const std::lock_guard lock{mutex_};
+  friends_.entries.remove_if([&](const Friend& known) {
+    if (std::string_view{known.name}.substr(known.name.find(' ') + 1) != account) return false;
+    friends_.by_name.erase(known.name);
+    has_new_friends_ = true;
+    return true;
+  });
+}
+
 void SignInGuard::hear(std::string_view news, TimeMs now) {
   const auto end = news.find(' ');
   if (pauses_.failures_free == 0 || end == std::string_view::npos || end == 0) return;
   const auto client = news.substr(1, end - 1), account = news.substr(end + 1);
   if (news.front() == has_failed) (void)count_failure(account, client, now);
   if (news.front() == has_succeeded) remember_friend(account, client);
+  if (news.front() == has_closed) forget_friends(account);
 }
 
 std::optional<std::string> SignInGuard::friends_to_keep() {

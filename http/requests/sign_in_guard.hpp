@@ -47,6 +47,8 @@ class SignInGuard {
                                          TimeMs now) const;
   void failed(std::string_view account, std::string_view client, TimeMs now);
   void succeeded(std::string_view account, std::string_view client);
+  // Forgets, on every running node, where the account has signed in from.
+  void closed(std::string_view account);
   // Counts what another node's guard has seen as its own.
   void hear(std::string_view news, TimeMs now);
 
@@ -75,6 +77,7 @@ class SignInGuard {
   };
 
   [[nodiscard]] bool count_failure(std::string_view account, std::string_view client, TimeMs now);
+  void forget_friends(std::string_view account);
   void remember_friend(std::string_view account, std::string_view client);
   template <class Entry>
   static const Entry* find(const Table<Entry>& table, const std::string& name);

@@ -35,16 +35,19 @@ asio::awaitable<Answered<Seen<Account>>> recent_account(Context& context, Email 
   return answer_of<Seen<Account>>(std::move(start));
 }
 
-// 0 for an id that has no account.
+// 0 for an id that never had an account.
 asio::awaitable<Answered<std::uint64_t>> look_up_version(Context& context, const Session& session) {
+  std::uint64_t version = 0;
   for (const auto& name : accounts_of(session)) {
     auto looking = recent_account(context, name);
     const auto account = co_await std::move(looking);
     if (account && account->state->user == session.user) co_return account->state->session_version;
+    // The address has a new user, and closing the old account ended its sessions.
+    if (account && account->state->was_closed) version = account->state->session_version;
     if (!account && !is(account.error(), Rejection::not_found))
       co_return tl::unexpected{account.error()};
   }
-  co_return std::uint64_t{0};
+  co_return version;
 }
 
 }  // namespace

@@ -1,4 +1,6 @@
 // Accounts and sessions: /api/users.
+#include "http/routes/users.hpp"
+
 #include <functional>
 #include <memory>
 #include <optional>
@@ -21,15 +23,6 @@
 
 namespace usher::http {
 namespace {
-
-asio::awaitable<Answered<std::string>> hash_password(Market& market, std::string client,
-                                                     std::string password) {
-  auto start = [&market, client = std::move(client),
-                password = std::move(password)](Callback<std::string> done) mutable {
-    market.hash_password(client, std::move(password), std::move(done));
-  };
-  return answer_of<std::string>(std::move(start));
-}
 
 // One sign-in before the guard: a burst of them waits for the password workers, and each is judged
 // when its turn has come. What it says there is read here when the worker has answered.
@@ -72,18 +65,6 @@ asio::awaitable<Answered<bool>> verify_password(Market& market, std::shared_ptr<
   return answer_of<bool>(std::move(start));
 }
 
-Response begin_session(const Context& context, int status, const Account::State& account) {
-  auto body = json_of([&](JsonWriter& json) {
-    json.begin_object().field("email", account.email).field("id", account.user.text).end_object();
-  });
-  Session session{account.user, account.email, std::nullopt};
-  session.version = account.session_version;
-  const auto token = issue_token(context.options.auth, session, context.market.now());
-  auto response = json_response(status, std::move(body));
-  set_cookie(response, context.options.auth, session_cookie(context.options.auth, token));
-  return response;
-}
-
 // Today's name first, then the one that an older account may have.
 std::vector<Email> names_of(const Credentials& credentials) {
   std::vector<Email> names{credentials.account};
@@ -105,6 +86,7 @@ asio::awaitable<Answered<std::optional<Account::State>>> known_account(Context& 
   for (const auto& name : names) {
     auto looking = get<Account>(context.market, name, context.deadline());
     const auto known = co_await std::move(looking);
+    if (known && known->state->closed) continue;
     if (known) co_return std::optional{*known->state};
     if (!is(known.error(), Rejection::not_found)) co_return tl::unexpected{known.error()};
   }
@@ -187,8 +169,8 @@ asio::awaitable<Answered<Email>> sign_in_name(Context& context, const Credential
   if (credentials.former_account == credentials.account) co_return credentials.account;
   auto looking = get<Account>(context.market, credentials.former_account, context.deadline());
   const auto former = co_await std::move(looking);
-  if (former) co_return credentials.former_account;
-  if (is(former.error(), Rejection::not_found)) co_return credentials.account;
+  if (former && !former->state->closed) co_return credentials.former_account;
+  if (former || is(former.error(), Rejection::not_found)) co_return credentials.account;
   co_return tl::unexpected{former.error()};
 }
 
@@ -216,7 +198,8 @@ asio::awaitable<Response> sign_in(Context& context, const Request& request) {
   const auto account = co_await std::move(looking);
   if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
   for (const auto& password : passwords) {
-    auto hash = account ? std::optional{account->state->password_hash} : std::nullopt;
+    auto hash = account && !account->state->closed ? std::optional{account->state->password_hash}
+                                                   : std::nullopt;
     auto verifying = verify_password(market, tried, password, std::move(hash));
     const auto verified = co_await std::move(verifying);
     if (!verified) co_return problem(verified.error());
@@ -256,6 +239,53 @@ asio::awaitable<Response> get_current_user(Context& context, const Request& requ
 }
 
 }  // namespace
+
+asio::awaitable<Answered<std::string>> hash_password(Market& market, std::string client,
+                                                     std::string password) {
+  auto start = [&market, client = std::move(client),
+                password = std::move(password)](Callback<std::string> done) mutable {
+    market.hash_password(client, std::move(password), std::move(done));
+  };
+  return answer_of<std::string>(std::move(start));
+}
+
+Response account_blocked() {
+  return error_response(403, code::account_blocked,
+                        "This account is blocked. Contact the operator of the shop");
+}
+
+Response begin_session(const Context& context, int status, const Account::State& account) {
+  if (account.blocked) return account_blocked();
+  auto body = json_of([&](JsonWriter& json) {
+    json.begin_object().field("email", account.email).field("id", account.user.text).end_object();
+  });
+  Session session{account.user, account.email, std::nullopt};
+  session.version = account.session_version;
+  const auto token = issue_token(context.options.auth, session, context.market.now());
+  auto response = json_response(status, std::move(body));
+  set_cookie(response, context.options.auth, session_cookie(context.options.auth, token));
+  return response;
+}
+
+asio::awaitable<std::optional<Response>> refuse_wrong_password(Context& context,
+                                                               const Request& request, Email name,
+                                                               std::string hash, Credentials typed,
+                                                               std::string field) {
+  const auto tried = std::make_shared<SignInTry>(
+      SignInTry{context.sign_in_guard, name.text, request.client, context.services.steady_now_ms});
+  if (!tried->may_go_on()) co_return too_many_requests(*tried->pause_s);
+  const auto passwords = passwords_of(typed);
+  for (const auto& password : passwords) {
+    auto verifying = verify_password(context.market, tried, password, hash);
+    const auto verified = co_await std::move(verifying);
+    if (!verified) co_return problem(verified.error());
+    if (tried->pause_s) co_return too_many_requests(*tried->pause_s);
+    if (*verified) co_return std::nullopt;
+  }
+  Complaints complaints;
+  complaints.push_back({code::invalid_credentials, "The password is wrong", std::move(field)});
+  co_return problem(std::move(complaints));
+}
 
 void add_user_routes(Routes& routes) {
   routes.on("POST", "/api/users/signup", sign_up)

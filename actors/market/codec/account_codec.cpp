@@ -13,7 +13,30 @@ static auto fields(As<Account::SignedOut> auto& x) {
   return std::tie(x.user, x.session_version, x.at);
 }
 static auto fields(As<Account::State> auto& x) {
+  return std::tie(x.user, x.email, x.password_hash, x.created_at, x.session_version, x.confirmed,
+                  x.blocked, x.closed, x.was_closed, x.confirmations_requested, x.resets_requested);
+}
+static auto fields(As<Account::Updated> auto& x) { return std::tie(x.change, x.new_hash, x.at); }
+
+// ---- schema 2: before accounts could be confirmed, blocked or closed
+
+struct AccountStateV2 {
+  UserId user;
+  std::string email;
+  std::string password_hash;
+  TimeMs created_at = 0;
+  std::uint64_t session_version = 0;
+};
+static auto fields(As<AccountStateV2> auto& x) {
   return std::tie(x.user, x.email, x.password_hash, x.created_at, x.session_version);
+}
+static Account::State lifted(AccountStateV2 old) {
+  return {std::move(old.user), std::move(old.email), std::move(old.password_hash), old.created_at,
+          old.session_version};
+}
+static AccountStateV2 lowered(const Account::State& account) {
+  return {account.user, account.email, account.password_hash, account.created_at,
+          account.session_version};
 }
 
 // ---- schema 1: before anybody could sign out everywhere
@@ -27,12 +50,17 @@ struct AccountStateV1 {  // not in a nameless namespace: fields() is found by it
 static auto fields(As<AccountStateV1> auto& x) {
   return std::tie(x.user, x.email, x.password_hash, x.created_at);
 }
-static Account::State lifted(AccountStateV1 old) {
+static AccountStateV2 lifted(AccountStateV1 old) {
   return {std::move(old.user), std::move(old.email), std::move(old.password_hash), old.created_at,
           0};
 }
 template <>
-struct Earlier<Account::State> : EarlierForms<AccountStateV1> {};
+struct Earlier<Account::State> : EarlierForms<AccountStateV1, AccountStateV2> {
+  static constexpr std::uint16_t since = 12;
+};
+
+template <>
+struct RecordForm<Account::Updated> : RecordNumber<RecordType::account_updated> {};
 
 template <>
 struct RecordForm<Account::SignedUp> : RecordNumber<RecordType::account_signed_up> {};
@@ -49,7 +77,13 @@ tl::expected<Account::Event, CodecError> decode_event<Account>(std::uint16_t typ
   return decode_any(std::type_identity<Account::Event>{}, type, schema, payload);
 }
 
-std::string encode_state(const Account::State& state) { return encode_state_fields(state); }
+// This node may learn of an upgrade after another has sent it an Update, which must not be lost.
+std::string encode_state(const Account::State& state) {
+  if (lifted(lowered(state)) == state) return encode_state_fields(state);
+  ByteWriter out;
+  put(out.u8(newest_schema<Account::State>), state);
+  return out.take();
+}
 
 template <>
 tl::expected<Account::State, CodecError> decode_state<Account>(std::string_view bytes) {
@@ -62,11 +96,16 @@ static auto fields(As<Account::SignUp> auto& x) {
   return std::tie(x.user, x.email, x.password_hash);
 }
 static auto fields(As<Account::SignOut> auto& x) { return std::tie(x.user, x.session_version); }
+static auto fields(As<Account::Update> auto& x) {
+  return std::tie(x.user, x.change, x.checked_hash, x.new_hash);
+}
 
 template <>
 struct RecordForm<Account::SignUp> : CommandNumber<1> {};
 template <>
 struct RecordForm<Account::SignOut> : CommandNumber<2> {};
+template <>
+struct RecordForm<Account::Update> : CommandNumber<3> {};
 
 std::string encode_command(const Account::Command& command) {
   return encode_command_fields(command);

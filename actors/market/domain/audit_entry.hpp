@@ -1,0 +1,52 @@
+// One action of the operator, with its reason. It is written once and never changes.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/runtime/model/decision.hpp"
+#include "actors/runtime/model/reminder.hpp"
+
+namespace usher {
+
+using AuditId = Id<struct AuditTag>;
+
+// Persisted: never renumber.
+enum class AuditAction : std::uint8_t { view_order = 1, view_account, block, unblock, take_down };
+constexpr AuditAction last_of(AuditAction) { return AuditAction::take_down; }
+
+struct AuditEntry {
+  using Key = AuditId;
+
+  struct State {
+    AuditAction action = AuditAction::view_order;
+    std::string target;  // an id, never an e-mail address
+    std::string reason;
+    std::string client;  // the operator's network address
+    TimeMs at = 0;
+    bool operator==(const State&) const = default;
+  };
+  struct Record {
+    State entry;
+    bool operator==(const Record&) const = default;
+  };
+  struct Recorded {
+    State entry;
+    bool operator==(const Recorded&) const = default;
+  };
+  using Command = std::variant<Record>;
+  using Event = std::variant<Recorded>;
+  using Effect = std::monostate;
+  using Decision = Decided<Event, Effect>;
+
+  static Decision decide(const State* state, const Command& command, TimeMs) {
+    if (state) return reject(rejections::already_exists);
+    return Accepted<Event, Effect>{{Recorded{std::get<Record>(command).entry}}, {}};
+  }
+  static State evolve(const State*, const Event& event) { return std::get<Recorded>(event).entry; }
+  static std::vector<Reminder> reminders(const State&) { return {}; }
+};
+
+}  // namespace usher

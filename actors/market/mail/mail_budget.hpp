@@ -1,0 +1,39 @@
+// Limits how much mail one mailbox receives. Pure: time is an argument.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+
+#include "actors/market/domain/mail.hpp"
+
+namespace usher {
+
+class MailBudget {
+ public:
+  static constexpr std::size_t links_max = 5;
+  static constexpr std::size_t counters_max = 200'000;  // then the older half is forgotten
+
+  explicit MailBudget(std::size_t notices_max) : notices_max_(notices_max) {}
+
+  // Counts a mail, or returns false if the mailbox has had its limit of that kind: in an hour if
+  // the address is confirmed, otherwise in a day. Each kind has its own count, so unwanted mail
+  // cannot crowd out a ticket or a reset link. `account_name` is normalized.
+  [[nodiscard]] bool take(std::string_view account_name, bool is_confirmed, MailKind kind,
+                          TimeMs now);
+  // Undoes take() for a mail that was not delivered.
+  void give_back(std::string_view account_name, MailKind kind);
+
+ private:
+  struct Counter {
+    TimeMs since = 0;
+    std::size_t count = 0;
+  };
+  Counter& counter_of(std::string_view account_name, MailKind kind);
+
+  const std::size_t notices_max_;
+  std::unordered_map<std::string, Counter> recent_, older_;
+};
+
+}  // namespace usher

@@ -1,0 +1,124 @@
+#include "actors/market/mail/mime.hpp"
+
+#include <openssl/evp.h>
+
+#include <algorithm>
+#include <array>
+#include <ctime>
+
+#include "base/text.hpp"
+
+namespace usher {
+namespace mime {
+namespace {
+
+constexpr std::size_t subject_characters_max = 250;
+constexpr std::size_t line_bytes_max = 998;
+constexpr std::size_t base64_line_bytes = 57;   // 76 characters
+constexpr std::size_t encoded_word_bytes = 39;  // keeps "Subject: " and a word within 76
+
+bool is_control(char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; }
+bool is_continuation(char c) { return (static_cast<unsigned char>(c) & 0xc0) == 0x80; }
+
+std::string base64(std::string_view bytes) {
+  std::string out(4 * ((bytes.size() + 2) / 3) + 1, '\0');
+  EVP_EncodeBlock(reinterpret_cast<unsigned char*>(out.data()),
+                  reinterpret_cast<const unsigned char*>(bytes.data()),
+                  static_cast<int>(bytes.size()));
+  out.pop_back();
+  return out;
+}
+
+std::string base64_body(std::string_view bytes) {
+  std::string out = "Content-Transfer-Encoding: base64\r\n\r\n";
+  for (std::size_t at = 0; at < bytes.size(); at += base64_line_bytes)
+    out += base64(bytes.substr(at, base64_line_bytes)) + "\r\n";
+  return out;
+}
+
+// RFC 2047. Text that looks like an encoded word is encoded too, so that no reader decodes it.
+std::string header_text(std::string_view text) {
+  if (is_ascii(text) && text.find("=?") == std::string_view::npos) return std::string{text};
+  std::string out;
+  while (!text.empty()) {
+    std::size_t size = std::min(text.size(), encoded_word_bytes);
+    while (size > 1 && size < text.size() && is_continuation(text[size])) --size;
+    if (!out.empty()) out += "\r\n ";
+    out += "=?UTF-8?B?" + base64(text.substr(0, size)) + "?=";
+    text.remove_prefix(size);
+  }
+  return out;
+}
+
+// Left readable if it is ASCII with short lines, none of which could be a boundary.
+std::string text_part(std::string_view text) {
+  std::string lines;
+  bool is_plain = is_ascii(text);
+  while (!text.empty()) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    is_plain = is_plain && line.size() <= line_bytes_max && !line.starts_with("--") &&
+               std::none_of(line.begin(), line.end(), is_control);
+    lines.append(line).append("\r\n");
+    text.remove_prefix(std::min(text.size(), line.size() + 1));
+  }
+  return "Content-Type: text/plain; charset=utf-8\r\n" +
+         (is_plain ? "\r\n" + lines : base64_body(lines));
+}
+
+std::string date_text(TimeMs time) {
+  const std::time_t seconds = time / 1'000;
+  std::tm parts{};
+  gmtime_r(&seconds, &parts);
+  std::array<char, 64> text{};
+  return {text.data(), std::strftime(text.data(), text.size(), "%a, %d %b %Y %T +0000", &parts)};
+}
+
+}  // namespace
+}  // namespace mime
+
+std::string single_line(std::string_view text, std::size_t characters_max) {
+  std::string line;
+  std::size_t characters = 0;
+  for (const char c : text) {
+    if (!mime::is_continuation(c) && ++characters > characters_max) return line + "...";
+    line += mime::is_control(c) ? ' ' : c;
+  }
+  return line;
+}
+
+std::optional<std::string> smtp_address(std::string_view address) {
+  const auto at = address.find('@');
+  if (at == 0 || at == std::string_view::npos) return std::nullopt;
+  const std::string domain = ascii_domain(address.substr(at + 1));
+  const std::string whole = std::string{address.substr(0, at + 1)} + domain;
+  if (domain.empty() || domain.find_first_of("@ ,") != std::string::npos ||
+      whole.find_first_of("<>") != std::string::npos ||
+      std::any_of(whole.begin(), whole.end(), mime::is_control))
+    return std::nullopt;
+  return whole;
+}
+
+std::string to_mime(const MailMessage& message) {
+  std::string out;
+  const auto header = [&out](std::string_view name, const std::string& value) {
+    out.append(name).append(": ").append(value).append("\r\n");
+  };
+  header("Date", mime::date_text(message.date));
+  header("From", message.from);
+  header("To", message.to);
+  header("Subject", mime::header_text(single_line(message.subject, mime::subject_characters_max)));
+  header("Message-ID", "<" + message.id + message.from.substr(message.from.find('@')) + ">");
+  header("Auto-Submitted", "auto-generated");
+  header("MIME-Version", "1.0");
+  if (message.pdf.empty()) return out + mime::text_part(message.text);
+
+  const std::string boundary = "part-" + message.id;
+  header("Content-Type", "multipart/mixed; boundary=\"" + boundary + "\"");
+  out += "\r\n--" + boundary + "\r\n" + mime::text_part(message.text);
+  out += "\r\n--" + boundary + "\r\n";
+  header("Content-Type", "application/pdf");
+  header("Content-Disposition", "attachment; filename=\"tickets.pdf\"");
+  return out + mime::base64_body(message.pdf) + "--" + boundary + "--\r\n";
+}
+
+}  // namespace usher

@@ -1,0 +1,31 @@
+// A plain-text mail with an optional PDF, in RFC 5322 and MIME form. Pure.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "base/ids.hpp"
+
+namespace usher {
+
+struct MailMessage {
+  std::string id;    // letters and digits; the same for every attempt
+  std::string from;  // both as smtp_address() returns them
+  std::string to;
+  TimeMs date = 0;
+  std::string subject;  // any UTF-8
+  std::string text;     // any UTF-8; lines end with \n
+  std::string pdf = {};
+};
+
+[[nodiscard]] std::string to_mime(const MailMessage& message);
+
+// With its domain in ASCII. nullopt if it cannot safely be used in a header or an SMTP command.
+[[nodiscard]] std::optional<std::string> smtp_address(std::string_view address);
+
+// Replaces control characters with spaces, and cuts the text after `characters_max`.
+[[nodiscard]] std::string single_line(std::string_view text, std::size_t characters_max);
+
+}  // namespace usher

@@ -1,0 +1,10 @@
+# Libraries that only the shop links. Applications built on the runtime need none of them.
+set(shop_requirement QUIET)
+if(PROJECT_IS_TOP_LEVEL)
+  set(shop_requirement REQUIRED)
+endif()
+pkg_check_modules(printing ${shop_requirement} IMPORTED_TARGET pangocairo cairo-pdf libqrencode)
+
+usher_dependency(dep_printing $<TARGET_NAME_IF_EXISTS:PkgConfig::printing>)
+usher_dependency(dep_cctz cctz)
+usher_dependency(dep_csv csv)  # libcsv has no pkg-config file

@@ -1,0 +1,223 @@
+// The operator's look-ups, blocks and takedowns, their audit log, and the mail outbox.
+#include <array>
+#include <utility>
+
+#include "actors/market/admission/admission_service.hpp"
+#include "actors/market/mail/mime.hpp"
+#include "http/front/errors.hpp"
+#include "http/front/json.hpp"
+#include "http/front/text.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/routes/customers/holdings.hpp"
+#include "http/routes/listing.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace moderation_routes {
+namespace {
+
+constexpr std::size_t reason_bytes_max = 1'000;
+constexpr std::size_t looked_up_rows_max = 200;
+constexpr std::size_t shown_mails_max = 20;  // of each lane
+constexpr std::string_view audit_path = "/api/admin/audit";
+
+// The log is permanent, and must not show an address after its account is closed.
+std::string without_addresses(std::string text) {
+  for (auto at = text.find('@'); at != std::string::npos; at = text.find('@')) {
+    const auto begin = text.rfind(' ', at) + 1;  // 0 if there is no space
+    text.replace(begin, std::min(text.find(' ', at), text.size()) - begin, "[address]");
+  }
+  return text;
+}
+
+struct Action {
+  JsonBody body;
+  std::string reason;
+};
+
+// The reason may also be in the query, because some clients cannot send a body with DELETE.
+tl::expected<Action, Response> read_action(const Context& context, const Request& request) {
+  if (!is_operator(context.options.auth, request)) return tl::unexpected{not_authorized()};
+  auto body = customer_body(context, request);
+  if (!body) return tl::unexpected{problem(body.error())};
+  std::string given = body->text("reason").value_or("");
+  if (given.empty()) given = request.query_param("reason").value_or("");
+  if (given.size() > reason_bytes_max || !is_utf8(given) || without_blanks(given).empty())
+    return tl::unexpected{field_error(
+        code::reason_required,
+        "Give a reason of at most " + std::to_string(reason_bytes_max) + " bytes", "reason")};
+  return Action{*std::move(body),
+                without_addresses(single_line(without_blanks(given), reason_bytes_max))};
+}
+
+// Called before the action, so that nothing happens unrecorded.
+asio::awaitable<Answered<Seen<AuditEntry>>> record(Context& context, const Request& request,
+                                                   AuditAction action, std::string target,
+                                                   std::string reason) {
+  AuditEntry::Command command = AuditEntry::Record{
+      {action, std::move(target), std::move(reason), request.client, context.market.now()}};
+  return ask<AuditEntry>(customers(context), AuditId{context.market.new_ticket_id().bytes()},
+                         std::move(command), context.ask_options());
+}
+
+// POST /api/admin/lookups {query, reason}  ->  200 | 400 | 401 | 404
+// The query is an order id, a user id or an address. A body keeps it out of access logs.
+asio::awaitable<Response> look_up(Context& context, const Request& request) {
+  const auto action = read_action(context, request);
+  if (!action) co_return action.error();
+  const std::string query{without_blanks(action->body.text("query").value_or(""))};
+  const auto id = OrderId::parse(query);
+  if (!id && !is_email(query))
+    co_return field_error(code::invalid_parameter,
+                          "Enter an order ID, a user ID or an e-mail address", "query");
+
+  Holdings holdings;
+  UserId user;
+  if (id) {
+    auto reading = get<Order>(context.market, *id, context.deadline());
+    const auto order = co_await std::move(reading);
+    if (!order && !is(order.error(), Rejection::not_found)) co_return problem(order.error());
+    user.text = order ? order->state->buyer.text : id->hex();
+    if (order) holdings.orders.push_back({*id, order->version, *order->state});
+  }
+  const bool is_order = !holdings.orders.empty();
+  auto looking = id ? account_by_id(context, user) : account_by_address(context, query);
+  const auto account = co_await std::move(looking);
+  if (!account && !(is_order && is(account.error(), Rejection::not_found)))
+    co_return problem(account.error());
+  if (!is_order) {
+    auto reading = holdings_of(context, account->state.user, looked_up_rows_max);
+    auto all = co_await std::move(reading);
+    if (!all) co_return problem(all.error());
+    holdings = *std::move(all);
+  }
+  auto recording =
+      record(context, request, is_order ? AuditAction::view_order : AuditAction::view_account,
+             is_order ? id->hex() : account->state.user.text, action->reason);
+  const auto recorded = co_await std::move(recording);
+  if (!recorded) co_return problem(recorded.error());
+
+  auto text = json_of([&](JsonWriter& json) {
+    json.begin_object();
+    if (account) {
+      write_account_fields(json.key("account").begin_object(), account->state);
+      json.end_object();
+    }
+    write_holdings_fields(json, context, holdings);
+    json.end_object();
+  });
+  co_return private_json(200, std::move(text));
+}
+
+// POST /api/admin/accounts/:id/block {reason}, and .../unblock  ->  200 | 400 | 401 | 404
+asio::awaitable<Response> set_blocked(bool blocked, Context& context, const Request& request) {
+  const auto action = read_action(context, request);
+  if (!action) co_return action.error();
+  const UserId user{std::string{request.path_param("id")}};
+  auto looking = account_by_id(context, user);
+  const auto account = co_await std::move(looking);
+  if (!account) co_return problem(account.error());
+  if (account->state.closed) co_return not_found();
+  auto recording = record(context, request, blocked ? AuditAction::block : AuditAction::unblock,
+                          account->state.user.text, action->reason);
+  const auto recorded = co_await std::move(recording);
+  if (!recorded) co_return problem(recorded.error());
+  auto updating = update_account(context, *account,
+                                 blocked ? Account::Change::block : Account::Change::unblock);
+  const auto updated = co_await std::move(updating);
+  if (!updated) co_return problem(updated.error());
+  auto text = json_of([&](JsonWriter& json) {
+    write_account_fields(json.begin_object(), *updated->state);
+    json.end_object();
+  });
+  co_return private_json(200, std::move(text));
+}
+
+// DELETE /api/admin/tickets/:id {reason}  ->  204 | 400 | 401 | 404
+asio::awaitable<Response> take_down(Context& context, const Request& request) {
+  const auto action = read_action(context, request);
+  if (!action) co_return action.error();
+  const auto id = TicketId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  auto reading = get<Ticket>(context.market, *id, context.deadline());
+  const auto ticket = co_await std::move(reading);
+  if (!ticket) co_return problem(ticket.error());
+  auto recording = record(context, request, AuditAction::take_down, id->hex(), action->reason);
+  const auto recorded = co_await std::move(recording);
+  if (!recorded) co_return problem(recorded.error());
+  auto removing = call_service<Seen<Ticket>>(*context.market.admission(),
+                                             &AdmissionService::take_down, *id, context.deadline());
+  const auto removed = co_await std::move(removing);
+  if (!removed) co_return problem(removed.error());
+  Response response;
+  response.status = 204;
+  co_return response;
+}
+
+void write_audit_row(JsonWriter& json, const AuditRow& row) {
+  constexpr std::array<std::string_view, static_cast<std::size_t>(last_of(AuditAction::block))>
+      names = {"view_order", "view_account", "block", "unblock", "take_down"};
+  json.begin_object().field("id", row.id.hex()).field("at", iso_time(row.state.at));
+  json.field("action", names.at(static_cast<std::size_t>(row.state.action) - 1));
+  json.field("target", row.state.target).field("reason", row.state.reason);
+  json.field("client", row.state.client).end_object();
+}
+
+// GET /api/admin/audit?limit&after  ->  200 | 400 | 401
+asio::awaitable<Response> list_audit(Context& context, const Request& request) {
+  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+  const ListScope scope{"audit", context.history()};
+  const auto wanted = read_page(request, context.options.pages, scope);
+  if (!wanted) co_return list_problem(wanted.error());
+  auto reading =
+      call_service<Page<AuditRow>>(customers(context), &CustomerService::audit_log, *wanted);
+  const auto page = co_await std::move(reading);
+  if (!page) co_return list_problem(page.error());
+  auto response = private_json(
+      200, json_of([&](JsonWriter& json) { json.array(page->rows, write_audit_row); }));
+  add_next_link(response, request, audit_path, scope, page->next, context.options.pages);
+  co_return response;
+}
+
+void write_mail_row(JsonWriter& json, const MailRow& row) {
+  const Mail::State& mail = row.state;
+  json.begin_object().field("id", row.id.hex()).field("kind", usher::name_of(mail.request.kind));
+  json.field("userId", mail.request.to.text).field("queuedAt", iso_time(mail.queued_at));
+  json.field("attempts", mail.attempts);
+  if (!mail.error.empty()) json.field("error", mail.error);
+  json.end_object();
+}
+
+// GET /api/admin/mail  ->  200 | 401
+asio::awaitable<Response> view_outbox(Context& context, const Request& request) {
+  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+  auto counting = call_service<std::uint64_t>(customers(context), &CustomerService::outbox_size);
+  const auto waiting = co_await std::move(counting);
+  if (!waiting) co_return problem(waiting.error());
+  auto reading =
+      call_service<Page<MailRow>>(customers(context), &CustomerService::outbox, shown_mails_max);
+  const auto next = co_await std::move(reading);
+  if (!next) co_return problem(next.error());
+  auto text = json_of([&](JsonWriter& json) {
+    json.begin_object().field("transport", context.services.customers->mail_transport);
+    json.field("waiting", *waiting).key("next").array(next->rows, write_mail_row).end_object();
+  });
+  co_return private_json(200, std::move(text));
+}
+
+}  // namespace
+}  // namespace moderation_routes
+
+void add_moderation_routes(Routes& routes) {
+  const auto blocking = [](bool blocked) {
+    return with_customers(std::bind_front(moderation_routes::set_blocked, blocked));
+  };
+  routes.on("POST", "/api/admin/lookups", with_customers(moderation_routes::look_up))
+      .on("POST", "/api/admin/accounts/:id/block", blocking(true))
+      .on("POST", "/api/admin/accounts/:id/unblock", blocking(false))
+      .on("DELETE", "/api/admin/tickets/:id", with_customers(moderation_routes::take_down))
+      .on("GET", moderation_routes::audit_path, with_customers(moderation_routes::list_audit))
+      .on("GET", "/api/admin/mail", with_customers(moderation_routes::view_outbox));
+}
+
+}  // namespace usher::http

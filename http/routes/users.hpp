@@ -1,0 +1,25 @@
+// The parts of signing in that other account routes share.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "http/routes/context.hpp"
+
+namespace usher::http {
+
+[[nodiscard]] asio::awaitable<Answered<std::string>> hash_password(Market& market,
+                                                                   std::string client,
+                                                                   std::string password);
+
+// Failures count as failed sign-ins. `field` is named in the error.
+[[nodiscard]] asio::awaitable<std::optional<Response>> refuse_wrong_password(
+    Context& context, const Request& request, Email name, std::string hash, Credentials typed,
+    std::string field);
+
+// Sets the session cookie, unless the account is blocked.
+[[nodiscard]] Response begin_session(const Context& context, int status,
+                                     const Account::State& account);
+[[nodiscard]] Response account_blocked();
+
+}  // namespace usher::http

@@ -1,0 +1,144 @@
+#include "server/customers.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "actors/market/node.hpp"
+#include "base/host_port.hpp"
+#include "base/log/log.hpp"
+#include "server/mail/mailer.hpp"
+
+namespace usher::cli {
+namespace {
+
+WaitingRoom::Rules room_rules_of(const Config& config, GatewayRates gateway) {
+  constexpr std::uint64_t gateway_calls_per_order = 2;  // create and confirm
+  WaitingRoom::Rules rules;
+  rules.per_second = config.waiting_room.admissions_per_second;
+  for (const auto limit : {static_cast<std::uint64_t>(gateway.per_endpoint),
+                           static_cast<std::uint64_t>(gateway.total + 1) / gateway_calls_per_order})
+    if (limit > 0) rules.per_second = std::min(rules.per_second, limit);
+  rules.grace_ms = config.waiting_room.grace_ms;
+  rules.admission_ms = config.waiting_room.admission_time_ms;
+  return rules;
+}
+
+std::string_view mail_transport_of(const Config& config) {
+  if (!config.mail.is_on()) return "off";
+  return config.mail.smtp_url.empty() ? "folder" : "smtp";
+}
+
+bool is_local_mail_server(const std::string& smtp_url) {
+  const auto url =
+      base_url("http" + smtp_url.substr(std::min(smtp_url.find(':'), smtp_url.size())));
+  return url &&
+         (url->at.host == "localhost" || url->at.host == "127.0.0.1" || url->at.host == "::1");
+}
+
+MailerOptions mailer_options(const Config& config, const Secrets& secrets,
+                             const std::string& address) {
+  MailerOptions options;
+  options.transport = {.smtp_url = config.mail.smtp_url,
+                       .requires_tls = config.mail.starttls == "always" ||
+                                       (config.mail.starttls == "auto" &&
+                                        !is_local_mail_server(config.mail.smtp_url)),
+                       .user = config.mail.smtp_user,
+                       .password = secrets.smtp_password.value_or(""),
+                       .ca_file = config.mail.ca_file,
+                       .timeout_ms = config.mail.timeout_ms,
+                       .folder = config.mail.folder};
+  options.from = config.mail.from;
+  options.public_url =
+      completed_url(config.server.public_url.empty() ? address : config.server.public_url);
+  options.workers = config.mail.workers;
+  options.per_address_max = config.mail.per_address_max;
+  return options;
+}
+
+}  // namespace
+
+void settle_mail_settings(Config& config, bool production) {
+  if (production) config.mail.folder.clear();
+  if (!production || !config.mail.enabled) return;
+  if (!config.mail.is_on())
+    config.warnings.emplace_back(
+        "mail.smtp_url is not set: no mail is sent, and passwords cannot be reset");
+  else if (config.mail.from == MailSettings{}.from)
+    config.warnings.emplace_back("mail.from is not set: most mail servers will refuse the sender");
+}
+
+struct Customers::Impl {
+  Impl(const Config& settings, const Secrets& keys, Node& node, const PaymentGateway& gateway)
+      : config(settings),
+        secrets(keys),
+        runtime(node.runtime()),
+        service(node.queries()),
+        parts{service, mail_transport_of(config), room_rules_of(config, gateway.rates()),
+              std::bind_front(&Impl::print, this)},
+        printers(config.pdf.workers) {}
+
+  void print(std::vector<PrintedTicket> tickets, Callback<std::string> done) {
+    if (printing.fetch_add(1) >= config.pdf.queue_max) {
+      --printing;
+      return done(failed_with(Failure::overloaded));
+    }
+    asio::post(printers, [this, tickets = std::move(tickets), done = std::move(done)] {
+      std::string pdf = is_stopping ? "" : ticket_pdf(tickets);
+      --printing;
+      if (pdf.empty()) return done(failed_with(Failure::unavailable));
+      done(std::move(pdf));
+    });
+  }
+
+  const Config& config;
+  const Secrets& secrets;
+  const Runtime& runtime;
+  CustomerService service;
+  http::CustomerParts parts;
+  std::atomic<std::size_t> printing{0};
+  std::atomic<bool> is_stopping{false};
+  asio::thread_pool printers;
+  MailGauges gauges;
+  std::optional<Mailer> mailer;
+};
+
+Customers::Customers(const Config& config, const Secrets& secrets, Node& node,
+                     const PaymentGateway& gateway)
+    : impl_(std::make_unique<Impl>(config, secrets, node, gateway)) {}
+Customers::~Customers() = default;
+
+http::CustomerParts& Customers::parts() { return impl_->parts; }
+
+void Customers::start_mail(http::Context& context, const std::string& address) {
+  const Config& config = impl_->config;
+  if (!config.mail.is_on()) return;
+  if (config.mail.smtp_url.empty())
+    log::info("no mail server is set: writing mail as .eml files",
+              {{"folder", config.mail.folder}});
+  MailerOptions options = mailer_options(config, impl_->secrets, address);
+  options.is_leader = [&runtime = impl_->runtime] { return runtime.epochs.front().load() != 0; };
+  impl_->mailer.emplace(context, std::move(options), impl_->gauges);
+}
+
+void Customers::stop() {
+  impl_->is_stopping = true;
+  impl_->printers.join();
+  if (impl_->mailer) impl_->mailer->stop();
+}
+
+void Customers::add_figures(std::vector<http::Figure>& figures) const {
+  const auto counter = [&](const char* name, const char* help, std::uint64_t value) {
+    figures.push_back({name, help, static_cast<double>(value), http::Figure::Kind::counter});
+  };
+  const MailGauges& mail = impl_->gauges;
+  figures.push_back({"usher_mail_waiting", "Mails in the outbox; 0 on nodes that do not send",
+                     static_cast<double>(mail.waiting.load())});
+  counter("usher_mail_sent_total", "Mails delivered to the server or folder", mail.sent);
+  counter("usher_mail_failures_total", "Attempts that failed and will be retried", mail.failures);
+  counter("usher_mail_dropped_total",
+          "Mails that were refused, expired, over an address's limit or without a recipient",
+          mail.dropped);
+}
+
+}  // namespace usher::cli
