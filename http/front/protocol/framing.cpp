@@ -179,7 +179,7 @@ Framing::LineLimit Framing::line_limit() const {
       return {2, {400, chunk_bad}};
     default:
       return stricter({limits_->chunk_line_bytes_max, {400, "A chunk's size line is too long"}},
-                      {left(limits_->chunk_overhead_bytes_max, overhead_bytes_),
+                      {left(chunk_overhead_bytes_max(), overhead_bytes_),
                        {400, "Chunked encoding overhead is too large"}});
   }
 }
@@ -299,6 +299,15 @@ void Framing::on_content_length(std::string_view value) {
   for (const char c : value) length_ = length_ * 10 + static_cast<std::uint64_t>(c - '0');
 }
 
+std::size_t Framing::body_bytes_max() const {
+  return is_upload_ ? limits_->upload_bytes_max : limits_->body_bytes_max;
+}
+
+// An upload may be streamed in as many chunks as it has lines.
+std::size_t Framing::chunk_overhead_bytes_max() const {
+  return limits_->chunk_overhead_bytes_max + (is_upload_ ? request_.body.size() : 0);
+}
+
 void Framing::on_head_end() {
   if (!host_seen_ && !request_.http_1_0) return refuse(400, "Host header is missing");
   if (transfer_encoding_seen_) {
@@ -307,7 +316,8 @@ void Framing::on_head_end() {
     if (request_.http_1_0) return refuse(400, "HTTP/1.0 has no Transfer-Encoding");
     if (!transfer_encoding_chunked_) return refuse(501, "Transfer-Encoding is not supported");
   }
-  if (length_ > limits_->body_bytes_max) return refuse(413, body_too_large);
+  is_upload_ = limits_->is_upload && limits_->is_upload(request_.method, request_.target);
+  if (length_ > body_bytes_max()) return refuse(413, body_too_large);
 
   request_.keep_alive = !connection_close_ && (!request_.http_1_0 || connection_keep_alive_);
   if (transfer_encoding_chunked_) {
@@ -339,7 +349,7 @@ void Framing::on_chunk_size(std::string_view line) {
     size = size * 16 + static_cast<std::uint64_t>(hex_value(c));
   }
   if (!all_of(line.substr(size_digits.size()), field_chars)) return refuse(400, chunk_bad);
-  if (size > limits_->body_bytes_max - request_.body.size()) return refuse(413, body_too_large);
+  if (size > body_bytes_max() - request_.body.size()) return refuse(413, body_too_large);
   length_ = size;
   if (size > 0) {
     state_ = State::chunk_data;

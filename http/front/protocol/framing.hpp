@@ -24,6 +24,9 @@ struct FramingLimits {
   std::size_t chunk_line_bytes_max = 256;         // a chunk's size with its extensions
   std::size_t chunk_overhead_bytes_max = 16'384;  // all chunk lines of one body together
   std::size_t trailer_bytes_max = 4'096;
+  // Requests that this function selects have the following limit on their body instead.
+  bool (*is_upload)(std::string_view method, std::string_view target) = nullptr;
+  std::size_t upload_bytes_max = 0;
 };
 
 struct FramedRequest {
@@ -103,6 +106,8 @@ class Framing {
   std::size_t feed_line(std::string_view in);
   std::size_t feed_body(std::string_view in);
   [[nodiscard]] LineLimit line_limit() const;
+  [[nodiscard]] std::size_t body_bytes_max() const;
+  [[nodiscard]] std::size_t chunk_overhead_bytes_max() const;
   void on_line(std::string_view line, std::size_t bytes);
   void on_request_line(std::string_view line);
   void on_header(std::string_view line);
@@ -120,6 +125,7 @@ class Framing {
   bool transfer_encoding_seen_ = false;
   bool transfer_encoding_chunked_ = false;
   bool content_length_seen_ = false;
+  bool is_upload_ = false;
   bool host_seen_ = false;
   bool expects_continue_ = false;
   bool connection_close_ = false;

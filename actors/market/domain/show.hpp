@@ -1,0 +1,206 @@
+// A show: a dated performance with categories of tickets. Purchases never write to it.
+//
+// A place is what one ticket admits to. Places 0 .. plan.seats() - 1 are the seats in plan order,
+// and general admission places follow. decide() keeps these invariants:
+//   S1  Once published, places and categories keep their numbers, and none is removed.
+//   S2  A plan takes effect with its last piece, so an interrupted import changes nothing.
+//   S3  A quota is a category with either seats or a capacity. Other categories may share it.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "actors/market/domain/ids.hpp"
+#include "actors/market/domain/money.hpp"
+#include "actors/market/domain/rejection.hpp"
+#include "actors/market/domain/reminder_name.hpp"
+#include "actors/runtime/model/decision.hpp"
+
+namespace usher {
+
+// A show's id ends in 20 zero bits, where the ids of its tickets have their place plus one.
+[[nodiscard]] ShowId aligned_show_id(const ShowId::Bytes& drawn);
+[[nodiscard]] TicketId ticket_at(const ShowId& show, std::uint64_t place);
+// nullopt if the id cannot belong to this show. The place may be beyond the show's last.
+[[nodiscard]] std::optional<std::uint64_t> place_of(const ShowId& show, const TicketId& ticket);
+// The only show that the ticket can belong to. For a standalone ticket it does not exist.
+[[nodiscard]] ShowId show_of(const TicketId& ticket);
+
+struct Show {
+  using Key = ShowId;
+
+  static constexpr std::uint64_t places_max = 250'000;
+  static constexpr std::size_t categories_max = 100;
+  static constexpr std::size_t standing_ranges_max = 1'000;
+  static constexpr std::size_t plan_piece_bytes_max = 64 * 1024;
+  static constexpr std::uint64_t plan_pieces_max = 512;
+
+  struct Details {
+    std::string title;
+    std::string description;
+    std::string venue;
+    std::string organizer;  // the seller's public name, or empty
+    std::string time_zone;  // IANA name
+    TimeMs starts_at = 0;
+    std::optional<TimeMs> sale_opens_at;              // default: on publication
+    std::optional<TimeMs> sale_closes_at;             // default: starts_at
+    std::uint64_t limit_per_buyer = 0;                // held and bought tickets; 0: no limit
+    std::uint64_t waiting_room = 0;                   // visitors who may shop at once; 0: no room
+    DurationMs offer_ms = 24 * 3'600'000;             // how long a waiting-list offer lasts
+    std::optional<std::uint64_t> resale_cap_percent;  // of the original price
+    bool operator==(const Details&) const = default;
+  };
+  struct Category {
+    std::string name;
+    Money price;                            // may be zero
+    std::optional<std::uint64_t> capacity;  // general admission
+    std::string shares;                     // name of the category whose places it sells, or empty
+    bool operator==(const Category&) const = default;
+  };
+  // A category as the plan names it.
+  struct SeatGroup {
+    std::string category;
+    std::uint64_t seats = 0;
+    std::optional<Money> price;  // from the file: sets the price, or adds the category
+    bool operator==(const SeatGroup&) const = default;
+  };
+  // The plan's bytes are in events only, because every commit stores the whole state.
+  struct StoredPlan {
+    std::string digest;
+    std::vector<Version> pieces;  // versions of its PlanPieceStored events
+    std::vector<SeatGroup> groups;
+    bool operator==(const StoredPlan&) const = default;
+    [[nodiscard]] std::uint64_t seats() const;
+  };
+  // Consecutive general admission places. Raising a capacity appends a range.
+  struct StandingRange {
+    std::uint64_t category = 0;
+    std::uint64_t first = 0;
+    std::uint64_t count = 0;
+    bool operator==(const StandingRange&) const = default;
+  };
+  enum class Stage : std::uint8_t { draft = 1, published, stopped, cancelled };
+  // The stage together with the sale window.
+  enum class Status { draft, scheduled, on_sale, stopped, ended, cancelled };
+
+  struct Create {
+    UserId seller;
+    Details details;
+    std::vector<Category> categories;
+    bool operator==(const Create&) const = default;
+  };
+  struct Edit {  // categories are matched by name
+    UserId by;
+    Details details;
+    std::vector<Category> categories;
+    bool operator==(const Edit&) const = default;
+  };
+  struct StorePlanPiece {  // in order; another plan's first piece abandons this import
+    UserId by;
+    std::string digest;
+    std::vector<SeatGroup> groups;
+    std::uint64_t index = 0;
+    std::uint64_t count = 0;
+    std::string bytes;
+    bool operator==(const StorePlanPiece&) const = default;
+  };
+  struct MoveTo {              // publish or resume, stop, cancel
+    std::optional<UserId> by;  // nullopt: the operator
+    Stage stage = Stage::published;
+    bool operator==(const MoveTo&) const = default;
+  };
+  struct FinishCancellation {  // every order has been cancelled or has its refund recorded
+    bool operator==(const FinishCancellation&) const = default;
+  };
+  struct Remind {
+    ReminderName name = ReminderName::show_work;
+    bool operator==(const Remind&) const = default;
+  };
+  using Command = std::variant<Create, Edit, StorePlanPiece, MoveTo, FinishCancellation, Remind>;
+
+  struct Created {
+    UserId seller;
+    Details details;
+    std::vector<Category> categories;
+    TimeMs at = 0;
+    bool operator==(const Created&) const = default;
+  };
+  struct Edited {
+    Details details;
+    std::vector<Category> categories;
+    TimeMs at = 0;
+    bool operator==(const Edited&) const = default;
+  };
+  struct PlanPieceStored {
+    std::string digest;
+    std::uint64_t index = 0;
+    std::string bytes;
+    bool operator==(const PlanPieceStored&) const = default;
+  };
+  struct PlanAdopted {
+    std::vector<SeatGroup> groups;
+    std::vector<Category> categories;
+    bool operator==(const PlanAdopted&) const = default;
+  };
+  struct Moved {
+    Stage stage = Stage::published;
+    TimeMs at = 0;
+    bool operator==(const Moved&) const = default;
+  };
+  struct CancellationFinished {
+    bool operator==(const CancellationFinished&) const = default;
+  };
+  using Event =
+      std::variant<Created, Edited, PlanPieceStored, PlanAdopted, Moved, CancellationFinished>;
+
+  struct State {
+    UserId seller;
+    Details details;
+    std::vector<Category> categories;
+    Stage stage = Stage::draft;
+    StoredPlan plan;
+    StoredPlan upload;  // an unfinished import
+    std::vector<StandingRange> standing;
+    bool was_published = false;
+    bool cancellation_finished = false;
+    TimeMs created_at = 0;
+    TimeMs changed_at = 0;  // last edit or change of stage
+    Version version = 0;
+    bool operator==(const State&) const = default;
+
+    // Of a published show. Lowering a capacity removes no place, so check capacity_of() too.
+    [[nodiscard]] std::uint64_t places() const;
+    // Ignores letter case and accents.
+    [[nodiscard]] std::optional<std::size_t> find_category(std::string_view name) const;
+    // The category that owns the places which `category` sells.
+    [[nodiscard]] std::size_t quota_of(std::size_t category) const;
+    // How many tickets of the category's quota may be held or sold.
+    [[nodiscard]] std::uint64_t capacity_of(std::size_t category) const;
+    [[nodiscard]] TimeMs sale_closes_at() const;
+    [[nodiscard]] Status status(TimeMs now) const;
+  };
+
+  // Tells the allocator to read the show again and to resume cancelling.
+  // Follows every change of a published show, and the reminder repeats it while work remains.
+  struct Changed {
+    bool operator==(const Changed&) const = default;
+  };
+  using Effect = std::variant<Changed>;
+  using Decision = Decided<Event, Effect>;
+
+  static Decision decide(const State* state, const Command& command, TimeMs now);
+  static State evolve(const State* state, const Event& event);
+  static std::vector<Reminder> reminders(const State& state);
+  // Why decide() has answered invalid_show, for the seller.
+  static std::string objection(const State* state, const Command& command);
+};
+
+constexpr Show::Stage last_of(Show::Stage) { return Show::Stage::cancelled; }
+[[nodiscard]] std::string_view name_of(Show::Status status);
+
+}  // namespace usher

@@ -1,0 +1,57 @@
+#include "actors/market/shows/calendar.hpp"
+
+#include "actors/market/shows/local_time.hpp"
+
+namespace usher {
+namespace {
+
+// In UTC, which needs no VTIMEZONE component.
+std::string calendar_time(TimeMs time) {
+  std::string text = offset_time_text(time, "UTC");
+  text.resize(text.find('+'));
+  std::erase_if(text, [](char c) { return c == '-' || c == ':'; });
+  return text + 'Z';
+}
+
+std::string calendar_text(std::string_view text) {
+  std::string escaped;
+  for (const char c : text) {
+    if (c == '\\' || c == ';' || c == ',' || c == '\n') escaped += '\\';
+    if (c != '\r') escaped += c == '\n' ? 'n' : c;
+  }
+  return escaped;
+}
+
+// Folds at 75 bytes, never inside a UTF-8 sequence.
+void add_calendar_line(std::string& out, std::string_view line) {
+  constexpr std::size_t bytes_max = 74, sequence_max = 4;
+  while (line.size() > bytes_max) {
+    std::size_t cut = bytes_max;
+    while (cut > bytes_max - sequence_max && (line[cut] & 0xC0) == 0x80) --cut;
+    out.append(line.substr(0, cut)).append("\r\n ");
+    line.remove_prefix(cut);
+  }
+  out.append(line).append("\r\n");
+}
+
+}  // namespace
+
+std::string calendar_of(const ShowId& id, const Show::State& show, std::string_view url) {
+  std::string out =
+      "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Usher//Shows//EN\r\nBEGIN:VEVENT\r\n";
+  const auto add = [&out](std::string name, std::string_view value) {
+    if (!value.empty()) add_calendar_line(out, name.append(":").append(value));
+  };
+  add("UID", "usher-show-" + id.hex());
+  add("SEQUENCE", std::to_string(show.version));
+  add("DTSTAMP", calendar_time(show.changed_at));
+  add("DTSTART", calendar_time(show.details.starts_at));
+  add("SUMMARY", calendar_text(show.details.title));
+  add("LOCATION", calendar_text(show.details.venue));
+  add("DESCRIPTION", calendar_text(show.details.description));
+  add("URL", url);
+  add("STATUS", show.stage == Show::Stage::cancelled ? "CANCELLED" : "CONFIRMED");
+  return out + "END:VEVENT\r\nEND:VCALENDAR\r\n";
+}
+
+}  // namespace usher

@@ -1,0 +1,15 @@
+// A show as an iCalendar file (RFC 5545).
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "actors/market/domain/show.hpp"
+
+namespace usher {
+
+// `url` is the show's page, or empty.
+[[nodiscard]] std::string calendar_of(const ShowId& id, const Show::State& show,
+                                      std::string_view url);
+
+}  // namespace usher

@@ -1,0 +1,108 @@
+#include "actors/market/shows/local_time.hpp"
+
+#include <cctz/time_zone.h>
+
+#include <fstream>
+#include <map>
+#include <optional>
+#include <sstream>
+
+namespace usher {
+namespace local_times {
+namespace {
+
+using Instant = cctz::time_point<cctz::seconds>;
+
+constexpr const char* zone_list_path = "/usr/share/zoneinfo/tzdata.zi";
+constexpr cctz::year_t year_min = 1980, year_max = 2200;
+
+// From each name and alias to its zone. Only these reach cctz, which would open any path and
+// remembers every name that it is asked for.
+std::map<std::string, std::string, std::less<>> read_zone_names() {
+  std::map<std::string, std::string, std::less<>> names{{"UTC", "UTC"}};
+  std::ifstream list{zone_list_path};
+  for (std::string line; std::getline(list, line);) {
+    if (!line.starts_with("Z ") && !line.starts_with("L ")) continue;
+    std::istringstream words{line.substr(2)};
+    std::string zone, alias;
+    words >> zone >> alias;
+    names.emplace(line[0] == 'L' ? alias : zone, zone);
+  }
+  return names;
+}
+
+std::optional<cctz::time_zone> find_zone(std::string_view name) {
+  static const auto names = read_zone_names();
+  const auto found = names.find(name);
+  cctz::time_zone zone;
+  if (found == names.end() || !cctz::load_time_zone(found->second, &zone)) return std::nullopt;
+  return zone;
+}
+
+Instant instant(TimeMs time) { return Instant{cctz::seconds{time / 1000}}; }
+
+// nullopt unless the text has this suffix.
+std::optional<Instant> parse_as_utc(std::string text, const std::string& suffix) {
+  constexpr std::size_t date_size = 10;
+  if (text.size() <= date_size || text.find('\0') != std::string::npos) return std::nullopt;
+  if (text[date_size] == ' ') text[date_size] = 'T';
+  Instant time;
+  for (const char* format : {"%Y-%m-%dT%H:%M", "%Y-%m-%dT%H:%M:%E*S"})
+    if (cctz::parse(format + suffix, text, cctz::utc_time_zone(), &time)) return time;
+  return std::nullopt;
+}
+
+}  // namespace
+}  // namespace local_times
+
+bool is_time_zone(std::string_view name) { return local_times::find_zone(name).has_value(); }
+
+tl::expected<TimeMs, std::string> parse_local_time(std::string_view text, std::string_view zone) {
+  using Error = tl::unexpected<std::string>;
+  const auto rules = local_times::find_zone(zone);
+  if (!rules) return Error{"needs a known time zone"};
+  const auto absolute = local_times::parse_as_utc(std::string{text}, "%Ez");
+  const auto written = absolute ? absolute : local_times::parse_as_utc(std::string{text}, "");
+  if (!written) return Error{"must be a date and time such as 2027-06-14T19:30"};
+  const cctz::civil_second civil = cctz::convert(*written, cctz::utc_time_zone());
+  if (civil.year() < local_times::year_min || civil.year() > local_times::year_max)
+    return Error{"must be between the years " + std::to_string(local_times::year_min) + " and " +
+                 std::to_string(local_times::year_max)};
+  const auto in_ms = [](local_times::Instant time) {
+    return time.time_since_epoch().count() * 1000;
+  };
+  if (absolute) return in_ms(*absolute);
+
+  const auto found = rules->lookup(civil);
+  if (found.kind == cctz::time_zone::civil_lookup::SKIPPED)
+    return Error{"does not exist in " + std::string{zone} + ", because the clocks go forward"};
+  if (found.kind == cctz::time_zone::civil_lookup::REPEATED)
+    return Error{"occurs twice in " + std::string{zone} + ", because the clocks go back: write " +
+                 local_time_text(in_ms(found.pre), zone) + " or " +
+                 local_time_text(in_ms(found.post), zone)};
+  return in_ms(found.pre);
+}
+
+std::string local_time_text(TimeMs time, std::string_view zone) {
+  const auto rules = local_times::find_zone(zone);
+  if (!rules) return offset_time_text(time, zone);
+  const cctz::civil_second civil = cctz::convert(local_times::instant(time), *rules);
+  std::string format = "%Y-%m-%dT%H:%M";
+  if (civil.second() != 0) format += ":%S";
+  if (rules->lookup(civil).kind != cctz::time_zone::civil_lookup::UNIQUE) format += "%Ez";
+  return cctz::format(format, local_times::instant(time), *rules);
+}
+
+std::string offset_time_text(TimeMs time, std::string_view zone) {
+  return cctz::format("%Y-%m-%dT%H:%M:%S%Ez", local_times::instant(time),
+                      local_times::find_zone(zone).value_or(cctz::utc_time_zone()));
+}
+
+std::string readable_time(TimeMs time, std::string_view zone) {
+  const auto rules = local_times::find_zone(zone);
+  return cctz::format("%a %d %b %Y, %H:%M (", local_times::instant(time),
+                      rules.value_or(cctz::utc_time_zone())) +
+         std::string{rules ? zone : "UTC"} + ')';
+}
+
+}  // namespace usher

@@ -1,0 +1,25 @@
+// Wall-clock times in IANA time zones.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <tl/expected.hpp>
+
+#include "base/ids.hpp"
+
+namespace usher {
+
+[[nodiscard]] bool is_time_zone(std::string_view name);
+
+// Reads "2027-06-14T19:30", with optional seconds and UTC offset. Without an offset, a time that
+// the zone skips or repeats is an error. The error follows the name of the field.
+[[nodiscard]] tl::expected<TimeMs, std::string> parse_local_time(std::string_view text,
+                                                                 std::string_view zone);
+// The inverse. It adds seconds and the offset only where they are needed.
+[[nodiscard]] std::string local_time_text(TimeMs time, std::string_view zone);
+// "2027-06-14T19:30:00+02:00"
+[[nodiscard]] std::string offset_time_text(TimeMs time, std::string_view zone);
+// "Mon 14 Jun 2027, 19:30 (Europe/Berlin)"
+[[nodiscard]] std::string readable_time(TimeMs time, std::string_view zone);
+
+}  // namespace usher

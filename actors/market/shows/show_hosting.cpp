@@ -1,0 +1,64 @@
+#include "actors/market/shows/show_hosting.hpp"
+
+#include <utility>
+
+#include "actors/market/projections/rows.hpp"
+#include "actors/runtime/shard_map.hpp"
+
+namespace usher {
+
+std::vector<ViewRow> Hosted<Show>::rows(const ShowId& id, const Show::State& show) {
+  const auto bytes = id.by_time();
+  const std::string suffix{bytes.begin(), bytes.end()};
+  const bool is_cancelled = show.stage == Show::Stage::cancelled;
+  std::vector<ViewRow> rows;
+  if (show.was_published || !is_cancelled)
+    rows.push_back({shows_by_seller, owner_prefix(show.seller) + suffix});
+  if (show.was_published && !is_cancelled)
+    rows.push_back(
+        {shows_by_start, ByteWriter{}.sorted_i64(show.details.starts_at).raw(suffix).take()});
+  return rows;
+}
+
+void Hosted<Show>::explain(Refusal& refusal, const Show::State* show,
+                           const Show::Command& command) {
+  if (refusal.why == decltype(refusal.why){Rejection::invalid_show})
+    refusal.detail = Show::objection(show, command);
+}
+
+std::optional<std::string> read_plan_piece(const Journal& journal, const ShowId& id,
+                                           Version version) {
+  const ShardNumber shard = ShardMap{journal.shard_count()}.shard_of(id.slot());
+  const auto records = journal.read_stream(shard, stream_of(id), version - 1, 1);
+  if (!records || records->empty()) return std::nullopt;
+  const Record& record = records->front();
+  auto event = decode_event<Show>(record.type, record.schema, record.payload);
+  auto* piece = event ? std::get_if<Show::PlanPieceStored>(&*event) : nullptr;
+  if (!piece) return std::nullopt;
+  return std::move(piece->bytes);
+}
+
+std::optional<SeatPlan> read_plan(const Journal& journal, const ShowId& id,
+                                  const Show::State& show) {
+  std::string bytes;
+  for (const Version version : show.plan.pieces) {
+    const auto piece = read_plan_piece(journal, id, version);
+    if (!piece) return std::nullopt;
+    bytes += *piece;
+  }
+  auto plan = bytes.empty() ? std::optional{SeatPlan{}} : decode_plan(bytes);
+  if (!plan) return std::nullopt;
+
+  std::vector<std::uint32_t> numbers;
+  for (const std::string& name : plan->categories) {
+    const auto found = show.find_category(name);
+    if (!found) return std::nullopt;
+    numbers.push_back(static_cast<std::uint32_t>(*found));
+  }
+  for (SeatPlan::Seat& seat : plan->seats) seat.category = numbers[seat.category];
+  plan->categories.clear();
+  for (const Show::Category& category : show.categories) plan->categories.push_back(category.name);
+  return plan;
+}
+
+}  // namespace usher

@@ -1,0 +1,199 @@
+#include "actors/market/shows/show_service.hpp"
+
+#include <memory>
+#include <utility>
+
+#include "actors/market/list_codec.hpp"
+#include "actors/market/projections/rows.hpp"
+#include "actors/market/search/list_readers.hpp"
+#include "actors/market/search/query.hpp"
+#include "actors/market/shows/local_time.hpp"
+#include "actors/market/shows/show_hosting.hpp"
+#include "actors/runtime/projections/view_page.hpp"
+#include "actors/runtime/queries/list_query.hpp"
+
+namespace usher {
+
+static void put(ByteWriter& out, const ShowRow& row) { put_aggregate_row(out, row); }
+static void get(ByteReader& in, ShowRow& row) { get_aggregate_row<Show>(in, row); }
+
+namespace show_query {
+namespace {
+
+const caf::actor& bulk_queue(const ListReaders& node) {
+  return node.queue_for(PageRequest{ListReaders::ordinary_rows_max + 1, {}});
+}
+
+RowQuery rows_in(View view, std::string prefix, Direction direction = Direction::ascending) {
+  return {static_cast<std::uint8_t>(view), std::move(prefix), {}, direction};
+}
+
+bool is_on_dates(const ShowSearch& wanted, const Show::Details& show) {
+  if (wanted.from_date.empty() && wanted.to_date.empty()) return true;
+  std::string date = offset_time_text(show.starts_at, show.time_zone);
+  date.resize(date.find('T'));
+  return date >= wanted.from_date && (wanted.to_date.empty() || date <= wanted.to_date);
+}
+
+// The ids and fields below are part of the peer protocol: never reuse an id.
+
+struct Search {
+  static constexpr QueryId id = 30;
+  using Item = ShowRow;
+  ShowSearch wanted;
+
+  ListPlan plan(const ListReaders& node) const {
+    return {node.queue_for(TicketSearch{{}, wanted.text, wanted.page}), wanted.page.client,
+            wanted.page.limit};
+  }
+  Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
+    RowQuery rows = rows_in(shows_by_start, {});
+    rows.after = ByteWriter{}.sorted_i64(wanted.from).take();
+    const search::Query words{wanted.text};
+    std::size_t scanned = 0;
+    bool is_past = false;
+    const auto is_spent = [&] { return is_past || scanned >= ShowSearch::scanned_max; };
+    const auto accept = [&](const ShowRow& row) {
+      const Show::Details& show = row.state.details;
+      ++scanned;
+      is_past = show.starts_at > wanted.to;
+      return !is_past && is_on_dates(wanted, show) &&
+             (words.words().empty() ||
+              words.matches(show.title + ' ' + show.venue + ' ' + show.description));
+    };
+    auto page =
+        read_view_page<Show, Item>(node.journal(), rows, wanted.page, scan, is_spent, accept);
+    if (page && is_past) page->next.reset();
+    return page;
+  }
+};
+auto fields(As<Search> auto& x) {
+  return std::tie(x.wanted.text, x.wanted.from, x.wanted.to, x.wanted.from_date, x.wanted.to_date,
+                  x.wanted.page);
+}
+
+struct OfSeller {
+  static constexpr QueryId id = 31;
+  using Item = ShowRow;
+  UserId seller;
+  PageRequest page;
+
+  ListPlan plan(const ListReaders& node) const {
+    return {node.queue_for(page), page.client, page.limit, keys_descending};
+  }
+  Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
+    const auto rows = rows_in(shows_by_seller, owner_prefix(seller), Direction::descending);
+    return read_view_page<Show, Item>(node.journal(), rows, page, scan);
+  }
+};
+auto fields(As<OfSeller> auto& x) { return std::tie(x.seller, x.page); }
+
+struct Tickets {
+  static constexpr QueryId id = 32;
+  using Item = TicketRow;
+  ShowId show;
+  PageRequest page;
+
+  ListPlan plan(const ListReaders& node) const {
+    return {node.queue_for(page), page.client, page.limit, keys_ascending,
+            node.runtime().shards.shard_of(show.slot())};
+  }
+  Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
+    const ShardSet own{node.runtime().shards.shard_of(show.slot())};
+    std::vector<ShardScan::Entry> unused;
+    const auto rows = rows_in(View::tickets_by_show, show_prefix(show));
+    return read_view_page<Ticket, Item>(node.journal(), rows, page,
+                                        scan.is_partial() ? scan : ShardScan{own, unused});
+  }
+};
+auto fields(As<Tickets> auto& x) { return std::tie(x.show, x.page); }
+
+struct PlanPiece {
+  static constexpr QueryId id = 33;
+  using Item = std::string;
+  ShowId show;
+  Version version = 0;
+
+  ListPlan plan(const ListReaders& node) const {
+    return {node.runtime().lists, "seating plans", 1, keys_ascending,
+            node.runtime().shards.shard_of(show.slot())};
+  }
+  Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
+    auto bytes = read_plan_piece(node.journal(), show, version);
+    if (!bytes) return failed_with(Failure::unavailable);
+    scan.add_entry({});
+    return Page<Item>{{*std::move(bytes)}, {}};
+  }
+};
+auto fields(As<PlanPiece> auto& x) { return std::tie(x.show, x.version); }
+
+struct PlanRead {
+  RemoteQueries& queries;
+  const ListReaders& readers;
+  ShowId show;
+  std::vector<Version> pieces;
+  Callback<std::string> done;
+  std::string bytes = {};
+};
+
+void read_pieces(const std::shared_ptr<PlanRead>& read, std::size_t next) {
+  if (next == read->pieces.size()) return read->done(std::move(read->bytes));
+  run_list(read->queries, read->readers, PlanPiece{read->show, read->pieces[next]},
+           [read, next](const Answered<Page<std::string>>& page) {
+             if (!page) return read->done(tl::unexpected(page.error()));
+             for (const std::string& piece : page->rows) read->bytes += piece;
+             read_pieces(read, next + 1);
+           });
+}
+
+}  // namespace
+}  // namespace show_query
+
+ShowService::ShowService(RemoteQueries& queries, const ListReaders& readers)
+    : queries_(queries), readers_(readers) {
+  define_list<show_query::Search>(queries, readers);
+  define_list<show_query::OfSeller>(queries, readers);
+  define_list<show_query::Tickets>(queries, readers);
+  define_list<show_query::PlanPiece>(queries, readers);
+}
+
+void ShowService::ask(ShowId id, Show::Command command, AskOptions options,
+                      Callback<Seen<Show>> done) const {
+  if (!all_nodes_read_shows()) return done(failed_with(Failure::unavailable));
+  queries_.door().ask<Show>(id, std::move(command), options, std::move(done));
+}
+
+void ShowService::get(ShowId id, TimeMs deadline, Callback<Seen<Show>> done) const {
+  if (!all_nodes_read_shows()) return done(failed_with(Failure::unavailable));
+  queries_.door().get<Show>(id, deadline, std::move(done));
+}
+
+void ShowService::search(ShowSearch search, Callback<Page<ShowRow>> done) const {
+  run_list(queries_, readers_, show_query::Search{std::move(search)}, std::move(done));
+}
+
+void ShowService::shows_of(UserId seller, PageRequest page, Callback<Page<ShowRow>> done) const {
+  run_list(queries_, readers_, show_query::OfSeller{std::move(seller), std::move(page)},
+           std::move(done));
+}
+
+void ShowService::tickets_of(ShowId id, PageRequest page, Callback<Page<TicketRow>> done) const {
+  run_list(queries_, readers_, show_query::Tickets{id, std::move(page)}, std::move(done));
+}
+
+void ShowService::plan_bytes(ShowId id, const Show::StoredPlan& plan,
+                             Callback<std::string> done) const {
+  show_query::PlanRead read{queries_, readers_, id, plan.pieces, std::move(done)};
+  show_query::read_pieces(std::make_shared<show_query::PlanRead>(std::move(read)), 0);
+}
+
+void ShowService::compute(const std::string& client, std::function<void()> work,
+                          Callback<std::monostate> done) const {
+  queries_.door().run_stale(show_query::bulk_queue(readers_), client, std::move(done),
+                            [work = std::move(work)]() -> Answered<std::monostate> {
+                              work();
+                              return std::monostate{};
+                            });
+}
+
+}  // namespace usher

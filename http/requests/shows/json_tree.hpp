@@ -1,0 +1,39 @@
+// Nested JSON with line numbers, in bounded memory. Numbers keep their text, because money must not
+// pass through floating point.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <tl/expected.hpp>
+#include <vector>
+
+namespace usher::http {
+
+struct JsonNode {
+  static constexpr std::size_t depth_max = 32;
+  static constexpr std::size_t kept_max = 100'000;  // nodes at one time
+
+  enum class Kind { null, boolean, number, string, array, object };
+  Kind kind = Kind::null;
+  std::string key;  // in its object
+  std::string text;
+  std::size_t line = 0;
+  std::vector<JsonNode> children;
+
+  // Null if there is no such member.
+  [[nodiscard]] const JsonNode* find(std::string_view name) const;
+  // Of a member that is a string or a number; otherwise empty.
+  [[nodiscard]] std::string_view text_of(std::string_view name) const;
+};
+
+// Sees each complete array and object, as the last of the path from the root. It returns whether
+// the node stays in the tree, or an error that ends the parse.
+using JsonFilter = std::function<tl::expected<bool, std::string>(std::span<const JsonNode> path)>;
+
+[[nodiscard]] tl::expected<JsonNode, std::string> parse_json_tree(std::string_view text,
+                                                                  const JsonFilter& filter = {});
+
+}  // namespace usher::http

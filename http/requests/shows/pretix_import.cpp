@@ -1,0 +1,114 @@
+// Seats from a pretix seating plan: zones of rows of seats, each placed relative to its parent.
+// Members come in any order, so seats wait until their row and zone are complete.
+#include <functional>
+
+#include "http/requests/shows/cells.hpp"
+#include "http/requests/shows/json_tree.hpp"
+#include "http/requests/shows/seat_collector.hpp"
+
+namespace usher::http {
+namespace pretix_plan {
+namespace {
+
+struct Point {
+  double x = 0;
+  double y = 0;
+};
+
+tl::expected<std::optional<Point>, std::string> position_of(const JsonNode& node) {
+  const JsonNode* position = node.find("position");
+  if (!position || position->kind == JsonNode::Kind::null) return std::nullopt;
+  const auto x = read_coordinate(position->text_of("x")),
+             y = read_coordinate(position->text_of("y"));
+  if (!x || !y) return error_in_line(position->line, "a position needs the numbers x and y");
+  return Point{*x, *y};
+}
+
+class Reader {
+ public:
+  explicit Reader(const ImportRules& rules) : collector_(rules) {}
+
+  tl::expected<bool, std::string> filter(std::span<const JsonNode> path) {
+    constexpr std::string_view lists[] = {"zones", "rows", "seats"};
+    const JsonNode& node = path.back();
+    if (path.size() == 1 || (path.size() % 2 == 0 && node.key == "position")) return true;
+    const std::size_t level = path.size() / 2;
+    for (std::size_t i = 0; i < level; ++i)
+      if (i == std::size(lists) || path[2 * i + 1].key != lists[i]) return false;
+    if (path.size() % 2 == 0) {  // a list, whose objects are gone by now
+      if (node.kind == JsonNode::Kind::array && node.children.empty()) return true;
+      return error_in_line(node.line, node.key + " must be a list of objects");
+    }
+    const auto position = position_of(node);
+    if (!position) return tl::unexpected{position.error()};
+    const Point origin = position->value_or(Point{});
+    ImportStep step;
+    if (level == 1) step = end_zone(node, origin);
+    if (level == 2) end_row(node, origin);
+    if (level == 3) step = end_seat(node, *position);
+    if (!step) return tl::unexpected{step.error()};
+    return false;
+  }
+
+  SeatImport finish() && { return std::move(collector_).finish(); }
+
+ private:
+  struct Seat {
+    std::size_t line = 0;
+    std::size_t row = 0;
+    std::string number;
+    std::string category;
+    std::optional<Point> position;
+  };
+  struct Row {
+    std::string number;
+    Point origin;
+  };
+
+  ImportStep end_seat(const JsonNode& seat, std::optional<Point> position) {
+    if (++count_ > Show::places_max) return too_many_seats(seat.line);
+    seats_.push_back({seat.line, rows_.size(), std::string{seat.text_of("seat_number")},
+                      std::string{seat.text_of("category")}, position});
+    return {};
+  }
+
+  void end_row(const JsonNode& row, Point origin) {
+    if (!seats_.empty() && seats_.back().row == rows_.size())
+      rows_.push_back({std::string{row.text_of("row_number")}, origin});
+  }
+
+  ImportStep end_zone(const JsonNode& zone, Point origin) {
+    const std::string_view name = zone.text_of("name");
+    for (const Seat& seat : seats_) {
+      const Row& row = rows_[seat.row];
+      SeatEntry entry{seat.line, name, row.number, seat.number, seat.category};
+      if (seat.position) {
+        entry.x = origin.x + row.origin.x + seat.position->x;
+        entry.y = origin.y + row.origin.y + seat.position->y;
+      }
+      if (auto step = collector_.add(entry); !step) return step;
+    }
+    seats_.clear();
+    rows_.clear();
+    return {};
+  }
+
+  SeatCollector collector_;
+  std::vector<Seat> seats_;  // of the current zone
+  std::vector<Row> rows_;
+  std::size_t count_ = 0;
+};
+
+}  // namespace
+}  // namespace pretix_plan
+
+SeatImport import_pretix(std::string_view text, const ImportRules& rules) {
+  pretix_plan::Reader reader{rules};
+  const auto root = parse_json_tree(text, std::bind_front(&pretix_plan::Reader::filter, &reader));
+  if (!root) return tl::unexpected{root.error()};
+  if (!root->find("zones"))
+    return error_in_line(root->line, "a pretix seating plan needs a list of zones");
+  return std::move(reader).finish();
+}
+
+}  // namespace usher::http

@@ -1,0 +1,136 @@
+#include "http/requests/shows/seat_collector.hpp"
+
+#include <algorithm>
+
+#include "base/text.hpp"
+#include "http/requests/price_text.hpp"
+#include "http/requests/shows/cells.hpp"
+
+namespace usher::http {
+namespace {
+
+// Accents stay, because rows A and Å may both exist.
+std::string label_key(std::string label) {
+  for (char& c : label) c = lower_ascii(c);
+  return label;
+}
+
+bool may_have_seats(const Show::Category& category) {
+  return !category.capacity && category.shares.empty();
+}
+
+}  // namespace
+
+tl::unexpected<std::string> error_in_line(std::size_t line, const std::string& cause) {
+  return tl::unexpected{"Line " + std::to_string(line) + ": " + cause};
+}
+
+tl::unexpected<std::string> too_many_seats(std::size_t line) {
+  return error_in_line(line,
+                       "a show can have at most " + std::to_string(Show::places_max) + " seats");
+}
+
+// Empty if several categories have that price.
+std::string SeatCollector::name_for(Money price) const {
+  std::string name;
+  for (const Show::Category& category : rules_.categories) {
+    if (category.price != price || !may_have_seats(category)) continue;
+    if (!name.empty()) return {};
+    name = category.name;
+  }
+  return name.empty() ? "Seats at " + price_text(price, rules_.limits.currency) : name;
+}
+
+SeatCollector::Group SeatCollector::add_group(const SeatEntry& entry, const std::string& name) {
+  const std::string key = folded(name);
+  const auto known =
+      std::find_if(rules_.categories.begin(), rules_.categories.end(),
+                   [&](const auto& category) { return folded(category.name) == key; });
+  const bool is_new = known == rules_.categories.end();
+  if (is_new && !entry.price && !rules_.allows_unpriced)
+    return error_in_line(entry.line, "the show has no category " + quoted_cell(name) +
+                                         ": add it with a price first");
+  if (!is_new && !may_have_seats(*known))
+    return error_in_line(entry.line,
+                         "category " + quoted_cell(name) +
+                             " cannot have seats, because it has a capacity or shares one");
+  if (groups_.size() == Show::categories_max)
+    return error_in_line(entry.line, "a show can have at most " +
+                                         std::to_string(Show::categories_max) + " categories");
+  groups_.push_back({is_new ? name : known->name, 0, entry.price});
+  group_lines_.push_back(entry.line);
+  return group_numbers_[key] = static_cast<std::uint32_t>(groups_.size() - 1);
+}
+
+SeatCollector::Group SeatCollector::group_of(const SeatEntry& entry, std::string name) {
+  if (name.empty() && !entry.price)
+    return error_in_line(entry.line, "the seat has neither a category nor a price");
+  if (name.empty()) name = name_for(*entry.price);
+  if (name.empty())
+    return error_in_line(entry.line, "several categories have this price: name the category");
+  const auto found = group_numbers_.find(folded(name));
+  if (found == group_numbers_.end()) return add_group(entry, name);
+
+  Show::SeatGroup& group = groups_[found->second];
+  if (entry.price && !group.price) {
+    group.price = entry.price;
+    group_lines_[found->second] = entry.line;
+  }
+  if (entry.price && entry.price != group.price)
+    return error_in_line(entry.line, "category " + quoted_cell(name) +
+                                         " has another price in line " +
+                                         std::to_string(group_lines_[found->second]));
+  return found->second;
+}
+
+ImportStep SeatCollector::add(const SeatEntry& entry) {
+  if (seat_lines_.size() == Show::places_max) return too_many_seats(entry.line);
+  const auto section = read_label(entry.section), row = read_label(entry.row);
+  const auto seat = read_label(entry.seat), category = read_label(entry.category);
+  if (!section) return error_in_line(entry.line, "the section " + section.error());
+  if (!row) return error_in_line(entry.line, "the row " + row.error());
+  if (!seat) return error_in_line(entry.line, "the seat " + seat.error());
+  if (!category) return error_in_line(entry.line, "the category " + category.error());
+  if (row->empty()) return error_in_line(entry.line, "the row is missing");
+  if (seat->empty()) return error_in_line(entry.line, "the seat number is missing");
+  const auto group = group_of(entry, *category);
+  if (!group) return tl::unexpected{group.error()};
+
+  if (seat_lines_.empty()) {
+    draft_.counts_seats = !entry.x;
+    draft_.has_y = entry.y.has_value();
+  }
+  if (draft_.counts_seats == entry.x.has_value() || draft_.has_y != entry.y.has_value())
+    return error_in_line(entry.line, "either every seat has a position, or none");
+
+  const auto [in_section, is_new_section] = section_numbers_.try_emplace(
+      label_key(*section), static_cast<std::uint32_t>(draft_.sections.size()));
+  if (is_new_section) draft_.sections.push_back(*section);
+  const auto [in_row, is_new_row] = row_numbers_.try_emplace(
+      LabelIn{in_section->second, label_key(*row)}, static_cast<std::uint32_t>(draft_.rows.size()));
+  if (is_new_row) draft_.rows.push_back({in_section->second, *row, {}});
+  const auto [first, is_new_seat] =
+      seat_lines_.try_emplace(LabelIn{in_row->second, label_key(*seat)}, entry.line);
+  if (!is_new_seat)
+    return error_in_line(entry.line, "seat " + quoted_cell(*seat) + " of row " + quoted_cell(*row) +
+                                         " is a duplicate of line " +
+                                         std::to_string(first->second));
+
+  auto& seats = draft_.rows[in_row->second].seats;
+  const double next = seats.empty() ? 0 : seats.back().x + (entry.follows_aisle ? 2 : 1);
+  seats.push_back({*seat, *group, entry.x.value_or(next), entry.y.value_or(0)});
+  ++groups_[*group].seats;
+  has_float_labels_ = has_float_labels_ && seat->size() > 2 && seat->ends_with(".0");
+  return {};
+}
+
+SeatImport SeatCollector::finish() && {
+  if (seat_lines_.empty()) return tl::unexpected<std::string>{"The file has no seats"};
+  for (const auto& group : groups_) draft_.categories.push_back(group.category);
+  ImportedSeats imported{lay_out(std::move(draft_)), std::move(groups_)};
+  if (has_float_labels_)
+    for (auto& seat : imported.plan.seats) seat.label.resize(seat.label.size() - 2);
+  return imported;
+}
+
+}  // namespace usher::http

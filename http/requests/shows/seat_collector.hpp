@@ -1,0 +1,60 @@
+// The rules for seats that hold in every file format: labels, categories, duplicates and limits.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "actors/market/seating/plan_layout.hpp"
+#include "http/requests/shows/seat_import.hpp"
+
+namespace usher::http {
+
+using ImportStep = tl::expected<void, std::string>;
+
+[[nodiscard]] tl::unexpected<std::string> error_in_line(std::size_t line, const std::string& cause);
+[[nodiscard]] tl::unexpected<std::string> too_many_seats(std::size_t line);
+
+struct SeatEntry {
+  std::size_t line = 0;
+  std::string_view section;
+  std::string_view row;
+  std::string_view seat;
+  std::string_view category;
+  std::optional<Money> price = {};
+  std::optional<double> x = {};  // default: next to the previous seat of its row
+  std::optional<double> y = {};
+  bool follows_aisle = false;  // without x
+};
+
+class SeatCollector {
+ public:
+  // The rules must outlive the collector.
+  explicit SeatCollector(const ImportRules& rules) : rules_(rules) {}
+
+  [[nodiscard]] ImportStep add(const SeatEntry& entry);
+  [[nodiscard]] SeatImport finish() &&;
+
+ private:
+  using LabelIn = std::pair<std::uint32_t, std::string>;  // a section or a row; in lower case
+  using Group = tl::expected<std::uint32_t, std::string>;
+
+  [[nodiscard]] Group group_of(const SeatEntry& entry, std::string name);
+  [[nodiscard]] Group add_group(const SeatEntry& entry, const std::string& name);
+  [[nodiscard]] std::string name_for(Money price) const;
+
+  const ImportRules& rules_;
+  PlanDraft draft_;
+  std::vector<Show::SeatGroup> groups_;
+  std::vector<std::size_t> group_lines_;
+  std::map<std::string, std::uint32_t> group_numbers_;  // by folded name
+  std::map<std::string, std::uint32_t> section_numbers_;
+  std::map<LabelIn, std::uint32_t> row_numbers_;
+  std::map<LabelIn, std::size_t> seat_lines_;
+  bool has_float_labels_ = true;  // every seat is like "12.0"
+};
+
+}  // namespace usher::http

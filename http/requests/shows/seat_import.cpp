@@ -1,0 +1,42 @@
+#include "http/requests/shows/seat_import.hpp"
+
+#include "base/byte_order_mark.hpp"
+#include "base/charset.hpp"
+#include "http/front/ascii.hpp"
+#include "http/front/text.hpp"
+#include "http/requests/shows/cells.hpp"
+
+namespace usher::http {
+
+bool is_seat_upload(std::string_view method, std::string_view target) {
+  constexpr std::string_view prefix = "/api/shows/", suffix = "/seats";
+  constexpr std::size_t id_size = 2 * ShowId::size;
+  if (method != "PUT") return false;
+  std::string_view path = target.substr(0, target.find('?'));
+  if (path.ends_with('/')) path.remove_suffix(1);
+  return path.size() == prefix.size() + id_size + suffix.size() &&
+         equal_without_case(path.substr(0, prefix.size()), prefix) &&
+         ShowId::parse(path.substr(prefix.size(), id_size)) &&
+         equal_without_case(path.substr(prefix.size() + id_size), suffix);
+}
+
+tl::expected<std::string, std::string> decode_seat_file(std::string bytes, std::string charset) {
+  using Error = tl::unexpected<std::string>;
+  if (bytes.starts_with("PK\x03\x04") || bytes.starts_with("\xd0\xcf\x11\xe0"))
+    return Error{"This is a workbook or an archive: save the sheet as CSV"};
+  if (bytes.starts_with(utf8_bom))
+    charset = "utf-8";
+  else if (looks_like_utf16(bytes))
+    charset = bytes[0] == '\xfe' || bytes[0] == '\0' ? "utf-16be" : "utf-16le";
+  else if (charset.empty() || equal_without_case(charset, "utf-8"))
+    charset = is_utf8(bytes) ? "" : "windows-1252";
+  if (!charset.empty()) {
+    const auto text = to_utf8(bytes, charset);
+    if (!text) return Error{"The charset " + quoted_cell(charset) + " is not known"};
+    bytes = without_bom(*text);
+  }
+  if (without_blanks(bytes).empty()) return Error{"The file is empty"};
+  return bytes;
+}
+
+}  // namespace usher::http

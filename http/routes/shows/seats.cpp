@@ -1,0 +1,177 @@
+// A show's plan, seats and availability. All visitors of a node share one read of each.
+#include <algorithm>
+#include <limits>
+
+#include "actors/market/shows/shared_reads.hpp"
+#include "http/front/json.hpp"
+#include "http/routes/listing.hpp"
+#include "http/routes/shows/show_access.hpp"
+#include "http/views/problem.hpp"
+#include "http/views/shows/seat_view.hpp"
+
+namespace usher::http {
+namespace seat_routes {
+namespace {
+
+constexpr DurationMs availability_age_ms_max = 500;
+constexpr std::size_t availability_cache_bytes_max = 16 * 1024 * 1024;
+constexpr std::size_t plan_cache_bytes_max = 64 * 1024 * 1024;
+
+struct LoadedPlan {
+  SeatPlan plan;
+  std::string json;
+  std::string etag;
+
+  [[nodiscard]] std::size_t bytes() const {
+    constexpr std::size_t overhead = 16'384;
+    return overhead + 2 * json.size() + plan.seats.capacity() * sizeof(SeatPlan::Seat);
+  }
+};
+using Plans = SharedReads<LoadedPlan>;
+using Updates = SharedReads<AvailabilityUpdates>;
+
+void load_plan(const ShowService* shows, const FoundShow& show, const Plans::Value&,
+               Callback<Plans::Value> done) {
+  shows->plan_bytes(show.id, show.state->plan,
+                    [shows, id = show.id, done](Answered<std::string> read) {
+                      if (!read) return done(tl::unexpected(read.error()));
+                      const auto loaded = std::make_shared<LoadedPlan>();
+                      auto render = [loaded, id, bytes = *std::move(read)] {
+                        if (!bytes.empty())
+                          loaded->plan = decode_plan(bytes).value();  // a worker reports the throw
+                        loaded->json = plan_json(id, loaded->plan);
+                        loaded->etag = content_etag(loaded->json);
+                      };
+                      shows->compute("seating plans", std::move(render),
+                                     [loaded, done](const Answered<std::monostate>& ran) {
+                                       if (!ran) return done(tl::unexpected(ran.error()));
+                                       done(Plans::Value{loaded});
+                                     });
+                    });
+}
+
+asio::awaitable<Answered<Plans::Value>> plan_of(Plans& plans, Context& context,
+                                                const FoundShow& show) {
+  const Plans::Read read = std::bind_front(load_plan, context.market.shows(), show);
+  return answer_of<Plans::Value>(std::bind_front(
+      &Plans::get, &plans, show.id.hex() + show.state->plan.digest, context.steady_now(), read));
+}
+
+asio::awaitable<Response> get_plan(std::shared_ptr<Plans> plans, Context& context,
+                                   const Request& request) {
+  auto finding = visible_show(context, request);
+  const auto show = co_await std::move(finding);
+  if (!show) co_return show.error();
+  auto loading = plan_of(*plans, context, *show);
+  const auto plan = co_await std::move(loading);
+  if (!plan) co_return problem(plan.error());
+  auto response = json_response(200, {});
+  response.shared_body = std::shared_ptr<const std::string>(*plan, &(*plan)->json);
+  response.header("ETag", (*plan)->etag);
+  if (show->state->was_published) response.header("Cache-Control", "public, max-age=3600");
+  co_return response;
+}
+
+struct SeatRange {
+  std::uint64_t first = 0;
+  std::uint64_t limit = 0;
+};
+
+Validated<SeatRange> read_range(const Request& request, std::size_t rows_max) {
+  if (auto unknown = unknown_parameters(request, {"limit", "after"}); !unknown.empty())
+    return tl::unexpected{std::move(unknown)};
+  const auto first = read_number(request, "after", 0, Show::places_max, 0);
+  if (!first) return tl::unexpected{first.error()};
+  const auto limit = read_number(request, "limit", 1, rows_max, rows_max);
+  if (!limit) return tl::unexpected{limit.error()};
+  return SeatRange{*first, *limit};
+}
+
+Response seat_list(const ShowView& view, const SeatPlan& plan, SeatRange range) {
+  std::vector<std::string> prices;
+  for (const std::string& name : plan.categories)
+    prices.push_back(to_decimal(view.show.categories[view.show.find_category(name).value()].price,
+                                view.currency));
+  const std::uint64_t end = std::min<std::uint64_t>(range.first + range.limit, plan.seats.size());
+  auto response = json_response(200, {});
+  JsonWriter json{response.body};
+  json.begin_array();
+  for (auto i = static_cast<SeatIndex>(range.first); i < end; ++i) {
+    const SeatPlan::Seat& seat = plan.seats[i];
+    json.begin_object().field("id", ticket_at(view.id, i).hex());
+    json.field("section", plan.section_of(i)).field("row", plan.row_of(i).label);
+    json.field("seat", seat.label).field("category", plan.categories[seat.category]);
+    json.key("price").raw(prices[seat.category]).field("nextToPrevious", seat.joins_previous);
+    json.field("available", is_seat_free(view.availability->free_seats, i)).end_object();
+  }
+  json.end_array();
+  if (end < plan.seats.size())
+    response.header("Link", next_link("/api/shows/" + view.id.hex() + "/seats",
+                                      {{"limit", std::to_string(range.limit)},
+                                       {"after", std::to_string(end)}}));
+  return response;
+}
+
+asio::awaitable<Response> list_seats(std::shared_ptr<Plans> plans, Context& context,
+                                     const Request& request) {
+  const auto range = read_range(request, context.options.pages.unpaged_rows_max);
+  if (!range) co_return problem(range.error());
+  auto finding = visible_show(context, request);
+  const auto show = co_await std::move(finding);
+  if (!show) co_return show.error();
+  auto loading = plan_of(*plans, context, *show);
+  const auto plan = co_await std::move(loading);
+  if (!plan) co_return problem(plan.error());
+  auto counting = read_allocation(context, *show, Allocator::ReadAvailability{true});
+  const auto counts = co_await std::move(counting);
+  if (!counts) co_return problem(counts.error());
+  co_return seat_list(show->view(context, &counts->state->availability), (*plan)->plan, *range);
+}
+
+void load_updates(Context* context, ShowId id, Updates::Value previous,
+                  Callback<Updates::Value> done) {
+  // The callbacks may outlive the context.
+  Market* market = &context->market;
+  const Currency currency = context->options.currency();
+  const TimeMs deadline = context->deadline();
+  market->shows()->get(id, deadline, [=](const Answered<Seen<Show>>& show) {
+    if (!show) return done(tl::unexpected(show.error()));
+    if (!show->state->was_published)
+      return done(tl::unexpected(Refusal{Rejection::not_found, 0, {}}));
+    market->allocate(id, Allocator::ReadAvailability{true}, deadline,
+                     [=](const Answered<Seen<Allocator>>& counts) {
+                       if (!counts) return done(tl::unexpected(counts.error()));
+                       const ShowView view{id, *show->state, &counts->state->availability, currency,
+                                           market->now()};
+                       done(std::make_shared<const AvailabilityUpdates>(view, previous.get()));
+                     });
+  });
+}
+
+asio::awaitable<Response> get_availability(std::shared_ptr<Updates> updates, Context& context,
+                                           const Request& request) {
+  const auto id = ShowId::parse(request.path_param("id"));
+  if (!id || !context.market.shows()) co_return not_found();
+  const Updates::Read read = std::bind_front(load_updates, &context, *id);
+  auto loading = answer_of<Updates::Value>(
+      std::bind_front(&Updates::get, updates, id->hex(), context.steady_now(), read));
+  const auto current = co_await std::move(loading);
+  if (!current) co_return problem(current.error());
+  co_return json_response(200, (*current)->since(request.query_param("since").value_or("")));
+}
+
+}  // namespace
+}  // namespace seat_routes
+
+void add_show_seat_routes(Routes& routes) {
+  const auto plans = std::make_shared<seat_routes::Plans>(std::numeric_limits<DurationMs>::max(),
+                                                          seat_routes::plan_cache_bytes_max);
+  const auto updates = std::make_shared<seat_routes::Updates>(
+      seat_routes::availability_age_ms_max, seat_routes::availability_cache_bytes_max);
+  routes.on("GET", "/api/shows/:id/plan", std::bind_front(seat_routes::get_plan, plans))
+      .on("GET", "/api/shows/:id/seats", std::bind_front(seat_routes::list_seats, plans))
+      .on("GET", "/api/shows/:id/availability",
+          std::bind_front(seat_routes::get_availability, updates));
+}
+
+}  // namespace usher::http

@@ -1,0 +1,109 @@
+// Lists of shows: the public search, and a seller's own.
+#include "actors/market/shows/local_time.hpp"
+#include "http/front/json.hpp"
+#include "http/front/text.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/routes/listing.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/routes/shows/show_access.hpp"
+
+namespace usher::http {
+namespace {
+
+constexpr DurationMs show_day_ms = 24 * 3'600'000;
+
+// Shows are large, so a list of them is always paged.
+PageLimits show_page_limits(const Context& context) {
+  PageLimits limits = context.options.pages;
+  limits.unpaged_rows_max = limits.rows_max;
+  return limits;
+}
+
+// A date is the venue's, so the instant is widened by `slack` to cover every zone.
+bool read_start_bound(std::string_view text, DurationMs slack, TimeMs& instant, std::string& date) {
+  if (text.empty()) return true;
+  const bool is_date = text.size() == std::string_view{"2027-06-14"}.size();
+  if (is_date) date = text;
+  const auto time = parse_local_time(is_date ? date + "T00:00" : std::string{text}, "UTC");
+  if (time) instant = *time + (is_date ? slack : 0);
+  return time.has_value();
+}
+
+Validated<ShowSearch> read_show_search(const Context& context, const Request& request,
+                                       const ListScope& scope) {
+  Complaints complaints = unknown_parameters(request, {"limit", "after", "q", "from", "to"});
+  PageLimits limits = show_page_limits(context);
+  limits.any_parameters = true;
+  auto common = read_search(request, limits, scope);
+  if (!common) return tl::unexpected{common.error()};
+  ShowSearch search;
+  search.text = std::move(common->text);
+  search.page = std::move(common->page);
+  search.from = context.market.now() - show_day_ms;
+  if (!read_start_bound(request.query_param("from").value_or(""), -show_day_ms, search.from,
+                        search.from_date))
+    complaints.push_back(
+        {code::invalid_parameter, "From must be a date such as 2027-06-14", "from"});
+  if (!read_start_bound(request.query_param("to").value_or(""), 2 * show_day_ms, search.to,
+                        search.to_date))
+    complaints.push_back({code::invalid_parameter, "To must be a date such as 2027-06-14", "to"});
+  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  return search;
+}
+
+Response show_list(const Context& context, const Request& request, std::string_view path,
+                   const ListScope& scope, const Page<ShowRow>& page) {
+  const auto write_one = [&](JsonWriter& json, const ShowRow& row) {
+    write_show(json,
+               {row.id, row.state, nullptr, context.options.currency(), context.market.now()});
+  };
+  auto response =
+      json_response(200, json_of([&](JsonWriter& json) { json.array(page.rows, write_one); }));
+  if (!page.next) return response;
+  Query query{{"after", cursor_in(scope, *page.next)}};
+  for (const std::string_view name : {"limit", "q", "from", "to"})
+    query.emplace_back(name, request.query_param(name).value_or(""));
+  response.header("Link", next_link(path, query));
+  return response;
+}
+
+asio::awaitable<Response> list_shows(Context& context, const Request& request) {
+  constexpr std::string_view path = "/api/shows";
+  const std::string from{request.query_param("from").value_or("")};
+  const auto scope = scope_of(context.history(), request, path, from);
+  const auto search = read_show_search(context, request, scope);
+  if (!search) co_return list_problem(search.error());
+  const ShowService* shows = context.market.shows();
+  if (!shows) co_return not_found();
+  auto reading = answer_of<Page<ShowRow>>(std::bind_front(&ShowService::search, shows, *search));
+  const auto page = co_await std::move(reading);
+  if (!page) co_return list_problem(page.error());
+  co_return show_list(context, request, path, scope, *page);
+}
+
+asio::awaitable<Response> list_my_shows(Context& context, const Request& request) {
+  constexpr std::string_view path = "/api/shows/mine";
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const auto scope = scope_of(context.history(), request, path, session->user.text);
+  const auto wanted = read_page(request, show_page_limits(context), scope);
+  if (!wanted) co_return list_problem(wanted.error());
+  const ShowService* shows = context.market.shows();
+  if (!shows) co_return not_found();
+  auto reading = answer_of<Page<ShowRow>>(
+      std::bind_front(&ShowService::shows_of, shows, session->user, *wanted));
+  const auto page = co_await std::move(reading);
+  if (!page) co_return list_problem(page.error());
+  auto response = show_list(context, request, path, scope, *page);
+  response.header("Cache-Control", "private, no-cache");
+  co_return response;
+}
+
+}  // namespace
+
+void add_show_list_routes(Routes& routes) {
+  routes.on("GET", "/api/shows", list_shows).on("GET", "/api/shows/mine", list_my_shows);
+}
+
+}  // namespace usher::http

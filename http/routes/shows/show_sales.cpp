@@ -1,0 +1,71 @@
+// What a show has sold, for its seller.
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/routes/shows/show_access.hpp"
+#include "http/views/problem.hpp"
+#include "http/views/shows/sales_csv.hpp"
+
+namespace usher::http {
+namespace {
+
+constexpr std::size_t sales_export_page_rows = 2'000;
+// An export is built in memory: about 40 MB for the largest show.
+constexpr long sales_exports_max = 4;
+
+asio::awaitable<Response> get_show_sales(Context& context, const Request& request) {
+  auto finding = own_show(context, request);
+  const auto show = co_await std::move(finding);
+  if (!show) co_return show.error();
+  auto counting = read_allocation(context, *show, Allocator::ReadSales{});
+  const auto counts = co_await std::move(counting);
+  if (!counts) co_return problem(counts.error());
+  const Allocator::State& state = *counts->state;
+  co_return private_json(200,
+                         show_sales_json(show->view(context, &state.availability), state.sales));
+}
+
+struct RunningExport {
+  std::atomic<long>& count;
+  const bool is_allowed = ++count <= sales_exports_max;
+  ~RunningExport() { --count; }
+};
+
+asio::awaitable<Response> export_show_sales(std::shared_ptr<std::atomic<long>> exports,
+                                            Context& context, const Request& request) {
+  auto finding = own_show(context, request);
+  const auto show = co_await std::move(finding);
+  if (!show) co_return show.error();
+  const auto separator = request.query_param("separator").value_or("comma");
+  if (separator != "comma" && separator != "semicolon")
+    co_return error_response(400, code::invalid_parameter, "Separator must be comma or semicolon");
+  const RunningExport running{*exports};
+  if (!running.is_allowed) co_return too_many_requests(1);
+
+  SalesCsv csv{*show->state, context.options.currency(), separator == "comma" ? ',' : ';'};
+  PageRequest wanted{sales_export_page_rows, {}, client_key(request.client)};
+  do {
+    auto reading = answer_of<Page<TicketRow>>(
+        std::bind_front(&ShowService::tickets_of, context.market.shows(), show->id, wanted));
+    const auto page = co_await std::move(reading);
+    if (!page) co_return problem(page.error());
+    for (const TicketRow& ticket : page->rows) csv.add(ticket);
+    wanted.after = page->next;
+  } while (wanted.after);
+
+  Response response;
+  response.body = csv.take();
+  response.header("Content-Type", "text/csv; charset=utf-8").header("Cache-Control", "no-store");
+  response.header("Content-Disposition",
+                  "attachment; filename=\"sales-" + show->id.hex() + ".csv\"");
+  co_return response;
+}
+
+}  // namespace
+
+void add_show_sales_routes(Routes& routes) {
+  const auto exports = std::make_shared<std::atomic<long>>(0);
+  routes.on("GET", "/api/shows/:id/sales", get_show_sales)
+      .on("GET", "/api/shows/:id/sales.csv", std::bind_front(export_show_sales, exports));
+}
+
+}  // namespace usher::http

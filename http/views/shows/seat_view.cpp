@@ -1,0 +1,112 @@
+#include "http/views/shows/seat_view.hpp"
+
+#include "http/front/base64.hpp"
+#include "http/front/etag.hpp"
+
+namespace usher::http {
+namespace {
+
+// Returns the seat after the line.
+SeatIndex write_seat_line(JsonWriter& json, const SeatPlan& plan, SeatIndex first,
+                          SeatIndex row_end) {
+  const auto& seats = plan.seats;
+  const auto step_to = [&](SeatIndex i) {
+    return std::pair{seats[i].x - seats[i - 1].x, seats[i].y - seats[i - 1].y};
+  };
+  SeatIndex end = first + 1;
+  while (end < row_end && seats[end].joins_previous &&
+         seats[end].category == seats[first].category && step_to(end) == step_to(first + 1))
+    ++end;
+  const auto step = end - first > 1 ? step_to(first + 1) : std::pair{0, 0};
+  json.begin_object().field("category", seats[first].category);
+  json.field("x", seats[first].x).field("y", seats[first].y);
+  json.field("dx", step.first).field("dy", step.second).key("seats").begin_array();
+  for (SeatIndex i = first; i < end; ++i) json.text(seats[i].label);
+  json.end_array().end_object();
+  return end;
+}
+
+// Lengths of alternating runs of unchanged and changed seats. The bitmaps have one size.
+std::string seat_changes_json(std::string_view before, std::string_view after) {
+  return json_of([&](JsonWriter& json) {
+    json.begin_array();
+    const std::size_t seats = 8 * after.size();
+    std::size_t run_start = 0;
+    bool is_changed = false;
+    for (std::size_t seat = 0; seat < seats; ++seat) {
+      if (!is_changed && before[seat / 8] == after[seat / 8]) {
+        seat |= 7U;
+      } else if ((is_seat_free(before, seat) != is_seat_free(after, seat)) != is_changed) {
+        json.value(seat - std::exchange(run_start, seat));
+        is_changed = !is_changed;
+      }
+    }
+    if (is_changed) json.value(seats - run_start);
+    json.end_array();
+  });
+}
+
+}  // namespace
+
+std::string plan_json(const ShowId& id, const SeatPlan& plan) {
+  const auto write_name = [](JsonWriter& json, const std::string& name) { json.text(name); };
+  return json_of([&](JsonWriter& json) {
+    json.begin_object().field("firstTicketId", ticket_at(id, 0).hex());
+    json.key("categories").array(plan.categories, write_name);
+    json.key("sections").array(plan.sections, write_name);
+    json.key("rows").begin_array();
+    for (const SeatPlan::Row& row : plan.rows) {
+      json.begin_object().field("section", row.section).field("row", row.label);
+      json.key("lines").begin_array();
+      for (SeatIndex i = row.first, end = row.first + row.count; i < end;)
+        i = write_seat_line(json, plan, i, end);
+      json.end_array().end_object();
+    }
+    json.end_array().end_object();
+  });
+}
+
+bool is_seat_free(std::string_view bitmap, std::size_t seat) {
+  return seat / 8 < bitmap.size() && ((bitmap[seat / 8] >> (seat % 8)) & 1) != 0;
+}
+
+AvailabilityUpdates::AvailabilityUpdates(const ShowView& view,
+                                         const AvailabilityUpdates* previous) {
+  const auto bitmap = std::make_shared<const std::string>(view.availability->free_seats);
+  const std::string cursor = hex_hash(*bitmap);
+  const auto render = [&](std::string_view name, std::string_view seats) {
+    return json_of([&](JsonWriter& json) {
+      json.begin_object().field("cursor", cursor).field("version", view.show.version - 1);
+      json.field("status", name_of(view.show.status(view.now)));
+      json.field("available", view.availability->total.free).key("categories").begin_array();
+      for (std::size_t i = 0; i < view.show.categories.size(); ++i)
+        json.value(view.counts_of(i).free);
+      json.end_array().key(name).raw(seats).end_object();
+    });
+  };
+  whole_ = render("free", '"' + base64(*bitmap) + '"');
+  moments_.push_back({cursor, bitmap, render("changes", "[]")});
+  if (!previous) return;
+  for (const Moment& old : previous->moments_) {
+    if (moments_.size() == cursors_max) break;
+    if (old.cursor == cursor || old.bitmap->size() != bitmap->size()) continue;
+    std::string update = render("changes", seat_changes_json(*old.bitmap, *bitmap));
+    if (update.size() < whole_.size())
+      moments_.push_back({old.cursor, old.bitmap, std::move(update)});
+  }
+}
+
+const std::string& AvailabilityUpdates::since(std::string_view cursor) const {
+  for (const Moment& moment : moments_)
+    if (moment.cursor == cursor) return moment.update;
+  return whole_;
+}
+
+std::size_t AvailabilityUpdates::bytes() const {
+  constexpr std::size_t overhead = 4'096;
+  std::size_t sum = overhead + whole_.size();
+  for (const Moment& moment : moments_) sum += moment.bitmap->size() + moment.update.size();
+  return sum;
+}
+
+}  // namespace usher::http

@@ -1,0 +1,150 @@
+#include "http/views/shows/show_view.hpp"
+
+#include <cctype>
+
+#include "actors/market/shows/local_time.hpp"
+#include "http/front/json.hpp"
+
+namespace usher::http {
+namespace {
+
+void write_show_time(JsonWriter& json, const std::string& name, std::optional<TimeMs> time,
+                     const std::string& zone) {
+  if (time)
+    json.field(name, local_time_text(*time, zone)).field(name + "Utc", iso_time(*time));
+  else
+    json.key(name).null().key(name + "Utc").null();
+}
+
+std::optional<std::uint64_t> unless_zero(std::uint64_t number) {
+  return number == 0 ? std::nullopt : std::optional{number};
+}
+
+std::uint64_t total_capacity(const Show::State& show) {
+  std::uint64_t sum = show.plan.seats();
+  for (const auto& category : show.categories) sum += category.capacity.value_or(0);
+  return sum;
+}
+
+void write_show_category(JsonWriter& json, const ShowView& view, std::size_t number) {
+  const Show::Category& category = view.show.categories[number];
+  const bool is_standing = view.show.categories[view.show.quota_of(number)].capacity.has_value();
+  json.begin_object().field("name", category.name);
+  json.key("price").raw(to_decimal(category.price, view.currency));
+  if (category.capacity) json.field("capacity", category.capacity);
+  if (!category.shares.empty())
+    json.field("sharesWith", view.show.categories[view.show.quota_of(number)].name);
+  if (!is_standing) json.field("seats", view.show.capacity_of(number));
+  if (view.availability) json.field("available", view.counts_of(number).free);
+  json.end_object();
+}
+
+void write_schema_offer(JsonWriter& json, const ShowView& view, std::size_t number) {
+  const Show::State& show = view.show;
+  std::string currency{view.currency.code};
+  for (char& c : currency) c = static_cast<char>(std::toupper(c));
+  json.begin_object().field("@type", "Offer").field("name", show.categories[number].name);
+  json.key("price").raw(to_decimal(show.categories[number].price, view.currency));
+  json.field("priceCurrency", currency);
+  if (show.status(view.now) != Show::Status::on_sale)
+    json.field("availability", "https://schema.org/OutOfStock");
+  else if (view.availability)
+    json.key("availability")
+        .text(view.counts_of(number).free > 0 ? "https://schema.org/InStock"
+                                              : "https://schema.org/SoldOut");
+  if (const auto opens = show.details.sale_opens_at)
+    json.field("validFrom", offset_time_text(*opens, show.details.time_zone));
+  json.field("validThrough", offset_time_text(show.sale_closes_at(), show.details.time_zone));
+  json.end_object();
+}
+
+void write_quota_counts(JsonWriter& json, const QuotaCounts& counts) {
+  json.field("available", counts.free).field("held", counts.held).field("sold", counts.sold);
+}
+
+}  // namespace
+
+QuotaCounts ShowView::counts_of(std::size_t category) const {
+  if (!availability || category >= availability->categories.size()) return {};
+  return availability->categories[category];
+}
+
+Availability availability_of_draft(const Show::State& show) {
+  Availability all;
+  all.total.free = total_capacity(show);
+  for (std::size_t i = 0; i < show.categories.size(); ++i)
+    all.categories.push_back({show.capacity_of(i), 0, 0});
+  all.free_seats.assign((show.plan.seats() + 7) / 8, '\xff');
+  return all;
+}
+
+void write_show(JsonWriter& json, const ShowView& view) {
+  const Show::State& show = view.show;
+  const Show::Details& details = show.details;
+  json.begin_object().field("id", view.id.hex()).field("version", show.version - 1);
+  json.field("userId", show.seller.text).field("status", name_of(show.status(view.now)));
+  json.field("title", details.title).field("description", details.description);
+  json.field("venue", details.venue).field("organizer", details.organizer);
+  json.field("timeZone", details.time_zone);
+  write_show_time(json, "startsAt", details.starts_at, details.time_zone);
+  write_show_time(json, "saleOpensAt", details.sale_opens_at, details.time_zone);
+  write_show_time(json, "saleClosesAt", details.sale_closes_at, details.time_zone);
+  json.field("limitPerBuyer", unless_zero(details.limit_per_buyer));
+  json.field("waitingRoom", unless_zero(details.waiting_room));
+  json.field("offerMinutes", details.offer_ms / 60'000);
+  json.field("resaleCapPercent", details.resale_cap_percent);
+  json.field("seats", show.plan.seats()).field("capacity", total_capacity(show));
+  if (view.availability) json.field("available", view.availability->total.free);
+  if (show.stage == Show::Stage::cancelled)
+    json.field("cancellationFinished", show.cancellation_finished);
+  json.key("categories").begin_array();
+  for (std::size_t i = 0; i < show.categories.size(); ++i) write_show_category(json, view, i);
+  json.end_array().end_object();
+}
+
+std::string show_schema_json(const ShowView& view, std::string_view url) {
+  const Show::Details& details = view.show.details;
+  return json_of([&](JsonWriter& json) {
+    json.begin_object().field("@context", "https://schema.org").field("@type", "Event");
+    json.field("name", details.title).field("description", details.description);
+    if (!url.empty()) json.field("url", url);
+    json.field("startDate", offset_time_text(details.starts_at, details.time_zone));
+    json.key("eventStatus")
+        .text(view.show.stage == Show::Stage::cancelled ? "https://schema.org/EventCancelled"
+                                                        : "https://schema.org/EventScheduled");
+    json.key("location").begin_object().field("@type", "Place");
+    json.field("name", details.venue).field("address", details.venue).end_object();
+    if (!details.organizer.empty()) {
+      json.key("organizer").begin_object().field("@type", "Organization");
+      json.field("name", details.organizer).end_object();
+    }
+    json.key("offers").begin_array();
+    for (std::size_t i = 0; i < view.show.categories.size(); ++i)
+      if (view.show.capacity_of(i) > 0) write_schema_offer(json, view, i);
+    json.end_array().end_object();
+  });
+}
+
+std::string show_sales_json(const ShowView& view, const ShowSales& sales) {
+  return json_of([&](JsonWriter& json) {
+    write_quota_counts(json.begin_object(), view.availability->total);
+    json.field("checkedIn", sales.checked_in).field("orders", sales.orders);
+    json.field("waiting", view.availability->waiting);
+    json.key("takings").raw(to_decimal(sales.takings, view.currency));
+    json.key("refunded").raw(to_decimal(sales.refunded, view.currency));
+    json.key("categories").begin_array();
+    for (std::size_t i = 0; i < view.show.categories.size(); ++i) {
+      json.begin_object().field("name", view.show.categories[i].name);
+      write_quota_counts(json, view.counts_of(i));
+      json.end_object();
+    }
+    json.end_array().field("intervalMs", sales.bucket_ms).key("timeline").begin_array();
+    for (const SalesBucket& bucket : sales.buckets) {
+      json.begin_object().field("from", iso_time(bucket.from)).field("tickets", bucket.tickets);
+      json.key("takings").raw(to_decimal(bucket.takings, view.currency)).end_object();
+    }
+    json.end_array().end_object();
+  });
+}
+
+}  // namespace usher::http

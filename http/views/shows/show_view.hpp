@@ -1,0 +1,33 @@
+// Shows and their sales as JSON.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "actors/market/allocation/allocator.hpp"
+#include "actors/market/domain/show.hpp"
+#include "base/json_writer.hpp"
+
+namespace usher::http {
+
+struct ShowView {
+  const ShowId& id;
+  const Show::State& show;
+  const Availability* availability;  // null: the counts are left out
+  const Currency& currency;
+  TimeMs now;
+
+  // Zero for a category that is newer than the availability.
+  [[nodiscard]] QuotaCounts counts_of(std::size_t category) const;
+};
+
+// Every place is free.
+[[nodiscard]] Availability availability_of_draft(const Show::State& show);
+
+void write_show(JsonWriter& json, const ShowView& view);
+// A schema.org Event. `url` is the show's page, or empty.
+[[nodiscard]] std::string show_schema_json(const ShowView& view, std::string_view url);
+// Needs the availability.
+[[nodiscard]] std::string show_sales_json(const ShowView& view, const ShowSales& sales);
+
+}  // namespace usher::http
