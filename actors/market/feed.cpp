@@ -1,5 +1,6 @@
 #include "actors/market/feed.hpp"
 
+#include "actors/market/admission/hidden_listings.hpp"
 #include "actors/market/codec/event_codec.hpp"
 #include "persistence/record_mark.hpp"
 
@@ -21,6 +22,9 @@ FeedEntry feed_entry(const FeedRecord& fed) {
       .seq = fed.seq, .mark = mark_of(fed.record), .version = fed.record.version, .what = {}};
   decode_into<Ticket>(entry, fed.record);
   if (std::holds_alternative<std::monostate>(entry.what)) decode_into<Order>(entry, fed.record);
+  auto* ticket = std::get_if<Happened<Ticket>>(&entry.what);
+  if (ticket && is_listing_hidden(ticket->id))
+    Ticket::listing_in(ticket->event).title = Ticket::removed_title;
   return entry;
 }
 

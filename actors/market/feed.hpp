@@ -34,6 +34,7 @@ struct FeedEntry {
 };
 
 // A function of the record alone, so that a live stream, a replay and a poll tell the same.
+// The one exception is the title of a ticket that was taken down later.
 [[nodiscard]] FeedEntry feed_entry(const FeedRecord& record);
 
 // Told to no client: the front of every node hears it, to end sessions.

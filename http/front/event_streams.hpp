@@ -211,6 +211,8 @@ class EventStreams {
   // The next events, complete up to and with `through`; the journal has them already. They are made
   // only when a stream is open. From one thread.
   void publish(FeedCursor through, const MakeEvents& make_events);
+  // A higher number says that past events now read differently, so cached ones are dropped.
+  void set_revision(std::size_t revision);
 
   // For each io thread, by the front; the executor must stay usable until remove_lanes().
   [[nodiscard]] std::shared_ptr<StreamLane> add_lane(asio::any_io_executor executor);
@@ -221,6 +223,7 @@ class EventStreams {
   const ReadAfter read_after_;
   std::mutex mutex_;  // publish() against add_lane() and remove_lanes()
   FeedCursor through_;
+  std::size_t revision_ = 0;
   std::vector<std::shared_ptr<StreamLane>> lanes_;
 };
 

@@ -201,6 +201,13 @@ Validated<Offer> validate_offer(const JsonBody& body, const ValidationLimits& li
   return Offer{std::move(title), *price};
 }
 
+Validated<Money> validate_price(const JsonBody& body, const ValidationLimits& limits) {
+  Complaints complaints;
+  const auto price = checked_price(body, limits, OfferRule::create, complaints);
+  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  return *price;
+}
+
 Validated<TicketId> validate_order(const JsonBody& body) {
   const auto id = TicketId::parse(text_or_number(body, "ticketId"));
   if (!id)

@@ -16,9 +16,10 @@
 namespace usher::http {
 
 // Every field that a route reads from a body.
-inline constexpr std::array<std::string_view, 14> body_names = {
-    "email",   "password", "title", "price",         "ticketId",  "token",     "orderId",
-    "verdict", "charge",   "note",  "paymentMethod", "challenge", "returnUrl", "country"};
+inline constexpr std::array<std::string_view, 17> body_names = {
+    "email",     "password", "title",  "price",     "ticketId",      "token",
+    "orderId",   "verdict",  "charge", "note",      "paymentMethod", "challenge",
+    "returnUrl", "country",  "showId", "ticketIds", "items"};
 
 struct ValidationLimits {
   std::size_t password_length_min = 4;   // characters
@@ -57,6 +58,7 @@ struct Offer {
 enum class OfferRule { create, update };  // they differ in a text
 [[nodiscard]] Validated<Offer> validate_offer(const JsonBody& body, const ValidationLimits& limits,
                                               OfferRule rule);
+[[nodiscard]] Validated<Money> validate_price(const JsonBody& body, const ValidationLimits& limits);
 
 [[nodiscard]] Validated<TicketId> validate_order(const JsonBody& body);
 

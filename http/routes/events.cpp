@@ -10,6 +10,7 @@
 #include "http/front/public_event.hpp"
 #include "http/front/stream_answer.hpp"
 #include "http/requests/error_codes.hpp"
+#include "http/routes/admission/access.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/queries.hpp"
@@ -322,6 +323,11 @@ asio::awaitable<Response> get_events(Context& context, const Request& request) {
     const auto after = read_cursor(request);
     if (!after) co_return problem(after.error());
     start.number = *after;
+  }
+  if (context.market.admission() && (is_polled || start.name || start.number)) {
+    auto refreshing = ask_admission<std::monostate>(context, &AdmissionService::refresh_takedowns);
+    const auto refreshed = co_await std::move(refreshing);
+    if (!refreshed) co_return problem(refreshed.error());
   }
   if (is_polled) {
     auto answering = answer_poll(context, request, std::move(start));

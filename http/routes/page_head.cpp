@@ -9,6 +9,7 @@
 #include "http/front/text.hpp"
 #include "http/requests/price_text.hpp"
 #include "http/routes/context.hpp"
+#include "http/routes/shows/show_head.hpp"
 #include "service/ask.hpp"
 
 namespace usher::http {
@@ -48,7 +49,7 @@ std::string upper(std::string text) {
 }
 
 std::string state_of(const Ticket::State& ticket) {
-  if (!ticket.hold) return "For sale now.";
+  if (!ticket.hold) return ticket.withdrawn ? "No longer for sale." : "For sale now.";
   return ticket.hold->sold ? "Sold." : "On hold for a buyer.";
 }
 
@@ -90,6 +91,12 @@ std::string origin_of(const Request& request) {
 }
 
 asio::awaitable<std::string> page_head(Context& context, const Request& request) {
+  auto asking_show = show_head(context, request);
+  const auto show = co_await std::move(asking_show);
+  if (show) {
+    const About of_show{shortened(show->title), show->description};
+    co_return head(of_show, request) + show->script;
+  }
   About about{std::string{shop_title}, std::string{shop_description}};
   if (const auto id = ticket_of(request.path)) {
     auto asking = get<Ticket>(context.market, *id, context.deadline());

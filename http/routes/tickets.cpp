@@ -11,6 +11,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/validation.hpp"
+#include "http/routes/admission/access.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/preconditions.hpp"
@@ -114,6 +115,7 @@ asio::awaitable<Response> get_ticket(Context& context, const Request& request) {
                      : get<Ticket>(context.market, *id, context.deadline());
   const auto ticket = co_await std::move(asking);
   if (!ticket) co_return of_age(*age, problem(ticket.error()));
+  if (ticket->state->withdrawn && !ticket->state->hold) co_return of_age(*age, not_found());
   co_return of_age(*age, ticket_response(context, 200, *id, ticket->version, *ticket->state));
 }
 
@@ -125,13 +127,18 @@ asio::awaitable<Response> get_ticket_history(Context& context, const Request& re
   if (!page) co_return problem(page.error());
   auto reading = history<Ticket>(context.market, *id,
                                  Piece{page->after, page->limit, client_key(request.client)});
-  const auto entries = co_await std::move(reading);
+  auto entries = co_await std::move(reading);
   if (!entries) co_return problem(entries.error());
-  if (entries->empty()) {  // behind the newest event, or of no ticket at all
+  // Events after a takedown have no title to hide, so only a later one needs to be looked for.
+  bool is_hidden = !entries->empty() && entries->back().state.taken_down;
+  if (entries->empty() || entries->size() == page->limit) {
     auto asking = get<Ticket>(context.market, *id, context.deadline());
     const auto ticket = co_await std::move(asking);
     if (!ticket) co_return problem(ticket.error());
+    is_hidden = ticket->state->taken_down;
   }
+  if (is_hidden)
+    for (auto& entry : *entries) entry.state.listing.title = Ticket::removed_title;
   const auto write_one = [&](JsonWriter& json, const HistoryEntry<Ticket>& entry) {
     write_entry(json, *id, entry, context.options.currency());
   };
@@ -281,6 +288,29 @@ asio::awaitable<Response> put_ticket(Context& context, const Request& request) {
   co_return ticket_response(context, 200, *id, ticket->version, *ticket->state);
 }
 
+// DELETE /api/tickets/:id  ->  204 | 400 | 401 | 404 | 409 | 412 | 503
+asio::awaitable<Response> delete_ticket(Context& context, const Request& request) {
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const auto conditions = conditions_of(request, context.history());
+  if (!conditions) co_return problem(Complaints{conditions.error()});
+  const auto id = TicketId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  auto judging = version_to_write<Ticket>(context, *id, *conditions);
+  const auto version = co_await std::move(judging);
+  if (!version) co_return version.error();
+  auto asking = amend_ticket(context, *id, Ticket::Withdraw{session->user}, *version);
+  const auto ticket = co_await std::move(asking);
+  if (!ticket && is(ticket.error(), Rejection::ticket_reserved))
+    co_return error_response(400, code::ticket_reserved,
+                             "Cannot withdraw a reserved or sold ticket");
+  if (!ticket) co_return problem(ticket.error());
+  Response done;
+  done.status = 204;
+  co_return done;
+}
+
 }  // namespace
 
 void add_ticket_routes(Routes& routes) {
@@ -289,6 +319,7 @@ void add_ticket_routes(Routes& routes) {
       .on("GET", "/api/tickets/mine", list_my_tickets)
       .on("GET", "/api/tickets/:id", get_ticket)
       .on("PUT", "/api/tickets/:id", put_ticket, Conditions::judged)
+      .on("DELETE", "/api/tickets/:id", delete_ticket, Conditions::judged)
       .on("GET", "/api/tickets/:id/history", get_ticket_history);
 }
 

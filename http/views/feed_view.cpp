@@ -4,8 +4,10 @@
 #include <utility>
 #include <variant>
 
+#include "actors/market/admission/hidden_listings.hpp"
 #include "http/front/json.hpp"
 #include "http/front/public_event.hpp"
+#include "http/views/admission_view.hpp"
 #include "http/views/json_views.hpp"
 
 namespace usher::http {
@@ -43,7 +45,7 @@ struct TellTicket : Teller {
   const TicketId& id;
 
   void listing(std::string_view subject, const Ticket::Listing& shown,
-               const OrderId* order = nullptr) const {
+               const OrderId* order = nullptr, std::string_view status = {}) const {
     auto data = json_of([&](JsonWriter& json) {
       json.begin_object();
       id_and_version(json, id);
@@ -51,9 +53,14 @@ struct TellTicket : Teller {
       json.key("price").raw(to_decimal(shown.price, currency));
       json.field("userId", shown.owner.text);
       if (order) json.field("orderId", order->hex());
+      if (shown.show) json.field("showId", shown.show->hex());
+      if (is_listing_hidden(id)) status = "taken_down";
+      if (!status.empty()) json.field("status", status);
       json.end_object();
     });
-    tell(subject, std::move(data), nullptr);
+    // Browsers follow a show through its availability stream. No session has an empty user id.
+    const UserId services_only;
+    tell(subject, std::move(data), shown.show ? &services_only : nullptr);
   }
   void operator()(const Ticket::Created& e) const { listing("ticket:created", e.listing); }
   void operator()(const Ticket::Edited& e) const { listing("ticket:updated", e.listing); }
@@ -62,6 +69,16 @@ struct TellTicket : Teller {
   }
   void operator()(const Ticket::Released& e) const { listing("ticket:updated", e.listing); }
   void operator()(const Ticket::Sold& e) const { listing("ticket:updated", e.listing, &e.order); }
+  void operator()(const Ticket::SeatHeld& e) const {
+    listing(entry.version == 1 ? "ticket:created" : "ticket:updated", e.listing, &e.order);
+  }
+  void operator()(const Ticket::ResaleReserved& e) const {
+    listing("ticket:updated", e.listing, &e.order);
+  }
+  // Private changes are published too, without their cause, so that versions have no gaps.
+  void operator()(const Ticket::Amended& e) const {
+    listing("ticket:updated", e.listing, e.order ? &*e.order : nullptr, public_status(e.change));
+  }
 };
 
 struct TellOrder : Teller {
@@ -114,6 +131,8 @@ struct TellOrder : Teller {
   void operator()(const Order::TransferReversed&) const {}
   void operator()(const Order::TicketReturned&) const {}
   void operator()(const Order::RecheckScheduled&) const {}
+  void operator()(const Order::TicketResold&) const {}
+  void operator()(const Order::CalledOff&) const {}
 };
 
 }  // namespace

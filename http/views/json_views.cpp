@@ -4,6 +4,7 @@
 
 #include "base/hex.hpp"
 #include "http/front/json.hpp"
+#include "http/views/admission_view.hpp"
 #include "http/views/sale_view.hpp"
 
 namespace usher::http {
@@ -20,6 +21,12 @@ std::string_view name_of(const Ticket::Event& event) {
     std::string_view operator()(const Ticket::Reserved&) const { return "reserved"; }
     std::string_view operator()(const Ticket::Released&) const { return "released"; }
     std::string_view operator()(const Ticket::Sold&) const { return "sold"; }
+    std::string_view operator()(const Ticket::SeatHeld&) const { return "reserved"; }
+    std::string_view operator()(const Ticket::ResaleReserved&) const { return "reserved"; }
+    std::string_view operator()(const Ticket::Amended& e) const {
+      const std::string_view status = public_status(e.change);
+      return status.empty() ? "updated" : status;
+    }
   };
   return std::visit(Name{}, event);
 }
@@ -30,6 +37,8 @@ std::string_view name_of(Order::Reason reason) {
       return "by_buyer";
     case Order::Reason::expired:
       return "expired";
+    case Order::Reason::show_cancelled:
+      return "show_cancelled";
     case Order::Reason::payment_unclear:
       break;
   }
@@ -80,6 +89,8 @@ struct WriteOrderEvent {
     with_payment("transfer_reversed", e.payment);
   }
   void operator()(const Order::TicketReturned&) const { json.field("event", "ticket_returned"); }
+  void operator()(const Order::TicketResold&) const { json.field("event", "ticket_resold"); }
+  void operator()(const Order::CalledOff&) const { json.field("event", "show_cancelled"); }
   void operator()(const Order::RecheckScheduled& e) const {
     with_payment("recheck_scheduled", e.payment);
   }
@@ -139,20 +150,25 @@ std::string_view name_of(Order::Verdict verdict) {
   return "refunded";
 }
 
-void write_ticket(JsonWriter& json, const TicketId& id, Version version,
-                  const Ticket::State& ticket, const Currency& currency) {
-  json.begin_object();
+static void write_listing(JsonWriter& json, const TicketId& id, Version version,
+                          const Ticket::State& ticket, const Currency& currency) {
   json.field("title", ticket.listing.title);
   json.key("price").raw(to_decimal(ticket.listing.price, currency));
   json.field("userId", ticket.listing.owner.text);
   json.field("version", outside(version));
   if (ticket.hold) json.field("orderId", ticket.hold->order.hex());
   json.field("id", id.hex());
+}
+
+void write_ticket(JsonWriter& json, const TicketId& id, Version version,
+                  const Ticket::State& ticket, const Currency& currency) {
+  write_listing(json.begin_object(), id, version, ticket, currency);
+  write_listing_extras(json, ticket, currency);
   json.end_object();
 }
 
 void write_order(JsonWriter& json, const OrderId& id, Version version, const Order::State& order,
-                 TimeMs now, const Currency& currency, bool marks_test) {
+                 TimeMs now, const Currency& currency, bool marks_test, bool lists_tickets) {
   json.begin_object();
   write_shown(json,
               OrderShown{id, version, order.buyer, order.status, order.deadline,
@@ -160,6 +176,7 @@ void write_order(JsonWriter& json, const OrderId& id, Version version, const Ord
                          order.ticket},
               currency);
   write_sale_status(json, order, marks_test);
+  if (order.show || lists_tickets) write_ordered_tickets(json, order, currency);
   json.end_object();
 }
 
@@ -179,9 +196,8 @@ void write_entry(JsonWriter& json, const TicketId& id, const HistoryEntry<Ticket
   json.field("version", outside(entry.version));
   json.field("at", iso_time(entry.at));
   json.field("event", name_of(entry.event));
-  json.key("ticket");
-  write_ticket(json, id, entry.version, entry.state, currency);
-  json.end_object();
+  write_listing(json.key("ticket").begin_object(), id, entry.version, entry.state, currency);
+  json.end_object().end_object();
 }
 
 void write_entry(JsonWriter& json, const OrderId& id, const HistoryEntry<Order>& entry, TimeMs now,

@@ -2,34 +2,76 @@
 // decide() keeps these invariants, evolve() relies on them:
 //   T1  At most one order holds the ticket.
 //   T2  A held ticket is neither edited nor held again; only its own order releases or sells it.
-//   T3  A sold ticket changes only when its order relists it after a refund.
+//   T3  A sale ends only by a refund of its order or by a completed resale.
+//   T4  At most one code is valid, and one event replaces it (ticket_entry.cpp).
+//   T5  Only the valid code admits, and only once unless the scan is undone.
+//   T6  An admitted ticket never changes hands. Nobody is admitted while a resale is being paid.
 // The deadline of a hold is the order's business: the ticket stays held until its order says how
 // it ended. So a hold may end late by a bounded delay, and never early (a charge may be in flight).
 #pragma once
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/money.hpp"
 #include "actors/market/domain/rejection.hpp"
+#include "actors/market/domain/reminder_name.hpp"
 #include "actors/runtime/model/decision.hpp"
 #include "actors/runtime/model/reminder.hpp"
 
 namespace usher {
 
+// What a signed code refers to. It is not secret. A sale's first code has the bytes of its order.
+using CodeId = Id<struct CodeTag>;
+using ScanId = Id<struct ScanTag>;
+
 struct Ticket {
   using Key = TicketId;
+
+  static constexpr std::uint64_t reissues_max = 20;  // transfers and replacements, per sale
+  static constexpr std::size_t resales_max = 20;
+  static constexpr std::string_view removed_title = "Removed by the operator";
 
   // What everybody may see of a ticket. Every event carries the listing after it, so that the
   // public event feed is a function of one record (event-carried state transfer).
   struct Listing {
-    UserId owner;
+    UserId owner;  // the original seller, also during a resale
     std::string title;
     Money price;
+    std::optional<ShowId> show = {};
     bool operator==(const Listing&) const = default;
+  };
+  // Where a show's ticket admits. The labels are empty for general admission.
+  struct Seat {
+    std::uint64_t index = 0;     // among the show's tickets
+    std::uint64_t category = 0;  // among the show's categories
+    std::string section = {};
+    std::string row = {};
+    std::string number = {};
+    bool operator==(const Seat&) const = default;
+  };
+  // A user who claims to hold the ticket. A standalone sale does not record its buyer here, so
+  // the caller names the order, having checked that `user` placed it.
+  struct Claimant {
+    UserId user;
+    std::optional<OrderId> buyer_of = {};
+    bool operator==(const Claimant&) const = default;
+  };
+  // The seller, or staff who act for the seller, possibly at one show only.
+  struct Staff {
+    UserId seller;
+    std::optional<ShowId> show = {};
+    bool operator==(const Staff&) const = default;
+  };
+  struct Scan {
+    ScanId id;
+    TimeMs at = 0;
+    std::string device = {};
+    bool operator==(const Scan&) const = default;
   };
 
   // ---- commands
@@ -66,7 +108,71 @@ struct Ticket {
     TimeMs returned_at;
     bool operator==(const Relist&) const = default;
   };
-  using Command = std::variant<Create, Edit, Reserve, Release, Sell, Relist>;
+  struct Void {  // its order was refunded, and it does not go back on sale
+    OrderId order;
+    TimeMs returned_at;
+    bool operator==(const Void&) const = default;
+  };
+  struct CallOff {  // its show is cancelled
+    bool operator==(const CallOff&) const = default;
+  };
+  // Reserve for a show's ticket, which its first hold creates. The caller appends the order.
+  struct HoldSeat {
+    Listing listing;
+    Seat seat;
+    OrderId order;
+    UserId buyer;
+    TimeMs deadline;
+    bool operator==(const HoldSeat&) const = default;
+  };
+  // A second scan is accepted without events. It admitted only if State::admission has its id.
+  struct CheckIn {
+    Staff staff;
+    CodeId code;
+    Scan scan;
+    bool operator==(const CheckIn&) const = default;
+  };
+  struct UndoCheckIn {
+    Staff staff;
+    std::optional<ScanId> scan = {};  // only this one
+    bool operator==(const UndoCheckIn&) const = default;
+  };
+  struct Reissue {  // a transfer, or a new code if `to` is the holder
+    Claimant by;
+    UserId to;
+    CodeId code;
+    bool operator==(const Reissue&) const = default;
+  };
+  struct OfferResale {
+    Claimant by;
+    Money price;
+    bool by_payout = false;                         // otherwise the reseller's payment is refunded
+    std::optional<std::uint64_t> cap_percent = {};  // the show's, of the original price
+    bool operator==(const OfferResale&) const = default;
+  };
+  struct EndResale {
+    UserId by;
+    bool operator==(const EndResale&) const = default;
+  };
+  struct CapResale {
+    UserId by;
+    std::optional<Money> cap;
+    bool operator==(const CapResale&) const = default;
+  };
+  struct Withdraw {
+    UserId by;
+    bool operator==(const Withdraw&) const = default;
+  };
+  struct TakeDown {  // by the operator
+    bool operator==(const TakeDown&) const = default;
+  };
+  struct Remind {
+    ReminderName name = ReminderName::pay_reseller;  // its only one
+    bool operator==(const Remind&) const = default;
+  };
+  using Command = std::variant<Create, Edit, Reserve, Release, Sell, Relist, Void, CallOff,
+                               HoldSeat, CheckIn, UndoCheckIn, Reissue, OfferResale, EndResale,
+                               CapResale, Withdraw, TakeDown, Remind>;
 
   // ---- events
   struct Created {
@@ -98,32 +204,166 @@ struct Ticket {
     TimeMs at;  // when the order ended
     bool operator==(const Sold&) const = default;
   };
-  using Event = std::variant<Created, Edited, Reserved, Released, Sold>;
+  struct SeatHeld {
+    Listing listing;
+    Seat seat;
+    OrderId order;
+    UserId buyer;
+    TimeMs at;
+    TimeMs deadline;
+    bool operator==(const SeatHeld&) const = default;
+  };
+  struct ResaleReserved {  // gives birth to its order, like Reserved
+    Listing listing;
+    OrderId order;
+    UserId buyer;
+    TimeMs at;
+    TimeMs deadline;
+    UserId reseller;
+    bool by_payout = false;
+    Seat seat = {};
+    bool operator==(const ResaleReserved&) const = default;
+  };
+
+  // The changes that an Amended event can record.
+  struct Voided {
+    OrderId order;
+    TimeMs at;     // of the return
+    bool relists;  // once the resale that is being paid has failed
+    bool operator==(const Voided&) const = default;
+  };
+  struct Admitted {
+    CodeId code;
+    Scan scan;
+    bool operator==(const Admitted&) const = default;
+  };
+  struct AdmissionUndone {
+    ScanId scan;
+    bool operator==(const AdmissionUndone&) const = default;
+  };
+  struct Reissued {  // a transfer if `from` and `to` differ
+    UserId from;
+    UserId to;
+    CodeId voided;
+    CodeId code;
+    TimeMs at;
+    bool operator==(const Reissued&) const = default;
+  };
+  struct ResaleOffered {
+    UserId reseller;
+    bool by_payout = false;
+    bool operator==(const ResaleOffered&) const = default;
+  };
+  struct ResaleEnded {
+    bool operator==(const ResaleEnded&) const = default;
+  };
+  struct ResaleCapped {
+    std::optional<Money> cap;
+    bool operator==(const ResaleCapped&) const = default;
+  };
+  struct Withdrawn {
+    bool operator==(const Withdrawn&) const = default;
+  };
+  struct TakenDown {
+    bool operator==(const TakenDown&) const = default;
+  };
+  struct CalledOff {
+    bool operator==(const CalledOff&) const = default;
+  };
+  // Persisted by position: append only.
+  using Change = std::variant<Voided, Admitted, AdmissionUndone, Reissued, ResaleOffered,
+                              ResaleEnded, ResaleCapped, Withdrawn, TakenDown, CalledOff>;
+  // The public sees only `listing` and `order`, which are those after the change.
+  struct Amended {
+    Listing listing;
+    std::optional<OrderId> order;
+    Change change;
+    bool operator==(const Amended&) const = default;
+  };
+  using Event =
+      std::variant<Created, Edited, Reserved, Released, Sold, SeatHeld, ResaleReserved, Amended>;
 
   // ---- state
   struct Hold {
     OrderId order;
     TimeMs deadline;
     bool sold = false;
+    std::optional<UserId> holder = {};  // nullopt: the order's buyer
+    std::optional<CodeId> code = {};    // nullopt: the order's first code
+    std::uint64_t reissues = 0;
+    bool transferred = false;
+    bool voided = false;
     bool operator==(const Hold&) const = default;
+    [[nodiscard]] CodeId code_id() const { return code.value_or(CodeId{order.bytes()}); }
+  };
+  // While the ticket is offered again, its sale moves here and `hold` is free for the next buyer.
+  struct Resale {
+    Hold sale;  // its holder is the reseller
+    Money paid;
+    bool by_payout = false;
+    bool relists = false;  // see Voided
+    bool operator==(const Resale&) const = default;
+  };
+  struct Resold {
+    OrderId from;  // the reseller's order
+    OrderId to;
+    Money paid;  // in `from`
+    Money price;
+    bool by_payout = false;
+    TimeMs at = 0;  // unique within the ticket; the time of its reminder `pay_reseller`
+    bool operator==(const Resold&) const = default;
   };
   struct State {
     Listing listing;
     TimeMs created_at = 0;
     std::optional<Hold> hold;
+    Seat seat = {};
+    std::optional<Scan> admission = {};
+    std::optional<Resale> resale = {};
+    std::vector<Resold> resales = {};
+    std::optional<Money> resale_cap = {};
+    std::optional<Money> face_value = {};  // the seller's price, if the listing shows a reseller's
+    bool withdrawn = false;
+    bool taken_down = false;  // then it is also withdrawn
+    bool called_off = false;  // likewise
+    UserId buyer = {};        // of the last SeatHeld, whoever holds the ticket now
     bool operator==(const State&) const = default;
-    [[nodiscard]] bool is_for_sale() const { return !hold; }
+    // In the public list, and open to Reserve.
+    [[nodiscard]] bool is_for_sale() const {
+      return !hold && !withdrawn && (resale || !listing.show);
+    }
+    // Still the seller's to sell. A show's ticket is then open to HoldSeat.
+    [[nodiscard]] bool is_unsold() const { return !hold && !resale && !withdrawn; }
+    // The completed sale, even if it is void or offered again. Null if there is none.
+    [[nodiscard]] const Hold* sale() const;
+    [[nodiscard]] std::optional<CodeId> valid_code() const;
+    [[nodiscard]] bool belongs_to(const Claimant& claimant) const;
+    [[nodiscard]] bool is_checked_by(const Staff& staff) const;
+    // The highest price of a resale, if there is a limit. The arguments are OfferResale's.
+    [[nodiscard]] std::optional<Money> resale_limit(bool by_payout,
+                                                    std::optional<std::uint64_t> cap_percent) const;
   };
 
-  using Effect = std::monostate;  // a ticket sets nothing off
+  using Effect = Resold;  // told to the reseller's order, whose event clears the reminder
   using Decision = Decided<Event, Effect>;
 
   // `state` is null before the first event. Creating what exists: already_exists, except when the
   // listing is the same one (the retry of a request whose answer was lost): accepted, no events.
   static Decision decide(const State* state, const Command& command, TimeMs now);
-  // `state` is null for the first event, which is Created. Cannot fail: events are facts.
+  // `state` is null for the first event, Created or SeatHeld. Cannot fail: events are facts.
   static State evolve(const State* state, const Event& event);
-  static std::vector<Reminder> reminders(const State&) { return {}; }
+  static std::vector<Reminder> reminders(const State& state);
+
+  // The change of that kind in the event, or null.
+  template <class Kind>
+  static const Kind* change_in(const Event& event) {
+    const auto* amended = std::get_if<Amended>(&event);
+    return amended ? std::get_if<Kind>(&amended->change) : nullptr;
+  }
+  static const Listing& listing_in(const Event& event);
+  static Listing& listing_in(Event& event);
+  // How a recorded event breaks T4 to T6; empty if it does not. Independent of decide().
+  static std::string_view violation(const State& before, const Event& event);
 };
 
 }  // namespace usher

@@ -37,6 +37,10 @@ std::vector<std::string_view> subjects_of(const Record& record) {
   switch (static_cast<RecordType>(record.type)) {
     case RecordType::ticket_created:
       return {"ticket:created"};
+    case RecordType::ticket_seat_held:
+      return {record.version == 1 ? "ticket:created" : "ticket:updated"};
+    case RecordType::ticket_resale_reserved:
+    case RecordType::ticket_amended:
     case RecordType::ticket_edited:
     case RecordType::ticket_reserved:
     case RecordType::ticket_released:

@@ -158,7 +158,8 @@ bool TicketIndex::index_record(const Record& record) {
   TitleIndex& titles = shards_[record.shard].titles;
   // The most frequent events need no further read.
   const auto type = static_cast<RecordType>(record.type);
-  if (type == RecordType::ticket_reserved || type == RecordType::ticket_sold) {
+  if (type == RecordType::ticket_reserved || type == RecordType::ticket_sold ||
+      type == RecordType::ticket_seat_held) {
     update_title(titles, *id, nullptr);
   } else if (record.version == 1) {
     const auto event = decode_event<Ticket>(record.type, record.schema, record.payload);

@@ -171,6 +171,9 @@ class ReplayOf {
     const Version version = before ? before->version : 0;
     if (record.version != version + 1)
       return report(record.shard, record.offset, "P5: the versions of the stream have a gap");
+    if constexpr (requires { &Hosted<A>::audit; })  // an application's check of single events
+      if (auto fault = before ? Hosted<A>::audit(*key, before->state, *event) : ""; !fault.empty())
+        report(record.shard, record.offset, std::move(fault));
     auto after = A::evolve(before ? &before->state : nullptr, *event);
     const auto derived =
         derive<A>(*key, before ? &before->state : nullptr, version, std::span{&*event, 1}, after);

@@ -358,6 +358,16 @@ void EventStreams::publish(FeedCursor through, const MakeEvents& make_events) {
     asio::post(lane->executor_, [lane, batch, through] { lane->deliver(*batch, through); });
 }
 
+void EventStreams::set_revision(std::size_t revision) {
+  const std::lock_guard lock(mutex_);
+  if (revision <= revision_) return;
+  revision_ = revision;
+  for (const auto& lane : lanes_)
+    asio::post(lane->executor_, [lane] {
+      lane->ring_ = EventRing{lane->options_.ring_events, lane->ring_.through()};
+    });
+}
+
 std::shared_ptr<StreamLane> EventStreams::add_lane(asio::any_io_executor executor) {
   const std::lock_guard lock(mutex_);
   lanes_.push_back(

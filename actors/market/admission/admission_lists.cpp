@@ -1,0 +1,113 @@
+#include "actors/market/admission/admission_lists.hpp"
+
+#include "actors/market/list_codec.hpp"
+#include "actors/market/projections/rows.hpp"
+#include "actors/market/search/list_readers.hpp"
+#include "actors/runtime/projections/view_page.hpp"
+#include "actors/runtime/queries/list_query.hpp"
+
+namespace usher {
+namespace admission_query {
+namespace {
+
+RowQuery newest_first(View view, std::string prefix) {
+  RowQuery query;
+  query.view = static_cast<std::uint8_t>(view);
+  query.prefix = std::move(prefix);
+  query.direction = Direction::descending;
+  return query;
+}
+
+struct SoldTickets {
+  static constexpr QueryId id = 20;
+  using Item = TicketRow;
+  using Kind = TicketSelection::Kind;
+  TicketSelection wanted;
+  PageRequest page;
+
+  [[nodiscard]] ListPlan plan(const ListReaders& node) const {
+    ListPlan result{node.runtime().lists, page.client, page.limit, keys_descending};
+    if (wanted.show) result.shard = node.runtime().shards.shard_of(wanted.show->slot());
+    return result;
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
+    if (wanted.kind == Kind::bought_by) return read_bought(node, scan);
+    const bool is_seller = wanted.kind == Kind::sold_by;
+    RowQuery query = newest_first(is_seller ? View::tickets_by_owner : View::tickets_by_recipient,
+                                  owner_prefix(wanted.user));
+    if (wanted.show) query = newest_first(View::tickets_by_show, show_prefix(*wanted.show));
+    std::size_t examined = 0;
+    return read_view_page<Ticket, TicketRow>(
+        node.journal(), std::move(query), page, scan, [&] { return examined >= page.limit; },
+        [&](const TicketRow& row) {
+          ++examined;
+          return !is_seller || (row.state.listing.owner == wanted.user && row.state.sale());
+        });
+  }
+  [[nodiscard]] Answered<Page<Item>> read_bought(const ListReaders& node,
+                                                 const ShardScan& scan) const {
+    const auto orders = read_view_page<Order, OrderRow>(
+        node.journal(), newest_first(View::orders_by_buyer, owner_prefix(wanted.user)), page, scan);
+    if (!orders) return tl::unexpected(orders.error());
+    Page<Item> found{{}, orders->next};
+    for (std::size_t i = 0; i < orders->rows.size(); ++i) {
+      const OrderRow& order = orders->rows[i];
+      const std::size_t before = found.rows.size();
+      for (const LineItem& item : order.state.items()) {
+        if (order.state.status != Order::Status::complete || order.state.find_return(item.ticket))
+          continue;
+        const ShardNumber shard = node.runtime().shards.shard_of(item.ticket.slot());
+        const auto ticket = stored_aggregate<Ticket>(node.journal(), shard, item.ticket);
+        if (!ticket || !ticket->state) return failed_with(Failure::unavailable);
+        const Ticket::Hold* sale = ticket->state->sale();
+        if (sale && sale->order == order.id && !sale->transferred)
+          found.rows.push_back({item.ticket, ticket->version, *ticket->state});
+      }
+      scan.set_rows(i, found.rows.size() - before);
+    }
+    return found;
+  }
+};
+auto fields(As<SoldTickets> auto& x) {
+  return std::tie(x.wanted.kind, x.wanted.user, x.wanted.show, x.page);
+}
+
+struct Takedowns {
+  static constexpr QueryId id = 21;
+  using Item = TicketId;
+  PageRequest page;
+
+  [[nodiscard]] ListPlan plan(const ListReaders& node) const {
+    return {node.runtime().lists, page.client, page.limit, keys_descending};
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
+    const auto rows = read_view_page<Ticket, TicketRow>(
+        node.journal(), newest_first(View::tickets_taken_down, {}), page, scan);
+    if (!rows) return tl::unexpected(rows.error());
+    Page<Item> ids{{}, rows->next};
+    for (const TicketRow& row : rows->rows) ids.rows.push_back(row.id);
+    return ids;
+  }
+};
+auto fields(As<Takedowns> auto& x) { return std::tie(x.page); }
+
+}  // namespace
+}  // namespace admission_query
+
+AdmissionLists::AdmissionLists(RemoteQueries& queries, const ListReaders& readers)
+    : queries_(queries), readers_(readers) {
+  define_list<admission_query::SoldTickets>(queries, readers);
+  define_list<admission_query::Takedowns>(queries, readers);
+}
+
+void AdmissionLists::tickets(TicketSelection selection, PageRequest page,
+                             Callback<Page<TicketRow>> done) const {
+  run_list(queries_, readers_, admission_query::SoldTickets{std::move(selection), std::move(page)},
+           std::move(done));
+}
+
+void AdmissionLists::takedowns(PageRequest page, Callback<Page<TicketId>> done) const {
+  run_list(queries_, readers_, admission_query::Takedowns{std::move(page)}, std::move(done));
+}
+
+}  // namespace usher

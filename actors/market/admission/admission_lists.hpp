@@ -1,0 +1,21 @@
+// The registered queries behind AdmissionService.
+#pragma once
+
+#include "actors/market/admission/admission_service.hpp"
+
+namespace usher {
+
+class AdmissionLists {
+ public:
+  // Defines the queries. Both arguments must outlive this object.
+  AdmissionLists(RemoteQueries& queries, const ListReaders& readers);
+
+  void tickets(TicketSelection selection, PageRequest page, Callback<Page<TicketRow>> done) const;
+  void takedowns(PageRequest page, Callback<Page<TicketId>> done) const;
+
+ private:
+  RemoteQueries& queries_;
+  const ListReaders& readers_;
+};
+
+}  // namespace usher

@@ -1,0 +1,270 @@
+#include "actors/market/admission/admission_service.hpp"
+
+#include <chrono>
+#include <mutex>
+#include <utility>
+
+#include "actors/market/admission/admission_hosting.hpp"
+#include "actors/market/admission/admission_lists.hpp"
+#include "actors/market/admission/hidden_listings.hpp"
+#include "actors/market/admission/ticket_code.hpp"
+#include "actors/runtime/queries/remote_queries.hpp"
+
+namespace usher {
+namespace admission_detail {
+namespace {
+
+using Steady = std::chrono::steady_clock;
+constexpr std::chrono::milliseconds cache_life{AdmissionService::lag_ms_max};
+constexpr std::size_t takedowns_per_page = 5'000;
+
+tl::unexpected<Refusal> refused_as(Rejection why) { return tl::unexpected(Refusal{why, 0, {}}); }
+
+// A callback that passes a refusal on to `done`, and a value to `next`.
+template <class T, class Result, class Next>
+Callback<T> on_success(Callback<Result> done, Next next) {
+  return [done = std::move(done), next = std::move(next)](Answered<T> answer) {
+    if (!answer) return done(tl::unexpected(std::move(answer.error())));
+    next(*answer);
+  };
+}
+
+// Collects the tickets of an order, which are read in parallel.
+struct OrderPasses {
+  OrderId id;
+  UserId user;
+  Seen<Order> order;
+  Seen<TicketKeys> keys;
+  Callback<std::vector<Pass>> done;
+  std::vector<LineItem> items;
+  std::vector<Answered<Seen<Ticket>>> tickets;
+  std::atomic<std::size_t> missing{0};
+
+  [[nodiscard]] Answered<std::vector<Pass>> result() const {
+    const bool is_buyer = order.state->buyer == user;
+    const Ticket::Claimant claimant{user, is_buyer ? std::optional{id} : std::nullopt};
+    std::vector<Pass> passes;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      if (!tickets[i]) return tl::unexpected(tickets[i].error());
+      const Ticket::State& ticket = *tickets[i]->state;
+      if (ticket.hold && ticket.hold->order == id && !ticket.hold->sold)
+        return failed_with(Failure::unavailable);  // it is about to record the sale
+      const bool is_current = ticket.sale() && ticket.sale()->order == id;
+      auto status = is_current ? Pass::Status::transferred : Pass::Status::resold;
+      if (order.state->find_return(items[i].ticket)) status = Pass::Status::refunded;
+      if (status == Pass::Status::transferred && ticket.belongs_to(claimant)) {
+        passes.push_back(holders_pass(items[i].ticket, ticket, *keys.state));
+      } else if (is_buyer) {
+        Ticket::State as_bought;
+        as_bought.listing = {ticket.listing.owner, items[i].title, items[i].price,
+                             ticket.listing.show};
+        as_bought.seat = ticket.seat;
+        passes.push_back({items[i].ticket, std::move(as_bought), {}, status, id});
+      }
+    }
+    if (passes.empty()) return refused_as(Rejection::not_owner);
+    return passes;
+  }
+};
+
+class Service final : public AdmissionService {
+ public:
+  Service(Market& market, RemoteQueries& queries, const ListReaders& readers)
+      : market_(market), queries_(queries), lists_(queries, readers) {}
+
+  void passes_of(OrderId id, UserId user, TimeMs deadline,
+                 Callback<std::vector<Pass>> done) override {
+    const auto with_order = [=, this](const Seen<Order>& order) {
+      if (order.state->status != Order::Status::complete) {
+        if (order.state->buyer != user) return done(refused_as(Rejection::not_owner));
+        return done(std::vector<Pass>{});
+      }
+      const auto reading = std::make_shared<OrderPasses>();
+      reading->id = id;
+      reading->user = user;
+      reading->order = order;
+      reading->done = done;
+      keys(/*may_be_cached=*/true, deadline,
+           on_success<Seen<TicketKeys>>(done, [=, this](const Seen<TicketKeys>& ring) {
+             reading->keys = ring;
+             read_tickets(reading, deadline);
+           }));
+    };
+    market_.get(id, deadline, on_success<Seen<Order>>(done, with_order));
+  }
+
+  void pass_of(TicketId id, UserId user, TimeMs deadline, Callback<Pass> done) override {
+    const auto with_ticket = [=, this](const Seen<Ticket>& ticket) {
+      const Ticket::Hold* sale = ticket.state->sale();
+      if (!sale || (sale->holder && *sale->holder != user))
+        return done(refused_as(Rejection::not_owner));
+      const auto sign = on_success<Seen<TicketKeys>>(done, [=](const Seen<TicketKeys>& ring) {
+        done(holders_pass(id, *ticket.state, *ring.state));
+      });
+      if (sale->holder) return keys(/*may_be_cached=*/true, deadline, sign);
+      market_.get(sale->order, deadline,
+                  on_success<Seen<Order>>(done, [=, this](const Seen<Order>& order) {
+                    if (order.state->buyer != user) return done(refused_as(Rejection::not_owner));
+                    keys(/*may_be_cached=*/true, deadline, sign);
+                  }));
+    };
+    market_.get(id, deadline, on_success<Seen<Ticket>>(done, with_ticket));
+  }
+
+  void tickets(TicketSelection selection, PageRequest page,
+               Callback<Page<TicketRow>> done) override {
+    if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+    lists_.tickets(std::move(selection), std::move(page), std::move(done));
+  }
+
+  void keys(bool may_be_cached, TimeMs deadline, Callback<Seen<TicketKeys>> done) override {
+    if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+    const auto asked_at = Steady::now();
+    std::unique_lock lock{mutex_};
+    Seen<TicketKeys> cached = asked_at < keys_expire_ ? keys_ : Seen<TicketKeys>{};
+    lock.unlock();
+    if (may_be_cached && cached.state) return done(std::move(cached));
+    auto then = [this, asked_at, deadline,
+                 done = std::move(done)](Answered<Seen<TicketKeys>> ring) {
+      if (!ring && std::holds_alternative<Rejection>(ring.error().why))
+        return change_keys(TicketKeys::Add{new_signing_key(market_.now()), /*only_as_first=*/true},
+                           deadline, done);
+      if (ring) {
+        const std::lock_guard guard{mutex_};
+        keys_ = *ring;
+        keys_expire_ = asked_at + cache_life;
+      }
+      done(std::move(ring));
+    };
+    queries_.door().get<TicketKeys>({}, deadline, std::move(then));
+  }
+
+  void change_keys(TicketKeys::Command command, TimeMs deadline,
+                   Callback<Seen<TicketKeys>> done) override {
+    if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+    queries_.door().ask<TicketKeys>({}, command, {deadline, {}}, std::move(done));
+  }
+
+  void staff_link(std::string token, TimeMs deadline, Callback<StaffLink> done) override {
+    const auto id = door_staff_in(token);
+    if (!id || !all_nodes_read_payment_terms()) return done(refused_as(Rejection::not_found));
+    const auto find = [digest = staff_token_digest(token)](
+                          const Answered<Seen<DoorStaff>>& all) -> Answered<StaffLink> {
+      if (!all) return tl::unexpected(all.error());
+      for (const StaffLink& link : all->state->links)
+        if (link.digest == digest) return link;
+      return refused_as(Rejection::not_found);
+    };
+    auto then = [=, this](const Answered<Seen<DoorStaff>>& recent) {
+      if (auto link = find(recent)) return done(std::move(link));
+      // The link may be newer than this node's copy.
+      queries_.door().get<DoorStaff>(
+          *id, deadline, [find, done](const Answered<Seen<DoorStaff>>& all) { done(find(all)); });
+    };
+    queries_.door().get_recent<DoorStaff>(*id, lag_ms_max, deadline, std::move(then));
+  }
+
+  void staff(UserId seller, TimeMs deadline, Callback<Seen<DoorStaff>> done) override {
+    if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+    queries_.door().get<DoorStaff>(door_staff_of(seller), deadline, std::move(done));
+  }
+
+  void change_staff(UserId seller, DoorStaff::Command command, TimeMs deadline,
+                    Callback<Seen<DoorStaff>> done) override {
+    if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+    queries_.door().ask<DoorStaff>(door_staff_of(seller), std::move(command), {deadline, {}},
+                                   std::move(done));
+  }
+
+  void take_down(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) override {
+    if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+    const auto then = [=, this](const Seen<Ticket>& ticket) {
+      hide_listing(id);
+      const auto& hold = ticket.state->hold;
+      if (!hold || hold->sold) return done(ticket);
+      const auto cancel = [=, this, order = hold->order](const Seen<Order>& live) {
+        market_.ask(order, Order::Cancel{live.state->buyer}, {deadline, {}},
+                    [ticket, done](const Answered<Seen<Order>>& ended) {
+                      if (!ended && std::holds_alternative<Failure>(ended.error().why))
+                        return done(failed_with(Failure::unknown));
+                      done(ticket);
+                    });
+      };
+      market_.get(hold->order, deadline, on_success<Seen<Order>>(done, cancel));
+    };
+    market_.ask(id, Ticket::TakeDown{}, {deadline, {}}, on_success<Seen<Ticket>>(done, then));
+  }
+
+  void refresh_takedowns(Callback<std::monostate> done) override {
+    if (queries_.holds_all()) return done(std::monostate{});
+    const auto asked_at = Steady::now();
+    std::unique_lock lock{mutex_};
+    if (asked_at < takedowns_expire_) {
+      lock.unlock();
+      return done(std::monostate{});
+    }
+    refreshing_.push_back(std::move(done));
+    if (refreshing_.size() > 1) return;
+    lock.unlock();
+    read_takedowns(std::nullopt, asked_at);
+  }
+
+ private:
+  void read_tickets(const std::shared_ptr<OrderPasses>& reading, TimeMs deadline) {
+    reading->items = reading->order.state->items();
+    reading->tickets.resize(reading->items.size());
+    reading->missing = reading->items.size();
+    for (std::size_t i = 0; i < reading->items.size(); ++i)
+      market_.get(reading->items[i].ticket, deadline, [reading, i](Answered<Seen<Ticket>> ticket) {
+        reading->tickets[i] = std::move(ticket);
+        if (--reading->missing == 0) reading->done(reading->result());
+      });
+  }
+
+  void read_takedowns(std::optional<std::string> after, Steady::time_point asked_at) {
+    auto then = [this, asked_at](const Answered<Page<TicketId>>& page) {
+      if (page) {
+        for (const TicketId& id : page->rows) hide_listing(id);
+        if (page->next) return read_takedowns(page->next, asked_at);
+      }
+      std::unique_lock lock{mutex_};
+      if (page) takedowns_expire_ = asked_at + cache_life;
+      const auto waiting = std::exchange(refreshing_, {});
+      lock.unlock();
+      Answered<std::monostate> outcome;
+      if (!page) outcome = tl::unexpected(page.error());
+      for (const auto& done : waiting) done(outcome);
+    };
+    lists_.takedowns({takedowns_per_page, std::move(after), "takedowns"}, std::move(then));
+  }
+
+  Market& market_;
+  RemoteQueries& queries_;
+  const AdmissionLists lists_;
+  std::mutex mutex_;  // guards the members below
+  Seen<TicketKeys> keys_;
+  Steady::time_point keys_expire_;
+  Steady::time_point takedowns_expire_;
+  std::vector<Callback<std::monostate>> refreshing_;
+};
+
+}  // namespace
+}  // namespace admission_detail
+
+Pass holders_pass(const TicketId& id, Ticket::State ticket, const TicketKeys::State& keys) {
+  Pass pass{id, std::move(ticket), {}, Pass::Status::refunded};
+  if (const Ticket::Hold* sale = pass.ticket.sale()) pass.order = sale->order;
+  if (const auto code = pass.ticket.valid_code()) {
+    pass.code = TicketCode::sign(keys.signer_of(*code), id, *code).text();
+    pass.status = pass.ticket.resale ? Pass::Status::on_resale : Pass::Status::valid;
+    if (pass.ticket.admission) pass.status = Pass::Status::admitted;
+  }
+  return pass;
+}
+
+std::unique_ptr<AdmissionService> make_admission_service(Market& market, RemoteQueries& queries,
+                                                         const ListReaders& readers) {
+  return std::make_unique<admission_detail::Service>(market, queries, readers);
+}
+
+}  // namespace usher

@@ -1,0 +1,81 @@
+// Codes, keys, staff links and takedowns. Callbacks behave as in market.hpp. While a cluster still
+// has nodes of an older version, calls fail with Failure::unavailable.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "actors/market/domain/door_staff.hpp"
+#include "actors/market/domain/ticket_keys.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+class ListReaders;
+class RemoteQueries;
+
+// A sold ticket as one user may see it.
+struct Pass {
+  enum class Status { valid, admitted, on_resale, refunded, transferred, resold };
+  TicketId id;
+  Ticket::State ticket;
+  std::string code;  // empty unless the user holds the ticket
+  Status status = Status::valid;
+  OrderId order = {};
+};
+
+// Which sold tickets to list.
+struct TicketSelection {
+  enum class Kind : std::uint8_t { sold_by = 1, bought_by = 2, received_by = 3 };
+  Kind kind = Kind::sold_by;
+  UserId user;
+  std::optional<ShowId> show = {};  // of sold_by; nullopt: standalone tickets
+};
+constexpr TicketSelection::Kind last_of(TicketSelection::Kind) {
+  return TicketSelection::Kind::received_by;
+}
+
+class AdmissionService {
+ public:
+  // How old a node's copy of the keys or of a staff link may be.
+  static constexpr DurationMs lag_ms_max = 1'000;
+
+  virtual ~AdmissionService() = default;
+
+  // For its buyer, all tickets of a complete order. For others, those that they hold, or not_owner.
+  virtual void passes_of(OrderId order, UserId user, TimeMs deadline,
+                         Callback<std::vector<Pass>> done) = 0;
+  // not_owner unless the user is the last holder.
+  virtual void pass_of(TicketId ticket, UserId user, TimeMs deadline, Callback<Pass> done) = 0;
+  // Newest first. `page.limit` counts what is examined, so a page may have any number of rows.
+  virtual void tickets(TicketSelection selection, PageRequest page,
+                       Callback<Page<TicketRow>> done) = 0;
+
+  // Creates the first key if there is none.
+  virtual void keys(bool may_be_cached, TimeMs deadline, Callback<Seen<TicketKeys>> done) = 0;
+  virtual void change_keys(TicketKeys::Command command, TimeMs deadline,
+                           Callback<Seen<TicketKeys>> done) = 0;
+
+  // The link of this token, or not_found.
+  virtual void staff_link(std::string token, TimeMs deadline, Callback<StaffLink> done) = 0;
+  virtual void staff(UserId seller, TimeMs deadline, Callback<Seen<DoorStaff>> done) = 0;
+  virtual void change_staff(UserId seller, DoorStaff::Command command, TimeMs deadline,
+                            Callback<Seen<DoorStaff>> done) = 0;
+
+  // Also cancels the ticket's unpaid order, unless a payment is in flight.
+  virtual void take_down(TicketId ticket, TimeMs deadline, Callback<Seen<Ticket>> done) = 0;
+  // Brings hidden_listings.hpp up to date with the shards that this node does not store.
+  virtual void refresh_takedowns(Callback<std::monostate> done) = 0;
+};
+
+// The pass of the ticket's holder.
+[[nodiscard]] Pass holders_pass(const TicketId& id, Ticket::State ticket,
+                                const TicketKeys::State& keys);
+
+// Defines its queries. The arguments must outlive the service.
+[[nodiscard]] std::unique_ptr<AdmissionService> make_admission_service(Market& market,
+                                                                       RemoteQueries& queries,
+                                                                       const ListReaders& readers);
+
+}  // namespace usher

@@ -1,0 +1,169 @@
+#include "actors/market/admission/ticket_code.hpp"
+
+#include <openssl/err.h>
+#include <openssl/evp.h>
+#include <openssl/rand.h>
+#include <openssl/sha.h>
+
+#include <algorithm>
+#include <memory>
+
+#include "actors/runtime/codec/forms.hpp"
+#include "base/invariant.hpp"
+#include "base/text.hpp"
+
+namespace usher {
+namespace code_format {
+namespace {
+
+constexpr std::string_view prefix = "U1";
+constexpr std::string_view signing_context = "usher ticket 1";
+constexpr std::string_view staff_prefix = "door_";
+constexpr std::string_view base32_digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+
+using Key = std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)>;
+using Digest = std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)>;
+
+Key private_key(const std::array<std::uint8_t, 32>& seed) {
+  Key key{EVP_PKEY_new_raw_private_key(EVP_PKEY_ED25519, nullptr, seed.data(), seed.size()),
+          EVP_PKEY_free};
+  INVARIANT(key != nullptr);
+  return key;
+}
+
+std::array<std::uint8_t, 32> secret() {
+  std::array<std::uint8_t, 32> bytes{};
+  const int drawn = RAND_priv_bytes(bytes.data(), static_cast<int>(bytes.size()));
+  INVARIANT(drawn == 1);
+  return bytes;
+}
+
+ByteWriter payload_after(std::string_view start, const TicketCode& code) {
+  ByteWriter out;
+  out.raw(start);
+  put(out, code.key);
+  put(out, code.ticket);
+  put(out, code.id);
+  return out;
+}
+
+const unsigned char* unsigned_data(std::string_view text) {
+  return reinterpret_cast<const unsigned char*>(text.data());
+}
+
+int digit_value(char digit) {
+  const char lower = lower_ascii(digit);
+  if (lower >= 'a' && lower <= 'z') return lower - 'a';
+  return digit >= '2' && digit <= '7' ? digit - '2' + 26 : -1;
+}
+
+}  // namespace
+}  // namespace code_format
+
+// 90 bytes are exactly 144 digits, so there is no padding and each code has one spelling.
+std::string TicketCode::text() const {
+  ByteWriter out = code_format::payload_after({}, *this);
+  put(out, signature);
+  std::string digits{code_format::prefix};
+  unsigned pending = 0, bits = 0;
+  for (const char byte : out.take()) {
+    pending = pending << 8 | static_cast<unsigned char>(byte);
+    for (bits += 8; bits >= 5; bits -= 5)
+      digits += code_format::base32_digits[pending >> (bits - 5) & 31];
+  }
+  return digits;
+}
+
+std::optional<TicketCode> TicketCode::parse(std::string_view text) {
+  text = trimmed(text, blanks_and_line_ends);
+  if (text.size() != text_size || lower_ascii(text[0]) != 'u' || text[1] != '1')
+    return std::nullopt;
+  std::string bytes;
+  unsigned pending = 0, bits = 0;
+  for (const char digit : text.substr(code_format::prefix.size())) {
+    const int value = code_format::digit_value(digit);
+    if (value < 0) return std::nullopt;
+    pending = pending << 5 | static_cast<unsigned>(value);
+    for (bits += 5; bits >= 8; bits -= 8) bytes += static_cast<char>(pending >> (bits - 8));
+  }
+  ByteReader in{bytes};
+  TicketCode code;
+  get(in, code.key);
+  get(in, code.ticket);
+  get(in, code.id);
+  get(in, code.signature);
+  return code;
+}
+
+TicketCode TicketCode::sign(const SigningKey& signer, const TicketId& ticket_id,
+                            const CodeId& code_id) {
+  TicketCode code{signer.number(), ticket_id, code_id};
+  const std::string message = code_format::payload_after(code_format::signing_context, code).take();
+  const code_format::Key secret = code_format::private_key(signer.seed);
+  const code_format::Digest digest{EVP_MD_CTX_new(), EVP_MD_CTX_free};
+  std::size_t size = code.signature.size();
+  const bool is_signed =
+      digest && EVP_DigestSignInit(digest.get(), nullptr, nullptr, nullptr, secret.get()) == 1 &&
+      EVP_DigestSign(digest.get(), code.signature.data(), &size,
+                     code_format::unsigned_data(message), message.size()) == 1;
+  INVARIANT(is_signed);
+  return code;
+}
+
+bool TicketCode::is_signed_by(const SigningKey& signer) const {
+  const std::string message =
+      code_format::payload_after(code_format::signing_context, *this).take();
+  const code_format::Key known{
+      EVP_PKEY_new_raw_public_key(EVP_PKEY_ED25519, nullptr, signer.public_key.data(),
+                                  signer.public_key.size()),
+      EVP_PKEY_free};
+  const code_format::Digest digest{EVP_MD_CTX_new(), EVP_MD_CTX_free};
+  const bool is_valid =
+      known && digest &&
+      EVP_DigestVerifyInit(digest.get(), nullptr, nullptr, nullptr, known.get()) == 1 &&
+      EVP_DigestVerify(digest.get(), signature.data(), signature.size(),
+                       code_format::unsigned_data(message), message.size()) == 1;
+  if (!is_valid) ERR_clear_error();  // TLS connections share this thread's error queue
+  return is_valid;
+}
+
+SigningKey signing_key_from(const std::array<std::uint8_t, 32>& seed) {
+  SigningKey key{seed};
+  std::size_t size = key.public_key.size();
+  const int derived = EVP_PKEY_get_raw_public_key(code_format::private_key(seed).get(),
+                                                  key.public_key.data(), &size);
+  INVARIANT(derived == 1);
+  return key;
+}
+
+SigningKey new_signing_key(TimeMs signs_from) {
+  SigningKey key = signing_key_from(code_format::secret());
+  key.signs_from = signs_from;
+  return key;
+}
+
+std::string staff_token_digest(std::string_view token) {
+  std::array<unsigned char, SHA256_DIGEST_LENGTH> digest{};
+  SHA256(code_format::unsigned_data(token), token.size(), digest.data());
+  return {digest.begin(), digest.end()};
+}
+
+DoorStaffId door_staff_of(const UserId& seller) {
+  const std::string digest = staff_token_digest(seller.text);
+  DoorStaffId::Bytes bytes{};
+  std::copy_n(digest.begin(), bytes.size(), bytes.begin());
+  return DoorStaffId{bytes};
+}
+
+std::string new_staff_token(const DoorStaffId& staff) {
+  std::string token = std::string{code_format::staff_prefix} + staff.hex();
+  for (const std::uint8_t byte : code_format::secret()) append_hex(token, byte);
+  return token;
+}
+
+std::optional<DoorStaffId> door_staff_in(std::string_view token) {
+  if (!token.starts_with(code_format::staff_prefix)) return std::nullopt;
+  return DoorStaffId::parse(token.substr(code_format::staff_prefix.size(), 2 * DoorStaffId::size));
+}
+
+}  // namespace usher

@@ -1,0 +1,39 @@
+// The text in a ticket's QR code (docs/tickets.md), and the secrets of staff links.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "actors/market/domain/door_staff.hpp"
+#include "actors/market/domain/ticket_keys.hpp"
+
+namespace usher {
+
+struct TicketCode {
+  static constexpr std::size_t text_size = 146;
+
+  SigningKey::Number key{};
+  TicketId ticket;
+  CodeId id;
+  std::array<std::uint8_t, 64> signature{};
+  bool operator==(const TicketCode&) const = default;
+
+  // Ignores letter case and surrounding white space, which hand scanners change.
+  [[nodiscard]] static std::optional<TicketCode> parse(std::string_view text);
+  [[nodiscard]] static TicketCode sign(const SigningKey& signer, const TicketId& ticket_id,
+                                       const CodeId& code_id);
+  [[nodiscard]] std::string text() const;
+  [[nodiscard]] bool is_signed_by(const SigningKey& signer) const;
+};
+
+[[nodiscard]] SigningKey signing_key_from(const std::array<std::uint8_t, 32>& seed);
+[[nodiscard]] SigningKey new_signing_key(TimeMs signs_from);
+
+[[nodiscard]] DoorStaffId door_staff_of(const UserId& seller);
+[[nodiscard]] std::string new_staff_token(const DoorStaffId& staff);
+[[nodiscard]] std::optional<DoorStaffId> door_staff_in(std::string_view token);
+[[nodiscard]] std::string staff_token_digest(std::string_view token);
+
+}  // namespace usher

@@ -1,0 +1,104 @@
+#include "http/routes/admission/access.hpp"
+
+#include <array>
+#include <asio/steady_timer.hpp>
+#include <asio/this_coro.hpp>
+#include <asio/use_awaitable.hpp>
+#include <chrono>
+
+#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/shows/show_service.hpp"
+#include "base/text.hpp"
+#include "http/front/text.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/requests/validation.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+
+asio::awaitable<Answered<Seen<Ticket>>> amend_ticket(Context& context, TicketId id,
+                                                     Ticket::Command command,
+                                                     std::optional<Version> if_version) {
+  auto start = [&context, id, command = std::move(command),
+                if_version](Callback<Seen<Ticket>> done) mutable {
+    if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+    context.market.ask(id, std::move(command), {context.deadline(), if_version}, std::move(done));
+  };
+  return answer_of<Seen<Ticket>>(std::move(start));
+}
+
+asio::awaitable<Answered<Seen<TicketKeys>>> ticket_keys(Context& context, bool may_be_cached) {
+  return ask_admission<Seen<TicketKeys>>(context, &AdmissionService::keys, may_be_cached,
+                                         context.deadline());
+}
+
+asio::awaitable<Answered<Page<TicketRow>>> sold_tickets(Context& context, TicketSelection selection,
+                                                        PageRequest page) {
+  return ask_admission<Page<TicketRow>>(context, &AdmissionService::tickets, std::move(selection),
+                                        std::move(page));
+}
+
+asio::awaitable<Answered<Seen<Show>>> show_of_ticket(Context& context, ShowId id) {
+  auto start = [&context, id](Callback<Seen<Show>> done) {
+    if (!context.market.shows()) return done(failed_with(Failure::unavailable));
+    context.market.shows()->get(id, context.deadline(), std::move(done));
+  };
+  return answer_of<Seen<Show>>(std::move(start));
+}
+
+asio::awaitable<tl::expected<UserId, Response>> user_named_in(Context& context,
+                                                              const JsonBody& body) {
+  const std::string email = body.text("email").value_or("");
+  Complaints complaints{{code::invalid_email, "Email must be valid", "email"}};
+  if (!is_email(email)) co_return tl::unexpected{problem(complaints)};
+  // In the order that sign-in tries them.
+  const std::array<Email, 2> names{former_account_name(email), account_name(email)};
+  for (const Email& name : names) {
+    auto reading = get<Account>(context.market, name, context.deadline());
+    const auto account = co_await std::move(reading);
+    if (account && account->state->is_active()) co_return account->state->user;
+    if (!account && !is(account.error(), Rejection::not_found))
+      co_return tl::unexpected{problem(account.error())};
+  }
+  complaints[0] = {code::unknown_account, "No account has this email address", "email"};
+  co_return tl::unexpected{problem(complaints)};
+}
+
+asio::awaitable<void> outlast_admission_caches() {
+  const auto executor = co_await asio::this_coro::executor;
+  asio::steady_timer timer{executor, std::chrono::milliseconds{AdmissionService::lag_ms_max}};
+  co_await timer.async_wait(asio::use_awaitable);
+}
+
+tl::expected<JsonBody, BodyError> parse_admission_body(const Context& context,
+                                                       const Request& request) {
+  static constexpr std::array<std::string_view, 10> names = {
+      "code",  "ticketId", "codeId", "showId", "scanId",
+      "ageMs", "device",   "email",  "price",  "label"};
+  BodyRules rules = context.options.body;
+  rules.names = names;
+  return parse_body(request, rules);
+}
+
+Response invalid_admission_field(std::string field, std::string_view rule) {
+  std::string message = field + " must be " + std::string{rule};
+  return problem(Complaints{{code::invalid_parameter, std::move(message), std::move(field)}});
+}
+
+tl::expected<std::string, Response> door_label_in(const JsonBody& body, const std::string& field) {
+  constexpr std::size_t label_length_max = 60;
+  const auto text = body.text(field);
+  if (text && count_code_points(*text) <= label_length_max &&
+      (text->empty() || !fault_of_line(*text)))
+    return *text;
+  return tl::unexpected{invalid_admission_field(
+      field, "one line of at most " + std::to_string(label_length_max) + " characters")};
+}
+
+void add_admission_routes(Routes& routes) {
+  add_pass_routes(routes);
+  add_check_in_routes(routes);
+  add_door_credential_routes(routes);
+}
+
+}  // namespace usher::http

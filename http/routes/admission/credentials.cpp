@@ -1,0 +1,161 @@
+// Signing keys (/api/ticket-keys) and staff links (/api/staff-links).
+#include <algorithm>
+#include <utility>
+
+#include "actors/market/admission/ticket_code.hpp"
+#include "base/hex.hpp"
+#include "http/front/base64.hpp"
+#include "http/front/json.hpp"
+#include "http/routes/admission/access.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace credential_routes {
+namespace {
+
+// A JSON Web Key Set (RFC 8037) of the keys that are not revoked.
+Response key_set(int status, const TicketKeys::State& ring) {
+  auto body = json_of([&](JsonWriter& json) {
+    json.begin_object().key("keys").begin_array();
+    for (const SigningKey& key : ring.keys) {
+      if (key.revoked) continue;
+      const std::string bytes{key.public_key.begin(), key.public_key.end()};
+      json.begin_object().field("kid", to_hex(bytes.substr(0, key.number().size())));
+      json.field("kty", "OKP").field("crv", "Ed25519").field("x", base64_url(bytes));
+      json.field("signsFrom", iso_time(key.signs_from)).end_object();
+    }
+    json.end_array().end_object();
+  });
+  return json_response(status, std::move(body));
+}
+
+// GET /api/ticket-keys  ->  200 | 503
+asio::awaitable<Response> list_keys(Context& context, const Request&) {
+  auto reading = ticket_keys(context);
+  const auto keys = co_await std::move(reading);
+  if (!keys) co_return problem(keys.error());
+  co_return key_set(200, *keys->state);
+}
+
+asio::awaitable<Response> change_keys(Context& context, TicketKeys::Command command, int status) {
+  auto asking = ask_admission<Seen<TicketKeys>>(context, &AdmissionService::change_keys, command,
+                                                context.deadline());
+  const auto keys = co_await std::move(asking);
+  if (!keys) co_return problem(keys.error());
+  co_await outlast_admission_caches();
+  co_return key_set(status, *keys->state);
+}
+
+// POST /api/admin/ticket-keys  ->  201 | 401 | 409 | 503
+asio::awaitable<Response> add_key(Context& context, const Request& request) {
+  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+  const TicketKeys::Add add{new_signing_key(context.market.now() + AdmissionService::lag_ms_max)};
+  auto changing = change_keys(context, add, 201);
+  co_return co_await std::move(changing);
+}
+
+// DELETE /api/admin/ticket-keys/:id  ->  200 | 401 | 404 | 409 | 503
+asio::awaitable<Response> revoke_key(Context& context, const Request& request) {
+  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+  TicketKeys::Revoke revoke;
+  const auto number = from_hex(request.path_param("id"));
+  if (!number || number->size() != revoke.number.size()) co_return not_found();
+  std::copy_n(number->begin(), revoke.number.size(), revoke.number.begin());
+  auto changing = change_keys(context, revoke, 200);
+  co_return co_await std::move(changing);
+}
+
+void write_link(JsonWriter& json, const StaffLink& link, const std::string& token = {}) {
+  json.begin_object().field("id", link.id.hex()).field("label", link.label);
+  if (link.staff.show) json.field("showId", link.staff.show->hex());
+  json.field("createdAt", iso_time(link.created_at));
+  if (!token.empty()) {
+    // Browsers do not send the fragment, so the token reaches no log.
+    const std::string query = link.staff.show ? "?show=" + link.staff.show->hex() : "";
+    json.field("token", token).field("path", "/door" + query + '#' + token);
+  }
+  json.end_object();
+}
+
+asio::awaitable<Answered<Seen<DoorStaff>>> change_staff(Context& context, const UserId& seller,
+                                                        DoorStaff::Command command) {
+  return ask_admission<Seen<DoorStaff>>(context, &AdmissionService::change_staff, seller,
+                                        std::move(command), context.deadline());
+}
+
+// GET /api/staff-links  ->  200 | 401 | 503
+asio::awaitable<Response> list_links(Context& context, const Request& request) {
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  auto reading = ask_admission<Seen<DoorStaff>>(context, &AdmissionService::staff, session->user,
+                                                context.deadline());
+  const auto staff = co_await std::move(reading);
+  if (!staff && is(staff.error(), Rejection::not_found)) co_return private_json(200, "[]");
+  if (!staff) co_return problem(staff.error());
+  std::string body;
+  JsonWriter{body}.array(staff->state->links,
+                         [](JsonWriter& json, const StaffLink& link) { write_link(json, link); });
+  co_return private_json(200, std::move(body));
+}
+
+// POST /api/staff-links {label?, showId?}  ->  201 | 400 | 401 | 404 | 409 | 503
+asio::awaitable<Response> add_link(Context& context, const Request& request) {
+  const auto body = parse_admission_body(context, request);
+  if (!body) co_return problem(body.error());
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const auto label = door_label_in(*body, "label");
+  if (!label) co_return label.error();
+  const auto show_id = optional_id<ShowId>(*body, "showId");
+  if (!show_id) co_return show_id.error();
+  if (*show_id) {
+    auto reading = show_of_ticket(context, **show_id);
+    const auto show = co_await std::move(reading);
+    if (!show) co_return problem(show.error());
+    if (show->state->seller != session->user) co_return not_authorized();
+  }
+  const std::string token = new_staff_token(door_staff_of(session->user));
+  const DoorStaff::Grant grant{{.id = StaffLinkId{context.market.new_ticket_id().bytes()},
+                                .label = *label,
+                                .staff = {session->user, *show_id},
+                                .digest = staff_token_digest(token),
+                                .created_at = context.market.now()}};
+  auto asking = change_staff(context, session->user, grant);
+  const auto staff = co_await std::move(asking);
+  if (!staff) co_return problem(staff.error());
+  auto text = json_of([&](JsonWriter& json) { write_link(json, grant.link, token); });
+  co_return private_json(201, std::move(text));
+}
+
+// DELETE /api/staff-links/:id  ->  204 | 401 | 404 | 503
+asio::awaitable<Response> revoke_link(Context& context, const Request& request) {
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const auto id = StaffLinkId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  auto asking = change_staff(context, session->user, DoorStaff::Revoke{*id});
+  const auto staff = co_await std::move(asking);
+  if (!staff) co_return problem(staff.error());
+  co_await outlast_admission_caches();
+  Response done;
+  done.status = 204;
+  co_return done;
+}
+
+}  // namespace
+}  // namespace credential_routes
+
+void add_door_credential_routes(Routes& routes) {
+  routes.on("GET", "/api/ticket-keys", credential_routes::list_keys)
+      .on("POST", "/api/admin/ticket-keys", credential_routes::add_key)
+      .on("DELETE", "/api/admin/ticket-keys/:id", credential_routes::revoke_key)
+      .on("GET", "/api/staff-links", credential_routes::list_links)
+      .on("POST", "/api/staff-links", credential_routes::add_link)
+      .on("DELETE", "/api/staff-links/:id", credential_routes::revoke_link);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,257 @@
+// What a holder does with a ticket: show it, give it away, replace its code, sell it again.
+#include <map>
+#include <utility>
+
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/requests/price_text.hpp"
+#include "http/routes/admission/access.hpp"
+#include "http/routes/listing.hpp"
+#include "http/routes/seller_account.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/views/admission_view.hpp"
+#include "http/views/json_views.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace pass_routes {
+namespace {
+
+// Each row costs a signature.
+constexpr std::size_t wallet_page_max = 20;
+
+enum class Shape { one, list };
+
+asio::awaitable<Response> render(Context& context, std::vector<Pass> passes, Shape shape) {
+  std::map<std::optional<ShowId>, std::shared_ptr<const Show::State>> shows;
+  for (const Pass& pass : passes) {
+    const auto id = pass.ticket.listing.show;
+    if (!id || shows.contains(id)) continue;
+    auto reading = show_of_ticket(context, *id);
+    const auto show = co_await std::move(reading);
+    if (!show) co_return problem(show.error());
+    shows[id] = show->state;
+  }
+  std::string body;
+  JsonWriter json{body};
+  if (shape == Shape::list) json.begin_array();
+  for (const Pass& pass : passes)
+    write_pass(json, pass, shows[pass.ticket.listing.show].get(), context.options.connect,
+               context.options.currency());
+  if (shape == Shape::list) json.end_array();
+  co_return private_json(200, std::move(body));
+}
+
+// GET /api/orders/:id/tickets  ->  200 | 401 | 404 | 503
+asio::awaitable<Response> list_of_order(Context& context, const Request& request) {
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const auto id = OrderId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  auto reading = ask_admission<std::vector<Pass>>(context, &AdmissionService::passes_of, *id,
+                                                  session->user, context.deadline());
+  auto passes = co_await std::move(reading);
+  if (!passes) co_return problem(passes.error());
+  auto rendering = render(context, *std::move(passes), Shape::list);
+  co_return co_await std::move(rendering);
+}
+
+// GET /api/wallet/:id?limit&after  ->  200 | 400 | 401 | 404 | 410 | 503
+asio::awaitable<Response> list_wallet(Context& context, const Request& request) {
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const std::string source{request.path_param("id")};
+  if (source != "bought" && source != "received") co_return not_found();
+  const std::string path = "/api/wallet/" + source;
+  const auto scope = scope_of(context.history(), request, path, session->user.text);
+  auto wanted = read_page(request, context.options.pages, scope);
+  if (!wanted) co_return list_problem(wanted.error());
+  wanted->limit = std::min(wanted->limit, wallet_page_max);
+  TicketSelection selection{TicketSelection::Kind::bought_by, session->user};
+  if (source == "received") selection.kind = TicketSelection::Kind::received_by;
+  auto listing = sold_tickets(context, selection, *wanted);
+  const auto page = co_await std::move(listing);
+  if (!page) co_return list_problem(page.error());
+  auto reading = ticket_keys(context);
+  const auto keys = co_await std::move(reading);
+  if (!keys) co_return problem(keys.error());
+  std::vector<Pass> passes;
+  for (const TicketRow& row : page->rows)
+    passes.push_back(holders_pass(row.id, row.state, *keys->state));
+  auto rendering = render(context, std::move(passes), Shape::list);
+  auto response = co_await std::move(rendering);
+  if (response.status == 200)
+    add_next_link(response, request, path, scope, page->next, context.options.pages);
+  co_return response;
+}
+
+// The ticket in the path, for its holder. The ticket's actor checks the claim again.
+struct Holding {
+  JsonBody body;
+  Ticket::Claimant claimant;
+  Pass pass;
+};
+
+asio::awaitable<tl::expected<Holding, Response>> holding_of(Context& context,
+                                                            const Request& request) {
+  auto body = parse_admission_body(context, request);
+  if (!body) co_return tl::unexpected{problem(body.error())};
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return tl::unexpected{session.error()};
+  const auto id = TicketId::parse(request.path_param("id"));
+  if (!id) co_return tl::unexpected{not_found()};
+  auto reading = ask_admission<Pass>(context, &AdmissionService::pass_of, *id, session->user,
+                                     context.deadline());
+  const auto pass = co_await std::move(reading);
+  if (!pass) co_return tl::unexpected{problem(pass.error())};
+  Holding holding{*std::move(body), {session->user, pass->order}, *pass};
+  co_return holding;
+}
+
+// Runs the command, and answers with what its sender holds afterwards.
+asio::awaitable<Response> change(Context& context, const Holding& holding,
+                                 Ticket::Command command) {
+  auto reading = ticket_keys(context);
+  const auto keys = co_await std::move(reading);
+  if (!keys) co_return problem(keys.error());
+  auto asking = amend_ticket(context, holding.pass.id, std::move(command));
+  const auto ticket = co_await std::move(asking);
+  if (!ticket) co_return problem(ticket.error());
+  std::vector<Pass> after(1, holders_pass(holding.pass.id, *ticket->state, *keys->state));
+  if (!ticket->state->belongs_to(holding.claimant)) {
+    after[0].code.clear();
+    after[0].status = Pass::Status::transferred;
+  }
+  auto rendering = render(context, std::move(after), Shape::one);
+  auto response = co_await std::move(rendering);
+  if (response.status == 200) co_return response;
+  const Refusal done_but_unread{Failure::unknown, 0, {}};
+  co_return problem(done_but_unread);
+}
+
+Ticket::Command reissue(Context& context, const Holding& holding, UserId to) {
+  return Ticket::Reissue{holding.claimant, std::move(to),
+                         CodeId{context.market.new_ticket_id().bytes()}};
+}
+
+// GET /api/tickets/:id/code  ->  200 | 401 | 404 | 503
+asio::awaitable<Response> get_code(Context& context, const Request& request) {
+  auto checking = holding_of(context, request);
+  const auto holding = co_await std::move(checking);
+  if (!holding) co_return holding.error();
+  auto rendering = render(context, std::vector<Pass>(1, holding->pass), Shape::one);
+  co_return co_await std::move(rendering);
+}
+
+// POST /api/tickets/:id/code  ->  200 | 401 | 404 | 409 | 410 | 503
+asio::awaitable<Response> replace_code(Context& context, const Request& request) {
+  auto checking = holding_of(context, request);
+  const auto holding = co_await std::move(checking);
+  if (!holding) co_return holding.error();
+  auto changing = change(context, *holding, reissue(context, *holding, holding->claimant.user));
+  co_return co_await std::move(changing);
+}
+
+// POST /api/tickets/:id/transfer {email}  ->  200 | 400 | 401 | 404 | 409 | 410 | 503
+asio::awaitable<Response> transfer(Context& context, const Request& request) {
+  auto checking = holding_of(context, request);
+  const auto holding = co_await std::move(checking);
+  if (!holding) co_return holding.error();
+  auto finding = user_named_in(context, holding->body);
+  const auto recipient = co_await std::move(finding);
+  if (!recipient) co_return recipient.error();
+  if (*recipient == holding->claimant.user)
+    co_return invalid_admission_field("email", "the address of another account");
+  auto changing = change(context, *holding, reissue(context, *holding, *recipient));
+  co_return co_await std::move(changing);
+}
+
+Response above_limit(Money limit, const Currency& currency) {
+  std::string message = "Price must be at most " + price_text(limit, currency);
+  if (limit == Money{}) message = "This ticket cannot be resold, but you can transfer it";
+  return problem(Complaints{{code::resale_price_too_high, std::move(message), "price"}});
+}
+
+// POST /api/tickets/:id/resale {price}  ->  200 | 400 | 401 | 404 | 409 | 410 | 503
+asio::awaitable<Response> offer_resale(Context& context, const Request& request) {
+  auto checking = holding_of(context, request);
+  const auto holding = co_await std::move(checking);
+  if (!holding) co_return holding.error();
+  const auto price = validate_price(holding->body, context.options.validation);
+  if (!price) co_return problem(price.error());
+  Ticket::OfferResale offer{holding->claimant, *price, context.options.connect};
+  const Ticket::State& ticket = holding->pass.ticket;
+  if (ticket.listing.show) {
+    auto reading = show_of_ticket(context, *ticket.listing.show);
+    const auto show = co_await std::move(reading);
+    if (!show) co_return problem(show.error());
+    offer.cap_percent = show->state->details.resale_cap_percent;
+  }
+  const auto limit = ticket.resale_limit(offer.by_payout, offer.cap_percent);
+  if (limit && *price > *limit && ticket.valid_code() && !ticket.admission)
+    co_return above_limit(*limit, context.options.currency());
+  if (offer.by_payout) {
+    auto asking = refuse_unready_seller(context, offer.by.user);
+    const auto refusal = co_await std::move(asking);
+    if (refusal) co_return *refusal;
+  }
+  auto changing = change(context, *holding, offer);
+  co_return co_await std::move(changing);
+}
+
+// DELETE /api/tickets/:id/resale  ->  200 | 401 | 404 | 409 | 503
+asio::awaitable<Response> end_resale(Context& context, const Request& request) {
+  auto checking = holding_of(context, request);
+  const auto holding = co_await std::move(checking);
+  if (!holding) co_return holding.error();
+  const Ticket::EndResale end{holding->claimant.user};
+  auto answering = holding->pass.ticket.resale
+                       ? change(context, *holding, end)
+                       : render(context, std::vector<Pass>(1, holding->pass), Shape::one);
+  co_return co_await std::move(answering);
+}
+
+// PUT /api/tickets/:id/resale-cap {price}  ->  204 | 400 | 401 | 404 | 503
+asio::awaitable<Response> put_cap(Context& context, const Request& request) {
+  const auto body = parse_admission_body(context, request);
+  if (!body) co_return problem(body.error());
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  Ticket::CapResale command{session->user, {}};
+  const JsonField* field = body->find("price");
+  if (field && parse_money(field->text, context.options.currency()) == Money{}) {
+    command.cap = Money{};
+  } else if (!field || field->kind != JsonField::Kind::null) {
+    const auto price = validate_price(*body, context.options.validation);
+    if (!price) co_return problem(price.error());
+    command.cap = *price;
+  }
+  const auto id = TicketId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  auto asking = amend_ticket(context, *id, command);
+  const auto ticket = co_await std::move(asking);
+  if (!ticket) co_return problem(ticket.error());
+  Response done;
+  done.status = 204;
+  co_return done;
+}
+
+}  // namespace
+}  // namespace pass_routes
+
+void add_pass_routes(Routes& routes) {
+  routes.on("GET", "/api/orders/:id/tickets", pass_routes::list_of_order)
+      .on("GET", "/api/wallet/:id", pass_routes::list_wallet)
+      .on("GET", "/api/tickets/:id/code", pass_routes::get_code)
+      .on("POST", "/api/tickets/:id/code", pass_routes::replace_code)
+      .on("POST", "/api/tickets/:id/transfer", pass_routes::transfer)
+      .on("POST", "/api/tickets/:id/resale", pass_routes::offer_resale)
+      .on("DELETE", "/api/tickets/:id/resale", pass_routes::end_resale)
+      .on("PUT", "/api/tickets/:id/resale-cap", pass_routes::put_cap);
+}
+
+}  // namespace usher::http

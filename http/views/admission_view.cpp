@@ -1,0 +1,100 @@
+#include "http/views/admission_view.hpp"
+
+#include "actors/market/shows/local_time.hpp"
+#include "http/front/json.hpp"
+
+namespace usher::http {
+namespace {
+
+std::string_view pass_status_name(Pass::Status status) {
+  switch (status) {
+    case Pass::Status::valid:
+      return "valid";
+    case Pass::Status::admitted:
+      return "admitted";
+    case Pass::Status::on_resale:
+      return "on_resale";
+    case Pass::Status::refunded:
+      return "void";
+    case Pass::Status::transferred:
+      return "transferred";
+    case Pass::Status::resold:
+      break;
+  }
+  return "resold";
+}
+
+std::string_view listing_status_name(const Ticket::State& ticket) {
+  if (ticket.taken_down) return "taken_down";
+  if (ticket.sale() && !ticket.valid_code()) return "void";
+  if (ticket.withdrawn) return "withdrawn";
+  return ticket.resale ? "on_resale" : "";
+}
+
+void write_ticket_seat(JsonWriter& json, const Ticket::State& ticket) {
+  if (!ticket.listing.show) return;
+  json.field("showId", ticket.listing.show->hex());
+  if (!ticket.seat.section.empty()) json.field("section", ticket.seat.section);
+  if (!ticket.seat.row.empty()) json.field("row", ticket.seat.row);
+  if (!ticket.seat.number.empty()) json.field("seat", ticket.seat.number);
+}
+
+}  // namespace
+
+std::string_view public_status(const Ticket::Change& change) {
+  if (std::holds_alternative<Ticket::TakenDown>(change)) return "taken_down";
+  if (std::holds_alternative<Ticket::Withdrawn>(change)) return "withdrawn";
+  if (std::holds_alternative<Ticket::Voided>(change)) return "void";
+  return std::holds_alternative<Ticket::ResaleOffered>(change) ? "on_resale" : "";
+}
+
+void write_listing_extras(JsonWriter& json, const Ticket::State& ticket, const Currency& currency) {
+  if (const auto status = listing_status_name(ticket); !status.empty())
+    json.field("status", status);
+  if (ticket.resale_cap) json.key("resaleCap").raw(to_decimal(*ticket.resale_cap, currency));
+  if (!ticket.taken_down) write_ticket_seat(json, ticket);
+}
+
+void write_pass(JsonWriter& json, const Pass& pass, const Show::State* show, bool by_payout,
+                const Currency& currency) {
+  const Ticket::State& ticket = pass.ticket;
+  json.begin_object().field("id", pass.id.hex());
+  if (!pass.code.empty()) json.field("code", pass.code);
+  json.field("status", pass_status_name(pass.status)).field("orderId", pass.order.hex());
+  json.field("title", ticket.listing.title);
+  json.key("price").raw(to_decimal(ticket.listing.price, currency));
+  write_ticket_seat(json, ticket);
+  if (show) {
+    json.field("venue", show->details.venue);
+    json.field("when", readable_time(show->details.starts_at, show->details.time_zone));
+    if (ticket.seat.category < show->categories.size())
+      json.field("category", show->categories[ticket.seat.category].name);
+  }
+  if (ticket.admission) json.field("admittedAt", iso_time(ticket.admission->at));
+  if (!pass.code.empty()) {
+    json.field("received", ticket.sale()->transferred);
+    json.field("resalePaidBy", std::string_view{by_payout ? "payout" : "refund"});
+    const auto percent = show ? show->details.resale_cap_percent : std::nullopt;
+    if (const auto limit = ticket.resale_limit(by_payout, percent))
+      json.key("resaleLimit").raw(to_decimal(*limit, currency));
+  }
+  json.end_object();
+}
+
+void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket) {
+  auto status = ticket.resale ? Pass::Status::on_resale : Pass::Status::valid;
+  if (ticket.admission) status = Pass::Status::admitted;
+  if (!ticket.valid_code()) status = Pass::Status::refunded;
+  json.field("id", id.hex()).field("title", ticket.listing.title);
+  json.field("status", pass_status_name(status));
+  if (const Ticket::Hold* sale = ticket.sale())
+    json.field("orderId", sale->order.hex()).field("codeId", sale->code_id().hex());
+  write_ticket_seat(json, ticket);
+  if (ticket.listing.show) json.field("categoryIndex", ticket.seat.category);
+  if (const auto& scan = ticket.admission) {
+    json.field("admittedAt", iso_time(scan->at)).field("device", scan->device);
+    json.field("scanId", scan->id.hex());
+  }
+}
+
+}  // namespace usher::http

@@ -1,0 +1,20 @@
+// Sold tickets as their holders and door staff see them.
+#pragma once
+
+#include "actors/market/admission/admission_service.hpp"
+#include "actors/market/domain/show.hpp"
+#include "base/json_writer.hpp"
+
+namespace usher::http {
+
+// What a public ticket shows beyond the fields of a plain listing. Nothing for most tickets.
+void write_listing_extras(JsonWriter& json, const Ticket::State& ticket, const Currency& currency);
+// The status that the change gives a public ticket. Empty if it is private or gives none.
+[[nodiscard]] std::string_view public_status(const Ticket::Change& change);
+// `show` is null for a standalone ticket.
+void write_pass(JsonWriter& json, const Pass& pass, const Show::State* show, bool by_payout,
+                const Currency& currency);
+// Fields only. They never include the code or the holder.
+void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket);
+
+}  // namespace usher::http
