@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { offlineWorker } from './scripts/offlineWorker';
 import { precompress } from './scripts/precompress';
 
 // `blocking="render"`: the browser paints nothing until the script has drawn the first view, so the
@@ -19,7 +20,7 @@ function paintOnce(): Plugin {
 }
 
 export default defineConfig({
-  plugins: [react(), paintOnce(), precompress()],
+  plugins: [react(), paintOnce(), offlineWorker(), precompress()],
   css: { modules: { generateScopedName: '[hash:base64:5]' } },
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
   build: {

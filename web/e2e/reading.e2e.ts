@@ -205,20 +205,6 @@ test('each page’s tab is called by what it shows', async () => {
   await expect.poll(() => ada.page.title()).toBe('Order: A Name of its Own · Usher');
 });
 
-test('a barcode is dark on light with a quiet zone, also where the system’s colours replace ours', async () => {
-  await (await house.person()).sell('Scanned', 20);
-  for (const forcedColors of ['none', 'active'] as const) {
-    const { page } = await house.visitor({ forcedColors, colorScheme: 'dark' });
-    await page.goto(house.url);
-    const bars = await page.locator('article svg.barcode').first().evaluate((svg) => {
-      const { backgroundColor, paddingLeft } = getComputedStyle(svg);
-      return { ground: backgroundColor, bar: getComputedStyle(svg.querySelector('path') as Element).fill, edge: parseFloat(paddingLeft) };
-    });
-    expect(bars).toMatchObject({ ground: 'rgb(255, 255, 255)', bar: 'rgb(0, 0, 0)' });
-    expect(bars.edge).toBeGreaterThan(3);
-  }
-});
-
 test('what is printed is as dark as by day, whichever lights are on', async () => {
   const [ada, client] = await house.signedIn('ada');
   const order = await client.order((await (await house.person()).sell('On Paper', 20)).id);

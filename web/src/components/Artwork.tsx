@@ -174,21 +174,3 @@ export const Artwork = memo(function Artwork({ id }: { id: string }) {
     </svg>
   );
 });
-
-/** Bars from the id's digits. A picture, not a code for scanners. */
-export const Barcode = memo(function Barcode({ id }: { id: string }) {
-  let x = 0;
-  let d = '';
-  for (const digit of id) {
-    const value = parseInt(digit, 16) || 0;
-    for (const [bar, gap] of [[1 + (value >> 2), 1 + (value & 1)], [1 + ((value >> 1) & 1), 1 + (value & 3)]] as const) {
-      d += `M${x},0h${bar}v24h${-bar}z`;
-      x += bar + gap;
-    }
-  }
-  return (
-    <svg className="barcode" viewBox={`0 0 ${x} 24`} preserveAspectRatio="none" aria-hidden="true" focusable="false">
-      <path d={d} fill="currentColor" />
-    </svg>
-  );
-});

@@ -4,7 +4,7 @@ import { moneyParts, serial } from '@/lib/format';
 import { Link } from '@/lib/router';
 import { useCurrency } from '@/lib/session';
 import { texts } from '@/lib/texts';
-import { Artwork, Barcode } from './Artwork';
+import { Artwork } from './Artwork';
 import { stockOf } from './seed';
 import css from './TicketPaper.module.css';
 
@@ -63,10 +63,7 @@ export function TicketPaper(props: Props) {
         </div>
         <div className={css.stub}>
           <PrintedPrice price={price} />
-          <div className={css.foot}>
-            {children}
-            <Barcode id={id} />
-          </div>
+          <div className={css.foot}>{children}</div>
         </div>
       </div>
       {stamp && (

@@ -7,6 +7,9 @@ export const mineTexts = {
     bought: 'Bought',
     selling: 'Selling',
     sales: 'Sales and payouts',
+    codes: 'Ticket codes',
+    door: 'Check-in',
+    received: 'Given to you',
     allOrders: 'All my orders',
     nothingBought: 'You have not bought a ticket yet',
     empty: 'You are not selling anything yet',
@@ -18,6 +21,10 @@ export const mineTexts = {
     trail: 'Paper trail',
     since: { held: (time: string) => `since ${time}`, sold: (time: string) => `on ${time}` },
   },
+
+  status: { on_resale: 'Sold, and offered again by its holder', void: 'Refunded and void', withdrawn: 'Withdrawn', taken_down: 'Taken down' },
+  withdraw: { open: 'Withdraw', about: 'Nobody can buy it afterwards. This cannot be undone.', submit: 'Withdraw the listing', done: 'The listing is withdrawn.' },
+  cap: { open: 'Resale cap', label: 'Highest resale price', about: 'Leave it empty for no cap. 0 forbids resale.', submit: 'Save the cap', done: 'The cap is saved.' },
 
   orders: {
     title: 'My orders',

@@ -4,6 +4,7 @@ import { send } from './api';
 import type { Currency } from './format';
 import { keys } from './keys';
 import type { Config, CurrentUser } from './schema';
+import { removeStored } from './storage';
 
 export const sessionQuery = {
   queryKey: keys.session,
@@ -27,8 +28,10 @@ let own: string | null | undefined; // whom this tab has made it, if no other ha
 function forgetOthers(client: QueryClient, user: CurrentUser | null): void {
   if (client.getQueryData<CurrentUser | null>(keys.session)?.id === user?.id) return;
   own = undefined;
+  if (client.getQueryData(keys.session)) removeStored('local', 'usher:passes');
   client.removeQueries({ queryKey: keys.orders });
   client.removeQueries({ queryKey: keys.myTickets });
+  void client.resetQueries({ queryKey: keys.shows });
 }
 
 // ---- the tabs of a browser have one session

@@ -6,7 +6,7 @@ export const ticketTexts = {
     title: 'Ticket',
     buy: (price: string) => `Buy for ${price}`,
     buying: 'Reserving it…',
-    spoken: { open: (price: string) => `For sale for ${price}.`, held: 'A buyer has it on hold.', sold: 'It has been sold.' },
+    spoken: { open: (price: string) => `For sale for ${price}.`, held: 'A buyer has it on hold.', sold: 'It has been sold.', void: 'It is no longer available.' },
     heldFor,
     steps: (duration: string) => [
       { name: 'Buy', does: heldFor(duration) },
@@ -28,6 +28,7 @@ export const ticketTexts = {
     soldBody: 'Others are still for sale.',
     soldToYou: 'You bought this ticket',
     soldByYou: 'You sold this ticket',
+    resale: 'Resale: the buyer gets a new code, and the old one stops working.',
     faster: 'Someone else got it first',
     repriced: (price: string) => `It costs ${price} now`,
     renamed: (title: string) => `It is called “\u2068${title}\u2069” now`,
@@ -43,6 +44,11 @@ export const ticketTexts = {
       reserved: 'On hold for a buyer',
       released: 'Back for sale',
       sold: 'Sold',
+      on_resale: 'Offered for resale',
+      void: 'Refunded',
+      withdrawn: 'Withdrawn',
+      taken_down: 'Taken down',
+      updated: 'Updated',
     },
   },
 };

@@ -18,7 +18,7 @@ import { changeTicket, isListedAs, type Listing } from './listing';
 import { ListingForm } from './ListingForm';
 import css from './listing.module.css';
 import { ticketQuery } from './oneTicket';
-import { readPrice } from './price';
+import { readPrice } from '@/lib/price';
 import { type Draft, useDraft } from './useDraft';
 
 /** What somebody has typed, and the ticket as it was when they began to. */

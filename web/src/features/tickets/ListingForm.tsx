@@ -10,7 +10,7 @@ import { useConfig, useCurrency } from '@/lib/session';
 import { sellingTexts } from '@/lib/sellingTexts';
 import type { Listing } from './listing';
 import css from './listing.module.css';
-import { readPrice, signOf, tidyPrice } from './price';
+import { readPrice, signOf, tidyPrice } from '@/lib/price';
 
 const preview_id = '0'.repeat(24); // a ticket has its number once it is listed
 

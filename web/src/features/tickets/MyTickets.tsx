@@ -11,6 +11,7 @@ import { sellingTexts } from '@/lib/sellingTexts';
 import { texts } from '@/lib/texts';
 import { useMore } from '@/components/useMore';
 import { myTicketsQuery } from './oneTicket';
+import { SellerActions } from './SellerActions';
 import { useTicketState } from './useTicketState';
 import css from './listing.module.css';
 
@@ -54,22 +55,25 @@ export function MyTickets() {
 
 function Row({ ticket }: { ticket: Ticket }) {
   const state = useTicketState(ticket);
-  const is = state.is === 'taken' ? 'held' : state.is;
-  const words = { open: mineTexts.mine.forSale, held: mineTexts.mine.held, sold: mineTexts.mine.sold };
+  const isResale = ticket.status === 'on_resale' && state.is !== 'sold';
+  const is = isResale ? 'sold' : state.is === 'taken' ? 'held' : state.is;
+  const status = isResale || is === 'void' ? ticket.status : undefined;
+  const isGone = is === 'void' && !ticket.orderId;
+  const words = { open: mineTexts.mine.forSale, held: mineTexts.mine.held, sold: mineTexts.mine.sold, void: '' };
   return (
     <>
       <TicketPaper
         id={ticket.id}
         title={ticket.title}
         price={ticket.price}
-        to={`/tickets/${ticket.id}`}
+        to={isGone ? undefined : `/tickets/${ticket.id}`}
         state={is}
         stamp={is === 'sold' ? { text: texts.ticket.sold } : null}
       />
       <div className={css.facts}>
         <p className={css.status} data-state={is}>
-          <span>{words[is]}</span>
-          {'since' in state && <span className="soft"> {mineTexts.mine.since[state.is](formatDateTime(new Date(state.since)))}</span>}
+          <span>{status ? mineTexts.status[status] : words[is]}</span>
+          {!status && 'since' in state && state.since && <span className="soft"> {mineTexts.mine.since[state.is](formatDateTime(new Date(state.since)))}</span>}
         </p>
         <p className={css.links}>
           {is === 'open' && (
@@ -77,10 +81,13 @@ function Row({ ticket }: { ticket: Ticket }) {
               {mineTexts.mine.edit}
             </Link>
           )}
-          <Link to={`/tickets/${ticket.id}`} aria-label={`${mineTexts.mine.trail}: ${ticket.title}`}>
-            {mineTexts.mine.trail}
-          </Link>
+          {!isGone && (
+            <Link to={`/tickets/${ticket.id}`} aria-label={`${mineTexts.mine.trail}: ${ticket.title}`}>
+              {mineTexts.mine.trail}
+            </Link>
+          )}
         </p>
+        <SellerActions ticket={ticket} />
       </div>
     </>
   );

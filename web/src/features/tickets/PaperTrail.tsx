@@ -35,18 +35,10 @@ function line(entry: TicketHistoryEntry, before: TicketHistoryEntry | undefined,
 function described(entry: TicketHistoryEntry, before: TicketHistoryEntry | undefined, currency: Currency): string {
   const words = ticketTexts.ticketPage.events;
   const price = (of: TicketHistoryEntry) => money(of.ticket.price, currency);
-  switch (entry.event) {
-    case 'created':
-      return words.created(price(entry));
-    case 'edited': {
-      const changes: string[] = [];
-      if (before && before.ticket.price !== entry.ticket.price) changes.push(words.repriced(price(before), price(entry)));
-      if (before && before.ticket.title !== entry.ticket.title) changes.push(words.retitled(before.ticket.title));
-      return changes.join('. ') || words.edited;
-    }
-    case 'reserved':
-    case 'released':
-    case 'sold':
-      return words[entry.event];
-  }
+  if (entry.event === 'created') return words.created(price(entry));
+  if (entry.event !== 'edited') return words[entry.event];
+  const changes: string[] = [];
+  if (before && before.ticket.price !== entry.ticket.price) changes.push(words.repriced(price(before), price(entry)));
+  if (before && before.ticket.title !== entry.ticket.title) changes.push(words.retitled(before.ticket.title));
+  return changes.join('. ') || words.edited;
 }

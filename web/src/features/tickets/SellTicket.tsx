@@ -7,7 +7,7 @@ import { sellingTexts } from '@/lib/sellingTexts';
 import { applyTicket, newest } from './cache';
 import { type Listing, listTicket } from './listing';
 import { ListingForm } from './ListingForm';
-import { readPrice, tidyPrice } from './price';
+import { readPrice, tidyPrice } from '@/lib/price';
 import { useDraft } from './useDraft';
 
 export function SellTicket() {

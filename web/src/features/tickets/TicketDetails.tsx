@@ -40,9 +40,10 @@ export function TicketDetails({ id, action, about }: Props) {
         title={ticket.title}
         price={ticket.price}
         state={paper}
+        note={ticket.seat && [ticket.section, ticket.row, ticket.seat].join(' ')}
         stamp={state.is === 'held' || state.is === 'sold' ? { text: texts.ticket[state.is], tone: state.is === 'sold' ? 'bad' : 'quiet' } : null}
       >
-        {action(ticket, state)}
+        {paper !== 'void' && action(ticket, state)}
       </TicketPaper>
       {about(ticket, state)}
     </>

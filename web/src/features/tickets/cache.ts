@@ -104,14 +104,15 @@ function withMine(rows: Ticket[], ticket: Ticket): Ticket[] {
 
 function updated(list: List, ticket: Ticket, search: TicketSearch): List {
   const present = list.pages.some((page) => page.rows.some((row) => row.id === ticket.id));
+  const isGone = ticket.status && ticket.status !== 'on_resale';
   if (present) {
     const replace = (row: ListedTicket) =>
       row.id === ticket.id && row.version < ticket.version ? withState(row, ticket) : row;
-    return { ...list, pages: list.pages.map((page) => ({ ...page, rows: page.rows.map(replace) })) };
+    return { ...list, pages: list.pages.map((page) => ({ ...page, rows: page.rows.filter((row) => !isGone || row.id !== ticket.id).map(replace) })) };
   }
   const title = folded(ticket.title);
   const matches = folded(search.q).split(' ').every((word) => title.includes(word));
-  if (ticket.orderId !== undefined || !matches) return list;
+  if (ticket.orderId !== undefined || isGone || !matches) return list;
   return inserted(list, { ...ticket, fresh: true }, search);
 }
 

@@ -8,7 +8,8 @@ export type TicketState =
   | { is: 'open' }
   | { is: 'taken' } // on hold or sold: not known yet
   | { is: 'held'; since: string }
-  | { is: 'sold'; since: string };
+  | { is: 'sold'; since?: string }
+  | { is: 'void' }; // refunded, withdrawn or taken down
 
 export function useTicketState(ticket: Ticket | undefined): TicketState {
   const taken = ticket?.orderId !== undefined;
@@ -17,9 +18,10 @@ export function useTicketState(ticket: Ticket | undefined): TicketState {
     enabled: taken,
     placeholderData: (before) => before, // held becomes sold without a blink
   });
+  if (ticket?.status && ticket.status !== 'on_resale') return { is: 'void' };
   if (!taken) return { is: 'open' };
   const event = last.data;
   if (event?.event === 'reserved') return { is: 'held', since: event.at };
   if (event?.event === 'sold') return { is: 'sold', since: event.at };
-  return { is: 'taken' };
+  return { is: event?.event === 'updated' ? 'sold' : 'taken' };
 }

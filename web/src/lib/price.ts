@@ -1,5 +1,5 @@
 // What people type as a price.
-import type { Currency } from '@/lib/format';
+import type { Currency } from './format';
 
 function nameOf({ code }: Currency, currencyDisplay: 'narrowSymbol' | 'name', amount: number): string {
   const format = new Intl.NumberFormat(undefined, { style: 'currency', currency: code, currencyDisplay, maximumFractionDigits: 0 });

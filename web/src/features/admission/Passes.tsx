@@ -1,0 +1,86 @@
+// The tickets of one order, and all that the user holds.
+import { useQuery, type UseQueryResult } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { ErrorNotice, Notice } from '@/components/Notice';
+import { Empty, Section, TicketSkeletons } from '@/components/Page';
+import { useMore } from '@/components/useMore';
+import { passTexts } from '@/lib/admissionTexts';
+import { sendForAll } from '@/lib/api';
+import { keys } from '@/lib/keys';
+import type { Pass } from '@/lib/schema';
+import { useCurrentUser } from '@/lib/session';
+import css from './admission.module.css';
+import { PassCard } from './PassCard';
+import { savedPasses, savePasses } from './saved';
+
+const resale_poll_ms = 10_000;
+
+function usePasses(orderId?: string, version?: number): UseQueryResult<Pass[]> {
+  const user = useCurrentUser()?.id;
+  const paths = orderId ? [`/api/orders/${orderId}/tickets`] : ['/api/wallet/received', '/api/wallet/bought'];
+  return useQuery<Pass[]>({
+    queryKey: [...keys.orders, 'passes', user, orderId, version],
+    enabled: user !== undefined,
+    staleTime: 0,
+    refetchOnWindowFocus: true,
+    refetchInterval: ({ state }) => (state.data?.some((pass) => pass.status === 'on_resale') ? resale_poll_ms : false),
+    queryFn: async ({ signal }) => {
+      const passes = (await Promise.all(paths.map((path) => sendForAll<Pass>(path, { signal, own: true })))).flat();
+      savePasses(user ?? '', passes, orderId);
+      return passes;
+    },
+  });
+}
+
+function PassList({ passes }: { passes: Pass[] }): ReactNode {
+  const { shown, more } = useMore(passes);
+  return (
+    <>
+      <ul className={css.passes}>
+        {shown.map((pass) => (
+          <PassCard key={pass.id + pass.orderId} pass={pass} />
+        ))}
+      </ul>
+      {more}
+    </>
+  );
+}
+
+/** `version` is the order's, so that a refund or a resale shows at once. */
+export function OrderTickets({ orderId, version }: { orderId: string; version?: number }): ReactNode {
+  const { data, failureReason } = usePasses(orderId, version);
+  const user = useCurrentUser();
+  const passes = data ?? savedPasses(user?.id).filter((pass) => pass.orderId === orderId);
+  if (passes.length === 0) return <ErrorNotice error={failureReason} />;
+  return (
+    <section className={css.stack} aria-label={passTexts.title}>
+      <PassList passes={passes} />
+      {passes.filter((pass) => pass.code).length > 1 && <a href={`/api/orders/${orderId}/tickets.pdf`}>{passTexts.allPdf}</a>}
+    </section>
+  );
+}
+
+/** Tickets that came by a transfer, which no order of the user's shows. */
+export function ReceivedTickets({ title }: { title: string }): ReactNode {
+  const passes = usePasses().data?.filter((pass) => pass.received) ?? [];
+  if (passes.length === 0) return null;
+  return (
+    <Section title={title}>
+      <PassList passes={passes} />
+    </Section>
+  );
+}
+
+export function Wallet(): ReactNode {
+  const user = useCurrentUser();
+  const { data, failureReason } = usePasses();
+  const passes = data ?? savedPasses(user?.id);
+  const isOffline = user === undefined || failureReason !== null;
+  if (!data && !isOffline && passes.length === 0) return <TicketSkeletons count={1} />;
+  return (
+    <>
+      {isOffline && <Notice tone="wait">{passTexts.offline}</Notice>}
+      {passes.length > 0 ? <PassList passes={passes} /> : <Empty title={passTexts.empty} />}
+    </>
+  );
+}

@@ -1,0 +1,180 @@
+// The scanner: verdict, camera, hand scanner, look-up, conflicts and recent scans.
+import { useMutation } from '@tanstack/react-query';
+import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { Button } from '@/components/Button';
+import { Field } from '@/components/Field';
+import { Form } from '@/components/Form';
+import { ErrorNotice, Notice } from '@/components/Notice';
+import { Section } from '@/components/Page';
+import { doorTexts } from '@/lib/admissionTexts';
+import { formatCount } from '@/lib/format';
+import type { DoorTicket } from '@/lib/schema';
+import { readStored, writeStored } from '@/lib/storage';
+import css from './admission.module.css';
+import { Camera } from './Camera';
+import { Door, isWaiting, randomId, type Scan, timeText } from './door';
+import { keepPageOffline } from './saved';
+
+const sync_ms = 3_000;
+const rows_shown = 10;
+const device_storage = 'usher:scanner';
+
+const admits = ({ state }: Scan): boolean => state === 'admitted' || state === 'queued';
+
+export function Scanner({ showId, token }: { showId: string | undefined; token: string | undefined }): ReactNode {
+  const [door] = useState(() => new Door(showId, token));
+  useSyncExternalStore(door.subscribe, door.revision);
+  const [device, setDevice] = useState(() => readStored<string>('local', device_storage) ?? doorTexts.defaultDevice(randomId().slice(0, 4)));
+  const [last, setLast] = useState<Scan>();
+  const [hasCamera, setHasCamera] = useState(false);
+  useEffect(() => writeStored('local', device_storage, device), [device]);
+  useEffect(() => {
+    keepPageOffline();
+    void door.sync();
+    const timer = setInterval(() => void door.sync(), sync_ms);
+    return () => clearInterval(timer);
+  }, [door]);
+
+  const check = (what: Parameters<Door['check']>[0]): void => {
+    setLast(undefined);
+    void door.check(what, device.replace(/\p{C}/gu, '').trim()).then(setLast);
+  };
+  const undo = (scan: Scan): void => setLast(door.undo(scan));
+  const { scans, list, line } = door;
+  const shown = scans.find(({ scanId }) => scanId === last?.scanId) ?? last;
+  const conflicts = scans.filter(({ state }) => state === 'conflict');
+  const recent = scans.filter(admits).slice(-rows_shown).reverse();
+  const waiting = scans.filter(isWaiting).length;
+  return (
+    <>
+      <div className={css.stack}>
+        {list?.show && <p className={css.name}>{list.show.title}</p>}
+        <p className="soft">
+          <strong>{line === 'offline' ? doorTexts.offline : doorTexts.online}</strong>
+          {waiting > 0 && ` · ${doorTexts.waiting(waiting)}`} · {list ? doorTexts.list(formatCount(list.tickets.length), timeText(list.at)) : doorTexts.noList}
+        </p>
+        {line === 'unauthorized' && <Notice tone="bad">{doorTexts.unauthorized}</Notice>}
+        {hasCamera && <Camera onCode={(code) => check({ code })} />}
+        <div role="alert">{shown && <Verdict key={shown.scanId} scan={shown} undo={undo} admit={() => setLast(door.admitAnyway(shown))} />}</div>
+        <Button look={hasCamera ? 'plain' : 'primary'} onClick={() => setHasCamera(!hasCamera)}>
+          {hasCamera ? doorTexts.cameraOff : doorTexts.cameraOn}
+        </Button>
+        <CodeInput onCode={(code) => check({ code })} />
+      </div>
+      {conflicts.length > 0 && (
+        <Section title={doorTexts.conflicts(conflicts.length)}>
+          <ul className={css.rows}>
+            {conflicts.map((scan) => (
+              <Row key={scan.scanId} lines={[scan.label ?? scan.ticketId, doorTexts.here(timeText(scan.at), scan.device), scan.reason]}>
+                <Button onClick={() => door.dismiss(scan)}>{doorTexts.dismiss}</Button>
+              </Row>
+            ))}
+          </ul>
+        </Section>
+      )}
+      <LookUp door={door} admit={({ id, codeId }) => check({ ticketId: id, codeId })} undo={undo} />
+      {recent.length > 0 && (
+        <Section title={doorTexts.recent}>
+          <ul className={css.rows}>
+            {recent.map((scan) => (
+              <Row key={scan.scanId} lines={[scan.label ?? scan.ticketId, timeText(scan.at)]}>
+                <Button onClick={() => undo(scan)}>{doorTexts.undo}</Button>
+              </Row>
+            ))}
+          </ul>
+        </Section>
+      )}
+      <Field label={doorTexts.device} maxLength={60} value={device} onChange={(event) => setDevice(event.target.value)} />
+    </>
+  );
+}
+
+function Verdict({ scan, undo, admit }: { scan: Scan; undo: (scan: Scan) => void; admit: () => void }): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => void box.current?.scrollIntoView({ block: 'nearest' }), []);
+  return (
+    <div ref={box} className={css.verdict} data-state={scan.state}>
+      <p className={css.word}>{doorTexts.verdicts[scan.state]}</p>
+      {scan.reason && <p>{scan.reason}</p>}
+      {scan.label && <p dir="auto">{scan.label}</p>}
+      {admits(scan) && <Button onClick={() => undo(scan)}>{doorTexts.undo}</Button>}
+      {scan.isUncertain && <Button onClick={admit}>{doorTexts.anyway}</Button>}
+    </div>
+  );
+}
+
+// A hand scanner types the code and Enter. Typing outside any field lands here, so that its Enter
+// never presses a button.
+function CodeInput({ onCode }: { onCode: (code: string) => void }): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const capture = (event: KeyboardEvent): void => {
+      const isTyping = /^\w$/.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey;
+      if (isTyping && !(event.target instanceof HTMLInputElement)) box.current?.querySelector('input')?.focus();
+    };
+    document.addEventListener('keydown', capture);
+    return () => document.removeEventListener('keydown', capture);
+  }, []);
+  const submit = (): void => {
+    const input = box.current?.querySelector('input');
+    if (!input?.value.trim()) return;
+    onCode(input.value);
+    input.value = '';
+  };
+  return (
+    <div ref={box} className={css.inline}>
+      <Form label={doorTexts.check} error={null} onSubmit={submit}>
+        <Field label={doorTexts.code} autoComplete="off" spellCheck={false} />
+        <Button type="submit">{doorTexts.check}</Button>
+      </Form>
+    </div>
+  );
+}
+
+function LookUp({ door, admit, undo }: { door: Door; admit: (ticket: DoorTicket) => void; undo: (scan: Scan) => void }): ReactNode {
+  const [query, setQuery] = useState('');
+  const { mutate, data, error, isPending } = useMutation({ mutationFn: () => door.lookUp(query) });
+  const scanOf = (ticket: DoorTicket): Scan => ({ scanId: ticket.scanId ?? '', ticketId: ticket.id, at: Date.parse(ticket.admittedAt ?? ''), device: ticket.device ?? '', state: 'admitted', label: door.labelOf(ticket) });
+  return (
+    <Section title={doorTexts.lookUp}>
+      <div className={css.inline}>
+        <Form label={doorTexts.lookUp} error={null} onSubmit={() => mutate()}>
+          <Field label={doorTexts.query} autoComplete="off" autoCapitalize="none" value={query} onChange={(event) => setQuery(event.target.value)} />
+          <Button type="submit" busy={isPending}>
+            {doorTexts.lookUp}
+          </Button>
+        </Form>
+      </div>
+      <p className="soft" role="status">
+        {data?.length === 0 ? doorTexts.nothing : (data?.length ?? 0) > rows_shown ? doorTexts.more : doorTexts.queryHint}
+      </p>
+      <ErrorNotice error={error} />
+      <ul className={css.rows}>
+        {data
+          ?.slice(0, rows_shown)
+          .map((ticket) => door.current(ticket))
+          .map((ticket) => (
+            <Row key={ticket.id} lines={[door.labelOf(ticket), doorTexts.states[ticket.status]]}>
+              {ticket.status === 'admitted' && <Button onClick={() => undo(scanOf(ticket))}>{doorTexts.undo}</Button>}
+              {(ticket.status === 'valid' || ticket.status === 'on_resale') && <Button onClick={() => admit(ticket)}>{doorTexts.admit}</Button>}
+            </Row>
+          ))}
+      </ul>
+    </Section>
+  );
+}
+
+export function Row({ lines, children }: { lines: (string | undefined)[]; children: ReactNode }): ReactNode {
+  return (
+    <li>
+      <div>
+        {lines.map((line, index) => (
+          <p key={index} className={index > 0 ? 'soft' : undefined} dir="auto">
+            {line}
+          </p>
+        ))}
+      </div>
+      {children}
+    </li>
+  );
+}

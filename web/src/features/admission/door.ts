@@ -1,0 +1,272 @@
+// One scanner. Online, the server decides. Offline, the saved list decides, and the scan waits in
+// a stored queue until the server has given a definite answer. Its ID makes a repeat harmless.
+import { doorTexts, passTexts } from '@/lib/admissionTexts';
+import { hasStatus, send } from '@/lib/api';
+import { serial } from '@/lib/format';
+import type { DoorTicket, ErrorEntry, TicketKeys } from '@/lib/schema';
+import { readStored, writeStored } from '@/lib/storage';
+import { hex, readCode } from './code';
+import { seatText } from './saved';
+
+export interface Scan {
+  scanId: string;
+  at: number;
+  device: string;
+  state: keyof typeof doorTexts.verdicts;
+  code?: string; // absent after a look-up, and once the server has answered
+  ticketId?: string;
+  codeId?: string;
+  label?: string;
+  reason?: string;
+  isUncertain?: boolean; // refused only by a list that may be out of date
+  settledAt?: number;
+}
+
+interface List {
+  at: number;
+  tickets: DoorTicket[];
+  keys: TicketKeys['keys'];
+  show?: { title: string; categories: { name: string }[] };
+}
+
+interface Reply {
+  status: number;
+  body: Partial<DoorTicket> & { errors?: ErrorEntry[] };
+}
+
+const answer_ms_max = 3_000;
+const list_age_ms_min = 30_000;
+const list_age_ms_per_ticket = 10;
+const settled_scans_kept = 20;
+const list_cache = 'usher-door';
+
+export const randomId = (): string => hex(crypto.getRandomValues(new Uint8Array(12)));
+export const timeText = (at: number | string): string => new Date(at).toLocaleString(undefined, { dateStyle: 'short', timeStyle: 'medium' });
+export const isWaiting = ({ state }: Scan): boolean => state === 'queued' || state === 'undoing';
+
+export class Door {
+  line: 'online' | 'offline' | 'unauthorized' = 'online';
+  list: List | undefined;
+  private tickets = new Map<string, DoorTicket>();
+  private readonly name: string;
+  private readonly listeners = new Set<() => void>();
+  private changes = 0;
+  private isSending = false;
+  private isLoading = false;
+  private isListFresh = false;
+  private turn: Promise<unknown>;
+
+  constructor(
+    readonly showId: string | undefined,
+    readonly token: string | undefined,
+  ) {
+    // A token starts with its seller, so a new link takes over the queue of a revoked one.
+    this.name = `usher:door:${showId ?? token?.slice(0, 29) ?? 'own'}`;
+    this.turn = this.restoreList().catch(() => undefined);
+  }
+
+  subscribe = (listener: () => void): (() => void) => {
+    this.listeners.add(listener);
+    return () => void this.listeners.delete(listener);
+  };
+  revision = (): number => this.changes;
+
+  /** Oldest first. Read from storage each time, because another tab may add to it. */
+  get scans(): Scan[] {
+    return readStored<Scan[]>('local', this.name) ?? [];
+  }
+
+  labelOf(ticket: DoorTicket): string {
+    const category = this.list?.show?.categories[ticket.categoryIndex ?? -1]?.name;
+    return [ticket.title, category, seatText(ticket), passTexts.number(serial(ticket.id))].filter(Boolean).join(' · ');
+  }
+
+  /** The ticket with this device's later scans applied. */
+  current(ticket: DoorTicket): DoorTicket {
+    let result = this.tickets.get(ticket.id) ?? ticket;
+    for (const scan of this.scans) {
+      if (scan.ticketId !== ticket.id || (scan.settledAt ?? Infinity) < (this.list?.at ?? 0)) continue;
+      if (scan.state !== 'undone' && scan.state !== 'undoing') {
+        if (result.status !== 'admitted') result = { ...result, status: 'admitted', scanId: scan.scanId, device: scan.device, admittedAt: new Date(scan.at).toISOString() };
+      } else if (result.scanId === scan.scanId) {
+        result = { ...result, status: 'valid' };
+      }
+    }
+    return result;
+  }
+
+  /** Scans are decided one after the other, in the order in which they were made. */
+  check(what: Pick<Scan, 'code' | 'ticketId' | 'codeId'>, device: string): Promise<Scan> {
+    const scan: Scan = { ...what, scanId: randomId(), at: Date.now(), device, state: 'queued' };
+    const decided = this.turn.then(() => this.decide(scan));
+    this.turn = decided.catch(() => undefined);
+    return decided;
+  }
+
+  admitAnyway(scan: Scan): Scan {
+    return this.store({ ...scan, state: 'queued', reason: undefined, isUncertain: false });
+  }
+
+  undo(scan: Scan): Scan {
+    const undoing = this.store({ ...scan, state: 'undoing', code: undefined, settledAt: undefined });
+    void this.sendQueue();
+    return undoing;
+  }
+
+  dismiss({ scanId }: Scan): void {
+    this.save(this.scans.filter((scan) => scan.scanId !== scanId));
+  }
+
+  async lookUp(query: string): Promise<DoorTicket[]> {
+    if (query.includes('@')) {
+      const { data } = await send<DoorTicket[]>('POST', '/api/door/look-up', { body: { email: query.trim() }, bearer: this.token, own: false });
+      const found = data.filter((ticket) => !this.showId || ticket.showId === this.showId);
+      for (const ticket of found) this.tickets.set(ticket.id, ticket);
+      return found;
+    }
+    const compact = (text: string): string => text.toLowerCase().replace(/[\s,.]/g, '');
+    const wanted = compact(query);
+    const matches = (ticket: DoorTicket): boolean =>
+      (wanted.length > 5 && `${ticket.id} ${ticket.orderId}`.includes(wanted)) ||
+      compact(`${ticket.section ?? ''}${ticket.row ?? ''}${ticket.seat ?? ''}`).endsWith(wanted) ||
+      compact(ticket.title + seatText(ticket)).includes(wanted);
+    return [...this.tickets.values()].filter(matches);
+  }
+
+  /** Call it every few seconds. */
+  async sync(): Promise<void> {
+    await this.turn;
+    await this.sendQueue();
+    const isOld = Date.now() - (this.list?.at ?? 0) > list_age_ms_min + list_age_ms_per_ticket * this.tickets.size;
+    if (this.isLoading || (this.isListFresh && !isOld && this.line === 'online')) return;
+    this.isLoading = true;
+    try {
+      await this.loadList();
+    } catch (error) {
+      this.setLine(hasStatus(error, 401) ? 'unauthorized' : 'offline');
+    } finally {
+      this.isLoading = false;
+    }
+  }
+
+  private async decide(scan: Scan): Promise<Scan> {
+    const read = scan.code === undefined ? undefined : readCode(scan.code, []);
+    if (read?.fault === 'malformed') return { ...scan, state: 'refused', reason: doorTexts.reasons.malformed };
+    const known = read ? { ...scan, ticketId: read.ticketId, codeId: read.codeId } : scan;
+    const isPending = this.scans.some((earlier) => isWaiting(earlier) && earlier.ticketId === known.ticketId);
+    const reply = this.line === 'offline' || isPending ? null : await this.post(known);
+    if (this.line === 'unauthorized') return { ...known, state: 'refused', reason: doorTexts.unauthorized };
+    const decided = reply ? this.answered(known, reply, 'refused') : this.decideOffline(known);
+    return decided.state === 'refused' ? decided : this.store(decided);
+  }
+
+  private decideOffline(scan: Scan): Scan {
+    const listed = this.tickets.get(scan.ticketId ?? '');
+    const label = listed && this.labelOf(listed);
+    const refuse = (reason: string, isUncertain = false): Scan => ({ ...scan, label, state: 'refused', reason, isUncertain });
+    const fault = scan.code === undefined ? null : readCode(scan.code, this.list?.keys ?? []).fault;
+    if (fault) return refuse(doorTexts.reasons[fault], fault === 'foreign');
+    const ticket = this.current(listed ?? { id: scan.ticketId ?? '', title: '', status: 'valid', orderId: '', codeId: '' });
+    if (ticket.status === 'admitted') return refuse(doorTexts.first(timeText(ticket.admittedAt ?? 0), ticket.device ?? ''));
+    if (!listed) return refuse(doorTexts.reasons.unknown, true);
+    if (ticket.codeId !== scan.codeId) return refuse(doorTexts.reasons.replaced, true);
+    if (ticket.status !== 'valid') return refuse(doorTexts.reasons[ticket.status], ticket.status === 'on_resale');
+    return { ...scan, label };
+  }
+
+  private answered(scan: Scan, { status, body }: Reply, otherwise: 'refused' | 'conflict'): Scan {
+    const ticket = body.id ? (body as DoorTicket) : undefined;
+    if (ticket) this.tickets.set(ticket.id, ticket);
+    const settled = { ...scan, code: undefined, label: ticket ? this.labelOf(ticket) : scan.label, settledAt: Date.now() };
+    if (status === 201) return { ...settled, state: 'admitted' };
+    if (status === 204) return { ...settled, state: 'undone' };
+    return { ...settled, state: otherwise, reason: body.admittedAt ? doorTexts.first(timeText(body.admittedAt), body.device ?? '') : body.errors?.[0]?.message };
+  }
+
+  private async sendQueue(): Promise<void> {
+    if (this.isSending) return;
+    this.isSending = true;
+    for (let next = this.scans.find(isWaiting); next; next = this.scans.find(isWaiting)) {
+      const { scanId, state, ticketId } = next;
+      const reply = await (state === 'queued' ? this.post(next) : this.request('DELETE', `/api/check-ins/${ticketId}?scanId=${scanId}`));
+      if (!reply) break;
+      // It may have been undone meanwhile.
+      if (this.scans.some((scan) => scan.scanId === scanId && scan.state === state)) this.store(this.answered(next, reply, 'conflict'));
+    }
+    this.isSending = false;
+  }
+
+  private post({ code, ticketId, codeId, scanId, device, at }: Scan): Promise<Reply | null> {
+    const what = code === undefined ? { ticketId, codeId } : { code };
+    return this.request('POST', '/api/check-ins', { ...what, scanId, device, showId: this.showId, ageMs: Math.max(0, Date.now() - at) });
+  }
+
+  /** Null unless the shop itself gave a definite answer. Unlike lib/api.ts, it keeps a refusal's body. */
+  private async request(method: string, path: string, content?: object): Promise<Reply | null> {
+    const headers = { 'Content-Type': 'application/json', ...(this.token ? { Authorization: `Bearer ${this.token}` } : {}) };
+    try {
+      const response = await fetch(path, { method, headers, body: JSON.stringify(content), signal: AbortSignal.timeout(answer_ms_max) });
+      const { status } = response;
+      const body = status === 204 ? {} : ((await response.json()) as Reply['body']);
+      const isDefinite = [201, 204].includes(status) || ([400, 403, 404, 409, 410].includes(status) && body.errors !== undefined);
+      this.setLine(isDefinite ? 'online' : status === 401 ? 'unauthorized' : 'offline');
+      return isDefinite ? { status, body } : null;
+    } catch {
+      this.setLine('offline');
+      return null;
+    }
+  }
+
+  private async loadList(): Promise<void> {
+    const list: List = { at: Date.now(), tickets: [], keys: [] };
+    for (let path: string | null = `/api/door/lists/${this.showId ?? 'standalone'}`; path; ) {
+      const page: { data: DoorTicket[]; rest: string | null } = await send<DoorTicket[]>('GET', path, { bearer: this.token });
+      this.setLine('online');
+      list.tickets.push(...page.data);
+      path = page.rest;
+    }
+    list.keys = (await send<TicketKeys>('GET', '/api/ticket-keys')).data.keys;
+    if (this.showId) list.show = await send<List['show']>('GET', `/api/shows/${this.showId}`).then(({ data }) => data, () => this.list?.show);
+    // The Cache API, because a large list does not fit into localStorage.
+    const keep = async (): Promise<void> => (await caches.open(list_cache)).put(`/${this.name}`, new Response(JSON.stringify(list)));
+    await keep().catch(() => undefined);
+    this.isListFresh = true;
+    this.adopt(list);
+    this.save(this.scans.filter((scan, i, all) => scan.state === 'conflict' || (scan.settledAt ?? Infinity) >= list.at || i >= all.length - settled_scans_kept));
+  }
+
+  private async restoreList(): Promise<void> {
+    const stored = await caches.match(`/${this.name}`, { cacheName: list_cache });
+    if (stored) this.adopt((await stored.json()) as List);
+  }
+
+  private adopt(list: List): void {
+    this.list = list;
+    this.tickets = new Map(list.tickets.map((ticket) => [ticket.id, ticket]));
+    this.notify();
+  }
+
+  private store(scan: Scan): Scan {
+    const { scans } = this;
+    const index = scans.findIndex(({ scanId }) => scanId === scan.scanId);
+    scans[index < 0 ? scans.length : index] = scan;
+    this.save(scans);
+    return scan;
+  }
+
+  private save(scans: Scan[]): void {
+    writeStored('local', this.name, scans);
+    this.notify();
+  }
+
+  private setLine(line: Door['line']): void {
+    if (line === this.line) return;
+    this.line = line;
+    this.notify();
+  }
+
+  private notify(): void {
+    ++this.changes;
+    for (const listener of this.listeners) listener();
+  }
+}

@@ -1,0 +1,64 @@
+// What a seller can do with a listing besides editing it: withdraw it, and cap its resale price.
+import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
+import { Button } from '@/components/Button';
+import { Field } from '@/components/Field';
+import { Form } from '@/components/Form';
+import { ErrorNotice, fieldErrors } from '@/components/Notice';
+import { announce } from '@/lib/announce';
+import { command } from '@/lib/api';
+import { keys } from '@/lib/keys';
+import { mineTexts } from '@/lib/mineTexts';
+import { tidyPrice } from '@/lib/price';
+import type { Ticket } from '@/lib/schema';
+import { useCurrency } from '@/lib/session';
+import css from './listing.module.css';
+
+type Action = 'withdraw' | 'cap';
+
+export function SellerActions({ ticket }: { ticket: Ticket }): ReactNode {
+  const [open, setOpen] = useState<Action | null>(null);
+  if (ticket.status && ticket.status !== 'on_resale') return null;
+  const actions: Action[] = ticket.orderId || ticket.status ? ['cap'] : ['withdraw', 'cap'];
+  return (
+    <>
+      <p className={css.links}>
+        {actions.map((action) => (
+          <Button key={action} look="quiet" aria-expanded={open === action} aria-label={`${mineTexts[action].open}: ${ticket.title}`} onClick={() => setOpen(open === action ? null : action)}>
+            {mineTexts[action].open}
+          </Button>
+        ))}
+      </p>
+      {open && <ActionForm key={open} ticket={ticket} action={open} close={() => setOpen(null)} />}
+    </>
+  );
+}
+
+function ActionForm({ ticket, action, close }: { ticket: Ticket; action: Action; close: () => void }): ReactNode {
+  const client = useQueryClient();
+  const currency = useCurrency();
+  const [cap, setCap] = useState(String(ticket.resaleCap ?? ''));
+  const words = mineTexts[action];
+  const path = `/api/tickets/${ticket.id}`;
+  const { mutate, error, isPending } = useMutation({
+    mutationFn: () => (action === 'withdraw' ? command('DELETE', path, {}) : command('PUT', `${path}/resale-cap`, { body: { price: tidyPrice(cap, currency) || null } })),
+    onSuccess: () => {
+      void client.invalidateQueries({ queryKey: keys.myTickets });
+      announce(words.done);
+      close();
+    },
+  });
+  return (
+    <Form label={words.open} error={error} onSubmit={() => mutate()}>
+      <ErrorNotice error={error} fields={['price']} />
+      {action === 'cap' ? (
+        <Field label={mineTexts.cap.label} hint={words.about} inputMode="decimal" value={cap} errors={fieldErrors(error, 'price')} onChange={(event) => setCap(event.target.value)} />
+      ) : (
+        <p>{words.about}</p>
+      )}
+      <Button type="submit" look={action === 'cap' ? 'primary' : 'danger'} busy={isPending}>
+        {words.submit}
+      </Button>
+    </Form>
+  );
+}
