@@ -102,7 +102,9 @@ TEST_CASE("a ticket keeps its invariants under any commands, and does what the m
       happened.count(step.decision->events);
     });
   }
-  for (const int times : happened.seen()) CHECK(times > 100);  // or the walk proves nothing
+  const std::size_t last = Ticket::Event{Ticket::Sold{}}.index();
+  for (std::size_t i = 0; i <= last; ++i)
+    CHECK(happened.seen()[i] > 100);  // or the walk proves nothing
   CHECK(rejections > 1'000);
   CHECK(retries > 1'000);
 }

@@ -35,7 +35,9 @@ static auto fields(As<Ticket::AdmissionUndone> auto& x) { return std::tie(x.scan
 static auto fields(As<Ticket::Reissued> auto& x) {
   return std::tie(x.from, x.to, x.voided, x.code, x.at);
 }
-static auto fields(As<Ticket::ResaleOffered> auto& x) { return std::tie(x.reseller, x.by_payout); }
+static auto fields(As<Ticket::ResaleOffered> auto& x) {
+  return std::tie(x.reseller, x.by_payout, x.until);
+}
 static auto fields(As<Ticket::ResaleEnded> auto&) { return std::tie(); }
 static auto fields(As<Ticket::ResaleCapped> auto& x) { return std::tie(x.cap); }
 static auto fields(As<Ticket::Withdrawn> auto&) { return std::tie(); }
@@ -51,7 +53,8 @@ static auto extension(As<Ticket::Hold> auto& x) {
   return std::tie(x.holder, x.code, x.reissues, x.transferred, x.voided);
 }
 static auto fields(As<Ticket::Resale> auto& x) {
-  return std::tuple_cat(std::tie(x.paid, x.by_payout, x.relists, x.sale), extension(x.sale));
+  return std::tuple_cat(std::tie(x.paid, x.by_payout, x.relists, x.until, x.sale),
+                        extension(x.sale));
 }
 static auto fields(As<Ticket::Resold> auto& x) {
   return std::tie(x.from, x.to, x.paid, x.price, x.by_payout, x.at);
@@ -153,7 +156,7 @@ static auto fields(As<Ticket::CheckIn> auto& x) { return std::tie(x.staff, x.cod
 static auto fields(As<Ticket::UndoCheckIn> auto& x) { return std::tie(x.staff, x.scan); }
 static auto fields(As<Ticket::Reissue> auto& x) { return std::tie(x.by, x.to, x.code); }
 static auto fields(As<Ticket::OfferResale> auto& x) {
-  return std::tie(x.by, x.price, x.by_payout, x.cap_percent);
+  return std::tie(x.by, x.price, x.by_payout, x.cap_percent, x.until);
 }
 static auto fields(As<Ticket::EndResale> auto& x) { return std::tie(x.by); }
 static auto fields(As<Ticket::CapResale> auto& x) { return std::tie(x.by, x.cap); }

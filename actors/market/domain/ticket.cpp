@@ -37,7 +37,8 @@ Ticket::Decision handle(const Ticket::State* ticket, const Ticket::Reserve& rese
   if (!ticket) return reject(Rejection::not_found);
   if (is_held_by(*ticket, reserve.order)) return accept({});    // a retry
   if (ticket->hold) return reject(Rejection::ticket_reserved);  // T1
-  if (ticket->withdrawn) return reject(Rejection::ticket_withdrawn);
+  if (ticket->withdrawn || ticket_rules::has_lapsed_offer(*ticket, now))
+    return reject(Rejection::ticket_withdrawn);
   if (const auto& resale = ticket->resale)
     return accept({Ticket::ResaleReserved{ticket->listing, reserve.order, reserve.buyer, now,
                                           now + reserve.hold_ms, *resale->sale.holder,
@@ -143,6 +144,8 @@ std::vector<Reminder> Ticket::reminders(const State& state) {
   wanted.reserve(state.resales.size());
   for (const Resold& resold : state.resales)
     wanted.push_back({ReminderName::pay_reseller, resold.at});
+  if (state.resale && state.resale->until != 0 && !state.hold)
+    wanted.push_back({ReminderName::recheck, state.resale->until});
   return wanted;
 }
 

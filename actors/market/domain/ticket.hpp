@@ -148,6 +148,7 @@ struct Ticket {
     Money price;
     bool by_payout = false;                         // otherwise the reseller's payment is refunded
     std::optional<std::uint64_t> cap_percent = {};  // the show's, of the original price
+    TimeMs until = 0;                               // when the offer ends; 0: never
     bool operator==(const OfferResale&) const = default;
   };
   struct EndResale {
@@ -167,7 +168,7 @@ struct Ticket {
     bool operator==(const TakeDown&) const = default;
   };
   struct Remind {
-    ReminderName name = ReminderName::pay_reseller;  // its only one
+    ReminderName name = ReminderName::pay_reseller;  // any name does all that is due
     bool operator==(const Remind&) const = default;
   };
   using Command = std::variant<Create, Edit, Reserve, Release, Sell, Relist, Void, CallOff,
@@ -252,6 +253,7 @@ struct Ticket {
   struct ResaleOffered {
     UserId reseller;
     bool by_payout = false;
+    TimeMs until = 0;
     bool operator==(const ResaleOffered&) const = default;
   };
   struct ResaleEnded {
@@ -302,6 +304,7 @@ struct Ticket {
     Money paid;
     bool by_payout = false;
     bool relists = false;  // see Voided
+    TimeMs until = 0;
     bool operator==(const Resale&) const = default;
   };
   struct Resold {

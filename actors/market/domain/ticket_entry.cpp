@@ -66,6 +66,7 @@ struct ApplyChange {
     if (!ticket.resale) ticket.resale = Ticket::Resale{sale(), ticket.listing.price};
     ticket.resale->sale.holder = e.reseller;
     ticket.resale->by_payout = e.by_payout;
+    ticket.resale->until = e.until;
     ticket.hold.reset();
   }
   void operator()(const Ticket::ResaleEnded&) const {
@@ -180,14 +181,17 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Reissue& reis
   return steps.finish();
 }
 
-Ticket::Decision decide(const Ticket::State& ticket, const Ticket::OfferResale& offer, TimeMs) {
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::OfferResale& offer, TimeMs now) {
   if (const auto why = why_not_passed_on(ticket, offer.by)) return reject(*why);
-  if (ticket.withdrawn) return reject(Rejection::ticket_withdrawn);
+  if (ticket.withdrawn || (offer.until != 0 && now >= offer.until))
+    return reject(Rejection::ticket_withdrawn);
   if (ticket.resales.size() >= Ticket::resales_max) return reject(Rejection::too_many_reissues);
   const auto limit = ticket.resale_limit(offer.by_payout, offer.cap_percent);
   if (limit && offer.price > *limit) return reject(Rejection::resale_price_too_high);
   Steps steps{ticket};
-  return steps.amend(Ticket::ResaleOffered{offer.by.user, offer.by_payout}, offer.price).finish();
+  return steps
+      .amend(Ticket::ResaleOffered{offer.by.user, offer.by_payout, offer.until}, offer.price)
+      .finish();
 }
 
 Ticket::Decision decide(const Ticket::State& ticket, const Ticket::EndResale& end, TimeMs) {
@@ -225,8 +229,11 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::CallOff&, Tim
   return Steps{ticket}.amend(Ticket::CalledOff{}).end_open_resale().finish();
 }
 
-Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Remind&, TimeMs) {
-  return Accepted<Ticket::Event, Ticket::Effect>{{}, ticket.resales};
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Remind&, TimeMs now) {
+  auto decided =
+      has_lapsed_offer(ticket, now) ? Steps{ticket}.end_open_resale().finish() : unchanged();
+  decided->effects = ticket.resales;
+  return decided;
 }
 
 }  // namespace ticket_rules

@@ -39,6 +39,10 @@ Ticket::Decision decide(const Ticket::State&, const Ticket::Remind&, TimeMs);
 Ticket::Decision decide(const Ticket::State&, const Ticket::CallOff&, TimeMs);
 Ticket::Decision release_resale(const Ticket::State& ticket, const Ticket::Release& release);
 
+[[nodiscard]] inline bool has_lapsed_offer(const Ticket::State& ticket, TimeMs now) {
+  return ticket.resale && ticket.resale->until != 0 && now >= ticket.resale->until;
+}
+
 void apply_change(Ticket::State& ticket, const Ticket::Change& change);
 void complete_resale(Ticket::State& ticket, const Ticket::Sold& sold);
 

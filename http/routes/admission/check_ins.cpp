@@ -187,6 +187,12 @@ asio::awaitable<Response> list_tickets(Context& context, const Request& request)
                                   ShowId::parse(name)};
   if (!selection.show && name != "standalone") co_return not_found();
   if (link->staff.show && link->staff.show != selection.show) co_return not_authorized();
+  if (selection.show && !link->staff.show) {
+    auto reading = show_of_ticket(context, *selection.show);
+    const auto show = co_await std::move(reading);
+    if (!show) co_return problem(show.error());
+    if (show->state->seller != selection.user) co_return not_authorized();
+  }
   const std::string path = "/api/door/lists/" + name;
   const auto scope = scope_of(context.history(), request, path, selection.user.text);
   const auto wanted = read_page(request, context.options.pages, scope);

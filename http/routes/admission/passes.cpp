@@ -189,6 +189,11 @@ asio::awaitable<Response> offer_resale(Context& context, const Request& request)
     const auto show = co_await std::move(reading);
     if (!show) co_return problem(show.error());
     offer.cap_percent = show->state->details.resale_cap_percent;
+    offer.until = std::max(show->state->details.starts_at, show->state->sale_closes_at());
+    if (show->state->stage == Show::Stage::cancelled || context.market.now() >= offer.until)
+      co_return error_response(
+          400, code::ticket_withdrawn,
+          "The show has begun or is cancelled, so its tickets cannot be resold");
   }
   const auto limit = ticket.resale_limit(offer.by_payout, offer.cap_percent);
   if (limit && *price > *limit && ticket.valid_code() && !ticket.admission)
