@@ -30,10 +30,19 @@ build_shop() {  # program and page
 find_page() { [ ! -f web/dist/index.html ] || page=(--web "$PWD/web/dist"); }
 
 run() {
+  local argument arguments=() folder=$PWD/data is_demo=
+  for argument; do
+    if [ "$argument" = --demo ]; then is_demo=1; else arguments+=("$argument"); fi
+  done
   build_shop
   find_page
-  exec_there "$PWD/build/release/usher" serve --config "$PWD/config/usher.toml" --data "$PWD/data" \
-    "${page[@]}" "$@"
+  if [ -n "$is_demo" ]; then
+    need demo
+    folder=$PWD/build/demo-data
+    exec > >(python3 scripts/demo.py)
+  fi
+  exec_there "$PWD/build/release/usher" serve --config "$PWD/config/usher.toml" --data "$folder" \
+    --set "mail.folder=$PWD/data-mail" "${page[@]}" "${arguments[@]}"
 }
 
 package() {

@@ -10,6 +10,7 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
 
   run [ARGS]        build the server and web page, then serve http://127.0.0.1:3000 from ./data
                     ARGS go to `usher serve`: --listen HOST:PORT, --order-ttl 2m, ...
+  run --demo [ARGS] the same with a few shows on sale, from build/demo-data
   cluster [N] [--port P] [--data DIR] [--order-ttl T]
                     run a local cluster of N nodes (default 3). Node k listens on 127.0.0.1:P+k-1
                     (default P: 3001); nginx, if available, balances on P-1. DIR/node-k (default

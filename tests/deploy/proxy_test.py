@@ -124,6 +124,15 @@ class ProxyTest(unittest.TestCase):
             with self.proxy(setup), self.node("--set", "limits.streams_max=0"):
                 self.assert_told_to_retry(self.get("/api/events", EVENT_SOURCE))
 
+    def test_only_seating_plans_may_be_large(self):
+        for setup in ["main", "compose"]:
+            with self.proxy(setup), self.node("--set", "limits.body_bytes_max=4MiB"):
+                for suffix, status in [("/seats", 401), ("", 413)]:
+                    connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
+                    self.addCleanup(connection.close)
+                    connection.request("PUT", f"/api/shows/{'0' * 24}{suffix}", b" " * (2 << 20))
+                    self.assertEqual(connection.getresponse().status, status)
+
     def test_links_and_the_origin_check_keep_the_public_port(self):
         for setup in ["main", "compose"]:
             with self.proxy(setup):

@@ -6,6 +6,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/shows/show_form.hpp"
+#include "http/routes/customers/access.hpp"
 #include "http/routes/queries.hpp"
 #include "http/routes/seller_account.hpp"
 #include "http/routes/sessions.hpp"
@@ -113,7 +114,13 @@ asio::awaitable<Response> move_show(Show::Stage stage, Context& context, const R
     if (refusal) co_return *refusal;
   }
   Show::MoveTo command{show->state->seller, stage};
-  if (by_operator) command.by.reset();
+  if (by_operator) {
+    auto auditing =
+        refuse_unless_audited(context, request, AuditAction::cancel_show, show->id.hex());
+    const auto refusal = co_await std::move(auditing);
+    if (refusal) co_return *refusal;
+    command.by.reset();
+  }
   auto moving = ask<Show>(*context.market.shows(), show->id, command, context.ask_options());
   const auto moved = co_await std::move(moving);
   if (!moved) co_return show_problem(moved.error());

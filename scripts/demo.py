@@ -1,0 +1,127 @@
+"""Fills a new shop with shows. Reads the output of `usher serve` and passes it on."""
+import datetime
+import json
+import random
+import signal
+import sys
+import urllib.error
+import urllib.request
+from typing import Any
+
+SELLER, BUYER, AUDIENCE = "seller@example.com", "buyer@example.com", "audience@example.com"
+PASSWORD = "demo-password"
+ANNOUNCEMENT = "Usher serves "
+
+
+class User:
+    def __init__(self, address: str, email: str) -> None:
+        self.address = address
+        self.opener = urllib.request.build_opener(
+            urllib.request.ProxyHandler({}), urllib.request.HTTPCookieProcessor())
+        credentials = {"email": email, "password": PASSWORD}
+        try:
+            self.call("POST", "/users/signup", credentials)
+        except urllib.error.HTTPError:
+            self.call("POST", "/users/signin", credentials)
+
+    def call(self, method: str, path: str, body: Any = None) -> Any:
+        """A string is sent as CSV, anything else as JSON."""
+        is_csv = isinstance(body, str)
+        data = None if body is None else (body if is_csv else json.dumps(body)).encode()
+        request = urllib.request.Request(
+            f"{self.address}/api{path}", data,
+            {"Content-Type": "text/csv" if is_csv else "application/json"}, method=method)
+        with self.opener.open(request, timeout=60) as response:
+            return json.load(response)
+
+
+def theatre() -> str:
+    """Curved rows with a centre aisle."""
+    lines = ["section,row,seat,category,x,y"]
+    for number, row in enumerate("ABCDEFGHJKLMNP"):
+        half = 8 + number // 2
+        section, gap = ("Stalls", 0) if number < 10 else ("Balcony", 5)
+        category = "Front" if number < 4 else section
+        for seat, x in enumerate([*range(-half, 0), *range(1, half + 1)], 1):
+            y = 1.2 * number + gap - x * x / 80
+            lines.append(f"{section},{row},{seat},{category},{x},{y:.2f}")
+    return "\n".join(lines)
+
+
+def arena() -> str:
+    return "section,row,seat,category\n" + "\n".join(
+        f"Block {block},{row},{seat},{'Lower' if block <= 8 else 'Upper'} tier"
+        for block in range(1, 17) for row in range(1, 21) for seat in range(1, 32))
+
+
+def evening_in(days: int) -> str:
+    return f"{datetime.date.today() + datetime.timedelta(days)}T19:30"
+
+
+def programme() -> list[tuple[dict[str, Any], str]]:
+    return [
+        ({"title": "A Midsummer Night's Dream", "venue": "Riverside Theatre",
+          "description": "A comedy in five acts, with one interval.",
+          "startsAt": evening_in(14), "timeZone": "Europe/London",
+          "categories": [{"name": "Front", "price": 58}, {"name": "Stalls", "price": 42},
+                         {"name": "Student", "price": 20, "sharesWith": "Stalls"},
+                         {"name": "Balcony", "price": 28}]}, theatre()),
+        ({"title": "Night at the Planetarium", "venue": "City Observatory",
+          "startsAt": evening_in(21), "timeZone": "America/New_York",
+          "categories": [{"name": "Adult", "price": 18, "capacity": 120},
+                         {"name": "Child", "price": 9, "sharesWith": "Adult"}]}, ""),
+        ({"title": "Open Rehearsal", "venue": "Music School", "limitPerBuyer": 4,
+          "startsAt": evening_in(30), "timeZone": "Asia/Kolkata",
+          "categories": [{"name": "Entry", "price": 0, "capacity": 4}]}, ""),
+        ({"title": "The Arena Tour", "venue": "North Arena", "limitPerBuyer": 6,
+          "startsAt": evening_in(60), "timeZone": "Europe/Berlin", "waitingRoom": True,
+          "categories": [{"name": "Lower tier", "price": 89}, {"name": "Upper tier", "price": 59},
+                         {"name": "Standing", "price": 69, "capacity": 5000}]}, arena()),
+    ]
+
+
+def sell_some_seats(audience: User, show: str) -> None:
+    seats = audience.call("GET", f"/shows/{show}/seats")
+    for first in random.Random(1).sample(range(0, len(seats) - 3, 3), 16):
+        tickets = [seat["id"] for seat in seats[first:first + 3]]
+        order = audience.call("POST", "/orders", {"ticketIds": tickets})
+        audience.call("POST", "/payments", {"orderId": order["id"], "token": "tok_visa"})
+
+
+def fill(address: str) -> None:
+    seller = User(address, SELLER)
+    User(address, BUYER)
+    selling = {show["title"] for show in seller.call("GET", "/shows/mine")
+               if show["status"] == "on_sale"}
+    is_sandbox = seller.call("GET", "/config")["gateway"] == "sandbox"
+    for details, seats in programme():
+        if details["title"] in selling:
+            continue
+        show = seller.call("POST", "/shows", details)["id"]
+        if seats:
+            seller.call("PUT", f"/shows/{show}/seats", seats)
+        seller.call("POST", f"/shows/{show}/publish")
+        if seats and is_sandbox and not details.get("waitingRoom"):
+            sell_some_seats(User(address, AUDIENCE), show)
+
+
+def open_demo(address: str) -> str:
+    try:
+        fill(address)
+    except OSError as error:
+        detail = error.read().decode() if isinstance(error, urllib.error.HTTPError) else ""
+        return f"The demo shows could not be created: {error} {detail}"
+    return (f"\nThe demo is ready: {address}/shows\n"
+            f"Sign up, or sign in as {BUYER} or {SELLER} with the password {PASSWORD}")
+
+
+def main() -> None:
+    signal.signal(signal.SIGINT, signal.SIG_IGN)  # this ends when the server does
+    for line in sys.stdin:
+        print(line, end="", flush=True)
+        if line.startswith(ANNOUNCEMENT):
+            print(open_demo(line.removeprefix(ANNOUNCEMENT).strip()), flush=True)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,164 @@
+// Selling a show, in Chromium. SHOTS=1 saves pictures in screenshots/.
+import { existsSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import axe from 'axe-core';
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import type { Client } from './support/client';
+import { withNode } from './support/house';
+import { repository } from './support/node';
+
+const house = withNode();
+const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, colorScheme: 'dark' } as const;
+const details = { title: 'Concert', venue: 'Hall', startsAt: '2047-06-14T19:30', timeZone: 'Asia/Kolkata' };
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+const sees = (page: Page, text: string | RegExp) => page.getByRole('main').getByText(text).first().waitFor();
+
+async function fill(page: Page, values: Record<string, string>) {
+  for (const [label, value] of Object.entries(values)) await page.getByLabel(label, { exact: true }).fill(value);
+}
+
+async function inspect(page: Page, name: string) {
+  if (process.env.SHOTS) await page.screenshot({ path: `screenshots/shows-${name}.png`, fullPage: true });
+  await page.evaluate(axe.source);
+  const { violations } = await page.evaluate<axe.AxeResults>('axe.run("main")');
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
+}
+
+/** pretix's sample if it is there, or else a generated plan with as many seats. */
+function seatingPlan(): Buffer {
+  const sample = resolve(repository, process.env.USHER_SAMPLES ?? '../shared/samples', 'seating-plan.json');
+  if (existsSync(sample)) return readFileSync(sample);
+  console.info('The sample seating plan is absent: using a generated one.');
+  const rows = Array.from({ length: 35 }, (_, row) => ({
+    row_number: row + 1,
+    seats: Array.from({ length: row < 7 ? 31 : 30 }, (__, i) => ({ seat_number: `${row + 1}-${i + 1}`, category: 'Stalls', position: { x: 30 * (i < 13 ? i : i + 1), y: 30 * row } })),
+  }));
+  return Buffer.from(JSON.stringify({ zones: [{ name: 'Floor', rows }] }));
+}
+
+async function publish(seller: Client, fields: object, csv?: string): Promise<string> {
+  const { id } = await seller.send('POST', '/api/shows', { ...details, ...fields });
+  const { name, value } = seller.sessionCookie;
+  if (csv) await fetch(`${house.url}/api/shows/${id}/seats`, { method: 'PUT', body: csv, headers: { 'Content-Type': 'text/csv', Cookie: `${name}=${value}` } });
+  await seller.send('POST', `/api/shows/${id}/publish`);
+  return id;
+}
+
+test('import a pretix plan, publish, buy four seats together, refund one, check in three', { timeout: 400_000 }, async () => {
+  const [seller] = await house.signedIn('seller');
+  const [buyer, buyerApi] = await house.signedIn('buyer');
+  const { page } = seller;
+  await seller.goto('/shows/new');
+  await fill(page, { Title: 'Spring Concert', Venue: 'Town Hall', Start: details.startsAt, 'Time zone': 'Europe/Berlin' });
+  await press(page, 'Create draft');
+  await page.getByLabel('CSV file').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer: seatingPlan() });
+  await sees(page, '1,057 seats in 35 rows');
+  for (const price of await page.getByLabel(/^Price of/).all()) await price.fill('25');
+  await inspect(page, 'preview');
+  await press(page, 'Import 1,057 seats');
+  await sees(page, 'This show has 1,057 seats');
+  await press(page, 'Publish');
+  await sees(page, 'Nothing is sold yet');
+  const manage = page.url();
+
+  await buyer.goto('/shows?q=spring');
+  await sees(buyer.page, 'from $25.00');
+  await inspect(buyer.page, 'list');
+  await buyer.page.getByRole('link', { name: 'Spring Concert' }).click();
+  await buyer.page.getByLabel('Number of tickets').first().selectOption('4');
+  await inspect(buyer.page, 'buying');
+  await press(buyer.page, 'Reserve 4 tickets for $100.00');
+  await press(buyer.page, 'Pay $100.00');
+  await buyer.page.getByRole('img', { name: /^QR code/ }).nth(3).waitFor();
+  const orderPath = `/api${new URL(buyer.page.url()).pathname}`;
+  const order = await buyerApi.send<{ tickets: { seat: string }[] }>('GET', orderPath);
+  expect(order.tickets.map(({ seat }) => seat).join()).toMatch(/^(1-10,1-11,1-12,1-13|1-14,1-15,1-16,1-17)$/); // beside the centre aisle
+  const passes = await buyerApi.send<{ code: string }[]>('GET', `${orderPath}/tickets`);
+
+  await page.getByRole('link', { name: 'Orders and refunds' }).click();
+  await press(page, 'Refund…');
+  for (const kept of [0, 1, 2]) await page.getByRole('checkbox', { name: /\$25\.00/ }).nth(kept).uncheck();
+  await page.getByRole('button', { name: /\$25\.00/ }).click();
+  await expect.poll(async () => (await buyerApi.send<{ code?: string }[]>('GET', `${orderPath}/tickets`)).filter(({ code }) => code).length).toBe(3);
+
+  await page.goto(manage);
+  await page.getByRole('link', { name: 'Check in at the door' }).click();
+  await sees(page, 'Offline list');
+  const statuses = [];
+  for (const { code } of passes) {
+    const answered = page.waitForResponse((response) => response.request().postData()?.includes(code) === true);
+    await page.keyboard.type(code.slice(0, 1));
+    await page.keyboard.insertText(code.slice(1));
+    await page.keyboard.press('Enter');
+    statuses.push((await answered).ok());
+  }
+  expect(statuses).toEqual([true, true, true, false]);
+  await page.goto(manage);
+  await expect.poll(() => page.locator('dl').textContent()).toContain('Takings$75.00Sold3Held0Available1,054Checked in3');
+  await inspect(page, 'sales');
+});
+
+test('a seller in another zone enters rows on a phone, and the times stay those of the venue', async () => {
+  const [seller, api] = await house.signedIn('seller', { ...phone, timezoneId: 'America/Los_Angeles' });
+  const { page } = seller;
+  const { id } = await api.send('POST', '/api/shows', { ...details, saleOpensAt: '2047-03-01T10:00', categories: [{ name: 'Stalls', price: 9 }] });
+  await seller.goto(`/shows/${id}/manage`);
+  await page.getByLabel('CSV file').setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.from('row;seat;price\nA;"1;5') });
+  await sees(page, 'Line 2: a quote opens');
+  await fill(page, { Rows: '15', 'Aisles after seats': '5, 15' });
+  await press(page, 'Preview');
+  await press(page, 'Import 300 seats');
+  await sees(page, 'This show has 300 seats');
+  await inspect(page, 'phone-draft');
+  await press(page, 'Save changes');
+  await sees(page, 'Saved.');
+  await press(page, 'Publish');
+  await sees(page, /opens on Fri, Mar 1, 2047.*10:00\sAM \(Asia\/Kolkata\)/);
+  expect(await api.send('GET', `/api/shows/${id}`)).toMatchObject({ saleOpensAtUtc: '2047-03-01T04:30:00.000Z' });
+});
+
+test('among 80,000 seats one chooses by touch, keyboard or list, and sees others buy', { timeout: 400_000 }, async () => {
+  const seller = await house.person();
+  const seats = Array.from({ length: 80_000 }, (_, i) => `Block ${Math.floor(i / 2_000) + 1},${(Math.floor(i / 50) % 40) + 1},${(i % 50) + 1},${i < 40_000 ? 'Lower' : 'Upper'},10`);
+  const id = await publish(seller, {}, `section,row,seat,category,price\n${seats.join('\n')}`);
+  const [buyer] = await house.signedIn('buyer', phone);
+  const { page } = buyer;
+  await buyer.goto(`/shows/${id}`);
+  const map = page.getByRole('application', { name: 'Seat map' });
+  await map.waitFor();
+  await inspect(page, 'phone-stadium');
+  for (const key of ['ArrowRight', 'Enter', 'ArrowRight', 'ArrowDown', 'Enter']) await map.press(key);
+  await sees(page, 'Block 1, row 2, seat 2: Lower · $10.00, chosen');
+  await map.tap({ position: { x: 204, y: 225 } });
+  await sees(page, 'Block 1, row 4, seat 4');
+  await inspect(page, 'phone-chosen');
+
+  await page.getByText('Choose from a list').click();
+  await page.getByLabel('Section').selectOption({ index: 39 });
+  await page.getByRole('checkbox', { name: 'Block 40, row 1, seat 7:' }).check();
+  expect(await page.locator('*').count()).toBeLessThan(1_000);
+  const [first] = await seller.send<{ id: string }[]>('GET', `/api/shows/${id}/seats?limit=1`);
+  await seller.send('POST', '/api/orders', { ticketIds: [first?.id] });
+  await sees(page, 'No longer available');
+  await press(page, 'Remove Block 1, row 1, seat 1');
+  await press(page, 'Reserve 3 tickets for $30.00');
+  await page.getByRole('button', { name: 'Pay $30.00' }).waitFor();
+});
+
+test('an open page shows a raised quota, and crawlers get schema.org data', async () => {
+  const seller = await house.person();
+  const title = '</script><b>Fair';
+  const sized = (capacity: number) => ({ title, categories: [{ name: 'Adult', price: 5, capacity }] });
+  const id = await publish(seller, sized(1));
+  await seller.send('POST', '/api/orders', { showId: id, items: [{ category: 'Adult', quantity: 1 }] });
+  const visitor = await house.visitor();
+  await visitor.goto(`/shows/${id}`);
+  await sees(visitor.page, 'Sold out');
+  const schema = await visitor.page.locator('script[type="application/ld+json"]').textContent();
+  expect(JSON.parse(schema ?? '')).toMatchObject({ name: title, startDate: '2047-06-14T19:30:00+05:30', offers: [{ price: 5, availability: 'https://schema.org/SoldOut' }] });
+  await seller.send('PUT', `/api/shows/${id}`, sized(2));
+  await sees(visitor.page, '1 left');
+});

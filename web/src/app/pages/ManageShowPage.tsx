@@ -1,0 +1,60 @@
+import { Page, PageHead, Section } from '@/components/Page';
+import { Payouts } from '@/features/sales/Payouts';
+import type { Show } from '@/features/shows/api';
+import { SalesView } from '@/features/shows/seller/SalesView';
+import { SeatImport } from '@/features/shows/seller/SeatImport';
+import { ShowForm } from '@/features/shows/seller/ShowForm';
+import { StageControls } from '@/features/shows/seller/StageControls';
+import { sellerTexts } from '@/features/shows/seller/texts';
+import { ShowFrame } from '@/features/shows/ShowFrame';
+import { Link, Redirect } from '@/lib/router';
+import { useCurrentUser } from '@/lib/session';
+import { SignedIn } from './SignedIn';
+
+const links = ({ id, status }: Show) => (
+  <>
+    <Link to={`/shows/${id}`}>{sellerTexts.links.view}</Link>
+    {status !== 'draft' && status !== 'cancelled' && <a href={`/door?show=${id}`}>{sellerTexts.links.door}</a>}
+  </>
+);
+
+/** Without an id it creates a show. */
+export function ManageShowPage({ id }: { id?: string }) {
+  return (
+    <SignedIn>
+      {id ? (
+        <ShowFrame id={id} links={links}>
+          {(show) => <Controls show={show} />}
+        </ShowFrame>
+      ) : (
+        <Page title={sellerTexts.create.title}>
+          <PageHead {...sellerTexts.create} />
+          <Payouts />
+          <ShowForm />
+        </Page>
+      )}
+    </SignedIn>
+  );
+}
+
+function Controls({ show }: { show: Show }) {
+  const user = useCurrentUser();
+  if (user?.id !== show.userId) return <Redirect to={`/shows/${show.id}`} />;
+  return (
+    <>
+      <StageControls show={show} />
+      {show.status === 'draft' ? (
+        <Section title={sellerTexts.seats.title}>
+          <SeatImport show={show} />
+        </Section>
+      ) : (
+        <SalesView show={show} />
+      )}
+      {show.status !== 'cancelled' && (
+        <Section title={sellerTexts.form.title}>
+          <ShowForm show={show} />
+        </Section>
+      )}
+    </>
+  );
+}

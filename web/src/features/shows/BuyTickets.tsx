@@ -1,0 +1,180 @@
+// One order for any mix of quantities and chosen seats.
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useCallback, useMemo } from 'react';
+import { Button, ButtonLink } from '@/components/Button';
+import { ErrorNotice } from '@/components/Notice';
+import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
+import { announce, useAnnounced } from '@/lib/announce';
+import { money } from '@/lib/format';
+import { once } from '@/lib/intent';
+import { keys } from '@/lib/keys';
+import { navigate, wayIn } from '@/lib/router';
+import type { Order } from '@/lib/schema';
+import { useCurrency, useCurrentUser } from '@/lib/session';
+import { hasPlaces, isSameName, planQuery, type Show, type ShowCategory } from './api';
+import { isSet, useAvailability } from './availability';
+import { type Hall, nameOf, type Seat, type SeatState, ticketIdOf, unpack } from './map/hall';
+import { SeatList } from './map/SeatList';
+import { SeatMap } from './map/SeatMap';
+import { Select } from './Select';
+import css from './shows.module.css';
+import { showTexts } from './texts';
+import { type Cart, forgetCart, useCart } from './useCart';
+
+const words = showTexts.buy;
+const order_tickets_max = 100;
+
+interface Shop {
+  show: Show;
+  cart: Cart;
+  change: (change: Partial<Cart>) => void;
+  room: number; // for more tickets in the cart
+  bits: Uint8Array | undefined;
+  priced: (category: ShowCategory) => string;
+}
+
+const quotaOf = (category: ShowCategory | undefined) => category?.sharesWith ?? category?.name;
+
+export function BuyTickets({ show }: { show: Show }) {
+  const currency = useCurrency();
+  const live = useAvailability(show, 'live');
+  const plan = useQuery(planQuery(show));
+  const hall = useMemo(() => plan.data && unpack(plan.data), [plan.data]);
+  const [cart, change] = useCart(show.id);
+  const counts = show.categories.map((_, i) => (cart.quantities[i] ?? 0) + cart.seats.filter((seat) => seat.category === i).length);
+  const count = counts.reduce((sum, each) => sum + each, 0);
+  const total = show.categories.reduce((sum, { price }, i) => sum + price * (counts[i] ?? 0), 0);
+  const most = Math.min(order_tickets_max, show.limitPerBuyer ?? Infinity);
+  const priced = ({ name, price }: ShowCategory) => `${name} · ${price === 0 ? words.free : money(price, currency)}`;
+  const shop: Shop = { show, cart, change, room: most - count, bits: live?.bits, priced };
+  const seated = show.categories.reduce((sum, { seats }, i) => sum + (seats ? (cart.quantities[i] ?? 0) : 0), 0);
+  return (
+    <div className={css.buying} data-seated={show.seats > 0}>
+      <Panel>
+        <h2>{words.title}</h2>
+        <ul className={css.stack}>
+          {show.categories.map((category, i) => hasPlaces(category) && <Quantity key={category.name} {...shop} category={category} number={i} left={live?.categories[i] ?? category.available ?? 0} />)}
+        </ul>
+        {seated > 1 && (
+          <label className={css.check}>
+            <input type="checkbox" checked={cart.together} onChange={(event) => change({ together: event.target.checked })} />
+            {words.together}
+          </label>
+        )}
+        {hall && cart.seats.length > 0 && <ChosenSeats {...shop} hall={hall} />}
+        {show.limitPerBuyer !== null && <p className={css.small}>{words.limit(show.limitPerBuyer)}</p>}
+      </Panel>
+      {hall && <OwnSeats {...shop} hall={hall} most={most} />}
+      {!hall && show.seats > 0 && (plan.failureReason ? <LoadFailure error={plan.failureReason} retry={() => void plan.refetch()} /> : <TicketSkeletons count={1} />)}
+      {show.status === 'on_sale' && <Checkout {...shop} hall={hall} label={count > 0 ? words.reserve(count, money(total, currency)) : null} />}
+    </div>
+  );
+}
+
+function Quantity({ category, number, left, cart, change, room, priced }: Shop & { category: ShowCategory; number: number; left: number }) {
+  const quantity = cart.quantities[number] ?? 0;
+  const most = Math.max(quantity, Math.min(left, quantity + room));
+  const kind = category.seats === undefined ? words.standing : words.best;
+  return (
+    <li className={css.line}>
+      <div>
+        <strong>{priced(category)}</strong>
+        <p className={css.small}>
+          {category.sharesWith ? words.shared(category.sharesWith) : kind} · {words.left(left)}
+        </p>
+      </div>
+      <Select
+        hideLabel
+        label={words.quantity(category.name)}
+        value={quantity}
+        disabled={most === 0}
+        options={Array.from({ length: most + 1 }, (_, n) => [n, String(n)])}
+        onChange={(value) => change({ quantities: { ...cart.quantities, [number]: Number(value) } })}
+      />
+    </li>
+  );
+}
+
+function ChosenSeats({ show, hall, cart, change, bits, priced }: Shop & { hall: Hall }) {
+  const isLost = (index: number) => bits !== undefined && !isSet(bits, index);
+  useAnnounced(cart.seats.some(({ index }) => isLost(index)) ? words.lostSeats : null);
+  return (
+    <ul className={css.stack}>
+      {cart.seats.map((chosen) => {
+        const seat = hall.seats[chosen.index];
+        const name = seat ? nameOf(seat) : '';
+        const prices = show.categories.flatMap((each, i): [number, string][] => (quotaOf(each) === quotaOf(show.categories[chosen.category]) ? [[i, priced(each)]] : []));
+        const reprice = (value: string) => change({ seats: cart.seats.map((each) => (each === chosen ? { ...each, category: Number(value) } : each)) });
+        return (
+          <li key={chosen.index} className={css.line}>
+            <div>
+              <strong>{name}</strong>
+              {prices.length > 1 ? <Select hideLabel label={words.priceOf(name)} value={chosen.category} options={prices} onChange={reprice} /> : <p className={css.small}>{prices[0]?.[1]}</p>}
+              {isLost(chosen.index) && <p className={css.lost}>{words.lost}</p>}
+            </div>
+            <Button look="quiet" aria-label={`${words.remove} ${name}`} onClick={() => change({ seats: cart.seats.filter((each) => each !== chosen) })}>
+              {words.remove}
+            </Button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function OwnSeats({ show, hall, cart, change, room, most, bits, priced }: Shop & { hall: Hall; most: number }) {
+  const chosen = useMemo(() => new Set(cart.seats.map(({ index }) => index)), [cart.seats]);
+  const stateOf = useCallback(({ index }: Seat): SeatState => (chosen.has(index) ? 'chosen' : !bits || isSet(bits, index) ? 'free' : 'taken'), [bits, chosen]);
+  const numbers = hall.categories.map((name) => show.categories.findIndex((each) => isSameName(each.name, name)));
+  const legend = numbers.map((number) => show.categories[number]).map((category) => (category ? priced(category) : ''));
+  const onToggle = (seat: Seat) => {
+    if (stateOf(seat) !== 'free') change({ seats: cart.seats.filter(({ index }) => index !== seat.index) });
+    else if (room <= 0) announce(words.full(most));
+    else change({ seats: [...cart.seats, { index: seat.index, category: numbers[seat.category] ?? 0 }] });
+  };
+  const choice = { hall, legend, stateOf, onToggle };
+  return (
+    <section className={css.stack}>
+      <h2>{showTexts.map.title}</h2>
+      <SeatList {...choice} />
+      <SeatMap {...choice} />
+      {room <= 0 && <p>{words.full(most)}</p>}
+    </section>
+  );
+}
+
+function itemsOf(show: Show, cart: Cart, hall: Hall | undefined): object[] {
+  return show.categories.flatMap(({ name: category }, number) => {
+    const quantity = cart.quantities[number];
+    const seats = cart.seats.filter((each) => each.category === number).flatMap(({ index }) => hall?.seats[index] ?? []);
+    const ticketIds = hall ? seats.map((seat) => ticketIdOf(hall, seat)) : [];
+    return [...(ticketIds.length > 0 ? [{ category, ticketIds }] : []), ...(quantity ? [{ category, quantity, together: cart.together }] : [])];
+  });
+}
+
+function Checkout({ show, cart, hall, label }: Shop & { hall: Hall | undefined; label: string | null }) {
+  const user = useCurrentUser();
+  const client = useQueryClient();
+  const reserve = useMutation({
+    mutationFn: (sent: Cart) => once<Order>(`show:${show.id}`, '/api/orders', { showId: show.id, items: itemsOf(show, sent, hall) }),
+    onSuccess: () => {
+      forgetCart(show.id);
+      void client.invalidateQueries({ queryKey: keys.myOrders });
+    },
+  });
+  const isReady = label !== null && (cart.seats.length === 0 || hall !== undefined);
+  return (
+    <div className={css.checkout} data-ready={isReady}>
+      <ErrorNotice error={reserve.variables === cart && reserve.error} />
+      {user === null ? (
+        <ButtonLink look="primary" to={wayIn()}>
+          {words.signIn}
+        </ButtonLink>
+      ) : (
+        <Button look="primary" disabled={!isReady} busy={reserve.isPending} onClick={() => reserve.mutate(cart, { onSuccess: ({ id }) => navigate(`/orders/${id}`) })}>
+          {label ?? words.nothing}
+        </Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,30 @@
+// A labelled select, styled like Field.
+import { useId } from 'react';
+import controls from '@/components/controls.module.css';
+
+interface Props {
+  label: string;
+  hideLabel?: boolean;
+  disabled?: boolean;
+  value: string | number;
+  options: [value: string | number, text: string][];
+  onChange: (value: string) => void;
+}
+
+export function Select({ label, hideLabel, options, onChange, ...select }: Props) {
+  const id = useId();
+  return (
+    <div className={controls.field}>
+      <label className={hideLabel ? 'visually-hidden' : controls.label} htmlFor={id}>
+        {label}
+      </label>
+      <select id={id} className={controls.input} onChange={(event) => onChange(event.target.value)} {...select}>
+        {options.map(([value, text]) => (
+          <option key={value} value={value}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}

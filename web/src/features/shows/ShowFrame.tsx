@@ -1,0 +1,38 @@
+// What the buyer's and the seller's page of a show have in common.
+import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { LoadFailure, Page, PageHead, TicketSkeletons } from '@/components/Page';
+import { type Show, showQuery } from './api';
+import css from './shows.module.css';
+import { venueTime } from './texts';
+
+interface Props {
+  id: string;
+  links: (show: Show) => ReactNode;
+  children: (show: Show) => ReactNode;
+}
+
+const cancelling_poll_ms = 3_000;
+
+export function ShowFrame({ id, links, children }: Props) {
+  const query = useQuery({ ...showQuery(id), refetchInterval: ({ state }) => state.data?.cancellationFinished === false && cancelling_poll_ms });
+  const show = query.data;
+  if (!show) return query.failureReason ? <LoadFailure error={query.failureReason} retry={() => void query.refetch()} /> : <TicketSkeletons count={1} />;
+  const lead = (
+    <>
+      <bdi>{show.venue}</bdi>
+      <br />
+      <time dateTime={show.startsAtUtc}>{venueTime(show.startsAt, show.timeZone)}</time>
+    </>
+  );
+  return (
+    <div className={css.frame}>
+      <Page title={show.title}>
+        <PageHead title={<bdi>{show.title}</bdi>} lead={lead}>
+          <div className={css.row}>{links(show)}</div>
+        </PageHead>
+        {children(show)}
+      </Page>
+    </div>
+  );
+}

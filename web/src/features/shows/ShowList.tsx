@@ -1,0 +1,81 @@
+// Shows as cards, and the filters above them.
+import { keepPreviousData, useInfiniteQuery } from '@tanstack/react-query';
+import { useEffect, useState } from 'react';
+import { Button } from '@/components/Button';
+import { Field } from '@/components/Field';
+import { Empty, LoadFailure, TicketSkeletons } from '@/components/Page';
+import { money } from '@/lib/format';
+import { Link, navigate, useLocation } from '@/lib/router';
+import { useCurrency } from '@/lib/session';
+import { hasPlaces, type Show, showListQuery } from './api';
+import css from './shows.module.css';
+import { showTexts, venueTime } from './texts';
+
+const words = showTexts.list;
+const typing_pause_ms = 250;
+const paper_stocks = 7;
+
+export function ShowSearch() {
+  const { search } = useLocation();
+  const [filter, setFilter] = useState({ q: search.get('q') ?? '', from: search.get('from') ?? '', to: search.get('to') ?? '' });
+  // A year that is still being typed begins with zeros.
+  const typed = new URLSearchParams(Object.entries(filter).filter(([name, value]) => value && (name === 'q' || !value.startsWith('0')))).toString();
+  const [query, setQuery] = useState(typed);
+  useEffect(() => {
+    if (typed === query) return;
+    const timer = setTimeout(() => {
+      setQuery(typed);
+      navigate(typed ? `/shows?${typed}` : '/shows', { replace: true });
+    }, typing_pause_ms);
+    return () => clearTimeout(timer);
+  }, [typed, query]);
+  return (
+    <>
+      <div role="search" className={css.filters}>
+        <Field type="search" label={words.search} maxLength={100} value={filter.q} onChange={(event) => setFilter({ ...filter, q: event.target.value })} />
+        <Field type="date" label={words.from} value={filter.from} onChange={(event) => setFilter({ ...filter, from: event.target.value })} />
+        <Field type="date" label={words.to} value={filter.to} onChange={(event) => setFilter({ ...filter, to: event.target.value })} />
+      </div>
+      <ShowList path={`/api/shows?limit=24&${query}`} />
+    </>
+  );
+}
+
+export function ShowList({ path, manage = false }: { path: string; manage?: boolean }) {
+  const list = useInfiniteQuery({ ...showListQuery(path), placeholderData: keepPreviousData });
+  if (!list.data) return list.failureReason ? <LoadFailure error={list.failureReason} retry={() => void list.refetch()} /> : <TicketSkeletons count={2} />;
+  const shows = list.data.pages.flatMap((page) => page.data);
+  if (shows.length === 0 && !list.hasNextPage) return <Empty title={words.none} />;
+  return (
+    <>
+      <ul className={css.cards}>
+        {shows.map((show) => (
+          <ShowCard key={show.id} show={show} to={`/shows/${show.id}${manage ? '/manage' : ''}`} />
+        ))}
+      </ul>
+      {list.hasNextPage && (
+        <Button busy={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
+          {words.more}
+        </Button>
+      )}
+    </>
+  );
+}
+
+function ShowCard({ show, to }: { show: Show; to: string }) {
+  const currency = useCurrency();
+  const prices = show.categories.filter(hasPlaces).map(({ price }) => price);
+  return (
+    <li className={css.card} data-stock={parseInt(show.id.slice(8, 16), 16) % paper_stocks}>
+      <time dateTime={show.startsAtUtc}>{venueTime(show.startsAt, show.timeZone)}</time>
+      <h2 dir="auto">
+        <Link to={to}>{show.title}</Link>
+      </h2>
+      <p dir="auto">{show.venue}</p>
+      <p className={css.stub}>
+        <span>{showTexts.status[show.status]}</span>
+        {prices.length > 0 && <strong>{Math.max(...prices) === 0 ? showTexts.buy.free : words.priceFrom(money(Math.min(...prices), currency))}</strong>}
+      </p>
+    </li>
+  );
+}

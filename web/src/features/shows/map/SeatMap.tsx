@@ -1,0 +1,92 @@
+// A hall on one canvas, however many seats it has, for pointer and keyboard.
+import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
+import { Button } from '@/components/Button';
+import css from '../shows.module.css';
+import { showTexts } from '../texts';
+import { colourOf, drawHall, isInView } from './draw';
+import { type Hall, nameOf, neighbour, pitch, type Point, type Seat, seatAt, type SeatState } from './hall';
+import { useGestures, useView } from './useView';
+
+const words = showTexts.map;
+const arrows: Record<string, Point> = { ArrowLeft: { x: -1, y: 0 }, ArrowRight: { x: 1, y: 0 }, ArrowUp: { x: 0, y: -1 }, ArrowDown: { x: 0, y: 1 } };
+const zoom_step = 1.8;
+const zoomKeys: Record<string, number> = { '+': zoom_step, '=': zoom_step, '-': 1 / zoom_step };
+// Below these scales a seat is too small to hit, and a tap zooms in instead.
+const touch_scale_min = 2.4;
+const mouse_scale_min = 0.9;
+const close_scale = 3.4;
+
+export interface SeatChoice {
+  hall: Hall;
+  legend: string[]; // by category of the hall
+  stateOf: (seat: Seat) => SeatState;
+  onToggle?: (seat: Seat) => void;
+}
+
+export function SeatMap({ hall, legend, stateOf, onToggle }: SeatChoice) {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const helpId = useId();
+  const viewport = useView(canvas, hall);
+  const { view, move } = viewport;
+  const [cursorIndex, setCursor] = useState(-1);
+  const cursor = hall.seats[cursorIndex];
+  useEffect(() => {
+    const draw = () => canvas.current && drawHall(canvas.current, hall, view, stateOf, cursor);
+    const frame = requestAnimationFrame(draw);
+    const theme = new MutationObserver(draw);
+    theme.observe(document.documentElement, { attributes: true });
+    return () => {
+      cancelAnimationFrame(frame);
+      theme.disconnect();
+    };
+  }, [hall, view, stateOf, cursor]);
+
+  const zoom = (factor: number) => move(({ scale }) => ({ scale: scale * factor }));
+  const gestures = useGestures(viewport, (at, isTouch) => {
+    if (view.scale < (isTouch ? touch_scale_min : mouse_scale_min)) return move(({ scale }) => ({ ...at, scale: Math.min(close_scale, scale * 8) }));
+    const seat = seatAt(hall, at);
+    if (!seat) return;
+    setCursor(seat.index);
+    onToggle?.(seat);
+  });
+  const goTo = (seat: Seat | undefined) => {
+    if (!seat) return;
+    setCursor(seat.index);
+    if (view.scale < mouse_scale_min) move(() => ({ x: seat.x, y: seat.y, scale: close_scale }));
+    else if (!isInView(seat, view, -pitch)) move(() => ({ x: seat.x, y: seat.y }));
+  };
+  const freeAfter = (index: number) => hall.seats.find((seat) => seat.index > index && stateOf(seat) === 'free');
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    const [way, factor] = [arrows[event.key], zoomKeys[event.key]];
+    if (way) goTo(cursor ? neighbour(hall, cursor, way) : (freeAfter(-1) ?? hall.seats[0]));
+    else if (factor) zoom(factor);
+    else if (event.key.toLowerCase() === 'n') goTo(freeAfter(cursorIndex) ?? freeAfter(-1));
+    else if (cursor && (event.key === 'Enter' || event.key === ' ')) onToggle?.(cursor);
+    else return;
+    event.preventDefault();
+  };
+
+  return (
+    <div className={css.stack}>
+      <ul className={css.legend}>
+        {legend.map((name, category) => (
+          <li key={name}>
+            <span className={css.swatch} style={{ background: colourOf(category) }} /> <bdi>{name}</bdi>
+          </li>
+        ))}
+      </ul>
+      {/* eslint-disable-next-line jsx-a11y/no-interactive-element-to-noninteractive-role -- makes screen readers pass on the arrow keys */}
+      <canvas ref={canvas} role="application" className={css.map} data-whole={viewport.isWhole} tabIndex={0} aria-label={words.label} aria-describedby={helpId} onKeyDown={onKeyDown} {...gestures} />
+      <div className={css.row}>
+        <Button onClick={() => zoom(zoom_step)}>{words.zoomIn}</Button>
+        <Button onClick={() => zoom(1 / zoom_step)}>{words.zoomOut}</Button>
+        <Button onClick={() => zoom(0)}>{words.whole}</Button>
+        <p role="status">{cursor && `${nameOf(cursor)}: ${legend[cursor.category]}, ${words.states[stateOf(cursor)]}`}</p>
+      </div>
+      <p id={helpId} className={css.small}>
+        {onToggle && words.help}
+      </p>
+    </div>
+  );
+}

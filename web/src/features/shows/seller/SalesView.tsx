@@ -1,0 +1,99 @@
+// What a show has sold: totals, a chart, categories and the export.
+import { useQuery } from '@tanstack/react-query';
+import { LoadFailure, Section, TicketSkeletons } from '@/components/Page';
+import { send } from '@/lib/api';
+import { durationText, formatCount, formatDateTime, money } from '@/lib/format';
+import { Link } from '@/lib/router';
+import { useCurrency } from '@/lib/session';
+import { type Show, showKey, type ShowSales } from '../api';
+import css from '../shows.module.css';
+import { counted } from '../texts';
+import { sellerTexts } from './texts';
+
+const words = sellerTexts.sales;
+const refresh_ms = 10_000;
+const bars_min = 20;
+const columns = ['sold', 'held', 'available'] as const;
+
+// Where numbers have a decimal comma, spreadsheets expect semicolons.
+const separator = (0.5).toLocaleString().includes(',') ? 'semicolon' : 'comma';
+
+export function SalesView({ show }: { show: Show }) {
+  const currency = useCurrency();
+  const { data: sales, failureReason, refetch } = useQuery({
+    queryKey: showKey(show.id, 'sales'),
+    queryFn: async ({ signal }) => (await send<ShowSales>('GET', `/api/shows/${show.id}/sales`, { signal, own: true })).data,
+    refetchInterval: refresh_ms,
+    staleTime: 0,
+  });
+  if (!sales) return failureReason ? <LoadFailure error={failureReason} retry={() => void refetch()} /> : <TicketSkeletons count={1} />;
+  const figures = [[words.takings, money(sales.takings, currency)], ...([...columns, 'checkedIn', 'waiting'] as const).map((name) => [words.counts[name], formatCount(sales[name])])];
+  const links = (
+    <div className={css.row}>
+      <Link to="/sales">{words.orders}</Link>
+      <a href={`/api/shows/${show.id}/sales.csv?separator=${separator}`} download>
+        {words.export}
+      </a>
+    </div>
+  );
+  return (
+    <Section title={words.title} beside={links}>
+      <dl className={css.figures}>
+        {figures.map(([name, value]) => (
+          <div key={name}>
+            <dt className={css.small}>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      <Chart {...sales} />
+      <table className={css.table}>
+        <thead>
+          <tr>
+            {[words.category, ...columns.map((name) => words.counts[name])].map((title) => (
+              <th key={title} scope="col">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {sales.categories.map((category) => (
+            <tr key={category.name}>
+              <th scope="row">{category.name}</th>
+              {columns.map((name) => (
+                <td key={name}>{formatCount(category[name])}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Section>
+  );
+}
+
+function Chart({ timeline, intervalMs }: ShowSales) {
+  const currency = useCurrency();
+  const peak = Math.max(0, ...timeline.map(({ tickets }) => tickets));
+  if (!timeline[0] || peak === 0) return <p className="soft">{words.nothing}</p>;
+  const padding = Math.max(0, bars_min - timeline.length);
+  const start = Date.parse(timeline[0].from);
+  const timeOf = (bar: number) => formatDateTime(new Date(start + bar * intervalMs));
+  const caption = words.chart(durationText(intervalMs), peak);
+  return (
+    <figure>
+      <figcaption className={css.small}>{caption}</figcaption>
+      <svg className={css.chart} role="img" aria-label={caption} viewBox={`${-padding} 0 ${padding + timeline.length} ${peak}`} preserveAspectRatio="none">
+        {timeline.map(({ from, tickets, takings }, i) => (
+          <rect key={from} x={i + 0.1} width={0.8} y={peak - tickets} height={tickets}>
+            <title>{`${timeOf(i)}: ${counted(tickets, 'ticket')}, ${money(takings, currency)}`}</title>
+          </rect>
+        ))}
+      </svg>
+      <p className={css.axis}>
+        <span>{timeOf(-padding)}</span>
+        <span>{timeOf(timeline.length)}</span>
+      </p>
+    </figure>
+  );
+}

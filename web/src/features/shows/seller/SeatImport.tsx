@@ -1,0 +1,118 @@
+// Gives a draft its seats: choose a source, look at the preview, price new categories, import.
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useMemo, useState } from 'react';
+import { Button } from '@/components/Button';
+import { Field } from '@/components/Field';
+import { Form } from '@/components/Form';
+import { ErrorNotice, outcomeProps } from '@/components/Notice';
+import { command } from '@/lib/api';
+import { readPrice, signOf } from '@/lib/price';
+import { useCurrency } from '@/lib/session';
+import { isSameName, planQuery, type SeatPlan, type SeatPreview, type Show, showKey } from '../api';
+import { type SeatState, unpack } from '../map/hall';
+import { SeatMap } from '../map/SeatMap';
+import css from '../shows.module.css';
+import { counted } from '../texts';
+import { BlockForm } from './BlockForm';
+import { type Block, csvOf } from './blocks';
+import { sellerTexts } from './texts';
+import { upload } from './upload';
+
+const words = sellerTexts.seats;
+const allFree = (): SeatState => 'free';
+
+export function SeatImport({ show }: { show: Show }) {
+  const current = useQuery(planQuery(show)).data;
+  const [share, setShare] = useState(0);
+  const preview = useMutation({
+    mutationFn: async (source: File | Block[]) => {
+      const file = source instanceof File ? source : new File([csvOf(source)], 'seats.csv');
+      return { file, found: await upload<SeatPreview>(`/api/shows/${show.id}/seats?preview=true`, file, setShare) };
+    },
+  });
+  const choose = (input: HTMLInputElement) => {
+    if (input.files?.[0]) preview.mutate(input.files[0]);
+    input.value = ''; // so that the corrected file can be chosen again
+  };
+  return (
+    <>
+      {preview.data && <Preview show={show} {...preview.data} onClose={preview.reset} />}
+      {/* Stays mounted, so that discarding a preview keeps what was typed. */}
+      <div hidden={preview.isSuccess}>
+        <div className={css.stack}>
+          <p role="status">{show.seats > 0 ? words.current(show.seats) : words.none}</p>
+          {current && <PlanMap plan={current} />}
+          <Field type="file" accept=".csv,.tsv,.txt,.json" label={words.file} hint={words.fileHint} onChange={(event) => choose(event.target)} />
+          {preview.isPending && <Progress share={share} />}
+          <ErrorNotice error={preview.error} />
+          <BlockForm category={show.categories.find((each) => each.seats !== undefined && !each.sharesWith)?.name} onPreview={preview.mutate} />
+        </div>
+      </div>
+    </>
+  );
+}
+
+function PlanMap({ plan }: { plan: SeatPlan }) {
+  const hall = useMemo(() => unpack(plan), [plan]);
+  return <SeatMap hall={hall} legend={hall.categories} stateOf={allFree} />;
+}
+
+function Progress({ share }: { share: number }) {
+  return (
+    <label>
+      {share < 1 ? words.uploading(share) : words.working}
+      <progress key={Math.floor(share)} className={css.progress} value={share < 1 ? share : undefined} />
+    </label>
+  );
+}
+
+function Preview({ show, file, found, onClose }: { show: Show; file: File; found: SeatPreview; onClose: () => void }) {
+  const client = useQueryClient();
+  const currency = useCurrency();
+  const [share, setShare] = useState(0);
+  const [typed, setTyped] = useState<Record<number, string>>({});
+  const known = found.categories.map(({ name, price }) => price ?? show.categories.find((each) => isSameName(each.name, name))?.price);
+  const store = useMutation({
+    mutationFn: async () => {
+      const added = found.categories.flatMap(({ name }, i) => (known[i] === undefined ? { name, price: readPrice(typed[i] ?? '', currency) } : []));
+      const unpriced = added.find(({ price }) => price === null);
+      if (unpriced) throw new Error(words.badPrice(unpriced.name));
+      if (added.length > 0) await command('PUT', `/api/shows/${show.id}`, { body: { categories: [...show.categories, ...added] } });
+      return upload<Show>(`/api/shows/${show.id}/seats`, file, setShare);
+    },
+    onSuccess: (stored) => {
+      client.setQueryData(showKey(show.id), stored);
+      onClose();
+    },
+  });
+  return (
+    <Form label={words.preview} error={store.error} onSubmit={store.mutate}>
+      <h3 {...outcomeProps}>{words.found(found.seats, found.plan.rows.length)}</h3>
+      <PlanMap plan={found.plan} />
+      <div className={css.fields}>
+        {found.categories.map(({ name, seats }, i) => (
+          <Field
+            key={name}
+            label={words.priceOf(name)}
+            hint={counted(seats, 'seat')}
+            affix={signOf(currency)}
+            inputMode="decimal"
+            readOnly={known[i] !== undefined}
+            value={known[i]?.toFixed(currency.decimals) ?? typed[i] ?? ''}
+            onChange={(event) => setTyped({ ...typed, [i]: event.target.value })}
+          />
+        ))}
+      </div>
+      {store.isPending && <Progress share={share} />}
+      <ErrorNotice error={store.error} />
+      <div className={css.row}>
+        <Button type="submit" look="primary" busy={store.isPending}>
+          {words.import(found.seats)}
+        </Button>
+        <Button disabled={store.isPending} onClick={onClose}>
+          {words.discard}
+        </Button>
+      </div>
+    </Form>
+  );
+}

@@ -1,0 +1,27 @@
+// Sends a file of seats. It uses XMLHttpRequest, because fetch reports no upload progress.
+import { ApiError, Unreachable } from '@/lib/api';
+import type { ErrorEntry } from '@/lib/schema';
+import { sellerTexts } from './texts';
+
+const file_bytes_max = 96 * 1024 * 1024;
+const upload_ms_max = 600_000;
+
+export async function upload<T>(path: string, file: File, onProgress: (share: number) => void): Promise<T> {
+  if (file.size > file_bytes_max) throw new Error(sellerTexts.seats.tooLarge);
+  const isJson = /\.json$/i.test(file.name) || /^\s*\{/.test(await file.slice(0, 100).text());
+  const request = new XMLHttpRequest();
+  request.open('PUT', path);
+  request.setRequestHeader('Content-Type', isJson ? 'application/json' : 'text/csv');
+  request.responseType = 'json';
+  request.timeout = upload_ms_max;
+  request.upload.onprogress = ({ loaded, total }) => onProgress(loaded / Math.max(1, total));
+  onProgress(0);
+  await new Promise((resolve) => {
+    request.onloadend = resolve;
+    request.send(file);
+  });
+  const body = request.response as (T & { errors?: ErrorEntry[] }) | null;
+  if (!body) throw new Unreachable();
+  if (request.status !== 200) throw new ApiError(request.status, body.errors ?? [], 0);
+  return body;
+}

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { applyUpdate } from './availability';
+import { csvOf, nextRow } from './seller/blocks';
+
+const block = { section: 'Left, "upper"', firstRow: 'z', rows: '1', seats: '3', aisles: '1', category: 'A' };
+
+test('changes flip runs of seats across bytes', () => {
+  const bits = applyUpdate(new Uint8Array(), { free: '/38=' });
+  expect([...applyUpdate(bits, { changes: [6, 3, 6, 1] })]).toEqual([0x3f, 0xfe]);
+});
+
+test('rows count on in numbers or letters', () => {
+  expect(['9', '01', 'A', 'Z', 'AZ', 'ZZ'].map(nextRow)).toEqual(['10', '02', 'B', 'AA', 'BA', 'AAA']);
+});
+
+test('an aisle of the form is a gap in the positions', () => {
+  expect(csvOf([block]).split('\n').slice(1)).toEqual([-2, 0, 1].map((x, i) => `"Left, ""upper""",Z,${i + 1},"A",${x}`));
+});
+
+test('the form names the block that is wrong', () => {
+  expect(() => csvOf([block, block])).toThrow('Block 2: this section already has a row Z.');
+  expect(() => csvOf([{ ...block, rows: '1.5' }])).toThrow('whole numbers');
+  expect(() => csvOf([{ ...block, rows: '1000000000' }])).toThrow('at most 250,000');
+});

@@ -1,0 +1,19 @@
+// What a visitor has picked. It survives a reload and the detour to sign in.
+import { useEffect, useState } from 'react';
+import { readStored, removeStored, writeStored } from '@/lib/storage';
+
+export interface Cart {
+  quantities: Record<number, number>; // by category number
+  seats: { index: number; category: number }[];
+  together: boolean;
+}
+
+const nameFor = (showId: string) => `usher:cart:${showId}`;
+
+export const forgetCart = (showId: string): void => removeStored('session', nameFor(showId));
+
+export function useCart(showId: string): [Cart, (change: Partial<Cart>) => void] {
+  const [cart, setCart] = useState(() => readStored<Cart>('session', nameFor(showId)) ?? { quantities: {}, seats: [], together: true });
+  useEffect(() => writeStored('session', nameFor(showId), cart), [showId, cart]);
+  return [cart, (change) => setCart((old) => ({ ...old, ...change }))];
+}
