@@ -39,6 +39,8 @@ class Imports(ShopTest):
                 CLEAN.replace("\n", "\r"), GERMAN.replace("\n", ";\n;;;;\n \n"),
                 'The "big hall, 2047\n\n' + GERMAN, "sep=;\n" + GERMAN, CLEAN + "Total,,4,,1225\n",
                 CLEAN.replace("row,seat", "ROW , Seat No.").replace("02,Stalls", "02,STALLS"),
+                CLEAN.replace("Süd,A,02,Stalls", "SÜD,a,02,Stalls."),
+                CLEAN.replace("price\n", "price\n,,,,$\n"),
                 GERMAN.replace("1200", "1.200"), GERMAN.replace("1200", "1\u00a0200"),
                 CLEAN.replace("1200.00", '"$1,200.00"'), CLEAN.replace("ü", "u\u0308", 1)]:
             with self.subTest(file):

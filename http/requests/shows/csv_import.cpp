@@ -154,6 +154,12 @@ tl::expected<Header, std::string> take_header(std::string_view& text) {
   return error;
 }
 
+bool has_digit(const Cells& cells) {
+  return std::any_of(cells.begin(), cells.end(), [](const std::string& cell) {
+    return cell.find_first_of("0123456789") != std::string::npos;
+  });
+}
+
 class Table {
  public:
   Table(const Header& header, const ImportRules& rules)
@@ -167,7 +173,8 @@ class Table {
       follows_aisle_ = true;
       return {};
     }
-    if (is_total(cells, entry)) return {};
+    const bool names_units = line == header_.line + 1 && entry.row.empty() && !has_digit(cells);
+    if (names_units || is_total(cells, entry)) return {};
     if (cells.size() > header_.width)
       return error_in_line(
           line, "there are more values than columns: quote a value that contains the separator");

@@ -15,6 +15,9 @@ std::string label_key(std::string label) {
   return label;
 }
 
+// Of a section or a category: "Stalls." and "STALLS" are one.
+std::string name_key(std::string_view name) { return folded(trimmed(name, ". ")); }
+
 bool may_have_seats(const Show::Category& category) {
   return !category.capacity && category.shares.empty();
 }
@@ -42,10 +45,10 @@ std::string SeatCollector::name_for(Money price) const {
 }
 
 SeatCollector::Group SeatCollector::add_group(const SeatEntry& entry, const std::string& name) {
-  const std::string key = folded(name);
+  const std::string key = name_key(name);
   const auto known =
       std::find_if(rules_.categories.begin(), rules_.categories.end(),
-                   [&](const auto& category) { return folded(category.name) == key; });
+                   [&](const auto& category) { return name_key(category.name) == key; });
   const bool is_new = known == rules_.categories.end();
   if (is_new && !entry.price && !rules_.allows_unpriced)
     return error_in_line(entry.line, "the show has no category " + quoted_cell(name) +
@@ -68,7 +71,7 @@ SeatCollector::Group SeatCollector::group_of(const SeatEntry& entry, std::string
   if (name.empty()) name = name_for(*entry.price);
   if (name.empty())
     return error_in_line(entry.line, "several categories have this price: name the category");
-  const auto found = group_numbers_.find(folded(name));
+  const auto found = group_numbers_.find(name_key(name));
   if (found == group_numbers_.end()) return add_group(entry, name);
 
   Show::SeatGroup& group = groups_[found->second];
@@ -104,7 +107,7 @@ ImportStep SeatCollector::add(const SeatEntry& entry) {
     return error_in_line(entry.line, "either every seat has a position, or none");
 
   const auto [in_section, is_new_section] = section_numbers_.try_emplace(
-      label_key(*section), static_cast<std::uint32_t>(draft_.sections.size()));
+      name_key(*section), static_cast<std::uint32_t>(draft_.sections.size()));
   if (is_new_section) draft_.sections.push_back(*section);
   const auto [in_row, is_new_row] = row_numbers_.try_emplace(
       LabelIn{in_section->second, label_key(*row)}, static_cast<std::uint32_t>(draft_.rows.size()));
