@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { Page, PageHead, Panel } from '@/components/Page';
 import { AccountForm, type AccountMode } from '@/features/accounts/AccountForm';
+import { ForgotLink } from '@/features/accounts/Recovery';
 import { Link, Redirect, safeReturn, useLocation, wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
 import { accountTexts } from '@/lib/accountTexts';
@@ -25,6 +26,7 @@ export function AccountPage({ mode }: { mode: AccountMode }) {
         {mode === 'signin' ? words.noAccount : words.haveAccount}{' '}
         <Link to={wayIn(other)}>{mode === 'signin' ? words.signUp : words.signIn}</Link>
       </p>
+      {mode === 'signin' && <ForgotLink />}
     </Page>
   );
 }

@@ -1,4 +1,5 @@
 import { Page, PageHead } from '@/components/Page';
+import { Moderation } from '@/features/moderation/Moderation';
 import { ControlRoom } from '@/features/operator/ControlRoom';
 import { OperatorPayments } from '@/features/sales/OperatorPayments';
 import { operatorTexts } from '@/lib/operatorTexts';
@@ -7,7 +8,14 @@ export function OperatorPage() {
   return (
     <Page title={operatorTexts.title}>
       <PageHead title={operatorTexts.title} lead={operatorTexts.lead} />
-      <ControlRoom tools={(token) => <OperatorPayments token={token} />} />
+      <ControlRoom
+        tools={(token) => (
+          <>
+            <OperatorPayments token={token} />
+            <Moderation token={token} />
+          </>
+        )}
+      />
     </Page>
   );
 }

@@ -1,0 +1,85 @@
+// Password reset, account settings, moderation and the waiting room in the browser.
+import type { Page } from 'playwright-core';
+import { afterAll, expect, test } from 'vitest';
+import { withNode } from './support/house';
+import { Inbox } from './support/mail';
+import { operator_token } from './support/node';
+
+const inbox = await Inbox.start();
+const house = withNode(...inbox.args());
+afterAll(() => inbox.stop());
+
+const phone = { viewport: { width: 360, height: 740 } };
+const pathIn = (text: string) => /https:\/\/tickets\.example(\S+)/.exec(text)?.[1] ?? '';
+
+async function submit(page: Page, name: string, fields: Record<string, string>) {
+  const form = page.getByRole('form', { name, exact: true });
+  for (const [label, value] of Object.entries(fields)) await form.getByLabel(label).fill(value);
+  await form.getByRole('button', { name }).click();
+}
+
+async function expectToFit(page: Page, name: string) {
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/${name}.png`, fullPage: true });
+  expect(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth), name).toBe(true);
+}
+
+test('a user confirms the address, resets and changes the password, and closes the account', async () => {
+  const { email } = await house.person('forgetful');
+  const visitor = await house.visitor(phone);
+  const { page } = visitor;
+  await visitor.goto(pathIn((await inbox.take(email, /^Confirm/)).text));
+  await page.getByText('Your address is confirmed.').waitFor();
+
+  await visitor.goto('/auth/signin');
+  await page.getByRole('link', { name: 'Forgot your password?' }).click();
+  await submit(page, 'Send a reset link', { 'E-mail': email });
+  await visitor.goto(pathIn((await inbox.take(email, /^Reset/)).text));
+  await submit(page, 'Set password', { 'New password': 'second word' });
+  await page.waitForURL('**/my-tickets');
+
+  await page.getByRole('link', { name: 'Your account' }).click();
+  await submit(page, 'Change password', { 'Current password': 'second word', 'New password': 'third word' });
+  await page.getByRole('main').getByText('Your password is changed').waitFor();
+  await expectToFit(page, 'account');
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Download your data').click()]);
+  expect(download.suggestedFilename()).toBe('usher-account.json');
+  await submit(page, 'Close account for good', { 'Password, to confirm': 'third word' });
+  await page.getByRole('navigation').getByRole('link', { name: 'Sign in' }).waitFor();
+});
+
+test('the operator finds a seller, blocks the account and takes the listing down', async () => {
+  const seller = await house.person();
+  const ticket = await seller.sell('Too good to be true', 7);
+  const operator = await house.visitor();
+  const { page } = operator;
+  await operator.goto('/operator');
+  await page.getByLabel('Operator token').fill(operator_token);
+  await page.getByRole('button', { name: 'Open' }).click();
+  await submit(page, 'Look up', { Address: seller.email, Reason: 'a complaint' });
+  await submit(page, 'Block account', { Reason: 'fraud' });
+  await submit(page, 'Take down', { 'Ticket ID': `${house.url}/tickets/${ticket.id}`, Reason: 'no such concert' });
+  for (const entry of ['Viewed account: a complaint', 'Blocked: fraud', 'Took down: no such concert']) await page.getByText(entry).waitFor();
+  await expectToFit(page, 'operator');
+  await page.setViewportSize(phone.viewport);
+  await expectToFit(page, 'operator on a phone');
+});
+
+test('a visitor keeps the place over a reload and is let in when the shopper has ordered', async () => {
+  const seller = await house.person();
+  const categories = [{ name: 'Floor', price: 20, capacity: 9 }];
+  const { id } = await seller.send('POST', '/api/shows', { title: 'Gala', venue: 'Town Hall', startsAt: '2037-06-14T19:30', timeZone: 'Europe/Berlin', waitingRoom: 1, categories });
+  await seller.send('POST', `/api/shows/${id}/publish`, {});
+  const [first, shopper] = await house.signedIn('first');
+  await first.goto(`/shows/${id}`);
+  await first.page.getByText('It is your turn').waitFor();
+
+  const [second] = await house.signedIn('second', phone);
+  const place = second.page.getByText('You are number 1 in line');
+  await second.goto(`/shows/${id}`);
+  await place.waitFor();
+  await second.page.reload();
+  await place.waitFor();
+  await expectToFit(second.page, 'waiting');
+  await shopper.send('POST', '/api/orders', { showId: id, items: [{ category: 'Floor', quantity: 1 }] });
+  await second.page.getByText('It is your turn').waitFor();
+});

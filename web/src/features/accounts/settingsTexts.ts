@@ -1,0 +1,28 @@
+export const words = {
+  title: 'Your account',
+  newPassword: 'New password',
+  currentPassword: 'Current password',
+  confirm: {
+    title: 'Confirm your address',
+    needed: 'Until you open the link that we mailed you, we send only a few mails a day.',
+    resend: 'Send the link again',
+    sent: 'Check your inbox. We send at most three links an hour.',
+    done: 'Your address is confirmed.',
+  },
+  change: { title: 'Password', action: 'Change password', done: 'Your password is changed, and other devices are signed out.' },
+  data: { title: 'Your data', body: 'Your account, orders, payments, listings and shows, as a JSON file.', action: 'Download your data' },
+  close: {
+    title: 'Close the account',
+    body: 'This cannot be undone. Unsold listings are withdrawn. Tickets that you hold stay valid, but you can no longer open them here, so download them first.',
+    password: 'Password, to confirm',
+    action: 'Close account for good',
+    done: 'Your account is closed.',
+  },
+  forgot: {
+    title: 'Forgot your password?',
+    action: 'Send a reset link',
+    done: 'If this address has an account, we have mailed it a link. The link works for one hour.',
+    unavailable: 'This shop sends no mail, so it cannot reset passwords.',
+  },
+  reset: { title: 'Choose a new password', action: 'Set password', again: 'Request a new link' },
+};
