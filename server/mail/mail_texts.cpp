@@ -44,7 +44,7 @@ MailText mail_text(const MailRequest& request, const MailDetails& details) {
                   attachment + order_link};
     case MailKind::sale:
       return {"Sold: " + title,
-              "You sold " + tickets + " at " + details.amount + ".\n" + link("/sales")};
+              "You sold " + tickets + " at " + details.amount + ".\n" + link("/my-tickets")};
     case MailKind::refund:
       return {"Refund: " + title, details.amount + " for " + quoted +
                                       " is being refunded to the card that you paid with.\nYour "

@@ -181,6 +181,7 @@ asio::awaitable<std::optional<Mail::Command>> Mailer::attempt(MailRow mail) {
   const auto error = co_await std::move(delivering);
   if (!error) co_return finished(MailOutcome::sent);
   if (error->is_permanent) co_return finished(MailOutcome::rejected);
+  if (error->is_about_recipient) failures_in_a_row_ = 0;  // a full mailbox is no outage
   budget_.give_back(account->id.text, request.kind);
   const Mail::Command retry = Mail::Defer{error->what};
   co_return retry;

@@ -14,8 +14,15 @@ namespace usher {
 using AuditId = Id<struct AuditTag>;
 
 // Persisted: never renumber.
-enum class AuditAction : std::uint8_t { view_order = 1, view_account, block, unblock, take_down };
-constexpr AuditAction last_of(AuditAction) { return AuditAction::take_down; }
+enum class AuditAction : std::uint8_t {
+  view_order = 1,
+  view_account,
+  block,
+  unblock,
+  take_down,
+  cancel_show
+};
+constexpr AuditAction last_of(AuditAction) { return AuditAction::cancel_show; }
 
 struct AuditEntry {
   using Key = AuditId;

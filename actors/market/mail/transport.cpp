@@ -25,11 +25,11 @@ int is_aborted(void* flag, curl_off_t, curl_off_t, curl_off_t, curl_off_t) noexc
 
 // Other 5xx replies, such as a refused sender, login or relay, mean that the settings are wrong.
 // The mail then waits until they are corrected.
-bool is_permanent(long reply, std::string_view error, bool was_uploaded) {
+bool is_permanent(long reply, bool is_about_recipient, bool was_uploaded) {
   constexpr long needs_login = 530, transaction_failed = 554;
   if (reply < 500) return false;
   return was_uploaded ||
-         (error.starts_with("RCPT") && reply != needs_login && reply != transaction_failed);
+         (is_about_recipient && reply != needs_login && reply != transaction_failed);
 }
 
 }  // namespace
@@ -84,8 +84,10 @@ std::optional<MailError> MailTransport::send(const MailMessage& message) {
   long reply = 0;
   curl_easy_getinfo(handle.get(), CURLINFO_RESPONSE_CODE, &reply);
   if (reply < 400) return MailError{curl_easy_strerror(result)};
+  const bool is_about_recipient = std::string_view{error.data()}.starts_with("RCPT");
   return MailError{"The mail server answered " + std::to_string(reply),
-                   smtp::is_permanent(reply, error.data(), unsent.empty())};
+                   smtp::is_permanent(reply, is_about_recipient, unsent.empty()),
+                   is_about_recipient};
 }
 
 std::optional<MailError> MailTransport::write(const MailMessage& message) const {

@@ -20,8 +20,9 @@ struct MailTransportOptions {
 };
 
 struct MailError {
-  std::string what;           // never contains an address
-  bool is_permanent = false;  // the server refused this recipient or this message
+  std::string what;                 // never contains an address
+  bool is_permanent = false;        // the server refused this recipient or this message
+  bool is_about_recipient = false;  // so the server itself works
 };
 
 class MailTransport {

@@ -66,6 +66,12 @@ asio::awaitable<Answered<T>> call_service(Service& service, Method method, Argum
 [[nodiscard]] Response field_error(ErrorCode code, std::string message, std::string field);
 void write_account_fields(JsonWriter& json, const Account::State& account);
 
+// Records an operator's action with the request's `reason`; otherwise 400, 401 or 503.
+[[nodiscard]] asio::awaitable<std::optional<Response>> refuse_unless_audited(Context& context,
+                                                                             const Request& request,
+                                                                             AuditAction action,
+                                                                             std::string target);
+
 // One per file.
 void add_password_routes(Routes& routes);
 void add_own_account_routes(Routes& routes);

@@ -156,7 +156,7 @@ asio::awaitable<Response> take_down(Context& context, const Request& request) {
 
 void write_audit_row(JsonWriter& json, const AuditRow& row) {
   constexpr std::array<std::string_view, static_cast<std::size_t>(last_of(AuditAction::block))>
-      names = {"view_order", "view_account", "block", "unblock", "take_down"};
+      names = {"view_order", "view_account", "block", "unblock", "take_down", "cancel_show"};
   json.begin_object().field("id", row.id.hex()).field("at", iso_time(row.state.at));
   json.field("action", names.at(static_cast<std::size_t>(row.state.action) - 1));
   json.field("target", row.state.target).field("reason", row.state.reason);
@@ -207,6 +207,20 @@ asio::awaitable<Response> view_outbox(Context& context, const Request& request) 
 
 }  // namespace
 }  // namespace moderation_routes
+
+asio::awaitable<std::optional<Response>> refuse_unless_audited(Context& context,
+                                                               const Request& request,
+                                                               AuditAction action,
+                                                               std::string target) {
+  const auto given = moderation_routes::read_action(context, request);
+  if (!given) co_return given.error();
+  if (!context.services.customers) co_return problem(failed_with(Failure::unavailable).value());
+  auto recording =
+      moderation_routes::record(context, request, action, std::move(target), given->reason);
+  const auto recorded = co_await std::move(recording);
+  if (!recorded) co_return problem(recorded.error());
+  co_return std::nullopt;
+}
 
 void add_moderation_routes(Routes& routes) {
   const auto blocking = [](bool blocked) {

@@ -1,0 +1,10 @@
+# Mail, PDFs, accounts and waiting rooms of the real program. Debian's Python has aiosmtpd.
+if(TARGET usher AND NOT USHER_ASAN)
+  add_dependencies(customers_tests usher)
+  foreach(name accounts mail waiting_room)
+    add_test(NAME customers_${name}
+             COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py -v)
+    set_tests_properties(customers_${name} PROPERTIES TIMEOUT 300
+                         ENVIRONMENT "USHER_BIN=$<TARGET_FILE:usher>")
+  endforeach()
+endif()

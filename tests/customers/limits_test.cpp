@@ -1,0 +1,69 @@
+// Limits and expiry of links and mail, in virtual time.
+#include <doctest/doctest.h>
+
+#include "actors/market/customers/sealed_tokens.hpp"
+#include "actors/market/mail/mail_budget.hpp"
+
+namespace limits_test {
+
+using namespace usher;
+
+constexpr DurationMs hour = 3'600'000;
+const UserId ann{"ann"};
+
+TEST_CASE("a link works for its key and purpose until it expires") {
+  const AccountLink link{ann, "mark"};
+  const auto token = link_token("key", MailKind::reset_password, link, 1'000);
+  CHECK(read_link_token("key", MailKind::reset_password, token, 999) == link);
+  CHECK_FALSE(read_link_token("key", MailKind::reset_password, token, 1'000));
+  CHECK_FALSE(read_link_token("key", MailKind::confirm_address, token, 0));
+  CHECK_FALSE(read_link_token("other", MailKind::reset_password, token, 0));
+}
+
+TEST_CASE("an account requests three reset links an hour") {
+  Account::State account{ann, "ann@example.com", "hash"};
+  const auto requests = [&](TimeMs now) {
+    const auto decided =
+        Account::decide(&account, Account::Update{ann, Account::Change::request_reset}, now);
+    for (const auto& event : decided->events) account = Account::evolve(&account, event);
+    return !decided->events.empty();
+  };
+  for (const TimeMs now : {0, 10, 20}) CHECK(requests(now));
+  CHECK_FALSE(requests(hour - 1));
+  CHECK(requests(hour));
+  CHECK_FALSE(requests(hour));
+}
+
+TEST_CASE("of two password changes that checked the same password only the first succeeds") {
+  Account::State account{ann, "ann@example.com", "old"};
+  const Account::Update change{ann, Account::Change::set_password, "old", "new"};
+  account = Account::evolve(&account, Account::decide(&account, change, 1)->events.at(0));
+  CHECK(Account::decide(&account, change, 2).error() == Rejection::stale_version);
+}
+
+TEST_CASE("a mailbox has one budget per kind across its spellings") {
+  MailBudget budget{1};
+  CHECK(budget.take("ann@example.com", false, MailKind::sale, 0));
+  CHECK_FALSE(budget.take("a.nn+x@example.com", false, MailKind::sale, 24 * hour - 1));
+  CHECK(budget.take("ann@example.com", false, MailKind::confirmation, 0));
+  CHECK(budget.take("ann@example.com", true, MailKind::confirmation, 0));
+  CHECK(budget.take("ann@example.com", true, MailKind::sale, hour));
+  CHECK_FALSE(budget.take("ann@example.com", true, MailKind::sale, hour));
+  budget.give_back("ann@example.com", MailKind::sale);
+  CHECK(budget.take("ann@example.com", true, MailKind::sale, hour));
+}
+
+TEST_CASE("retries slow down to a limit and end with the first outcome") {
+  Mail::State mail = Mail::evolve(nullptr, Mail::Queued{});
+  const auto run = [&](const Mail::Command& command) {
+    mail = Mail::evolve(&mail, Mail::decide(&mail, command, 0)->events.at(0));
+  };
+  run(Mail::Defer{});
+  CHECK(mail.due == Mail::retry_step_ms);
+  for (int attempt = 0; attempt < 1'000; ++attempt) run(Mail::Defer{});
+  CHECK(mail.due == Mail::retry_ms_max);
+  run(Mail::Finish{});
+  CHECK(Mail::decide(&mail, Mail::Defer{}, 0)->events.empty());
+}
+
+}  // namespace limits_test

@@ -1,0 +1,188 @@
+"""Mail and PDFs, against aiosmtpd and zbar."""
+import ssl
+import subprocess
+import unittest
+import urllib.error
+from concurrent.futures import ThreadPoolExecutor
+
+from aiosmtpd.smtp import AuthResult  # type: ignore
+
+from mail_server import codes_in, parse, text_in
+from shop_case import PUBLIC_URL, ROOT, SMALL, ShopCase, eventually
+
+
+class Mails(ShopCase):
+    def people(self):
+        return self.sign_up("seller@example.com"), self.sign_up("buyer@example.com")
+
+    def codes(self, order, user):
+        return [t["code"] for t in self.node.get(f"/api/orders/{order}/tickets", user.session).json]
+
+    def test_sale_transfer_and_refund_each_mail_once(self):
+        self.start()
+        seller, buyer = self.people()
+        friend = self.sign_up("zoë@example.com")
+        ticket = self.offer(seller)
+        order = self.buy(buyer, ticketId=ticket)
+        [confirmation] = self.mails(buyer, "Your ticket: Jazz")
+        self.assertEqual(codes_in(confirmation.pdf), self.codes(order, buyer))
+        self.assertIn(f"{PUBLIC_URL}/orders/{order}", confirmation.text)
+        [sale] = self.mails(seller, "Sold: Jazz")
+        self.assertIn("12.50 USD", sale.text)
+        self.assertEqual(sale.pdf, b"")
+        self.node.call("GET", f"/api/orders/{order}/tickets.pdf", None, seller.session, 401)
+
+        self.node.post(f"/api/tickets/{ticket}/transfer", {"email": friend.email}, buyer.session,
+                       200)
+        [gift] = self.mails(friend, "You received")
+        self.assertNotEqual(codes_in(gift.pdf), codes_in(confirmation.pdf))
+        self.assertEqual(codes_in(gift.pdf),
+                         codes_in(self.download(f"/api/tickets/{ticket}/ticket.pdf", friend)))
+        self.assertEqual(len(self.mails(buyer, "Ticket transferred")), 1)
+        self.node.call("GET", f"/api/orders/{order}/tickets.pdf", None, buyer.session, 409)
+
+        self.node.post(f"/api/orders/{order}/refunds", {}, seller.session)
+        [refund] = self.mails(buyer, "Refund: Jazz")
+        self.assertIn("12.50 USD", refund.text)
+        self.kill()
+        self.program.run("verify", "data")
+
+    def test_titles_in_any_script_stay_text_and_leave_the_code_readable(self):
+        self.start()
+        seller, buyer = self.people()
+        titles = ["春の音楽会", "Łódź Jazz", "ليلة الطرب", "W" * 200, "<b>&amp; =?utf-8?q?x?="]
+        orders = []
+        for title in titles:
+            show = self.publish(seller, title=title, organizer="Music Society")
+            orders.append(self.buy(buyer, showId=show,
+                                   items=[{"category": "Floor", "quantity": 2}]))
+        for title, order in zip(titles, orders):
+            with self.subTest(title):
+                [mail] = self.mails(buyer, f"Your tickets: {title}")
+                self.assertIn(title, mail.text)
+                self.assertEqual(codes_in(mail.pdf), self.codes(order, buyer))
+                printed = "".join(text_in(mail.pdf).split())
+                for fact in (title, "14 Jun 2037, 19:30", "Asia/Kolkata", "Town Hall",
+                             "General admission", "Music Society"):
+                    self.assertEqual(printed.count(fact.replace(" ", "")), 2, (fact, printed))
+
+    def test_a_title_cannot_add_a_header_or_a_recipient(self):
+        self.start({"tickets.titles": "any"})
+        seller, buyer = self.people()
+        self.buy(buyer, ticketId=self.offer(seller, "A\r\nBcc: x@example.com\r\n\r\n.\r\nB"))
+        [mail] = self.mails(buyer, "Your ticket: A")
+        self.assertNotIn("Bcc", mail.headers)
+        self.assertTrue(mail.subject.endswith("B"))
+
+    def test_one_confirmation_arrives_after_silence_a_crash_and_a_451(self):
+        self.start()
+        seller, buyer = self.people()
+        self.drain()
+        self.server.silent = True
+        before = self.server.connections
+        order = self.buy(buyer, ticketId=self.offer(seller))
+        eventually("an attempt", lambda: self.server.connections > before)
+        self.assertEqual(len(self.codes(order, buyer)), 1)
+        self.assertEqual(self.outbox()["waiting"], 2)
+        self.kill()
+        self.server.silent = False
+        self.server.refusals = ["451 Try again later"]
+        self.start()
+        self.assertEqual(len(self.mails(buyer, "Your ticket")), 1)
+        self.assertEqual(len(self.mails(seller, "Sold")), 1)
+        self.assertIn("answered 451", self.node.log())
+
+    def test_a_dead_server_is_probed_instead_of_tried_for_every_mail(self):
+        self.server.silent = True
+        self.start({"mail.timeout": "10m"})
+        for number in range(40):
+            self.sign_up(f"user{number}@example.com")
+        self.node.process.terminate()
+        self.assertEqual(self.node.process.wait(), 0)
+        self.server.silent = False
+        self.server.refusals = ["421 Going down"] * 100
+        self.start({"mail.workers": "1"})
+        eventually("two attempts", lambda: len(self.server.refusals) <= 98)
+        self.assertEqual(self.outbox()["waiting"], 40)
+        self.assertGreater(len(self.server.refusals), 80)
+        self.server.refusals = []
+        self.drain()
+        self.assertEqual(len({mail.to for mail in self.server.mails}), 40)
+
+    def test_an_unknown_recipient_is_dropped_and_not_logged(self):
+        self.start()
+        self.assertEqual(self.mails(self.sign_up("unknown@example.com")), [])
+        self.assertEqual(self.server.connections, 1)
+        self.assertNotIn("unknown@", self.node.log())
+
+    def test_no_address_can_be_flooded(self):
+        self.start({"mail.per_address_max": "2"})
+        seller, buyer = self.people()
+        for number in range(8):
+            self.sign_up(f"victim+{number}@example.com")
+            self.node.post("/api/users/password-reset", {"email": buyer.email}, expect=202)
+        for _ in range(3):
+            self.buy(buyer, ticketId=self.offer(seller))
+        self.assertEqual(len(self.mails(buyer, "Reset")), 3)
+        self.assertEqual(len(self.mails(seller, "Sold")), 2)
+        self.assertEqual(sum(mail.to.startswith("victim") for mail in self.server.mails), 5)
+
+    def test_starttls_checks_the_certificate_and_logs_in(self):
+        subprocess.run("openssl req -x509 -newkey ed25519 -nodes -keyout key -out cert -subj "
+                       "/CN=mail -addext subjectAltName=IP:127.0.0.1".split(),
+                       cwd=self.folder, check=True, capture_output=True)
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.load_cert_chain(self.folder / "cert", self.folder / "key")
+        self.start_mail_server(
+            tls_context=context, require_starttls=True, auth_required=True,
+            authenticator=lambda *given: AuthResult(success=given[-1] == (b"shop", b"se cret")))
+        self.program.environment["SMTP_PASSWORD"] = "se cret"
+        self.settings |= {"mail.starttls": "always", "mail.smtp_user": "shop"}
+        self.start()
+        user = self.sign_up("ann@example.com")
+        self.assertIn("certificate",
+                      eventually("a failure", lambda: self.outbox()["next"][0].get("error")))
+        self.kill()
+        self.start({"mail.ca_file": "cert"})
+        self.assertEqual(len(self.mails(user)), 1)
+
+    def test_the_course_profile_queues_nothing_and_old_orders_are_never_mailed(self):
+        self.settings = SMALL | {"mail.folder": "mail"}
+        self.start({}, "--config", str(ROOT / "config/course.toml"))
+        seller, buyer = self.people()
+        self.buy(buyer, ticketId=self.offer(seller))
+        self.kill()
+        self.program.run("rebuild", "data")
+        self.start()
+        self.node.post("/api/users/password-reset", {"email": buyer.email}, expect=202)
+        self.drain()
+        [file] = (self.folder / "mail").glob("*.eml")
+        self.assertIn(f"127.0.0.1:{self.node.port}/auth/reset#", parse(file.read_bytes()).text)
+        self.assertIn(".eml files", self.node.log())
+
+    def test_production_without_a_server_warns_and_offers_no_reset(self):
+        self.program.environment["STRIPE_KEY"] = "sk_live_fixtures"
+        self.settings = {"mail.folder": "mail", "journal.shard_count": "4",
+                         "payments.stripe_base_url": f"https://127.0.0.1:{self.server.port}"}
+        self.start({}, "--production", "--config", str(ROOT / "config/production.toml"))
+        eventually("the warning", lambda: "passwords cannot be reset" in self.node.log())
+        self.assertFalse(self.node.get("/api/users/password-reset").json["available"])
+        self.node.post("/api/users/password-reset", {"email": "ann@example.com"}, expect=409)
+
+    def test_downloads_over_the_limits_are_refused(self):
+        self.start({"pdf.queue_max": "1", "mail.enabled": "false"})
+        seller, buyer = self.people()
+        path = f"/api/orders/{self.buy(buyer, ticketId=self.offer(seller))}/tickets.pdf"
+
+        def attempt(_):
+            try:
+                return self.download(path, buyer)[:4]
+            except urllib.error.HTTPError as error:
+                return error.code
+
+        with ThreadPoolExecutor(16) as pool:
+            self.assertEqual(set(pool.map(attempt, range(100))), {b"%PDF", 429, 503})
+
+
+if __name__ == "__main__":
+    unittest.main()
