@@ -28,6 +28,7 @@ if(CCACHE)
 endif()
 
 include(cmake/dependencies.cmake)
+include(cmake/shop_dependencies.cmake)
 include(cmake/raft.cmake)
 include(cmake/unity.cmake)
 
@@ -96,7 +97,12 @@ usher_layer(usher_subscriptions FOLDERS actors/market/subscriptions LINK usher_c
 usher_layer(usher_actors
             FOLDERS actors/market actors/market/delivery actors/market/payments
                     actors/market/projections actors/market/search actors/market/workers
-            LINK usher_runtime usher_subscriptions dep_crypto dep_curl dep_json)
+                    actors/market/admission actors/market/allocation actors/market/seating
+                    actors/market/shows actors/market/customers actors/market/mail
+                    actors/market/waiting_room
+            LINK usher_runtime usher_subscriptions dep_crypto dep_cctz dep_csv dep_curl dep_json)
+# Separate, so that only the server loads Pango and cairo.
+usher_layer(usher_printing FOLDERS actors/market/printing LINK usher_base dep_printing)
 usher_layer(usher_config FOLDERS config LINK usher_base dep_expected dep_toml)
 # The web's engine: it would serve any application.
 usher_layer(usher_front FOLDERS http/front http/front/net http/front/protocol http/front/sse
@@ -104,7 +110,9 @@ usher_layer(usher_front FOLDERS http/front http/front/net http/front/protocol ht
 # What the program of any application needs, between the runtime and the web's engine.
 usher_layer(usher_service FOLDERS service service/cluster service/process
             LINK usher_runtime usher_links usher_front dep_cli)
-usher_layer(usher_http FOLDERS http/requests http/views http/routes
+usher_layer(usher_http
+            FOLDERS http/requests http/views http/routes http/routes/admission http/routes/shows
+                    http/routes/customers http/requests/shows http/views/shows
             LINK usher_service usher_actors dep_asio dep_crypto dep_json dep_ssl dep_prometheus
                  dep_yaml)
 foreach(layer IN ITEMS base consensus persistence runtime actors front service http)
@@ -118,11 +126,12 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS docs/openapi.yaml
 target_sources(usher_http PRIVATE ${PROJECT_BINARY_DIR}/openapi_yaml.cpp)
 
 file(GLOB cli_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/cli/*.cpp
-     ${PROJECT_SOURCE_DIR}/cli/cluster/*.cpp ${PROJECT_SOURCE_DIR}/server/*.cpp)
+     ${PROJECT_SOURCE_DIR}/cli/cluster/*.cpp ${PROJECT_SOURCE_DIR}/server/*.cpp
+     ${PROJECT_SOURCE_DIR}/server/mail/*.cpp)
 if(EXISTS ${PROJECT_SOURCE_DIR}/main.cpp)
   add_executable(usher main.cpp ${cli_sources})
   target_link_libraries(usher PRIVATE usher_http usher_actors usher_links usher_config usher_log dep_cli
-                                      dep_httplib)
+                                      dep_httplib usher_printing)
   usher_unity(usher)
   target_compile_definitions(usher PRIVATE USHER_VERSION="${PROJECT_VERSION}")
   if(TARGET usher_raft)

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "actors/cluster/membership/small_file.hpp"
+#include "actors/market/admission/hidden_listings.hpp"
 #include "actors/market/projections/other_shards.hpp"
 #include "actors/market/projections/restored_shop.hpp"
 #include "actors/market/ticket_shop.hpp"
@@ -143,6 +144,7 @@ int export_events(const std::filesystem::path& data) {
   constexpr std::size_t page_records = 1'000;
   Output out;
   http::ExportView view{*currency};
+  if (!load_takedowns(**journal)) return fail("the lists cannot be read; run `usher verify`");
   for (FeedSeq after = 0;;) {
     const auto records = (*journal)->read_feed(after, page_records);
     if (!records) return out.finish(fail("the feed cannot be read; run `usher verify`"));

@@ -274,6 +274,8 @@ Errors check(const Config& config) {
   };
   must(config.tls.cert.empty() == config.tls.key.empty(), "tls.cert",
        "tls.cert and tls.key must be set together");
+  must(config.mail.smtp_url.empty() || !config.server.public_url.empty(), "server.public_url",
+       "must be set with mail.smtp_url, because links in mail use it");
   // Browsers drop such a cookie without a word, and nobody could sign in.
   const std::string_view cookie = config.auth.cookie_name;
   must(config.auth.cookie_secure ||
@@ -357,6 +359,7 @@ tl::expected<Secrets, Errors> secrets_from(const std::function<const char*(const
     return value && value->empty() ? std::nullopt : value;
   };
   Secrets secrets{find("JWT_KEY"), find_word("STRIPE_KEY"), find_word("USHER_OPERATOR_TOKEN")};
+  secrets.smtp_password = find("SMTP_PASSWORD");
   std::istringstream webhook_secrets{find_word("STRIPE_WEBHOOK_SECRET").value_or("")};
   for (std::string secret; std::getline(webhook_secrets, secret, ',');)
     secrets.stripe_webhook_secrets.emplace_back(trimmed(secret, blanks_and_line_ends));

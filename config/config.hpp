@@ -23,6 +23,7 @@ struct ServerSettings {
   std::string listen = "127.0.0.1:3000";
   std::size_t io_threads = 0;  // 0: one per core
   std::vector<std::string> trusted_proxies;
+  std::string public_url;
   std::int64_t shutdown_time_ms = 10'000;
 };
 
@@ -185,6 +186,31 @@ struct WebhookSettings {
   std::size_t workers = 64;
 };
 
+struct MailSettings {
+  bool enabled = true;
+  std::string smtp_url;
+  std::string starttls = "auto";
+  std::string smtp_user;
+  std::string ca_file;
+  std::string from = "usher@localhost";
+  std::string folder;
+  std::int64_t timeout_ms = 30'000;
+  std::size_t workers = 4;
+  std::size_t per_address_max = 20;
+  [[nodiscard]] bool is_on() const { return enabled && !(smtp_url.empty() && folder.empty()); }
+};
+
+struct PdfSettings {
+  std::size_t workers = 1;
+  std::size_t queue_max = 64;
+};
+
+struct WaitingRoomSettings {
+  std::size_t admissions_per_second = 1'000;
+  std::int64_t admission_time_ms = 10 * 60'000;
+  std::int64_t grace_ms = 20'000;
+};
+
 struct WebSettings {
   std::string folder = "web/dist";  // empty: no page, only the API
 };
@@ -246,6 +272,9 @@ struct Config {
   FeedSettings feed;
   SubscriptionSettings subscriptions;
   WebhookSettings webhooks;
+  MailSettings mail;
+  PdfSettings pdf;
+  WaitingRoomSettings waiting_room;
   WebSettings web;
   LogSettings log;
   BackupSettings backup;
@@ -299,6 +328,7 @@ struct Secrets {
   std::optional<std::string> stripe_key;
   std::optional<std::string> operator_token;
   std::vector<std::string> stripe_webhook_secrets = {};  // STRIPE_WEBHOOK_SECRET, split at commas
+  std::optional<std::string> smtp_password = {};         // SMTP_PASSWORD
 };
 [[nodiscard]] tl::expected<Secrets, std::vector<ConfigError>> secrets_from_environment();
 // For tests: `lookup` answers as getenv does.

@@ -65,6 +65,22 @@ bool is_country(std::string_view text) {
 
 bool is_base_url(std::string_view text) { return base_url(text).has_value(); }
 
+bool is_public_url(std::string_view text) {
+  return text.empty() || is_base_url(text.substr(0, text.size() - (text.ends_with('/') ? 1 : 0)));
+}
+
+bool is_smtp_url(std::string_view text) {
+  return text.empty() ||
+         (text.starts_with("smtp") && is_base_url("http" + std::string{text.substr(4)}));
+}
+
+bool is_mail_sender(std::string_view text) {
+  const auto at = text.find('@');
+  return at != std::string_view::npos && at > 0 && at + 1 < text.size() && at == text.rfind('@') &&
+         text.find_first_of("<>(),;:\"\\") == std::string_view::npos &&
+         std::all_of(text.begin(), text.end(), [](char c) { return c > ' ' && c < 0x7f; });
+}
+
 bool is_origin(std::string_view text) {
   return is_base_url(text) && !text.ends_with(text.starts_with("http:") ? ":80" : ":443");
 }

@@ -20,6 +20,12 @@ namespace usher {
 [[nodiscard]] bool is_base_url(std::string_view text);
 // The same as browsers send it in Origin: without the port that goes without saying.
 [[nodiscard]] bool is_origin(std::string_view text);
+// A base URL, optionally with a final slash; or empty.
+[[nodiscard]] bool is_public_url(std::string_view text);
+// smtp:// or smtps://, a host and an optional port; or empty.
+[[nodiscard]] bool is_smtp_url(std::string_view text);
+// A bare ASCII address, without a display name.
+[[nodiscard]] bool is_mail_sender(std::string_view text);
 // A host and a port that is not 0.
 [[nodiscard]] bool is_peer_address(std::string_view text);
 [[nodiscard]] bool is_peer_address_or_empty(std::string_view text);

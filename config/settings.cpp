@@ -86,6 +86,9 @@ std::vector<Setting> all_settings() {
       list(SETTING(server, trusted_proxies), is_address_or_network,
            "addresses or networks, such as \"10.0.0.0/8\"",
            "Proxies whose X-Forwarded-For and X-Forwarded-Proto headers are trusted."),
+      text(SETTING(server, public_url), is_public_url,
+           "a URL without a path, such as https://tickets.example.com, or empty",
+           "Where users reach the shop, for links in mail. Required with mail.smtp_url."),
       duration(SETTING(server, shutdown_time_ms), 0, 10 * minute,
                "After SIGTERM, how long requests in flight have to finish."),
 
@@ -387,6 +390,36 @@ std::vector<Setting> all_settings() {
       count(SETTING(webhooks, workers), 1, 1'000,
             "Concurrent deliveries across all webhooks. If this is below subscriptions.count_max, "
             "slow endpoints can delay other webhooks."),
+
+      flag(SETTING(mail, enabled), "Send mail if smtp_url or folder is set."),
+      text(SETTING(mail, smtp_url), is_smtp_url, "smtp://HOST:PORT, smtps://HOST:PORT, or empty",
+           "The mail server. Use the same mail settings on every node."),
+      choice(SETTING(mail, starttls), {"auto", "always", "never"},
+             "Require STARTTLS with smtp://. auto: unless the server is on this machine."),
+      text(SETTING(mail, smtp_user), is_one_line, "a user name, or empty",
+           "Log in to the mail server with this name and SMTP_PASSWORD."),
+      text(SETTING(mail, ca_file), is_one_line, "the path of a PEM file, or empty",
+           "Certificate authority of the mail server. Empty: the system's."),
+      text(SETTING(mail, from), is_mail_sender, "an address, such as tickets@example.com",
+           "Sender of all mail."),
+      text(SETTING(mail, folder), is_one_line, "a path, or empty",
+           "Without smtp_url, write mail here as .eml files. Ignored with --production."),
+      duration(SETTING(mail, timeout_ms), 100, 10 * minute, "Time limit for sending one mail."),
+      count(SETTING(mail, workers), 1, 32, "Mails that are rendered and sent at once."),
+      count(SETTING(mail, per_address_max), 1, 1'000'000,
+            "Mails of one kind per day to an unconfirmed address, and notices of sales or "
+            "transfers per hour to a confirmed one. Further ones are dropped."),
+
+      count(SETTING(pdf, workers), 1, 64, "Threads that render downloaded tickets."),
+      count(SETTING(pdf, queue_max), 1, 10'000,
+            "Maximum downloads being rendered or waiting. Over the limit: 503 with Retry-After."),
+
+      count(SETTING(waiting_room, admissions_per_second), 1, 1'000'000,
+            "Maximum admission rate of one show. The payment gateway's rate limit lowers it."),
+      duration(SETTING(waiting_room, admission_time_ms), second, hour,
+               "How long an admitted visitor may place orders."),
+      duration(SETTING(waiting_room, grace_ms), 100, 10 * minute,
+               "A visitor whose poll is this late stops holding up the line."),
 
       text(SETTING(web, folder), is_one_line, "a path, or empty",
            "Directory of the built web client. Empty: serve the API only. A directory other than "

@@ -71,8 +71,10 @@ security:
 tags:
   - {name: users, description: Accounts and sessions}
   - {name: tickets, description: What is for sale}
+  - {name: shows, description: Dated performances with seats or general admission}
   - {name: orders, description: Reservations and purchases of the signed-in user}
   - {name: payments, description: Paying for a reservation}
+  - {name: admission, description: "Ticket codes, check-in, transfer and resale"}
   - {name: events, description: The event feed}
   - {name: subscriptions, description: "Events for services, delivered until they are acknowledged"}
   - {name: operations, description: "Health, metrics and the operator's view"}
@@ -142,6 +144,463 @@ paths:
               schema: {type: object, maxProperties: 0}
               example: {}
         '403': {$ref: '#/components/responses/ForeignPage'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/me:
+    get:
+      tags: [users]
+      operationId: getAccount
+      summary: The signed-in account.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: The account.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Account'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [users]
+      operationId: closeAccount
+      summary: Close the account and withdraw its unsold listings.
+      description: Refused while it has an open order, a reserved listing or an upcoming show.
+      security: [{session: []}, {bearer: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [password]
+              properties:
+                password: {type: string}
+            example: {password: correct horse}
+      responses:
+        '204':
+          description: Closed and signed out.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/me/export:
+    get:
+      tags: [users]
+      operationId: exportAccount
+      summary: Download the account's data.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: Up to 10,000 rows of each list.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AccountData'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/password:
+    post:
+      tags: [users]
+      operationId: changePassword
+      summary: Change the password and end all other sessions.
+      security: [{session: []}, {bearer: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [currentPassword, password]
+              properties:
+                currentPassword: {type: string}
+                password: {type: string}
+            example: {currentPassword: correct horse, password: battery staple}
+      responses:
+        '200':
+          description: Changed, with a new session cookie.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/User'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/password-reset:
+    get:
+      tags: [users]
+      operationId: offersPasswordReset
+      summary: Whether this shop sends mail, and so can reset passwords.
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {type: object, required: [available], properties: {available: {type: boolean}}}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      tags: [users]
+      operationId: requestPasswordReset
+      summary: Mail a reset link, at most three times an hour.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [email]
+              properties:
+                email: {type: string}
+            example: {email: ada@example.com}
+      responses:
+        '202':
+          description: The same answer whether or not a mail is sent.
+          content:
+            application/json:
+              schema: {type: object, maxProperties: 0}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/password-reset/complete:
+    post:
+      tags: [users]
+      operationId: resetPassword
+      summary: Set a new password with the token of a reset link.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [token, password]
+              properties:
+                token: {type: string}
+                password: {type: string}
+            example: {token: from-the-link, password: battery staple}
+      responses:
+        '200':
+          description: Signed in. All other sessions have ended.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/User'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/confirmation:
+    post:
+      tags: [users]
+      operationId: requestConfirmation
+      summary: Mail another confirmation link, at most three times an hour.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '202':
+          description: Accepted.
+          content:
+            application/json:
+              schema: {type: object, maxProperties: 0}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/users/confirmation/complete:
+    post:
+      tags: [users]
+      operationId: confirmAddress
+      summary: Confirm an address with the token of its link.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [token]
+              properties:
+                token: {type: string}
+            example: {token: from-the-link}
+      responses:
+        '200':
+          description: Confirmed.
+          content:
+            application/json:
+              schema: {type: object, maxProperties: 0}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/tickets.pdf:
+    get:
+      tags: [orders]
+      operationId: printOrder
+      summary: The caller's valid tickets of an order.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - $ref: '#/components/parameters/Id'
+      responses:
+        '200':
+          description: One page per ticket.
+          content:
+            application/pdf:
+              schema: {type: string, contentMediaType: application/pdf}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/tickets/{id}/ticket.pdf:
+    get:
+      tags: [orders]
+      operationId: printTicket
+      summary: One ticket, for its holder.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - $ref: '#/components/parameters/Id'
+      responses:
+        '200':
+          description: One page.
+          content:
+            application/pdf:
+              schema: {type: string, contentMediaType: application/pdf}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/queue:
+    post:
+      tags: [orders]
+      operationId: joinQueue
+      summary: Take a place in a show's waiting room, or keep it.
+      description: Repeat it every `pollInMs`, also while shopping. Orders get 403 until the status is `admitted`.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - $ref: '#/components/parameters/Id'
+        - $ref: '#/components/parameters/QueueToken'
+      responses:
+        '200':
+          description: The place.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/QueuePlace'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    get:
+      tags: [orders]
+      operationId: pollQueue
+      summary: Keep a place without taking a new one.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - $ref: '#/components/parameters/Id'
+        - $ref: '#/components/parameters/QueueToken'
+      responses:
+        '200':
+          description: The place.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/QueuePlace'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [orders]
+      operationId: leaveQueue
+      summary: Give up a place.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - $ref: '#/components/parameters/Id'
+        - $ref: '#/components/parameters/QueueToken'
+      responses:
+        '200':
+          description: The caller is outside.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/QueuePlace'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/lookups:
+    post:
+      tags: [operations]
+      operationId: lookUp
+      summary: Look up an order ID, a user ID or an address. Recorded in the audit log.
+      security: [{operator: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [query, reason]
+              properties:
+                query: {type: string}
+                reason: {type: string}
+            example: {query: ada@example.com, reason: Reported as fraud}
+      responses:
+        '200':
+          description: The order and its buyer, or the account with up to 200 rows of each list.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AccountData'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/accounts/{id}/block:
+    post:
+      tags: [operations]
+      operationId: blockAccount
+      summary: Block an account and end its sessions.
+      security: [{operator: []}]
+      parameters:
+        - $ref: '#/components/parameters/Id'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [reason]
+              properties:
+                reason: {type: string}
+            example: {reason: Reported as fraud}
+      responses:
+        '200':
+          description: The account.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Account'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/accounts/{id}/unblock:
+    post:
+      tags: [operations]
+      operationId: unblockAccount
+      summary: Let a blocked account sign in again.
+      security: [{operator: []}]
+      parameters:
+        - $ref: '#/components/parameters/Id'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [reason]
+              properties:
+                reason: {type: string}
+            example: {reason: Reported as fraud}
+      responses:
+        '200':
+          description: The account.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Account'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/tickets/{id}:
+    delete:
+      tags: [operations]
+      operationId: takeDownTicket
+      summary: Take a listing down and hide its text from public history and feeds.
+      description: The reason may be sent as `?reason=` instead.
+      security: [{operator: []}]
+      parameters:
+        - $ref: '#/components/parameters/Id'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [reason]
+              properties:
+                reason: {type: string}
+            example: {reason: Reported as fraud}
+      responses:
+        '204':
+          description: Taken down.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/audit:
+    get:
+      tags: [operations]
+      operationId: listAudit
+      summary: The operator's look-ups, blocks and takedowns, newest first.
+      security: [{operator: []}]
+      parameters:
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/After'
+      responses:
+        '200':
+          description: One page.
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/AuditEntry'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/mail:
+    get:
+      tags: [operations]
+      operationId: getOutbox
+      summary: Mail that waits to be sent.
+      security: [{operator: []}]
+      responses:
+        '200':
+          description: The outbox of the whole cluster.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Outbox'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -291,6 +750,24 @@ paths:
         '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [tickets]
+      operationId: withdrawTicket
+      summary: Withdraw an unsold listing. Reading it then gives 404.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IfMatch'}
+      responses:
+        '204':
+          description: "Done."
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
   /api/tickets/{id}/history:
     parameters:
       - {$ref: '#/components/parameters/Id'}
@@ -349,8 +826,11 @@ paths:
     post:
       tags: [orders]
       operationId: createOrder
-      summary: Reserve a ticket.
+      summary: Reserve a ticket, or up to 100 tickets of one show.
       description: |
+        Send `ticketId`, or any mix of `ticketIds` and `items`. The order gets all tickets or none.
+        An order that costs nothing is `complete` at once.
+
         The ticket is held until `expiresAt`; then the order becomes cancelled, unless it was paid
         or is being paid. Reserved or sold already: 400 "Ticket is already reserved".
       security: [{session: []}, {bearer: []}]
@@ -362,9 +842,20 @@ paths:
           application/json:
             schema:
               type: object
-              required: [ticketId]
               properties:
                 ticketId: {$ref: '#/components/schemas/Id'}
+                ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
+                showId: {$ref: '#/components/schemas/Id'}
+                items:
+                  type: array
+                  items:
+                    type: object
+                    description: Has either `quantity`, which needs `showId`, or `ticketIds`.
+                    properties:
+                      category: {type: string}
+                      quantity: {type: integer, minimum: 0, maximum: 100}
+                      together: {type: boolean, description: False lets the party be split.}
+                      ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
             example: {ticketId: 65a1f0c2b3d4e5f60718293b}
       responses:
         '201':
@@ -381,6 +872,63 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/waiting-list:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [orders]
+      operationId: getWaitingListPlace
+      summary: The caller's position on a show's waiting list, or open offer.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: The place.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WaitingListPlace'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      tags: [orders]
+      operationId: joinWaitingList
+      summary: Wait for returned tickets.
+      description: A repeat keeps the position. A different request moves the caller to the end.
+      security: [{session: []}, {bearer: []}]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                category: {type: string, description: By default any.}
+                quantity: {type: integer, minimum: 1, maximum: 100, description: By default 1.}
+            example: {category: Stalls, quantity: 2}
+      responses:
+        '201':
+          description: The place.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WaitingListPlace'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [orders]
+      operationId: leaveWaitingList
+      summary: Leave the waiting list. To decline an offer, cancel its order.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '204': {description: The caller is not on the list.}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/orders/{id}:
@@ -647,7 +1195,7 @@ paths:
                   maxItems: 100
                   items: {$ref: '#/components/schemas/Id'}
                   description: By default every ticket that is not refunded yet.
-                relist: {type: boolean, description: Put the tickets back on sale. By default they are voided.}
+                relist: {type: boolean, description: Put the tickets back on sale instead of voiding them. The default is true only for a show.}
       responses:
         '201':
           description: The refund is recorded. Its `status` says how far it is.
@@ -659,6 +1207,726 @@ paths:
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
         '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/tickets:
+    get:
+      tags: [admission]
+      operationId: listOrderTickets
+      summary: An order's tickets, with the codes that the caller holds.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '200':
+          description: "Empty until the order is complete."
+          content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/Pass'}}}}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/wallet/{id}:
+    get:
+      tags: [admission]
+      operationId: listWallet
+      summary: The tickets that the caller holds.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {name: id, in: path, required: true, description: "How the caller got them.", schema: {type: string, enum: [bought, received]}}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: "Newest first. A page may be empty and still have a `Link` header."
+          content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/Pass'}}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/tickets/{id}/code:
+    get:
+      tags: [admission]
+      operationId: getTicketCode
+      summary: One ticket with its code, for its holder.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '200':
+          description: "The ticket."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Pass'}}}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      tags: [admission]
+      operationId: replaceTicketCode
+      summary: Void the code and issue a new one.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '200':
+          description: "The ticket afterwards."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Pass'}}}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          description: "`ticket_used`, `resale_in_progress` or `too_many_reissues`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '410':
+          description: "`ticket_void`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/tickets/{id}/transfer:
+    post:
+      tags: [admission]
+      operationId: transferTicket
+      summary: Give the ticket to another account.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [email]
+              properties:
+                email: {type: string}
+      responses:
+        '200':
+          description: "The ticket afterwards."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Pass'}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          description: "`ticket_used`, `resale_in_progress` or `too_many_reissues`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '410':
+          description: "`ticket_void`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/tickets/{id}/resale:
+    post:
+      tags: [admission]
+      operationId: offerResale
+      summary: List a bought ticket again, or change its price.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [price]
+              properties:
+                price: {type: [number, string]}
+      responses:
+        '200':
+          description: "The ticket afterwards."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Pass'}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          description: "`ticket_used`, `resale_in_progress` or `too_many_reissues`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '410':
+          description: "`ticket_void`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [admission]
+      operationId: endResale
+      summary: Stop offering it.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '200':
+          description: "The ticket afterwards."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Pass'}}}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          description: "`ticket_used`, `resale_in_progress` or `too_many_reissues`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '410':
+          description: "`ticket_void`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/tickets/{id}/resale-cap:
+    put:
+      tags: [admission]
+      operationId: capResale
+      summary: Limit the price of resales, as the original seller.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [price]
+              properties:
+                price: {type: [number, string, 'null'], description: "0 forbids resale, and null removes the cap."}
+      responses:
+        '204':
+          description: "Done."
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/check-ins:
+    post:
+      tags: [admission]
+      operationId: checkIn
+      summary: Admit a ticket once.
+      security: [{session: []}, {bearer: []}, {staff: []}]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                code: {type: string}
+                ticketId: {$ref: '#/components/schemas/Id', description: "Instead of `code`, after a look-up."}
+                codeId: {$ref: '#/components/schemas/Id', description: "With `ticketId`: refuse unless this is still its code."}
+                showId: {$ref: '#/components/schemas/Id', description: "Refuse tickets of other shows."}
+                scanId: {$ref: '#/components/schemas/Id', description: "Random. A repeat of the admitting scan gets 201 again."}
+                ageMs: {type: integer, minimum: 0, description: How long ago an offline scan was made.}
+                device: {type: string, maxLength: 60}
+      responses:
+        '201':
+          description: "Admitted."
+          content: {application/json: {schema: {$ref: '#/components/schemas/DoorTicket'}}}
+        '400':
+          description: "`code_malformed`, `code_foreign`, `code_forged` or an invalid field."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403':
+          description: "`wrong_door`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          description: "`already_admitted`, with the fields of DoorTicket beside `errors`, or `resale_in_progress`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '410':
+          description: "`code_replaced`, `ticket_void` or `code_key_revoked`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/check-ins/{id}:
+    delete:
+      tags: [admission]
+      operationId: undoCheckIn
+      summary: Undo the admission of the ticket with this ID.
+      security: [{session: []}, {bearer: []}, {staff: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {name: scanId, in: query, description: Undo only this scan., schema: {$ref: '#/components/schemas/Id'}}
+      responses:
+        '204':
+          description: "Done."
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/door/lists/{id}:
+    get:
+      tags: [admission]
+      operationId: listDoorTickets
+      summary: The seller's sold tickets, without codes.
+      security: [{session: []}, {bearer: []}, {staff: []}]
+      parameters:
+        - {name: id, in: path, required: true, description: "A show's ID, or `standalone`.", schema: {type: string}}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: "A page may be empty and still have a `Link` header."
+          content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/DoorTicket'}}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/door/look-up:
+    post:
+      tags: [admission]
+      operationId: lookUpTickets
+      summary: The seller's tickets that an account holds.
+      security: [{session: []}, {bearer: []}, {staff: []}]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [email]
+              properties:
+                email: {type: string}
+      responses:
+        '200':
+          description: "Empty for an unknown address."
+          content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/DoorTicket'}}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/staff-links:
+    get:
+      tags: [admission]
+      operationId: listStaffLinks
+      summary: The caller's staff links.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: "Without tokens."
+          content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/StaffLink'}}}}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      tags: [admission]
+      operationId: createStaffLink
+      summary: Create a link that can only check tickets in.
+      security: [{session: []}, {bearer: []}]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                label: {type: string, maxLength: 60}
+                showId: {$ref: '#/components/schemas/Id', description: "Limits the link to this show."}
+      responses:
+        '201':
+          description: "The only response with the token."
+          content: {application/json: {schema: {$ref: '#/components/schemas/StaffLink'}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          description: "`too_many_staff_links`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/staff-links/{id}:
+    delete:
+      tags: [admission]
+      operationId: revokeStaffLink
+      summary: Revoke a staff link.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '204':
+          description: "Done."
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/ticket-keys:
+    get:
+      tags: [admission]
+      operationId: listTicketKeys
+      summary: The public keys that verify codes.
+      responses:
+        '200':
+          description: "Oldest first."
+          content: {application/json: {schema: {$ref: '#/components/schemas/TicketKeys'}}}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/ticket-keys:
+    post:
+      tags: [admission]
+      operationId: rotateTicketKey
+      summary: Add a key for new codes. Existing codes stay valid.
+      security: [{operator: []}]
+      responses:
+        '201':
+          description: "The keys afterwards."
+          content: {application/json: {schema: {$ref: '#/components/schemas/TicketKeys'}}}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '409':
+          description: "`too_many_keys`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/ticket-keys/{id}:
+    delete:
+      tags: [admission]
+      operationId: revokeTicketKey
+      summary: Revoke a key and the codes that it signed.
+      security: [{operator: []}]
+      parameters:
+        - {name: id, in: path, required: true, description: "The key's `kid`.", schema: {type: string}}
+      responses:
+        '200':
+          description: "The keys afterwards."
+          content: {application/json: {schema: {$ref: '#/components/schemas/TicketKeys'}}}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          description: "`key_in_use`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows:
+    get:
+      tags: [shows]
+      operationId: listShows
+      summary: Published shows by start, without cancelled ones.
+      parameters:
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+        - {name: q, in: query, description: 'Words of the title, venue or description.', schema: {type: string}}
+        - {name: from, in: query, description: 'First date at the venue, such as 2027-06-14, or an instant. By default 24 hours ago.', schema: {type: string}}
+        - {name: to, in: query, description: 'Last date at the venue, or an instant.', schema: {type: string}}
+      responses:
+        '200':
+          description: One page, without `available`. A page may be short and still have a next one.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Show'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      tags: [shows]
+      operationId: createShow
+      summary: Create a draft.
+      description: |
+        Needs `title`, `venue`, `startsAt` and `timeZone`.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ShowForm'}
+      responses:
+        '201':
+          description: Created.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Show'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/mine:
+    get:
+      tags: [shows]
+      operationId: listMyShows
+      summary: The signed-in seller's shows, newest first.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page, without `available`.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Show'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [shows]
+      operationId: getShow
+      summary: One show. Only its seller sees a draft.
+      responses:
+        '200':
+          description: The show.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Show'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      tags: [shows]
+      operationId: editShow
+      summary: Change the given fields.
+      description: |
+        `categories` is the whole list, matched by name. A published show keeps its categories, but
+        their prices and capacities may change. Existing orders are not affected.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IfMatch'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ShowForm'}
+      responses:
+        '200':
+          description: Changed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Show'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/publish:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [shows]
+      operationId: publishShow
+      summary: Put a draft on sale, or resume a stopped sale.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: Done. A repeat changes nothing.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Show'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/stop:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [shows]
+      operationId: stopShow
+      summary: Stop selling. Sold tickets stay valid.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: Done. A repeat changes nothing.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Show'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/cancel:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [shows]
+      operationId: cancelShow
+      summary: Cancel the show for good, and refund and notify its buyers in the background.
+      description: The operator must send a JSON body with a `reason` for the audit log.
+      security: [{session: []}, {bearer: []}, {operator: []}]
+      responses:
+        '200':
+          description: Done. A repeat changes nothing.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Show'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/seats:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [shows]
+      operationId: listSeats
+      summary: The seats with their ticket IDs, in physical order.
+      parameters:
+        - {name: limit, in: query, description: 'Seats on a page. The default and maximum is that of unpaged lists.', schema: {type: integer}}
+        - {name: after, in: query, description: 'Number of seats to skip.', schema: {type: integer}}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/ShowSeat'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      tags: [shows]
+      operationId: importSeats
+      summary: Replace the seats of a draft, all or nothing.
+      description: |
+        A CSV file with the columns section, row, seat, and category or price, or a pretix seating
+        plan. At most 250,000 seats and 96 MiB. An error names the line and the cause.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {name: preview, in: query, description: 'Read the file without storing it.', schema: {type: boolean}}
+      requestBody:
+        required: true
+        content:
+          text/csv:
+            schema: {type: string}
+          application/json:
+            schema: {type: object}
+      responses:
+        '200':
+          description: The show, or the preview.
+          content:
+            application/json:
+              schema: {anyOf: [{$ref: '#/components/schemas/Show'}, {$ref: '#/components/schemas/SeatPreview'}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/plan:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [shows]
+      operationId: getSeatPlan
+      summary: The seating plan in compact form, for a map.
+      responses:
+        '200':
+          description: The plan. It never changes once the show is published.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SeatPlan'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/availability:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [shows]
+      operationId: getAvailability
+      summary: What is free in a published show, for polling.
+      parameters:
+        - {name: since, in: query, description: 'The cursor of the previous response.', schema: {type: string}}
+      responses:
+        '200':
+          description: A state that a node shares among its visitors for half a second.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ShowAvailability'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/calendar.ics:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [shows]
+      operationId: getShowCalendar
+      summary: The show as an iCalendar file.
+      responses:
+        '200':
+          description: One event.
+          content:
+            text/calendar:
+              schema: {type: string}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/sales:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [shows]
+      operationId: getShowSales
+      summary: Sold, held, checked in and takings, for the seller.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: The totals.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ShowSales'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/sales.csv:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [shows]
+      operationId: exportShowSales
+      summary: The held and sold tickets, for the seller.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {name: separator, in: query, description: 'With semicolons, prices have a decimal comma.', schema: {type: string, enum: [comma, semicolon]}}
+      responses:
+        '200':
+          description: One line for each ticket.
+          content:
+            text/csv:
+              schema: {type: string}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1764,6 +3032,7 @@ components:
     session: {type: apiKey, in: cookie, name: 'express:sess'}
     bearer: {type: http, scheme: bearer, bearerFormat: JWT, description: "The session cookie's token."}
     operator: {type: http, scheme: bearer, description: "The operator token."}
+    staff: {type: http, scheme: bearer, description: "The token of a staff link."}
     service: {type: http, scheme: bearer, description: "A service token: `usher token create`."}
 
   parameters:
@@ -1811,6 +3080,11 @@ components:
       in: query
       description: Cursor from a `Link` header.
       schema: {type: string, maxLength: 2048}
+    QueueToken:
+      name: Usher-Queue-Token
+      in: header
+      description: The last `token`, for clients without cookies. It restores the place after a node fails.
+      schema: {type: string}
     AfterVersion:
       name: after
       in: query
@@ -2126,6 +3400,24 @@ components:
         - `not_authorized`: Not signed in, or not the owner.
         - `forbidden`: The request's origin is not allowed.
         - `not_found`: The resource does not exist.
+        - `ticket_withdrawn`: The ticket is no longer for sale.
+        - `ticket_in_show`: The ticket belongs to a show and is sold through it.
+        - `ticket_void`: The ticket is not valid: it was refunded, cancelled or never paid.
+        - `ticket_used`: The ticket has already been used.
+        - `code_replaced`: This code is void: the ticket was transferred, sold again or given a new code.
+        - `wrong_door`: The ticket is for another seller or show.
+        - `resale_in_progress`: The ticket is being resold: a buyer has reserved it.
+        - `resale_price_too_high`: The price is above the limit for resales.
+        - `too_many_reissues`: The ticket has reached its limit of transfers, new codes or resales.
+        - `too_many_keys`: There are too many signing keys: revoke the oldest first.
+        - `key_in_use`: The newest key cannot be revoked: add another first.
+        - `too_many_staff_links`: There are too many staff links: revoke one first.
+        - `already_admitted`: The ticket was scanned before; see `admittedAt`.
+        - `code_malformed`: The text is not a complete ticket code.
+        - `code_foreign`: The code names a key that this shop does not have.
+        - `code_forged`: The code's signature is not valid.
+        - `code_key_revoked`: The code's signing key was revoked.
+        - `unknown_account`: No active account has this email address.
         - `method_not_allowed`: The path does not support this method; `Allow` names those that it does.
         - `request_timeout`: The request took too long to arrive.
         - `precondition_failed`: If-Match or If-None-Match failed.
@@ -2151,6 +3443,8 @@ components:
         - `title_required`: No title.
         - `invalid_title`: Nothing visible in the title, or characters that no title may have.
         - `title_too_long`: More characters than the limit.
+        - `invalid_show`: A field of the show is not valid, or the show cannot be changed in this way.
+        - `invalid_seats`: The file of seats cannot be imported. The message names the line and the cause.
         - `invalid_price`: No price, or not above 0, or with more decimals than the currency has, or no multiple of the smallest step that can be charged.
         - `price_too_high`: Above the highest price, or above what can be charged.
         - `price_too_low`: Below the lowest price that can be charged.
@@ -2207,9 +3501,22 @@ components:
         - `invalid_onboarding`: A field is invalid, or the gateway refused the payout account.
         - `invalid_signature`: Stripe-Signature is missing, wrong or too old.
         - `invalid_event`: The body is not a valid Stripe event.
+        - `account_blocked`: The operator has blocked the account.
+        - `account_in_use`: Open orders, reserved listings or upcoming shows prevent closing.
+        - `invalid_link`: The token of a mailed link is damaged, expired or used.
+        - `mail_disabled`: The shop sends no mail.
+        - `nothing_to_print`: The caller has no valid ticket there.
+        - `reason_required`: The operator's action needs a reason.
+        - `waiting_room`: The show's waiting room has not admitted the caller.
         - `too_many_payments`: Too many payments for this order were declined.
         - `too_many_reservations`: The buyer's reservation limit is reached.
         - `email_in_use`: There is an account for this address.
+        - `invalid_order`: The items of an order are not valid; the message says why.
+        - `not_on_sale`: The show's sale has not opened, or is stopped, over or cancelled.
+        - `sold_out`: Too few tickets of the category are left, or the waiting list is full.
+        - `no_seats_together`: Enough seats are free, but not next to each other.
+        - `buyer_limit`: The order would exceed the show's limit per buyer.
+        - `not_sold_out`: The tickets can be ordered, so there is no need to wait for them.
         - `idempotency_key_reused`: The key was used for another request.
         - `timed_out`: The request timed out before it was processed; nothing was done.
         - `overloaded`: The service is busy; nothing was done.
@@ -2235,6 +3542,83 @@ components:
       properties:
         email: {type: string}
         id: {type: string}
+    Account:
+      type: object
+      required: [id, confirmed, blocked, closed, createdAt]
+      properties:
+        id: {type: string}
+        email: {type: string, description: Absent once the account is closed.}
+        confirmed: {type: boolean}
+        blocked: {type: boolean}
+        closed: {type: boolean}
+        createdAt: {type: string, format: date-time}
+    AccountData:
+      type: object
+      required: [orders, payments, listings, receivedTickets, shows, truncated]
+      properties:
+        account: {$ref: '#/components/schemas/Account'}
+        orders: {type: array, items: {$ref: '#/components/schemas/Order'}}
+        payments: {type: array, items: {$ref: '#/components/schemas/Sale'}}
+        listings: {type: array, items: {$ref: '#/components/schemas/Ticket'}}
+        receivedTickets: {type: array, items: {$ref: '#/components/schemas/Ticket'}}
+        shows:
+          type: array
+          items:
+            type: object
+            required: [id, title, description, venue, startsAtUtc, status]
+            properties:
+              id: {type: string}
+              title: {type: string}
+              description: {type: string}
+              venue: {type: string}
+              startsAtUtc: {type: string, format: date-time}
+              status: {type: string}
+        payoutAccount: {type: string}
+        truncated: {type: boolean}
+    AuditEntry:
+      type: object
+      required: [id, at, action, target, reason, client]
+      properties:
+        id: {type: string}
+        at: {type: string, format: date-time}
+        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show]}
+        target: {type: string}
+        reason: {type: string}
+        client: {type: string, description: The operator's network address.}
+    Outbox:
+      type: object
+      required: [transport, waiting, next]
+      properties:
+        transport: {type: string, enum: [smtp, folder, 'off']}
+        waiting: {type: integer, description: Counted up to 100000.}
+        next:
+          type: array
+          items:
+            type: object
+            required: [id, kind, userId, queuedAt, attempts]
+            properties:
+              id: {type: string}
+              kind: {type: string}
+              userId: {type: string}
+              queuedAt: {type: string, format: date-time}
+              attempts: {type: integer}
+              error: {type: string}
+    QueuePlace:
+      type: object
+      required: [status]
+      properties:
+        status:
+          type: string
+          enum: [open, outside, waiting, admitted]
+          description: '`open`: the show has no waiting room, or its sale is over.'
+        position: {type: integer, description: From 1. Absent before the sale opens.}
+        estimatedWaitMs: {type: integer}
+        opensInMs: {type: integer}
+        expiresAt: {type: string, format: date-time, description: When the admission ends.}
+        token: {type: string, description: Also set as a cookie.}
+        pollInMs: {type: integer}
+        waiting: {type: integer}
+        shopping: {type: integer}
     CurrentUser:
       type: object
       required: [id]
@@ -2263,10 +3647,26 @@ components:
         version: {$ref: '#/components/schemas/Version'}
         orderId: {$ref: '#/components/schemas/Id', description: Only while reserved or sold.}
         id: {$ref: '#/components/schemas/Id'}
+        status: {type: string, enum: [on_resale, void, withdrawn, taken_down], description: Absent otherwise.}
+        resaleCap: {type: number}
+        showId: {$ref: '#/components/schemas/Id'}
+        section: {type: string}
+        row: {type: string}
+        seat: {type: string}
       example: {title: Concert, price: 19.99, userId: 65a1f0c2b3d4e5f60718293a, version: 0, id: 65a1f0c2b3d4e5f60718293b}
     OrderStatus:
       type: string
       enum: [created, 'awaiting:payment', complete, cancelled]
+    WaitingListPlace:
+      type: object
+      required: [status]
+      properties:
+        status: {type: string, enum: [none, waiting, offered]}
+        position: {type: integer, minimum: 1}
+        category: {type: string}
+        quantity: {type: integer}
+        orderId: {$ref: '#/components/schemas/Id'}
+        expiresAt: {type: string, format: date-time}
     OrderedTicket:
       type: object
       description: The ticket as it was when it was reserved.
@@ -2294,7 +3694,25 @@ components:
         test: {type: boolean, description: Present if it was paid without real money and the gateway is not the sandbox.}
         refundStatus: {$ref: '#/components/schemas/RefundStatus'}
         disputeStatus: {$ref: '#/components/schemas/DisputeStatus'}
-        ticketStatus: {type: string, enum: [void, relisted], description: Present once the buyer no longer has the ticket.}
+        ticketStatus: {type: string, enum: [void, relisted, resold], description: Present once the buyer no longer has `ticket`.}
+        showId: {$ref: '#/components/schemas/Id'}
+        total: {type: number, description: Present with `tickets`.}
+        tickets:
+          type: array
+          description: Present for a show; `ticket` is the first. General admission has null labels.
+          items:
+            type: object
+            required: [id, section, row, seat, price, status]
+            properties:
+              id: {$ref: '#/components/schemas/Id'}
+              section: {type: [string, 'null']}
+              row: {type: [string, 'null']}
+              seat: {type: [string, 'null']}
+              category: {type: string}
+              price: {type: number}
+              status: {type: string, enum: [unpaid, valid, void, relisted, resold]}
+        offer: {type: boolean, description: Present if the waiting list placed the order.}
+        showCancelled: {type: boolean}
       example:
         userId: 65a1f0c2b3d4e5f60718293a
         status: created
@@ -2351,7 +3769,9 @@ components:
               ticketId: {$ref: '#/components/schemas/Id'}
               title: {type: string}
               price: {type: number}
-              status: {type: string, enum: [unpaid, valid, void, relisted]}
+              status: {type: string, enum: [unpaid, valid, void, relisted, resold]}
+        showId: {$ref: '#/components/schemas/Id'}
+        operatorRefunds: {type: boolean, description: Present for a resale that only the operator may refund.}
         total: {type: number}
         refunded: {type: number, description: Pending and succeeded refunds.}
         disputed: {type: number, description: Lost disputes.}
@@ -2381,6 +3801,161 @@ components:
               status: {$ref: '#/components/schemas/DisputeStatus'}
               amount: {type: number}
               reason: {type: string}
+    ShowStatus: {type: string, enum: [draft, scheduled, on_sale, stopped, ended, cancelled]}
+    CategoryForm:
+      type: object
+      required: [name, price]
+      properties:
+        name: {type: string}
+        price: {type: [number, string], description: 'May be 0.'}
+        capacity: {type: [integer, string, 'null'], description: 'Makes it general admission.'}
+        sharesWith: {type: string, description: 'The category whose places it sells.'}
+    ShowForm:
+      type: object
+      properties:
+        title: {type: string}
+        description: {type: string}
+        venue: {type: string}
+        organizer: {type: string}
+        timeZone: {type: string, description: 'An IANA name.'}
+        startsAt: {type: string, description: 'Local time such as 2027-06-14T19:30. One that occurs twice needs its UTC offset.'}
+        saleOpensAt: {type: [string, 'null'], description: 'By default on publication.'}
+        saleClosesAt: {type: [string, 'null'], description: 'By default at the start.'}
+        limitPerBuyer: {type: [integer, string, 'null']}
+        waitingRoom: {type: [integer, string, boolean, 'null'], description: 'How many may shop at once. True means 500.'}
+        offerMinutes: {type: [integer, string, 'null'], description: 'How long a waiting-list offer lasts. By default a day.'}
+        resaleCapPercent: {type: [integer, string, 'null']}
+        categories: {type: array, items: {$ref: '#/components/schemas/CategoryForm'}}
+    ShowCategory:
+      type: object
+      required: [name, price]
+      properties:
+        name: {type: string}
+        price: {type: number}
+        capacity: {type: integer}
+        sharesWith: {type: string}
+        seats: {type: integer, description: 'Absent for general admission.'}
+        available: {type: integer, description: 'Free places of its quota.'}
+    Show:
+      type: object
+      required: [id, version, userId, status, title, description, venue, organizer, timeZone, startsAt, startsAtUtc, saleOpensAt, saleOpensAtUtc, saleClosesAt, saleClosesAtUtc, limitPerBuyer, waitingRoom, resaleCapPercent, offerMinutes, seats, capacity, categories]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        version: {$ref: '#/components/schemas/Version'}
+        userId: {type: string}
+        status: {$ref: '#/components/schemas/ShowStatus'}
+        title: {type: string}
+        description: {type: string}
+        venue: {type: string}
+        organizer: {type: string}
+        timeZone: {type: string}
+        startsAt: {type: string}
+        startsAtUtc: {type: string}
+        saleOpensAt: {type: [string, 'null']}
+        saleOpensAtUtc: {type: [string, 'null']}
+        saleClosesAt: {type: [string, 'null']}
+        saleClosesAtUtc: {type: [string, 'null']}
+        limitPerBuyer: {type: [integer, 'null']}
+        waitingRoom: {type: [integer, 'null']}
+        resaleCapPercent: {type: [integer, 'null']}
+        offerMinutes: {type: integer}
+        seats: {type: integer}
+        capacity: {type: integer, description: 'Seats and general admission places.'}
+        available: {type: integer, description: 'Free places. A shared quota counts once.'}
+        cancellationFinished: {type: boolean}
+        categories: {type: array, items: {$ref: '#/components/schemas/ShowCategory'}}
+    ShowSeat:
+      type: object
+      required: [id, section, row, seat, category, price, nextToPrevious, available]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        section: {type: string}
+        row: {type: string}
+        seat: {type: string}
+        category: {type: string}
+        price: {type: number}
+        nextToPrevious: {type: boolean}
+        available: {type: boolean}
+    SeatLine:
+      type: object
+      required: [category, x, y, dx, dy, seats]
+      properties:
+        category: {type: integer}
+        x: {type: integer, description: 'Of the first seat. Neighbours are about 10 apart.'}
+        y: {type: integer, description: 'Of the first seat. Neighbours are about 10 apart.'}
+        dx: {type: integer, description: 'From one seat to the next.'}
+        dy: {type: integer, description: 'From one seat to the next.'}
+        seats: {type: array, items: {type: string}}
+    SeatRow:
+      type: object
+      required: [section, row, lines]
+      properties:
+        section: {type: integer}
+        row: {type: string}
+        lines: {type: array, items: {$ref: '#/components/schemas/SeatLine'}}
+    SeatPlan:
+      type: object
+      required: [firstTicketId, categories, sections, rows]
+      properties:
+        firstTicketId: {type: string, description: 'Seat number i, counted through all rows from 0, has this ID plus i.'}
+        categories: {type: array, items: {type: string}}
+        sections: {type: array, items: {type: string}}
+        rows: {type: array, items: {$ref: '#/components/schemas/SeatRow'}}
+    PreviewCategory:
+      type: object
+      required: [name, seats]
+      properties:
+        name: {type: string}
+        seats: {type: integer}
+        price: {type: number}
+    SeatPreview:
+      type: object
+      required: [seats, categories, plan]
+      properties:
+        seats: {type: integer}
+        categories: {type: array, items: {$ref: '#/components/schemas/PreviewCategory'}}
+        plan: {$ref: '#/components/schemas/SeatPlan'}
+    ShowAvailability:
+      type: object
+      required: [cursor, version, status, available, categories]
+      properties:
+        cursor: {type: string}
+        version: {$ref: '#/components/schemas/Version'}
+        status: {$ref: '#/components/schemas/ShowStatus'}
+        available: {type: integer}
+        categories: {type: array, items: {type: integer}, description: 'Free places by category.'}
+        free: {type: string, description: 'Base64. Seat i is bit i % 8 of byte i / 8, least significant first.'}
+        changes: {type: array, items: {type: integer}, description: 'Instead of free: lengths of alternating runs of unchanged and changed seats.'}
+    CategorySales:
+      type: object
+      required: [name, available, held, sold]
+      properties:
+        name: {type: string}
+        available: {type: integer}
+        held: {type: integer}
+        sold: {type: integer}
+    SalesInterval:
+      type: object
+      required: [from, tickets, takings]
+      properties:
+        from: {type: string}
+        tickets: {type: integer}
+        takings: {type: number}
+    ShowSales:
+      type: object
+      required: [available, held, sold, checkedIn, orders, waiting, takings, refunded, categories, intervalMs, timeline]
+      properties:
+        available: {type: integer}
+        held: {type: integer}
+        sold: {type: integer}
+        checkedIn: {type: integer}
+        orders: {type: integer}
+        waiting: {type: integer}
+        takings: {type: number, description: 'Paid, less refunds and lost disputes.'}
+        refunded: {type: number}
+        categories: {type: array, items: {$ref: '#/components/schemas/CategorySales'}}
+        intervalMs: {type: integer}
+        timeline: {type: array, items: {$ref: '#/components/schemas/SalesInterval'}}
     SalesSum:
       type: object
       required: [count, sales, fees, refunds, disputes, owed, net]
@@ -2428,13 +4003,77 @@ components:
               gatewayId: {type: string}
               detail: {type: string}
               repaired: {type: boolean, description: The run recorded the gateway's state in the journal.}
+    Pass:
+      type: object
+      required: [id, status, orderId, title, price]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        orderId: {$ref: '#/components/schemas/Id'}
+        code: {type: string, description: Only while the caller holds the ticket.}
+        status: {type: string, enum: [valid, admitted, on_resale, void, transferred, resold]}
+        title: {type: string}
+        price: {type: number}
+        showId: {$ref: '#/components/schemas/Id'}
+        section: {type: string}
+        row: {type: string}
+        seat: {type: string}
+        category: {type: string}
+        venue: {type: string}
+        when: {type: string}
+        admittedAt: {type: string, format: date-time}
+        received: {type: boolean, description: It came by a transfer.}
+        resalePaidBy: {type: string, enum: [payout, refund]}
+        resaleLimit: {type: number}
+    DoorTicket:
+      type: object
+      required: [id, title, status, orderId, codeId]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        orderId: {$ref: '#/components/schemas/Id'}
+        codeId: {$ref: '#/components/schemas/Id'}
+        title: {type: string}
+        status: {type: string, enum: [valid, admitted, on_resale, void]}
+        showId: {$ref: '#/components/schemas/Id'}
+        section: {type: string}
+        row: {type: string}
+        seat: {type: string}
+        categoryIndex: {type: integer}
+        admittedAt: {type: string, format: date-time}
+        device: {type: string}
+        scanId: {$ref: '#/components/schemas/Id'}
+    StaffLink:
+      type: object
+      required: [id, label, createdAt]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        showId: {$ref: '#/components/schemas/Id'}
+        label: {type: string}
+        token: {type: string}
+        createdAt: {type: string, format: date-time}
+        path: {type: string, description: The scanner page with the token.}
+    TicketKeys:
+      type: object
+      required: [keys]
+      properties:
+        keys:
+          type: array
+          description: A JSON Web Key Set.
+          items:
+            type: object
+            required: [kid, kty, crv, x, signsFrom]
+            properties:
+              kid: {type: string}
+              kty: {type: string}
+              crv: {type: string}
+              x: {type: string}
+              signsFrom: {type: string, format: date-time}
     TicketHistoryEntry:
       type: object
       required: [version, at, event, ticket]
       properties:
         version: {$ref: '#/components/schemas/Version'}
         at: {type: string, format: date-time}
-        event: {type: string, enum: [created, edited, reserved, released, sold]}
+        event: {type: string, enum: [created, edited, reserved, released, sold, on_resale, void, withdrawn, taken_down, updated]}
         ticket: {$ref: '#/components/schemas/Ticket', description: The ticket after the event.}
     OrderHistoryEntry:
       type: object
@@ -2446,11 +4085,11 @@ components:
           type: string
           enum: [placed, payment_started, payment_declined, paid, cancelled, refund_due, refunded,
                  refund_refused, settled_by_operator, intent_changed, refund_changed, dispute_changed,
-                 transfer_reversed, ticket_returned, recheck_scheduled]
+                 transfer_reversed, ticket_returned, recheck_scheduled, ticket_resold, show_cancelled]
         status: {type: string, description: The new status of the refund or dispute.}
         reason:
           type: string
-          description: "payment_declined: the gateway's words; cancelled: by_buyer, expired or payment_unclear."
+          description: "payment_declined: the gateway's words; cancelled: by_buyer, expired, payment_unclear or show_cancelled."
         code:
           type: string
           description: "payment_declined: the same in one word, as the error's `code`."
@@ -2621,6 +4260,8 @@ components:
             price: {$ref: '#/components/schemas/Price'}
             userId: {type: string}
             orderId: {$ref: '#/components/schemas/Id', description: Only while reserved or sold.}
+            showId: {$ref: '#/components/schemas/Id'}
+            status: {type: string, enum: [on_resale, void, withdrawn, taken_down], description: On the event that sets it.}
     OrderCreatedEvent:
       type: object
       required: [seq, subject, data]
@@ -2733,7 +4374,7 @@ components:
         test: {type: boolean, description: Present if it was paid without real money and the gateway is not the sandbox.}
         refundStatus: {$ref: '#/components/schemas/RefundStatus'}
         disputeStatus: {$ref: '#/components/schemas/DisputeStatus'}
-        ticketStatus: {type: string, enum: [void, relisted], description: Present once the buyer no longer has the ticket.}
+        ticketStatus: {type: string, enum: [void, relisted, resold], description: Present once the buyer no longer has the ticket.}
     Stats:
       type: object
       required: [serverTime, figures, routes]

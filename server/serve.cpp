@@ -119,6 +119,7 @@ struct Checked {
 tl::expected<Checked, Fault> check(const ServeArguments& arguments, const Machine& machine) {
   auto sized = size_to(arguments.config, machine);
   if (!sized) return tl::unexpected{Fault{sized.error()}};
+  settle_mail_settings(sized->config, arguments.production);
   const Config& config = sized->config;
   auto secrets = secrets_from_environment();
   if (!secrets) return tl::unexpected{Fault{to_text(secrets.error()), exit_usage}};

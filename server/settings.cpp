@@ -8,6 +8,7 @@
 #include "actors/market/payments/currency_scale.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
 #include "base/hundredths.hpp"
+#include "http/requests/shows/seat_import.hpp"
 
 namespace usher::cli {
 
@@ -26,6 +27,7 @@ RocksdbOptions rocksdb_options(const Sized& sized) {
 
 MarketOptions runtime_options(const Config& config) {
   MarketOptions options;
+  options.attaches = config.mail.is_on();
   options.shard_count = static_cast<ShardNumber>(config.journal.shard_count);
   options.active_aggregates_max = config.actors.active_aggregates_max;
   options.passivate_idle_ms = config.actors.passivate_idle_ms;
@@ -100,6 +102,8 @@ http::FrontOptions front_options(const Config& config) {
   options.framing.head_bytes_max = from.head_bytes_max;
   options.framing.headers_max = from.headers_max;
   options.framing.body_bytes_max = from.body_bytes_max;
+  options.framing.is_upload = http::is_seat_upload;
+  options.framing.upload_bytes_max = http::seat_file_bytes_max;
   options.limits.connections_max = from.connections_max;
   options.limits.connections_per_client_max = from.connections_per_client_max;
   options.limits.requests_in_flight_max = from.requests_in_flight_max;

@@ -59,6 +59,8 @@ std::vector<ConfigError> check_here(const Config& config, const fs::path& data,
     wrong("payments.stripe_base_url", config.payments.stripe_base_url, "is not a valid base URL");
   if (const auto& file = config.payments.stripe_ca_file; !file.empty() && !std::ifstream{file})
     wrong("payments.stripe_ca_file", file, "can't be read");
+  if (const auto& file = config.mail.ca_file; !file.empty() && !std::ifstream{file})
+    wrong("mail.ca_file", file, "can't be read");
   if (const auto why = why_not_there(data, backups); !why.empty())
     wrong("--backups", backups.string(), why);
   // The default may be missing: then there is the API alone.

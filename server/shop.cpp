@@ -4,6 +4,8 @@
 #include <random>
 #include <utility>
 
+#include "actors/market/admission/admission_service.hpp"
+#include "actors/market/admission/hidden_listings.hpp"
 #include "actors/cluster/membership/small_file.hpp"
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/delivery/delivery_parts.hpp"
@@ -24,7 +26,7 @@ namespace usher::cli {
 namespace {
 
 // Five looks are a second (wait_until_over).
-constexpr int looks_per_subscriptions = 5, looks_per_sign_ins = 50;
+constexpr int looks_per_subscriptions = 5, looks_per_sign_ins = 50, looks_per_takedowns = 50;
 // Of the time to stop: for the front to answer what is in flight. The rest is for the actors and
 // the store, which then close in order.
 constexpr double front_share = 0.7;
@@ -123,7 +125,9 @@ void Shop::take_committed(const std::vector<FeedRecord>& records) {
     if (const auto sign_out = sign_out_in(record)) http::hear_of_sign_out(*context_, *sign_out);
     if (const auto token = revocation_in(record)) http::hear_of_revocation(*context_, *token);
     note_payment_outcome(context_->declines, record.record);
+    note_takedown(record.record);
   }
+  streams_->set_revision(hidden_listing_count());
   publish(*streams_, records, currency_, names_.get());
 }
 
@@ -135,6 +139,7 @@ http::RouteServices Shop::route_services() {
   services.feed_names = names_;
   services.gateway = &parts_.gateway;
   services.reconciler = &reconciler_;
+  services.customers = &customers_.parts();
   services.history = [this, own = parts_.store.identity()] {
     if (!was_restored(node_.runtime())) return http::History{0};
     return cluster_ ? cluster_->history() : own;  // alike on all nodes
@@ -152,6 +157,7 @@ std::vector<http::Figure> Shop::figures() const {
                           cluster_ ? std::optional{cluster_->figures()} : std::nullopt);
   add_payment_figures(all, parts_.gateway.mode(), node_.gauges(), context_->payment_counters,
                       reconciler_.gauges());
+  customers_.add_figures(all);
   return all;
 }
 
@@ -179,8 +185,12 @@ http::FrontOptions Shop::front_settings() {
 }
 
 tl::expected<void, std::string> Shop::start() {
+  if (!load_takedowns(parts_.journal))
+    log::error("cannot read the takedowns, so event replays may show removed titles");
   start_if_it_can(parts_.place, node_);  // everything that it may call is there
-  return front_->start();
+  auto started = front_->start();
+  if (started) customers_.start_mail(*context_, address());
+  return started;
 }
 
 std::string Shop::address() const {
@@ -194,6 +204,9 @@ int Shop::wait_until_over() {
 }
 
 void Shop::look_around() {
+  if (looks_ % looks_per_takedowns == 0)
+    node_.market().admission()->refresh_takedowns([](const Answered<std::monostate>&) {});
+  streams_->set_revision(hidden_listing_count());
   if (looks_ % looks_per_subscriptions == 0)
     subscriptions_seen_.look(node_.runtime(), node_.market());
   if (looks_ % looks_per_sign_ins == 0) keep_sign_ins();
@@ -232,6 +245,7 @@ bool Shop::stop() {
   delivery_parts(node_.runtime()).doorbell.close();  // nobody waits for an event for so long
   front_->stop();
   reconciler_.stop();
+  customers_.stop();
   keep_sign_ins();
   bool finished = node_.stop(parts_.signals.left_ms());
   finished = webhooks_.stop(parts_.signals.left_ms()) && finished;

@@ -20,6 +20,7 @@
 #include "http/front/static_files.hpp"
 #include "http/routes/routes.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
+#include "server/customers.hpp"
 #include "server/live_backups.hpp"
 #include "server/sales.hpp"
 #include "server/subscriptions_seen.hpp"
@@ -90,6 +91,7 @@ class Shop {
   Webhooks webhooks_;
   LiveBackups backups_;
   Reconciler reconciler_;
+  Customers customers_{parts_.config, parts_.secrets, node_, parts_.gateway};
   int looks_ = 0;
   std::unique_ptr<http::Front> front_;
 };

@@ -48,6 +48,10 @@ usher_tests(links TIMEOUT 600 LINK usher_links)
 usher_tests(models COMPUTES TIMEOUT 300 LINK usher_links)
 usher_tests(actors TIMEOUT 300 LINK usher_actors dep_httplib APART actors/start_test.cpp)
 usher_tests(search TIMEOUT 120 LINK usher_actors)
+usher_tests(shows TIMEOUT 300 LINK usher_actors)
+add_subdirectory(shows)
+usher_tests(customers TIMEOUT 60 LINK usher_actors)
+add_subdirectory(customers)
 # libjwt and cpp-httplib: second opinions.
 usher_tests(http TIMEOUT 600 LINK usher_http dep_jwt dep_httplib APART http/constant_time_test.cpp)
 target_sources(http_tests PRIVATE support/api_client.cpp)
@@ -80,6 +84,7 @@ endforeach()
 
 add_subdirectory(docs)
 add_subdirectory(compat)
+add_subdirectory(admission)
 
 # `--seeds -4` was tried for ever.
 foreach(program usher-sim usher-explore usher-consensus-sim)

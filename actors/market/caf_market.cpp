@@ -5,8 +5,10 @@
 #include <functional>
 #include <limits>
 
+#include "actors/market/allocation/allocator_hosting.hpp"
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/codec/question_codec.hpp"
+#include "actors/market/codec/show_codec.hpp"
 #include "actors/market/hosting.hpp"
 #include "actors/market/kept_deadline.hpp"
 #include "actors/market/projections/listings.hpp"
@@ -68,6 +70,24 @@ std::function<DurationMs()> steady_time_of(const Runtime& runtime) {
   return [&forwarding = *runtime.forwarding] { return forwarding.steady_ms(); };
 }
 
+// CafMarket::with_ticket for an order of a show.
+void when_seats_settled(const Runtime& runtime, OrderId id, const Seen<Order>& order,
+                        TimeMs deadline, Callback<Seen<Order>> done) {
+  Allocator::Settle settle{id, Order::outcome_for_seats(*order.state)};
+  if (runtime.clock.now_ms() - settle.outcome.tickets.back().ended_at >= told_within_ms)
+    return done(order);
+  auto settled = [order, done = std::move(done)](const Answered<Seen<Allocator>>& heard) {
+    if (!heard) return done(failed_with(Failure::unknown));
+    done(order);
+  };
+  send_to_leader(runtime,
+                 Ask<Allocator>{{order.state->show->id},
+                                std::move(settle),
+                                {deadline, std::nullopt},
+                                {},
+                                exactly_once<Seen<Allocator>>(runtime, std::move(settled))});
+}
+
 template <class R>
 Page<R> without_checks(Page<TicketChecked<R>> checked) {
   Page<R> page{{}, std::move(checked.next)};
@@ -83,6 +103,7 @@ CafMarket::CafMarket(const Runtime& runtime, const MarketOptions& options, caf::
                      const ShopLists& lists, PaymentParts payments)
     : door_(runtime, id_seed),
       lists_(lists),
+      live_per_show_max_(live_per_buyer_max),
       payments_(*this, door_, options, std::move(payments)),
       options_(options),
       passwords_(std::move(passwords)),
@@ -130,6 +151,9 @@ Callback<Seen<Order>> CafMarket::with_ticket(OrderId id, TimeMs deadline,
   return [&runtime = door_.runtime(), id, deadline = KeptDeadline{deadline, now()},
           done = std::move(done)](Answered<Seen<Order>> answer) mutable {
     if (!answer || !answer->state->has_ended()) return done(std::move(answer));
+    if (answer->state->show)
+      return when_seats_settled(runtime, id, *answer, deadline.seen_at(runtime.clock.now_ms()),
+                                std::move(done));
     const auto outcome = Order::outcome_for_ticket(*answer->state);
     if (runtime.clock.now_ms() - outcome.ended_at >= told_within_ms) return done(std::move(answer));
     const TicketId ticket = outcome.ticket;
@@ -301,6 +325,14 @@ void CafMarket::ask(Email id, Account::Command command, AskOptions options,
 void CafMarket::ask(RequestKeyId id, RequestKey::Command command, AskOptions options,
                     Callback<Seen<RequestKey>> done) {
   door_.ask<RequestKey>(id, std::move(command), options, {}, std::move(done));
+}
+
+void CafMarket::allocate(ShowId show, Allocator::Command command, TimeMs deadline,
+                         Callback<Seen<Allocator>> done) {
+  if (!all_nodes_read_shows()) return done(failed_with(Failure::unavailable));
+  if (auto* hold = std::get_if<Allocator::Hold>(&command))
+    hold->live_orders_max = live_per_show_max_;
+  door_.ask<Allocator>({show}, std::move(command), {deadline, std::nullopt}, std::move(done));
 }
 
 void CafMarket::pay(OrderId id, Order::StartPayment start, AskOptions options,

@@ -39,6 +39,8 @@ class CafMarket : public Market {
   void pay(OrderId id, Order::StartPayment payment, AskOptions options,
            Callback<Seen<Order>> done) override;
   PaymentService* payments() override { return &payments_; }
+  void allocate(ShowId show, Allocator::Command command, TimeMs deadline,
+                Callback<Seen<Allocator>> done) override;
   [[nodiscard]] const ShopLists& lists() const { return lists_; }
   // As ask(); an accepted command is answered when PaymentSettled holds for `awaited`.
   void ask_until(OrderId id, Order::Command command, std::optional<PaymentId> awaited,
@@ -100,6 +102,7 @@ class CafMarket : public Market {
 
   Door door_;
   const ShopLists& lists_;
+  const std::size_t live_per_show_max_;
   CafPayments payments_;
   const MarketOptions& options_;
   caf::actor passwords_;

@@ -2,6 +2,7 @@
 
 #include <variant>
 
+#include "actors/market/allocation/allocator_hosting.hpp"
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/domain/purchase.hpp"
 #include "actors/market/payments/gateway_actor.hpp"
@@ -11,42 +12,7 @@
 
 namespace usher {
 
-// ---- tickets
 
-std::vector<ViewRow> Hosted<Ticket>::rows(const TicketId& id, const Ticket::State& ticket) {
-  return rows_of(id, ticket);
-}
-
-void Hosted<Ticket>::derive_births(const TicketId& id, Version before, const Ticket::Event& event,
-                                   Derived& out) {
-  const auto* reserved = std::get_if<Ticket::Reserved>(&event);
-  if (!reserved) return;
-  const Order::Event placed = as_written<Order>(placed_by(id, *reserved, before));
-  const Order::State order = Order::evolve(nullptr, placed);
-  out.births.push_back({stream_of(reserved->order), 0, {encode(placed)}, encode_state(order)});
-  derive_state<Order>(reserved->order, nullptr, order, out);
-}
-
-std::optional<ReminderKey> Hosted<Ticket>::clears_reminder(const Ticket::Event& event) {
-  auto told = [](const OrderId& order, TimeMs ended_at) {
-    return ReminderKey{ended_at, stream_of(order),
-                       static_cast<std::uint8_t>(ReminderName::tell_ticket)};
-  };
-  if (const auto* released = std::get_if<Ticket::Released>(&event))
-    return told(released->order, released->at);
-  if (const auto* sold = std::get_if<Ticket::Sold>(&event)) return told(sold->order, sold->at);
-  return std::nullopt;
-}
-
-void Hosted<Ticket>::take_what_it_carries(Ticket::State& state, const Ticket::Event& event) {
-  std::visit([&](const auto& e) { state.listing = e.listing; }, event);
-}
-
-bool Hosted<Ticket>::is_repeatable(const Ticket::Command& command) {
-  return std::holds_alternative<Ticket::Release>(command) ||
-         std::holds_alternative<Ticket::Sell>(command) ||
-         std::holds_alternative<Ticket::Relist>(command);
-}
 
 // ---- orders
 
@@ -57,6 +23,8 @@ std::vector<ViewRow> Hosted<Order>::rows(const OrderId& id, const Order::State& 
 void Hosted<Order>::perform(const Outbox& outbox, const OrderId& id, const Order::Effect& effect) {
   if (const auto* tell = std::get_if<Order::TellTicket>(&effect))
     return outbox.tell<Ticket>(tell->ticket, ticket_command(id, *tell));
+  if (const auto* tell = std::get_if<Order::TellSeats>(&effect))
+    return outbox.tell_here<Allocator>({tell->show}, Allocator::Settle{id, *tell});
   AskGateway ask{id, effect};
   if (auto* charge = std::get_if<Order::ChargeCard>(&ask.request)) charge->order = id;
   if (auto* look = std::get_if<Order::LookUp>(&ask.request)) look->charge.order = id;
@@ -66,6 +34,7 @@ void Hosted<Order>::perform(const Outbox& outbox, const OrderId& id, const Order
 
 Ticket::Command ticket_command(const OrderId& order, const Order::TellTicket& tell) {
   if (tell.relist) return Ticket::Relist{order, tell.ended_at};
+  if (tell.voids) return Ticket::Void{order, tell.ended_at};
   if (tell.sold) return Ticket::Sell{order, tell.ended_at};
   return Ticket::Release{order, tell.ended_at};
 }

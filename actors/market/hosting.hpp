@@ -36,6 +36,13 @@ struct Hosted<Ticket> : HostedPlainly<Ticket> {
   static void take_what_it_carries(Ticket::State& state, const Ticket::Event& event);
   // How its order ended is said for good. Whoever reserves again may find his first order ended.
   static bool is_repeatable(const Ticket::Command& command);
+  static void perform(const Outbox& outbox, const TicketId& id, const Ticket::Resold& sold);
+  static void attach(const AttachContext& context, const TicketId& id, const Ticket::State* before,
+                     const std::vector<Ticket::Event>& events, const Ticket::State& after,
+                     Derived& out);
+  // For `verify`: what is wrong with the event, or empty.
+  static std::string audit(const TicketId& id, const Ticket::State& before,
+                           const Ticket::Event& event);
 };
 
 template <>
@@ -43,6 +50,10 @@ struct Hosted<Order> : HostedPlainly<Order> {
   static constexpr bool born_elsewhere = true;
   static std::vector<ViewRow> rows(const OrderId& id, const Order::State& order);
   static void perform(const Outbox& outbox, const OrderId& id, const Order::Effect& effect);
+  static std::optional<ReminderKey> clears_reminder(const Order::Event& event);
+  static void attach(const AttachContext& context, const OrderId& id, const Order::State* before,
+                     const std::vector<Order::Event>& events, const Order::State& order,
+                     Derived& out);
   // payment_declined carries the gateway's words.
   static void explain(Refusal& refusal, const Order::State* order, const Order::Command& command);
   using Wait = PaymentSettled;
@@ -59,6 +70,10 @@ template <>
 struct Hosted<Account> : HostedPlainly<Account> {
   // The second sign-up of an account is refused.
   static bool is_repeatable(const Account::Command& command);
+  // Its mail (customers/customer_hosting.cpp).
+  static void attach(const AttachContext& context, const Email&, const Account::State*,
+                     const std::vector<Account::Event>& events, const Account::State& after,
+                     Derived& out);
 };
 
 template <>

@@ -15,6 +15,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/market/allocation/allocator.hpp"
 #include "actors/market/domain/account.hpp"
 #include "actors/market/domain/order.hpp"
 #include "actors/market/domain/rejection.hpp"
@@ -80,7 +81,9 @@ struct Reservation {
   TimeMs deadline = 0;
 };
 
+class AdmissionService;
 class PaymentService;
+class ShowService;
 
 class Market {
  public:
@@ -110,8 +113,16 @@ class Market {
   virtual void pay(OrderId id, Order::StartPayment payment, AskOptions options,
                    Callback<Seen<Order>> done) = 0;
 
+  // Asks the show's allocator. The market sets Hold::live_orders_max.
+  virtual void allocate(ShowId /*show*/, Allocator::Command /*command*/, TimeMs /*deadline*/,
+                        Callback<Seen<Allocator>> done) {
+    done(tl::unexpected(Refusal{Rejection::not_found, 0, {}}));
+  }
+
   // Null in a market without a gateway.
   [[nodiscard]] virtual PaymentService* payments() { return nullptr; }
+  [[nodiscard]] virtual AdmissionService* admission() { return nullptr; }
+  [[nodiscard]] virtual const ShowService* shows() { return nullptr; }
 
   // What is made at most once (actors/market/once.hpp), on top of the asks and of `history`.
   void offer(Ticket::Listing listing, MadeOnce once, Callback<Offered> done);

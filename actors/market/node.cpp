@@ -4,12 +4,14 @@
 #include <caf/send.hpp>
 #include <utility>
 
+#include "actors/market/admission/admission_service.hpp"
 #include "actors/market/caf_market.hpp"
 #include "actors/market/delivery/caf_subscriptions.hpp"
 #include "actors/market/delivery/delivery_parts.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/payments/gateway_actor.hpp"
 #include "actors/market/search/list_readers.hpp"
+#include "actors/market/shows/show_service.hpp"
 #include "actors/market/ticket_shop.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/runtime_node.hpp"
@@ -26,6 +28,11 @@ class ShopDoor final : public CafMarket, public CafSubscriptions {
   template <class... Rest>
   ShopDoor(const Runtime& runtime, const ShopLists& shop_lists, Rest&&... rest)
       : CafMarket(runtime, std::forward<Rest>(rest)...), CafSubscriptions(runtime, shop_lists) {}
+
+  std::unique_ptr<AdmissionService> admission_service;
+  AdmissionService* admission() override { return admission_service.get(); }
+  std::unique_ptr<ShowService> show_service;
+  const ShowService* shows() override { return show_service.get(); }
 
   void close_all() {
     close();
@@ -80,7 +87,9 @@ struct Node::Impl {
         lists(queries, readers),
         market(node.runtime(), lists, options, passwords, parts.scrypt, parts.id_seed,
                parts.live_per_buyer_max, lists, PaymentParts{parts.gateway, gauges, scheduler}) {
+    market.show_service = std::make_unique<ShowService>(queries, readers);
     node.outside(gateway);
+    market.admission_service = make_admission_service(market, queries, readers);
   }
 
   void announce(const std::string& call) const {

@@ -5,12 +5,16 @@
 #include <cstdint>
 #include <vector>
 
+#include "actors/market/admission/admission_hosting.hpp"
+#include "actors/market/allocation/allocator_host.hpp"
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/codec/subscription_codec.hpp"
 #include "actors/market/delivery/delivery_host.hpp"
 #include "actors/market/delivery/subscription_hosting.hpp"
 #include "actors/market/hosting.hpp"
 #include "actors/market/options.hpp"
+#include "actors/market/shows/show_hosting.hpp"
+#include "actors/market/waiting_room/room_host.hpp"
 #include "actors/runtime/application.hpp"
 #include "actors/runtime/projections/replay.hpp"
 
@@ -19,8 +23,8 @@ namespace usher {
 struct TicketShop {
   // Directories were the shop's before they had names.
   static ApplicationName application() { return {"tickets", true}; }
-  using Aggregates = AggregateList<Ticket, Order, Account, Subscription, ServiceToken, Seller>;
-  using Residents = AggregateList<Delivery>;
+  using Aggregates = AggregateList<Ticket, Order, Account, Subscription, ServiceToken, Seller, Show, Waiter, TicketKeys, DoorStaff, Mail, AuditEntry>;
+  using Residents = AggregateList<Allocator, Delivery, WaitingRoom>;
 
   struct Tally : ReplayCounts {
     std::uint64_t tickets = 0, orders = 0, accounts = 0, request_keys = 0;

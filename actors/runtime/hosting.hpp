@@ -37,6 +37,14 @@ struct Derived {
   std::vector<RowChange> rows;
 };
 
+// The append that Hosted<A>::attach adds to.
+struct AttachContext {
+  std::string stream;
+  Slot slot = 0;
+  Version version = 0;  // of the stream before the append
+  TimeMs now = 0;
+};
+
 // Of an aggregate whose callers wait for their command's own events and for nothing more.
 struct NothingMore {
   template <class A>
@@ -61,6 +69,11 @@ struct HostedPlainly {
   // The aggregates that the event gives birth to, in the same append: their first records, rows and
   // reminders. They must live in the same shard.
   static void derive_births(const Key&, Version /*before*/, const typename A::Event&, Derived&) {}
+
+  // Adds new aggregates of the same slot to a live append, if RuntimeOptions::attaches is set.
+  // Unlike derive_births it never runs on replay, so it does not apply to events already stored.
+  static void attach(const AttachContext&, const Key&, const State* /*before*/,
+                     const std::vector<typename A::Event>&, const State& /*after*/, Derived&) {}
 
   // The reminder of another aggregate that has been heard once the event is. Of the same shard.
   static std::optional<ReminderKey> clears_reminder(const typename A::Event&) {

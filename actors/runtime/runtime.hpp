@@ -50,6 +50,7 @@ struct RuntimeOptions {
   bool recover_from_memory = true;  // at once, what the store has there; else by a reader
   bool keep_snapshots = true;       // false, for tests: whoever is read is replayed
   bool simulated = false;           // event-based actors only, no threads
+  bool attaches = false;            // call Hosted<A>::attach
   bool operator==(const RuntimeOptions&) const = default;
 };
 

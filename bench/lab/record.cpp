@@ -43,6 +43,10 @@ class Digest {
   }
   void add(const Ticket::Released& e) { add(e.listing), add(e.order), add(e.at); }
   void add(const Ticket::Sold& e) { add(e.listing), add(e.order), add(e.at); }
+  // The lab never causes these.
+  void add(const Ticket::SeatHeld& e) { add(e.listing); }
+  void add(const Ticket::ResaleReserved& e) { add(e.listing); }
+  void add(const Ticket::Amended& e) { add(e.listing); }
 
   [[nodiscard]] std::uint64_t value() const { return value_; }
 

@@ -18,6 +18,8 @@ inline constexpr ErrorCode title_required{"title_required"};
 inline constexpr ErrorCode invalid_title{"invalid_title"};
 inline constexpr ErrorCode title_too_long{"title_too_long"};
 inline constexpr ErrorCode invalid_price{"invalid_price"};
+inline constexpr ErrorCode invalid_show{"invalid_show"};
+inline constexpr ErrorCode invalid_seats{"invalid_seats"};
 inline constexpr ErrorCode price_too_high{"price_too_high"};
 inline constexpr ErrorCode price_too_low{"price_too_low"};
 inline constexpr ErrorCode ticket_id_required{"ticket_id_required"};
@@ -43,6 +45,12 @@ inline constexpr ErrorCode payment_settled{"payment_settled"};
 inline constexpr ErrorCode invalid_settlement{"invalid_settlement"};
 inline constexpr ErrorCode too_many_reservations{"too_many_reservations"};
 inline constexpr ErrorCode email_in_use{"email_in_use"};
+inline constexpr ErrorCode invalid_order{"invalid_order"};
+inline constexpr ErrorCode not_on_sale{"not_on_sale"};
+inline constexpr ErrorCode sold_out{"sold_out"};
+inline constexpr ErrorCode no_seats_together{"no_seats_together"};
+inline constexpr ErrorCode buyer_limit{"buyer_limit"};
+inline constexpr ErrorCode not_sold_out{"not_sold_out"};
 // Payments, refunds and payouts.
 inline constexpr ErrorCode too_many_declines{"too_many_declines"};
 inline constexpr ErrorCode invalid_refund{"invalid_refund"};
@@ -56,6 +64,14 @@ inline constexpr ErrorCode connect_disabled{"connect_disabled"};
 inline constexpr ErrorCode invalid_onboarding{"invalid_onboarding"};
 inline constexpr ErrorCode invalid_signature{"invalid_signature"};
 inline constexpr ErrorCode invalid_event{"invalid_event"};
+// Accounts, moderation, PDFs and waiting rooms.
+inline constexpr ErrorCode account_blocked{"account_blocked"};
+inline constexpr ErrorCode account_in_use{"account_in_use"};
+inline constexpr ErrorCode invalid_link{"invalid_link"};
+inline constexpr ErrorCode mail_disabled{"mail_disabled"};
+inline constexpr ErrorCode nothing_to_print{"nothing_to_print"};
+inline constexpr ErrorCode reason_required{"reason_required"};
+inline constexpr ErrorCode waiting_room{"waiting_room"};
 // What it could not do.
 inline constexpr ErrorCode not_ready{"not_ready"};
 
@@ -74,5 +90,24 @@ inline constexpr ErrorCode payment_unavailable{decline::payment_unavailable};
 inline constexpr ErrorCode payment_unclear{decline::payment_unclear};
 inline constexpr ErrorCode payment_not_charged{decline::payment_not_charged};
 inline constexpr ErrorCode payment_refunded{decline::payment_refunded};
+// Codes, check-ins and resales.
+inline constexpr ErrorCode ticket_withdrawn{"ticket_withdrawn"};
+inline constexpr ErrorCode ticket_in_show{"ticket_in_show"};
+inline constexpr ErrorCode ticket_void{"ticket_void"};
+inline constexpr ErrorCode ticket_used{"ticket_used"};
+inline constexpr ErrorCode code_replaced{"code_replaced"};
+inline constexpr ErrorCode wrong_door{"wrong_door"};
+inline constexpr ErrorCode resale_in_progress{"resale_in_progress"};
+inline constexpr ErrorCode resale_price_too_high{"resale_price_too_high"};
+inline constexpr ErrorCode too_many_reissues{"too_many_reissues"};
+inline constexpr ErrorCode too_many_keys{"too_many_keys"};
+inline constexpr ErrorCode key_in_use{"key_in_use"};
+inline constexpr ErrorCode too_many_staff_links{"too_many_staff_links"};
+inline constexpr ErrorCode already_admitted{"already_admitted"};
+inline constexpr ErrorCode code_malformed{"code_malformed"};
+inline constexpr ErrorCode code_foreign{"code_foreign"};
+inline constexpr ErrorCode code_forged{"code_forged"};
+inline constexpr ErrorCode code_key_revoked{"code_key_revoked"};
+inline constexpr ErrorCode unknown_account{"unknown_account"};
 
 }  // namespace usher::http::code

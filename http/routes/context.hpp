@@ -94,11 +94,14 @@ class Routes {
 
 // One per file.
 void add_user_routes(Routes& routes);
+void add_customer_routes(Routes& routes);
 void add_ticket_routes(Routes& routes);
+void add_show_routes(Routes& routes);
 void add_order_routes(Routes& routes);
 void add_payment_routes(Routes& routes);
 void add_payment_webhook_routes(Routes& routes);
 void add_refund_routes(Routes& routes);
+void add_admission_routes(Routes& routes);
 void add_seller_account_routes(Routes& routes);
 void add_seller_sales_routes(Routes& routes);
 void add_reconciliation_routes(Routes& routes);

@@ -197,11 +197,14 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   context->refused_metrics = &context->metrics.route("*", pattern_of_refusals);
   Routes routes{router, context};
   add_user_routes(routes);
+  add_customer_routes(routes);
   add_ticket_routes(routes);
+  add_show_routes(routes);
   add_order_routes(routes);
   add_payment_routes(routes);
   add_payment_webhook_routes(routes);
   add_refund_routes(routes);
+  add_admission_routes(routes);
   add_seller_account_routes(routes);
   add_seller_sales_routes(routes);
   add_reconciliation_routes(routes);

@@ -24,6 +24,8 @@ class Reconciler;
 
 namespace usher::http {
 
+struct CustomerParts;
+
 struct BackupTaken {
   std::string folder;
   std::uint32_t number = 0;
@@ -49,6 +51,8 @@ struct RouteServices {
   // The market's gateway. May be null unless RouteOptions::connect is set.
   PaymentGateway* gateway = nullptr;
   Reconciler* reconciler = nullptr;  // null: this node cannot reconcile
+  // Null: no mail, PDFs, account management or waiting rooms.
+  CustomerParts* customers = nullptr;
 };
 
 // Of a request: the user whom the client acts for, percent-encoded. 401 when the session is

@@ -3,6 +3,7 @@
 #include "http/front/json_body.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/routes/allocation.hpp"
+#include "http/routes/customers/waiting_room.hpp"
 #include "http/routes/payment_access.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
@@ -48,14 +49,21 @@ asio::awaitable<Response> use_waiting_list(Context& context, const Request& requ
   if (!show) co_return not_found();
   const auto command = waiting_list_command(context, request, *show, session->user);
   if (!command) co_return command.error();
+  const bool joins = request.method == "POST";
+  if (joins) {  // the list must not be a way past the waiting room
+    auto admitting = refuse_unless_admitted(context, request, *show, session->user);
+    auto refusal = co_await std::move(admitting);
+    if (refusal) co_return *std::move(refusal);
+  }
   auto asking = await_allocation(context, *show, *command);
   const auto answer = co_await std::move(asking);
   if (!answer) co_return problem(answer.error());
+  if (joins) note_order_placed(context, *show, session->user);
   Response response;
   response.status = 204;
   if (request.method == "DELETE") co_return response;
   auto body = json_of([&](JsonWriter& json) { write_waiting_place(json, answer->state->place); });
-  co_return private_json(request.method == "POST" ? 201 : 200, std::move(body));
+  co_return private_json(joins ? 201 : 200, std::move(body));
 }
 
 }  // namespace

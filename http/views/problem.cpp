@@ -44,6 +44,47 @@ ErrorAnswer answer_to(Rejection rejection) {
       return {400, code::payment_settled, "The payment has already been settled differently"};
     case Rejection::email_in_use:
       return {400, code::email_in_use, "Email in use"};
+    case Rejection::invalid_order:
+      return {400, code::invalid_order, "The order is not valid"};
+    case Rejection::not_on_sale:
+      return {400, code::not_on_sale, "The show is not on sale"};
+    case Rejection::sold_out:
+      return {400, code::sold_out, "Not enough tickets are left"};
+    case Rejection::no_seats_together:
+      return {400, code::no_seats_together, "Not enough free seats are together"};
+    case Rejection::buyer_limit:
+      return {400, code::buyer_limit, "You have reached this show's limit per buyer"};
+    case Rejection::not_sold_out:
+      return {400, code::not_sold_out, "These tickets are available: order them instead"};
+    case Rejection::invalid_show:
+      return {400, code::invalid_show, "The show cannot be changed in this way"};
+    case Rejection::ticket_withdrawn:
+      return {400, code::ticket_withdrawn, "The ticket is no longer for sale"};
+    case Rejection::ticket_in_show:
+      return {400, code::ticket_in_show, "The ticket belongs to a show and is sold through it"};
+    case Rejection::ticket_void:
+      return {410, code::ticket_void,
+              "The ticket is not valid: it was refunded, cancelled or never paid"};
+    case Rejection::ticket_used:
+      return {409, code::ticket_used, "The ticket has already been used"};
+    case Rejection::code_replaced:
+      return {410, code::code_replaced,
+              "This code is void: the ticket was transferred, sold again or given a new code"};
+    case Rejection::wrong_door:
+      return {403, code::wrong_door, "The ticket is for another seller or show"};
+    case Rejection::resale_in_progress:
+      return {409, code::resale_in_progress, "The ticket is being resold: a buyer has reserved it"};
+    case Rejection::resale_price_too_high:
+      return {400, code::resale_price_too_high, "The price is above the limit for resales"};
+    case Rejection::too_many_reissues:
+      return {409, code::too_many_reissues,
+              "The ticket has reached its limit of transfers, new codes or resales"};
+    case Rejection::too_many_keys:
+      return {409, code::too_many_keys, "There are too many signing keys: revoke the oldest first"};
+    case Rejection::key_in_use:
+      return {409, code::key_in_use, "The newest key cannot be revoked: add another first"};
+    case Rejection::too_many_staff_links:
+      return {409, code::too_many_staff_links, "There are too many staff links: revoke one first"};
     case Rejection::order_not_paid:
       return {400, code::not_refundable, "Only a paid order can be refunded"};
     case Rejection::ticket_not_in_order:
@@ -73,6 +114,10 @@ Response problem(const Refusal& refusal) {
   const auto* rejection = std::get_if<Rejection>(&refusal.why);
   if (!rejection) return refused(refusal);
   auto answer = answer_to(*rejection);
+  const bool is_of_allocator =
+      *rejection == Rejection::ticket_reserved ||
+      (*rejection >= Rejection::invalid_order && *rejection <= Rejection::buyer_limit);
+  if (is_of_allocator && !refusal.detail.empty()) answer.message = refusal.detail;
   if (*rejection == Rejection::payment_declined) {
     // The gateway's words are meant for the buyer; other details are for the log.
     if (!refusal.detail.empty()) answer.message = refusal.detail;

@@ -7,6 +7,11 @@ if(Python3_FOUND)
   add_test(NAME cluster_judge COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/judge_test.py)
   set_tests_properties(cluster_judge PROPERTIES TIMEOUT 60)
 endif()
+if(Python3_FOUND AND TARGET usher)
+  add_test(NAME show_orders
+           COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/show_orders_test.py --buffer)
+  set_tests_properties(show_orders PROPERTIES TIMEOUT 400 ENVIRONMENT USHER_BUILD=${CMAKE_BINARY_DIR})
+endif()
 if(Python3_FOUND AND TARGET usher AND TARGET usher_raft)
   add_test(NAME cluster_search COMMAND ${Python3_EXECUTABLE}
            ${CMAKE_SOURCE_DIR}/tests/search/cluster_search_test.py ${CMAKE_BINARY_DIR})

@@ -76,7 +76,7 @@ class ShowOrders(unittest.TestCase):
         self.show = f"/shows/{self.id}"
         if seats:
             self.assertIsInstance(self.call("PUT", self.show + "/seats", seats), dict)
-        self.assertEqual(self.order(Adult=1), "not_on_sale")
+        self.assertEqual(self.order(Adult=1), "not_found")
         self.assertIsInstance(self.call("POST", self.show + "/publish"), dict)
 
     def edit(self, **changes):

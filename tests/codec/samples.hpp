@@ -40,6 +40,12 @@ inline const Refund sample_refund{*RefundId::parse("65a1b2c6beef0000000000b4"),
 inline const Dispute sample_dispute{"dp_1", Dispute::Status::lost, Money{499}, "fraud",
                                     sample_time};
 inline const TicketReturn sample_return{sample_ticket, true, sample_deadline};
+inline const TicketResale sample_sold_on{sample_ticket, sample_order, Money{8}, true, sample_time};
+inline const OrderedShow sample_seats{*ShowId::parse("65a1b2c3beef000000000000"),
+                                      sample_seller,
+                                      {{sample_ticket, Money{9}, "Child", "Stalls", "A", "7", 300}},
+                                      6,
+                                      true};
 inline const PayoutAccount sample_payout{PaymentMode::test, "acct_1", true};
 
 inline Samples<Ticket> samples(const Ticket*) {
@@ -50,6 +56,9 @@ inline Samples<Ticket> samples(const Ticket*) {
        Ticket::Reserved{sample_listing, sample_order, sample_buyer, sample_time, sample_deadline}},
       {"ticket_released", Ticket::Released{sample_listing, sample_order, sample_deadline}},
       {"ticket_sold", Ticket::Sold{sample_listing, sample_order, sample_time}},
+      {"ticket_seat_held", Ticket::SeatHeld{sample_listing, {1, 2, "S", "A", "3"}, sample_order, sample_buyer, 4, 5}},
+      {"ticket_resale_reserved", Ticket::ResaleReserved{sample_listing, sample_order, sample_buyer, 1, 2, {"r"}, true}},
+      {"ticket_amended", Ticket::Amended{sample_listing, sample_order, Ticket::TakenDown{}}},
   };
 }
 
@@ -82,13 +91,16 @@ inline Samples<Order> samples(const Order*) {
       {"order_ticket_returned", Order::TicketReturned{sample_buyer, sample_return}},
       {"order_recheck_scheduled",
        Order::RecheckScheduled{sample_buyer, sample_payment, sample_time}},
+      {"order_ticket_resold", Order::TicketResold{sample_buyer, sample_sold_on}},
+      {"order_called_off", Order::CalledOff{sample_buyer}},
   };
 }
 
 inline Samples<Account> samples(const Account*) {
   return {{"account_signed_up", Account::SignedUp{sample_seller, "Zoë@example.com",
                                                   "scrypt$16384$8$1$c2FsdA$aGFzaA", sample_time}},
-          {"account_signed_out", Account::SignedOut{sample_seller, 300, sample_time}}};
+          {"account_signed_out", Account::SignedOut{sample_seller, 300, sample_time}},
+          {"account_updated", Account::Updated{Account::Change::set_password, "new", sample_time}}};
 }
 
 inline Samples<Seller> samples(const Seller*) {
@@ -122,7 +134,9 @@ inline constexpr auto as_of_schema = []<class T>(T sample, std::uint16_t schema)
       for (auto& p : sample.payments) p = {p.id, p.status, p.token, p.detail, p.at, p.code};
     }
   if constexpr (std::is_same_v<T, Account::State>)
-    if (schema < 2) sample.session_version = 0;
+    if (schema < 3)
+      sample = {sample.user, sample.email, sample.password_hash, sample.created_at,
+                schema < 2 ? 0 : sample.session_version};
   return sample;
 };
 
@@ -172,7 +186,7 @@ inline StateSamples<Order> state_samples(const Order*) {
 
 inline StateSamples<Account> state_samples(const Account*) {
   return {{"account",
-           {sample_seller, "Zoë@example.com", "scrypt$16384$8$1$c2FsdA$aGFzaA", sample_time, 300}}};
+           {sample_seller, "Zoë@example.com", "scrypt$16384$8$1$c2FsdA$aGFzaA", sample_time, 300, true, false, false, true, {1, 2}, {3}}}};
 }
 
 inline StateSamples<Seller> state_samples(const Seller*) {
@@ -195,6 +209,18 @@ inline CommandSamples<Ticket> command_samples(const Ticket*) {
           {"ticket_reserve", Ticket::Reserve{sample_order, sample_buyer, 900'000}},
           {"ticket_release", Ticket::Release{sample_order, sample_time}},
           {"ticket_relist", Ticket::Relist{sample_order, sample_time}},
+          {"ticket_void", Ticket::Void{sample_order, sample_time}},
+          {"ticket_call_off", Ticket::CallOff{}},
+          {"ticket_hold_seat", Ticket::HoldSeat{{sample_seller, "T", Money{1}, ShowId{}}, {2, 3}, sample_order, sample_buyer, 4}},
+          {"ticket_check_in", Ticket::CheckIn{{sample_seller, ShowId{}}, CodeId::mint(0, 1, 2), {{}, 3, "Gate"}}},
+          {"ticket_undo_check_in", Ticket::UndoCheckIn{{sample_seller}, ScanId{}}},
+          {"ticket_reissue", Ticket::Reissue{{sample_buyer, sample_order}, {"c"}, {}}},
+          {"ticket_offer_resale", Ticket::OfferResale{{sample_buyer}, Money{1}, true, 110}},
+          {"ticket_end_resale", Ticket::EndResale{sample_buyer}},
+          {"ticket_cap_resale", Ticket::CapResale{sample_seller, Money{1}}},
+          {"ticket_withdraw", Ticket::Withdraw{sample_seller}},
+          {"ticket_take_down", Ticket::TakeDown{}},
+          {"ticket_remind", Ticket::Remind{}},
           {"ticket_sell", Ticket::Sell{sample_order, sample_time}}};
 }
 
@@ -233,13 +259,19 @@ inline CommandSamples<Order> command_samples(const Order*) {
       {"order_request_refund",
        Order::RequestRefund{sample_refund.id, true, {sample_ticket}, false}},
       {"order_charge_not_found", Order::ChargeNotFound{sample_payment, 3'600'000}},
+      {"order_place",
+       Order::Place{{sample_ticket, "Fête", Money{9}, 3}, sample_buyer, sample_time, sample_seats}},
+      {"order_note_resale", sample_sold_on},
+      {"order_call_off", Order::CallOff{}},
   };
 }
 
 inline CommandSamples<Account> command_samples(const Account*) {
   return {{"account_sign_up",
            Account::SignUp{sample_seller, "Zoë@example.com", "scrypt$16384$8$1$c2FsdA$aGFzaA"}},
-          {"account_sign_out", Account::SignOut{sample_seller, 300}}};
+          {"account_sign_out", Account::SignOut{sample_seller, 300}},
+          {"account_update",
+           Account::Update{sample_seller, Account::Change::set_password, "old", "new"}}};
 }
 
 inline CommandSamples<Seller> command_samples(const Seller*) {

@@ -105,6 +105,14 @@ class EveryRelease(ReleaseCase):
         for name in self.listed(file) - served:  # some are collected periodically
             eventually(f"the metric {name}", lambda: name in surface.metrics(node))
 
+    def test_a_paid_order_gets_a_code_that_admits_once(self):
+        self.unpack("shop")
+        with self.program.serve("data", self.settings) as node:
+            [ticket] = node.get(f"/api/orders/{self.orders['paid']}/tickets", self.user).json
+            for status in (201, 409):
+                node.post("/api/check-ins", {"code": ticket["code"]}, self.user, status)
+        self.program.run("verify", "data")
+
     def test_a_backup_restores_and_rebuilds(self):
         self.unpack("shop")
         self.program.run("restore", "data.backups", "restored")

@@ -8,7 +8,7 @@ if(USHER_ASAN)
   set(input_seconds 10)
 endif()
 # Parsers of text also get inputs as large as a request body.
-set(with_large_inputs config cookie_jwt ids_cursors json_body)
+set(with_large_inputs config cookie_jwt ids_cursors json_body seats)
 
 if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   # What is fuzzed has to be instrumented, or libFuzzer is blind. Only these files: Clang 14 can't
@@ -16,15 +16,20 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   set(parsed_by_http front/accept front/ascii front/base64 front/errors front/etag front/json
                      front/protocol/framing front/sse/public_event front/fields front/next_link
                      front/json_body front/message front/rate_limit front/text requests/auth
-                     requests/refund_request views/sale_view
+                     requests/order_request requests/refund_request views/sale_view
                      requests/email requests/validation routes/listing views/conditional
-                     views/json_views views/problem)
+                     views/admission_view views/json_views views/problem)
   list(TRANSFORM parsed_by_http PREPEND ${CMAKE_SOURCE_DIR}/http/)
   list(TRANSFORM parsed_by_http APPEND .cpp)
   file(GLOB read_back CONFIGURE_DEPENDS
        ${CMAKE_SOURCE_DIR}/base/*.cpp ${CMAKE_SOURCE_DIR}/actors/market/domain/*.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/codec/*.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/workers/sealing.cpp
+       ${CMAKE_SOURCE_DIR}/actors/market/seating/*.cpp ${CMAKE_SOURCE_DIR}/http/requests/shows/*.cpp
+       ${CMAKE_SOURCE_DIR}/actors/market/shows/local_time.cpp
+       ${CMAKE_SOURCE_DIR}/actors/market/customers/sealed_tokens.cpp
+       ${CMAKE_SOURCE_DIR}/actors/market/mail/mime.cpp
+       ${CMAKE_SOURCE_DIR}/actors/market/admission/ticket_code.cpp
        ${CMAKE_SOURCE_DIR}/actors/runtime/model/*.cpp ${CMAKE_SOURCE_DIR}/actors/runtime/codec/*.cpp
        ${CMAKE_SOURCE_DIR}/actors/runtime/routing/ask_frames.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/payments/currency_scale.cpp
@@ -41,7 +46,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
                          -fno-sanitize-recover=undefined)
   target_link_options(usher_fuzzed PUBLIC -fsanitize=fuzzer,address,undefined)
   target_link_libraries(usher_fuzzed PUBLIC usher_flags dep_expected dep_icu dep_json dep_crypto dep_toml
-                        Threads::Threads ${CMAKE_DL_LIBS})
+                        dep_cctz dep_csv Threads::Threads ${CMAKE_DL_LIBS})
   set(fuzzed usher_fuzzed)
 else()
   set(fuzzed usher_http usher_config usher_consensus)

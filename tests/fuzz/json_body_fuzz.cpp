@@ -4,6 +4,7 @@
 
 #include "http/front/text.hpp"
 #include "http/requests/error_codes.hpp"
+#include "http/requests/order_request.hpp"
 #include "http/requests/refund_request.hpp"
 #include "http/requests/validation.hpp"
 
@@ -66,6 +67,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_offer(*body, limits);
   demand_complaints(validate_order(*body));
   demand_complaints(validate_payment(*body, limits));
+  const auto order = read_order_request(request.body);
+  demand(!order || (!order->items.empty() && order->items.size() <= Order::tickets_max));
+  const auto wish = read_wish(request.body);
+  demand(!wish || wish->quantity <= Order::tickets_max);
   const auto refund = read_refund_request(request);
   demand(refund ? refund->tickets.size() <= refund_tickets_max : refund.error().status == 400);
   return 0;

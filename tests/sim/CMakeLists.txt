@@ -41,8 +41,10 @@ if(TARGET usher_raft)
   in_the_background(cluster_sim)
 
   add_executable(payment_sim_tests payments/model_gateway.cpp payments/money_test.cpp
+                 payments/admission_test.cpp
                  payments/scenarios_test.cpp payments/shop_cluster.cpp
                  queries/planning_test.cpp queries/remote_lists_test.cpp
+                 shows/on_sale_test.cpp
                  $<TARGET_OBJECTS:usher_test_main>)
   target_link_libraries(payment_sim_tests PRIVATE usher_simulation dep_doctest)
   target_compile_definitions(payment_sim_tests PRIVATE USHER_RAFT_LIBRARY="${raft_library}")

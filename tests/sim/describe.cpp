@@ -76,6 +76,9 @@ std::string describe(const Ticket::Command& command) {
     std::string operator()(const Ticket::Release& c) { return "Release " + brief(c.order); }
     std::string operator()(const Ticket::Sell& c) { return "Sell " + brief(c.order); }
     std::string operator()(const Ticket::Relist& c) { return "Relist " + brief(c.order); }
+    std::string operator()(const Ticket::Command& c) {
+      return "Ticket command " + std::to_string(c.index());
+    }
   } words;
   return std::visit(words, command);
 }
@@ -98,6 +101,9 @@ std::string describe(const Order::Command& command) {
     std::string operator()(const Order::LetGo& c) { return "LetGo " + brief(c.payment); }
     std::string operator()(const Order::Observe& c) { return "Observe " + brief(c.payment); }
     std::string operator()(const Order::RequestRefund&) { return "RequestRefund"; }
+    std::string operator()(const Order::Place&) { return "Place"; }
+    std::string operator()(const Order::NoteResale&) { return "NoteResale"; }
+    std::string operator()(const Order::CallOff&) { return "CallOff"; }
     std::string operator()(const Order::ChargeNotFound& c) {
       return "ChargeNotFound " + brief(c.payment);
     }

@@ -17,7 +17,7 @@ std::size_t AllocationBatch::tickets_in(const Allocator::Command& command) {
 
 void AllocationBatch::run(Transaction::Done done) {
   if (!stock_) {
-    for (Request& request : requests_) request.answer.emplace(refused_as(Rejection::not_found));
+    for (Request& request : requests_) request.answer.emplace(refused_for(Rejection::not_found));
     return transaction_.commit(std::move(done));
   }
   done_ = std::move(done);
@@ -176,9 +176,9 @@ Answered<void> AllocationBatch::plan_join(const Allocator::JoinList& join) {
   const auto* known = list.find(join.buyer);
   if (known && known->wish.category == wish.category && known->wish.quantity == wish.quantity)
     return {};
-  if (WaitingList::category_for(wish, inventory)) return refused_as(Rejection::not_sold_out);
+  if (WaitingList::category_for(wish, inventory)) return refused_for(Rejection::not_sold_out);
   if (!known && list.size() >= Allocator::waiters_max)
-    return refused_as(Rejection::sold_out, "The waiting list is full");
+    return refused_for(Rejection::sold_out, "The waiting list is full");
   plan_leave(join.buyer);
   transaction_.include<Waiter>(join.id, /*is_new=*/true);
   list_changes_.emplace_back(join.id, Waiter::Join{wish});
@@ -201,7 +201,7 @@ void AllocationBatch::plan_hold(Request& request, const Allocator::Hold& hold) {
     if (existing->buyer == hold.buyer)
       request.answer.emplace(answer_with_order(hold.order));
     else
-      request.answer.emplace(refused_as(Rejection::already_exists));
+      request.answer.emplace(refused_for(Rejection::already_exists));
     return;
   }
   const bool repeats_one_of_this_batch = stock_->inventory.held_until(hold.order).has_value();

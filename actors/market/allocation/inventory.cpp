@@ -15,13 +15,13 @@ std::string tickets_text(std::uint64_t count) {
 }
 
 tl::unexpected<Refusal> too_few_left(const std::string& category, std::uint64_t left) {
-  if (left == 0) return refused_as(Rejection::sold_out, category + " is sold out");
-  return refused_as(Rejection::sold_out, category + " has only " + tickets_text(left) + " left");
+  if (left == 0) return refused_for(Rejection::sold_out, category + " is sold out");
+  return refused_for(Rejection::sold_out, category + " has only " + tickets_text(left) + " left");
 }
 
 }  // namespace
 
-tl::unexpected<Refusal> refused_as(Rejection why, std::string message) {
+tl::unexpected<Refusal> refused_for(Rejection why, std::string message) {
   return tl::unexpected(Refusal{why, 0, std::move(message)});
 }
 
@@ -117,27 +117,27 @@ Answered<void> Inventory::check_on_sale(TimeMs now) const {
     case Show::Status::on_sale:
       return {};
     case Show::Status::draft:
-      return refused_as(Rejection::not_on_sale, "The show is not published");
+      return refused_for(Rejection::not_found);
     case Show::Status::scheduled:
-      return refused_as(
+      return refused_for(
           Rejection::not_on_sale,
           "The sale opens on " + readable_time(*details.sale_opens_at, details.time_zone));
     case Show::Status::stopped:
-      return refused_as(Rejection::not_on_sale, "The seller has stopped the sale");
+      return refused_for(Rejection::not_on_sale, "The seller has stopped the sale");
     case Show::Status::cancelled:
-      return refused_as(Rejection::not_on_sale, "The show is cancelled");
+      return refused_for(Rejection::not_on_sale, "The show is cancelled");
     case Show::Status::ended:
       break;
   }
-  return refused_as(
+  return refused_for(
       Rejection::not_on_sale,
       "The sale ended on " + readable_time(show_.sale_closes_at(), details.time_zone));
 }
 
 Answered<void> Inventory::check_limit(const UserId& buyer, std::uint64_t more) const {
   if (more == 0 || more > Order::tickets_max)
-    return refused_as(Rejection::invalid_order,
-                      "An order must have 1 to " + tickets_text(Order::tickets_max));
+    return refused_for(Rejection::invalid_order,
+                       "An order must have 1 to " + tickets_text(Order::tickets_max));
   const std::uint64_t limit = show_.details.limit_per_buyer;
   if (limit == 0) return {};
   const auto found = buyers_.find(buyer.text);
@@ -145,14 +145,14 @@ Answered<void> Inventory::check_limit(const UserId& buyer, std::uint64_t more) c
   if (has + more <= limit) return {};
   std::string message = "This show allows " + tickets_text(limit) + " per buyer";
   if (has > 0) message += ", and you have " + std::to_string(has);
-  return refused_as(Rejection::buyer_limit, std::move(message));
+  return refused_for(Rejection::buyer_limit, std::move(message));
 }
 
 Answered<std::size_t> Inventory::category_named(const std::string& name) const {
   if (name.empty() && categories_.size() == 1) return std::size_t{0};
-  if (name.empty()) return refused_as(Rejection::invalid_order, "Each item must name a category");
+  if (name.empty()) return refused_for(Rejection::invalid_order, "Each item must name a category");
   if (const auto found = show_.find_category(name)) return *found;
-  return refused_as(Rejection::invalid_order, "The show has no category \"" + name + '"');
+  return refused_for(Rejection::invalid_order, "The show has no category \"" + name + '"');
 }
 
 Answered<std::vector<Inventory::Pick>> Inventory::claim(const Allocator::Hold& hold, TimeMs now) {
@@ -165,7 +165,7 @@ Answered<std::vector<Inventory::Pick>> Inventory::claim(const Allocator::Hold& h
   const auto buyer = buyers_.find(hold.buyer.text);
   if (hold.live_orders_max != 0 && buyer != buyers_.end() &&
       buyer->second.live_orders >= hold.live_orders_max)
-    return refused_as(Rejection::too_many_reservations);
+    return refused_for(Rejection::too_many_reservations);
 
   std::vector<Pick> picks;
   auto taken = take_items(hold.items, {hold.buyer, hold.order, now + hold.hold_ms}, picks);
@@ -197,8 +197,8 @@ Answered<void> Inventory::take_items(const std::vector<WantedItem>& items, const
     if (free_in(quota) < party.size()) return too_few_left(name, free_in(quota));
     const auto found = best(quota, party.size(), !key.first);
     if (found.empty())
-      return refused_as(Rejection::no_seats_together,
-                        name + " has no " + std::to_string(party.size()) + " free seats together");
+      return refused_for(Rejection::no_seats_together,
+                         name + " has no " + std::to_string(party.size()) + " free seats together");
     for (std::size_t i = 0; i < found.size(); ++i)
       occupy(picks.emplace_back(Pick{found[i], party[i]}), Use::held, taker);
   }
@@ -207,19 +207,19 @@ Answered<void> Inventory::take_items(const std::vector<WantedItem>& items, const
 
 Answered<Inventory::Pick> Inventory::chosen(const WantedItem& item) const {
   const auto index = place_of(id_, *item.ticket);
-  if (!index || *index >= places_.size()) return refused_as(Rejection::not_found);
+  if (!index || *index >= places_.size()) return refused_for(Rejection::not_found);
   const Place& place = places_[*index];
   Pick pick{*index, place.quota};
   if (!item.category.empty()) {
     const auto category = category_named(item.category);
     if (!category) return tl::unexpected(category.error());
     if (categories_[*category].quota != place.quota)
-      return refused_as(Rejection::invalid_order,
-                        "Not sold as " + item.category + ": " + seat_text(describe(pick)));
+      return refused_for(Rejection::invalid_order,
+                         "Not sold as " + item.category + ": " + seat_text(describe(pick)));
     pick.category = *category;
   }
   if (place.use != Use::free)
-    return refused_as(Rejection::ticket_reserved, "Already taken: " + seat_text(describe(pick)));
+    return refused_for(Rejection::ticket_reserved, "Already taken: " + seat_text(describe(pick)));
   if (free_in(place.quota) == 0) return too_few_left(show_.categories[pick.category].name, 0);
   return pick;
 }

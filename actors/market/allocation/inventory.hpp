@@ -16,7 +16,7 @@
 namespace usher {
 
 // `message` is shown to the buyer.
-[[nodiscard]] tl::unexpected<Refusal> refused_as(Rejection why, std::string message = {});
+[[nodiscard]] tl::unexpected<Refusal> refused_for(Rejection why, std::string message = {});
 
 class Inventory {
  public:

@@ -12,6 +12,7 @@ namespace usher {
 using TicketId = Id<struct TicketTag>;
 using OrderId = Id<struct OrderTag>;
 using PaymentId = Id<struct PaymentTag>;
+using ShowId = Id<struct ShowTag>;  // its tickets have its slot
 
 // Who signed in. Any text: existing suites forge sessions for users that never signed up.
 struct UserId {

@@ -40,6 +40,44 @@ std::string_view name_of(Rejection rejection) {
       return "payment_settled";
     case Rejection::email_in_use:
       return "email_in_use";
+    case Rejection::invalid_order:
+      return "invalid_order";
+    case Rejection::not_on_sale:
+      return "not_on_sale";
+    case Rejection::sold_out:
+      return "sold_out";
+    case Rejection::no_seats_together:
+      return "no_seats_together";
+    case Rejection::buyer_limit:
+      return "buyer_limit";
+    case Rejection::not_sold_out:
+      return "not_sold_out";
+    case Rejection::invalid_show:
+      return "invalid_show";
+    case Rejection::ticket_withdrawn:
+      return "ticket_withdrawn";
+    case Rejection::ticket_in_show:
+      return "ticket_in_show";
+    case Rejection::ticket_void:
+      return "ticket_void";
+    case Rejection::ticket_used:
+      return "ticket_used";
+    case Rejection::code_replaced:
+      return "code_replaced";
+    case Rejection::wrong_door:
+      return "wrong_door";
+    case Rejection::resale_in_progress:
+      return "resale_in_progress";
+    case Rejection::resale_price_too_high:
+      return "resale_price_too_high";
+    case Rejection::too_many_reissues:
+      return "too_many_reissues";
+    case Rejection::too_many_keys:
+      return "too_many_keys";
+    case Rejection::key_in_use:
+      return "key_in_use";
+    case Rejection::too_many_staff_links:
+      return "too_many_staff_links";
     case Rejection::key_reused:
       return "key_reused";
     case Rejection::order_not_paid:

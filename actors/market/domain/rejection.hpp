@@ -29,6 +29,27 @@ enum class Rejection : std::uint16_t {
   payment_settled,        // the operator's verdict does not fit what became of the payment
   // account
   email_in_use,
+  // shows
+  invalid_show,  // Refusal::detail has the reason
+  invalid_order,
+  not_on_sale,
+  sold_out,
+  no_seats_together,
+  buyer_limit,
+  not_sold_out,
+  // admission, resale and withdrawal
+  ticket_withdrawn,
+  ticket_in_show,
+  ticket_void,
+  ticket_used,
+  code_replaced,
+  wrong_door,
+  resale_in_progress,
+  resale_price_too_high,
+  too_many_reissues,
+  too_many_keys,
+  key_in_use,
+  too_many_staff_links,
   // refunds and payouts
   order_not_paid,       // only a complete order can be refunded
   ticket_not_in_order,  // the refund names a ticket of another order

@@ -15,6 +15,8 @@ enum class ReminderName : std::uint8_t {
   look_up = 5,      // the operator wrote a payment off: look until nothing can have been charged
   poll = 6,         // routine follow-up: an open challenge, an intent to cancel, a pending refund
   recheck = 7,      // look again for a charge that the gateway could not find
+  show_work = 20,  // a show was cancelled: go on until all its orders are refunded
+  pay_reseller = 10,  // a ticket was resold: tell the reseller's order until it has recorded that
 };
 
 // The event that sets such a reminder sets off its effect too, so the reminder is for the second

@@ -21,12 +21,16 @@ enum class View : std::uint8_t {
   orders_by_buyer = 4,      // buyer, placed_at, order id
   orders_by_reference = 8,  // one of references_of(), payment id
   relisted_orders = 9,      // ticket id in hex, placed_at, order id
+  tickets_by_show = 10,  // show, seat index
+  tickets_by_recipient = 11,  // holder after a transfer, created_at, ticket id
+  tickets_taken_down = 12,  // created_at, ticket id
 };
 
 [[nodiscard]] std::vector<ViewRow> rows_of(const TicketId& id, const Ticket::State& state);
 [[nodiscard]] std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state);
 // The prefix that all rows of one person have in tickets_by_owner and orders_by_buyer.
 [[nodiscard]] std::string owner_prefix(const UserId& user);
+[[nodiscard]] std::string show_prefix(const ShowId& show);
 // Likewise in orders_by_reference and relisted_orders.
 [[nodiscard]] std::string reference_prefix(const std::string& reference);
 // The ids by which a gateway names the payment. A payment without terms has none, so that the rows

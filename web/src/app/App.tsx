@@ -43,8 +43,17 @@ const MyTicketsPage = later(mine, (script) => script.MyTicketsPage);
 const MyOrdersPage = later(mine, (script) => script.MyOrdersPage);
 const AccountPage = later(account, (script) => script.AccountPage);
 const SignOutPage = later(account, (script) => script.SignOutPage);
+const ForgotPage = later(account, (script) => script.ForgotPage);
+const ResetPage = later(account, (script) => script.ResetPage);
+const ConfirmPage = later(account, (script) => script.ConfirmPage);
+const SettingsPage = later(account, (script) => script.SettingsPage);
 const OrderPage = later(ordering, (script) => script.OrderPage);
 const SessionNotice = later(notice, (script) => script.SessionNotice);
+const WalletPage = later(() => import('./pages/WalletPage'), (script) => script.WalletPage);
+const DoorPage = later(() => import('./pages/DoorPage'), (script) => script.DoorPage);
+const ShowsPage = later(() => import('./pages/ShowsPage'), (script) => script.ShowsPage);
+const ShowPage = later(() => import('./pages/ShowPage'), (script) => script.ShowPage);
+const ManageShowPage = later(() => import('./pages/ManageShowPage'), (script) => script.ManageShowPage);
 const SalesPage = later(() => import('./pages/SalesPage'), (script) => script.SalesPage);
 const OperatorPage = later(() => import('./pages/OperatorPage'), (script) => script.OperatorPage);
 
@@ -56,11 +65,22 @@ const routes: [pattern: string, page: (params: Record<string, string>) => ReactN
   ['/my-tickets', () => <MyTicketsPage />],
   ['/selling', () => <MyTicketsPage />],
   ['/sales', () => <SalesPage />],
+  ['/shows', () => <ShowsPage />],
+  ['/shows/mine', () => <ShowsPage mine />],
+  ['/shows/new', () => <ManageShowPage />],
+  ['/shows/:id', ({ id = '' }) => <ShowPage key={id} id={id} />],
+  ['/shows/:id/manage', ({ id = '' }) => <ManageShowPage key={id} id={id} />],
+  ['/wallet', () => <WalletPage />],
+  ['/door', () => <DoorPage />],
   ['/orders', () => <MyOrdersPage />],
   ['/orders/:id', ({ id = '' }) => <OrderPage key={id} id={id} />],
   ['/auth/signin', () => <AccountPage key="signin" mode="signin" />],
   ['/auth/signup', () => <AccountPage key="signup" mode="signup" />],
   ['/auth/signout', () => <SignOutPage />],
+  ['/auth/forgot', () => <ForgotPage />],
+  ['/auth/reset', () => <ResetPage />],
+  ['/auth/confirm', () => <ConfirmPage />],
+  ['/account', () => <SettingsPage />],
   ['/operator', () => <OperatorPage />],
 ];
 

@@ -9,7 +9,7 @@ import { useLiveState } from '@/lib/liveState';
 import { Link, navigate, useLocation, wayIn } from '@/lib/router';
 import { useConfig, useCurrentUser } from '@/lib/session';
 import { texts } from '@/lib/texts';
-import { BrandMark, LightsIcon, OrdersIcon, SellingIcon, SignInIcon, TicketIcon } from './Icons';
+import { BrandMark, LightsIcon, OrdersIcon, SellingIcon, ShowsIcon, SignInIcon, TicketIcon } from './Icons';
 import css from './Shell.module.css';
 import { useTheme } from './theme';
 import { useFocusKept, useFocusOnNavigation } from './useFocus';
@@ -50,6 +50,7 @@ function Places({ path }: { path: string }) {
   const user = useCurrentUser();
   const places = [
     { to: '/', name: texts.nav.tickets, icon: <TicketIcon /> },
+    { to: '/shows', name: texts.nav.shows, icon: <ShowsIcon /> },
     { to: '/tickets/new', name: texts.nav.sell, icon: <SellingIcon /> },
     user
       ? { to: '/my-tickets', name: texts.nav.mine, icon: <OrdersIcon /> }
@@ -93,9 +94,9 @@ function Account() {
       </button>
       {user && (
         <>
-          <span className={css.email} title={texts.nav.signedInAs(user.email ?? user.id)} dir="auto">
+          <Link to="/account" className={css.email} title={texts.nav.signedInAs(user.email ?? user.id)} dir="auto">
             {user.email}
-          </span>
+          </Link>
           <Button busy={signOut.isPending} onClick={() => signOut.mutate()}>
             {texts.nav.signOut}
           </Button>
@@ -171,6 +172,9 @@ function Footer() {
       <div className={css.inner}>
         <p>{texts.nav.footer}</p>
         {gateway === 'sandbox' && <p>{texts.nav.sandbox}</p>}
+        <p>
+          <Link to="/account">{texts.nav.account}</Link>
+        </p>
         <p>
           <Link to="/operator">{texts.nav.operator}</Link>
         </p>

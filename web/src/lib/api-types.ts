@@ -69,6 +69,291 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/users/me": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The signed-in account. */
+        get: operations["getAccount"];
+        put?: never;
+        post?: never;
+        /**
+         * Close the account and withdraw its unsold listings.
+         * @description Refused while it has an open order, a reserved listing or an upcoming show.
+         */
+        delete: operations["closeAccount"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/users/me/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download the account's data. */
+        get: operations["exportAccount"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/users/password": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Change the password and end all other sessions. */
+        post: operations["changePassword"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/users/password-reset": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Whether this shop sends mail, and so can reset passwords. */
+        get: operations["offersPasswordReset"];
+        put?: never;
+        /** Mail a reset link, at most three times an hour. */
+        post: operations["requestPasswordReset"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/users/password-reset/complete": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Set a new password with the token of a reset link. */
+        post: operations["resetPassword"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/users/confirmation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Mail another confirmation link, at most three times an hour. */
+        post: operations["requestConfirmation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/users/confirmation/complete": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Confirm an address with the token of its link. */
+        post: operations["confirmAddress"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/tickets.pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The caller's valid tickets of an order. */
+        get: operations["printOrder"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/tickets/{id}/ticket.pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** One ticket, for its holder. */
+        get: operations["printTicket"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/queue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Keep a place without taking a new one. */
+        get: operations["pollQueue"];
+        put?: never;
+        /**
+         * Take a place in a show's waiting room, or keep it.
+         * @description Repeat it every `pollInMs`, also while shopping. Orders get 403 until the status is `admitted`.
+         */
+        post: operations["joinQueue"];
+        /** Give up a place. */
+        delete: operations["leaveQueue"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/lookups": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Look up an order ID, a user ID or an address. Recorded in the audit log. */
+        post: operations["lookUp"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/accounts/{id}/block": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Block an account and end its sessions. */
+        post: operations["blockAccount"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/accounts/{id}/unblock": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Let a blocked account sign in again. */
+        post: operations["unblockAccount"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/tickets/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Take a listing down and hide its text from public history and feeds.
+         * @description The reason may be sent as `?reason=` instead.
+         */
+        delete: operations["takeDownTicket"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/audit": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The operator's look-ups, blocks and takedowns, newest first. */
+        get: operations["listAudit"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/mail": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Mail that waits to be sent. */
+        get: operations["getOutbox"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/users/currentuser": {
         parameters: {
             query?: never;
@@ -143,7 +428,8 @@ export interface paths {
          */
         put: operations["updateTicket"];
         post?: never;
-        delete?: never;
+        /** Withdraw an unsold listing. Reading it then gives 404. */
+        delete: operations["withdrawTicket"];
         options?: never;
         head?: never;
         patch?: never;
@@ -180,12 +466,40 @@ export interface paths {
         get: operations["listOrders"];
         put?: never;
         /**
-         * Reserve a ticket.
-         * @description The ticket is held until `expiresAt`; then the order becomes cancelled, unless it was paid
+         * Reserve a ticket, or up to 100 tickets of one show.
+         * @description Send `ticketId`, or any mix of `ticketIds` and `items`. The order gets all tickets or none.
+         *     An order that costs nothing is `complete` at once.
+         *
+         *     The ticket is held until `expiresAt`; then the order becomes cancelled, unless it was paid
          *     or is being paid. Reserved or sold already: 400 "Ticket is already reserved".
          */
         post: operations["createOrder"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/waiting-list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** The caller's position on a show's waiting list, or open offer. */
+        get: operations["getWaitingListPlace"];
+        put?: never;
+        /**
+         * Wait for returned tickets.
+         * @description A repeat keeps the position. A different request moves the caller to the end.
+         */
+        post: operations["joinWaitingList"];
+        /** Leave the waiting list. To decline an offer, cancel its order. */
+        delete: operations["leaveWaitingList"];
         options?: never;
         head?: never;
         patch?: never;
@@ -353,6 +667,512 @@ export interface paths {
          *     `complete`.
          */
         post: operations["createRefund"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/tickets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** An order's tickets, with the codes that the caller holds. */
+        get: operations["listOrderTickets"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/wallet/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The tickets that the caller holds. */
+        get: operations["listWallet"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/tickets/{id}/code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** One ticket with its code, for its holder. */
+        get: operations["getTicketCode"];
+        put?: never;
+        /** Void the code and issue a new one. */
+        post: operations["replaceTicketCode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/tickets/{id}/transfer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Give the ticket to another account. */
+        post: operations["transferTicket"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/tickets/{id}/resale": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** List a bought ticket again, or change its price. */
+        post: operations["offerResale"];
+        /** Stop offering it. */
+        delete: operations["endResale"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/tickets/{id}/resale-cap": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Limit the price of resales, as the original seller. */
+        put: operations["capResale"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/check-ins": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Admit a ticket once. */
+        post: operations["checkIn"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/check-ins/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** Undo the admission of the ticket with this ID. */
+        delete: operations["undoCheckIn"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/door/lists/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The seller's sold tickets, without codes. */
+        get: operations["listDoorTickets"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/door/look-up": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** The seller's tickets that an account holds. */
+        post: operations["lookUpTickets"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/staff-links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The caller's staff links. */
+        get: operations["listStaffLinks"];
+        put?: never;
+        /** Create a link that can only check tickets in. */
+        post: operations["createStaffLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/staff-links/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** Revoke a staff link. */
+        delete: operations["revokeStaffLink"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/ticket-keys": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The public keys that verify codes. */
+        get: operations["listTicketKeys"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/ticket-keys": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Add a key for new codes. Existing codes stay valid. */
+        post: operations["rotateTicketKey"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/ticket-keys/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** Revoke a key and the codes that it signed. */
+        delete: operations["revokeTicketKey"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Published shows by start, without cancelled ones. */
+        get: operations["listShows"];
+        put?: never;
+        /**
+         * Create a draft.
+         * @description Needs `title`, `venue`, `startsAt` and `timeZone`.
+         */
+        post: operations["createShow"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/mine": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The signed-in seller's shows, newest first. */
+        get: operations["listMyShows"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** One show. Only its seller sees a draft. */
+        get: operations["getShow"];
+        /**
+         * Change the given fields.
+         * @description `categories` is the whole list, matched by name. A published show keeps its categories, but
+         *     their prices and capacities may change. Existing orders are not affected.
+         */
+        put: operations["editShow"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/publish": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Put a draft on sale, or resume a stopped sale. */
+        post: operations["publishShow"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/stop": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Stop selling. Sold tickets stay valid. */
+        post: operations["stopShow"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/cancel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Cancel the show for good, and refund and notify its buyers in the background. */
+        post: operations["cancelShow"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/seats": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** The seats with their ticket IDs, in physical order. */
+        get: operations["listSeats"];
+        /**
+         * Replace the seats of a draft, all or nothing.
+         * @description A CSV file with the columns section, row, seat, and category or price, or a pretix seating
+         *     plan. At most 250,000 seats and 96 MiB. An error names the line and the cause.
+         */
+        put: operations["importSeats"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/plan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** The seating plan in compact form, for a map. */
+        get: operations["getSeatPlan"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/availability": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** What is free in a published show, for polling. */
+        get: operations["getAvailability"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/calendar.ics": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** The show as an iCalendar file. */
+        get: operations["getShowCalendar"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/sales": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** Sold, held, checked in and takings, for the seller. */
+        get: operations["getShowSales"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/sales.csv": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** The held and sold tickets, for the seller. */
+        get: operations["exportShowSales"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -1312,6 +2132,24 @@ export interface components {
          *     - `not_authorized`: Not signed in, or not the owner.
          *     - `forbidden`: The request's origin is not allowed.
          *     - `not_found`: The resource does not exist.
+         *     - `ticket_withdrawn`: The ticket is no longer for sale.
+         *     - `ticket_in_show`: The ticket belongs to a show and is sold through it.
+         *     - `ticket_void`: The ticket is not valid: it was refunded, cancelled or never paid.
+         *     - `ticket_used`: The ticket has already been used.
+         *     - `code_replaced`: This code is void: the ticket was transferred, sold again or given a new code.
+         *     - `wrong_door`: The ticket is for another seller or show.
+         *     - `resale_in_progress`: The ticket is being resold: a buyer has reserved it.
+         *     - `resale_price_too_high`: The price is above the limit for resales.
+         *     - `too_many_reissues`: The ticket has reached its limit of transfers, new codes or resales.
+         *     - `too_many_keys`: There are too many signing keys: revoke the oldest first.
+         *     - `key_in_use`: The newest key cannot be revoked: add another first.
+         *     - `too_many_staff_links`: There are too many staff links: revoke one first.
+         *     - `already_admitted`: The ticket was scanned before; see `admittedAt`.
+         *     - `code_malformed`: The text is not a complete ticket code.
+         *     - `code_foreign`: The code names a key that this shop does not have.
+         *     - `code_forged`: The code's signature is not valid.
+         *     - `code_key_revoked`: The code's signing key was revoked.
+         *     - `unknown_account`: No active account has this email address.
          *     - `method_not_allowed`: The path does not support this method; `Allow` names those that it does.
          *     - `request_timeout`: The request took too long to arrive.
          *     - `precondition_failed`: If-Match or If-None-Match failed.
@@ -1337,6 +2175,8 @@ export interface components {
          *     - `title_required`: No title.
          *     - `invalid_title`: Nothing visible in the title, or characters that no title may have.
          *     - `title_too_long`: More characters than the limit.
+         *     - `invalid_show`: A field of the show is not valid, or the show cannot be changed in this way.
+         *     - `invalid_seats`: The file of seats cannot be imported. The message names the line and the cause.
          *     - `invalid_price`: No price, or not above 0, or with more decimals than the currency has, or no multiple of the smallest step that can be charged.
          *     - `price_too_high`: Above the highest price, or above what can be charged.
          *     - `price_too_low`: Below the lowest price that can be charged.
@@ -1393,9 +2233,22 @@ export interface components {
          *     - `invalid_onboarding`: A field is invalid, or the gateway refused the payout account.
          *     - `invalid_signature`: Stripe-Signature is missing, wrong or too old.
          *     - `invalid_event`: The body is not a valid Stripe event.
+         *     - `account_blocked`: The operator has blocked the account.
+         *     - `account_in_use`: Open orders, reserved listings or upcoming shows prevent closing.
+         *     - `invalid_link`: The token of a mailed link is damaged, expired or used.
+         *     - `mail_disabled`: The shop sends no mail.
+         *     - `nothing_to_print`: The caller has no valid ticket there.
+         *     - `reason_required`: The operator's action needs a reason.
+         *     - `waiting_room`: The show's waiting room has not admitted the caller.
          *     - `too_many_payments`: Too many payments for this order were declined.
          *     - `too_many_reservations`: The buyer's reservation limit is reached.
          *     - `email_in_use`: There is an account for this address.
+         *     - `invalid_order`: The items of an order are not valid; the message says why.
+         *     - `not_on_sale`: The show's sale has not opened, or is stopped, over or cancelled.
+         *     - `sold_out`: Too few tickets of the category are left, or the waiting list is full.
+         *     - `no_seats_together`: Enough seats are free, but not next to each other.
+         *     - `buyer_limit`: The order would exceed the show's limit per buyer.
+         *     - `not_sold_out`: The tickets can be ordered, so there is no need to wait for them.
          *     - `idempotency_key_reused`: The key was used for another request.
          *     - `timed_out`: The request timed out before it was processed; nothing was done.
          *     - `overloaded`: The service is busy; nothing was done.
@@ -1414,6 +2267,81 @@ export interface components {
         User: {
             email: string;
             id: string;
+        };
+        Account: {
+            id: string;
+            /** @description Absent once the account is closed. */
+            email?: string;
+            confirmed: boolean;
+            blocked: boolean;
+            closed: boolean;
+            /** Format: date-time */
+            createdAt: string;
+        };
+        AccountData: {
+            account?: components["schemas"]["Account"];
+            orders: components["schemas"]["Order"][];
+            payments: components["schemas"]["Sale"][];
+            listings: components["schemas"]["Ticket"][];
+            receivedTickets: components["schemas"]["Ticket"][];
+            shows: {
+                id: string;
+                title: string;
+                description: string;
+                venue: string;
+                /** Format: date-time */
+                startsAtUtc: string;
+                status: string;
+            }[];
+            payoutAccount?: string;
+            truncated: boolean;
+        };
+        AuditEntry: {
+            id: string;
+            /** Format: date-time */
+            at: string;
+            /** @enum {string} */
+            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show";
+            target: string;
+            reason: string;
+            /** @description The operator's network address. */
+            client: string;
+        };
+        Outbox: {
+            /** @enum {string} */
+            transport: "smtp" | "folder" | "off";
+            /** @description Counted up to 100000. */
+            waiting: number;
+            next: {
+                id: string;
+                kind: string;
+                userId: string;
+                /** Format: date-time */
+                queuedAt: string;
+                attempts: number;
+                error?: string;
+            }[];
+        };
+        QueuePlace: {
+            /**
+             * @description `open`: the show has no waiting room, or its sale is over.
+             * @enum {string}
+             */
+            status: "open" | "outside" | "waiting" | "admitted";
+            /** @description From 1. Absent before the sale opens. */
+            position?: number;
+            estimatedWaitMs?: number;
+            opensInMs?: number;
+            /**
+             * Format: date-time
+             * @description When the admission ends.
+             */
+            expiresAt?: string;
+            /** @description Also set as a cookie. */
+            token?: string;
+            pollInMs?: number;
+            waiting?: number;
+            shopping?: number;
         };
         /** @description From the token, without a look-up. Tokens that Usher issues have all three. */
         CurrentUser: {
@@ -1444,9 +2372,29 @@ export interface components {
             /** @description Only while reserved or sold. */
             orderId?: components["schemas"]["Id"];
             id: components["schemas"]["Id"];
+            /**
+             * @description Absent otherwise.
+             * @enum {string}
+             */
+            status?: "on_resale" | "void" | "withdrawn" | "taken_down";
+            resaleCap?: number;
+            showId?: components["schemas"]["Id"];
+            section?: string;
+            row?: string;
+            seat?: string;
         };
         /** @enum {string} */
         OrderStatus: "created" | "awaiting:payment" | "complete" | "cancelled";
+        WaitingListPlace: {
+            /** @enum {string} */
+            status: "none" | "waiting" | "offered";
+            position?: number;
+            category?: string;
+            quantity?: number;
+            orderId?: components["schemas"]["Id"];
+            /** Format: date-time */
+            expiresAt?: string;
+        };
         /** @description The ticket as it was when it was reserved. */
         OrderedTicket: {
             title: string;
@@ -1488,10 +2436,27 @@ export interface components {
             refundStatus?: components["schemas"]["RefundStatus"];
             disputeStatus?: components["schemas"]["DisputeStatus"];
             /**
-             * @description Present once the buyer no longer has the ticket.
+             * @description Present once the buyer no longer has `ticket`.
              * @enum {string}
              */
-            ticketStatus?: "void" | "relisted";
+            ticketStatus?: "void" | "relisted" | "resold";
+            showId?: components["schemas"]["Id"];
+            /** @description Present with `tickets`. */
+            total?: number;
+            /** @description Present for a show; `ticket` is the first. General admission has null labels. */
+            tickets?: {
+                id: components["schemas"]["Id"];
+                section: string | null;
+                row: string | null;
+                seat: string | null;
+                category?: string;
+                price: number;
+                /** @enum {string} */
+                status: "unpaid" | "valid" | "void" | "relisted" | "resold";
+            }[];
+            /** @description Present if the waiting list placed the order. */
+            offer?: boolean;
+            showCancelled?: boolean;
         };
         Payment: {
             id: components["schemas"]["Id"];
@@ -1539,8 +2504,11 @@ export interface components {
                 title: string;
                 price: number;
                 /** @enum {string} */
-                status: "unpaid" | "valid" | "void" | "relisted";
+                status: "unpaid" | "valid" | "void" | "relisted" | "resold";
             }[];
+            showId?: components["schemas"]["Id"];
+            /** @description Present for a resale that only the operator may refund. */
+            operatorRefunds?: boolean;
             total: number;
             /** @description Pending and succeeded refunds. */
             refunded: number;
@@ -1571,6 +2539,157 @@ export interface components {
                 amount: number;
                 reason?: string;
             }[];
+        };
+        /** @enum {string} */
+        ShowStatus: "draft" | "scheduled" | "on_sale" | "stopped" | "ended" | "cancelled";
+        CategoryForm: {
+            name: string;
+            /** @description May be 0. */
+            price: number | string;
+            /** @description Makes it general admission. */
+            capacity?: number | string | null;
+            /** @description The category whose places it sells. */
+            sharesWith?: string;
+        };
+        ShowForm: {
+            title?: string;
+            description?: string;
+            venue?: string;
+            organizer?: string;
+            /** @description An IANA name. */
+            timeZone?: string;
+            /** @description Local time such as 2027-06-14T19:30. One that occurs twice needs its UTC offset. */
+            startsAt?: string;
+            /** @description By default on publication. */
+            saleOpensAt?: string | null;
+            /** @description By default at the start. */
+            saleClosesAt?: string | null;
+            limitPerBuyer?: number | string | null;
+            /** @description How many may shop at once. True means 500. */
+            waitingRoom?: number | string | boolean | null;
+            /** @description How long a waiting-list offer lasts. By default a day. */
+            offerMinutes?: number | string | null;
+            resaleCapPercent?: number | string | null;
+            categories?: components["schemas"]["CategoryForm"][];
+        };
+        ShowCategory: {
+            name: string;
+            price: number;
+            capacity?: number;
+            sharesWith?: string;
+            /** @description Absent for general admission. */
+            seats?: number;
+            /** @description Free places of its quota. */
+            available?: number;
+        };
+        Show: {
+            id: components["schemas"]["Id"];
+            version: components["schemas"]["Version"];
+            userId: string;
+            status: components["schemas"]["ShowStatus"];
+            title: string;
+            description: string;
+            venue: string;
+            organizer: string;
+            timeZone: string;
+            startsAt: string;
+            startsAtUtc: string;
+            saleOpensAt: string | null;
+            saleOpensAtUtc: string | null;
+            saleClosesAt: string | null;
+            saleClosesAtUtc: string | null;
+            limitPerBuyer: number | null;
+            waitingRoom: number | null;
+            resaleCapPercent: number | null;
+            offerMinutes: number;
+            seats: number;
+            /** @description Seats and general admission places. */
+            capacity: number;
+            /** @description Free places. A shared quota counts once. */
+            available?: number;
+            cancellationFinished?: boolean;
+            categories: components["schemas"]["ShowCategory"][];
+        };
+        ShowSeat: {
+            id: components["schemas"]["Id"];
+            section: string;
+            row: string;
+            seat: string;
+            category: string;
+            price: number;
+            nextToPrevious: boolean;
+            available: boolean;
+        };
+        SeatLine: {
+            category: number;
+            /** @description Of the first seat. Neighbours are about 10 apart. */
+            x: number;
+            /** @description Of the first seat. Neighbours are about 10 apart. */
+            y: number;
+            /** @description From one seat to the next. */
+            dx: number;
+            /** @description From one seat to the next. */
+            dy: number;
+            seats: string[];
+        };
+        SeatRow: {
+            section: number;
+            row: string;
+            lines: components["schemas"]["SeatLine"][];
+        };
+        SeatPlan: {
+            /** @description Seat number i, counted through all rows from 0, has this ID plus i. */
+            firstTicketId: string;
+            categories: string[];
+            sections: string[];
+            rows: components["schemas"]["SeatRow"][];
+        };
+        PreviewCategory: {
+            name: string;
+            seats: number;
+            price?: number;
+        };
+        SeatPreview: {
+            seats: number;
+            categories: components["schemas"]["PreviewCategory"][];
+            plan: components["schemas"]["SeatPlan"];
+        };
+        ShowAvailability: {
+            cursor: string;
+            version: components["schemas"]["Version"];
+            status: components["schemas"]["ShowStatus"];
+            available: number;
+            /** @description Free places by category. */
+            categories: number[];
+            /** @description Base64. Seat i is bit i % 8 of byte i / 8, least significant first. */
+            free?: string;
+            /** @description Instead of free: lengths of alternating runs of unchanged and changed seats. */
+            changes?: number[];
+        };
+        CategorySales: {
+            name: string;
+            available: number;
+            held: number;
+            sold: number;
+        };
+        SalesInterval: {
+            from: string;
+            tickets: number;
+            takings: number;
+        };
+        ShowSales: {
+            available: number;
+            held: number;
+            sold: number;
+            checkedIn: number;
+            orders: number;
+            waiting: number;
+            /** @description Paid, less refunds and lost disputes. */
+            takings: number;
+            refunded: number;
+            categories: components["schemas"]["CategorySales"][];
+            intervalMs: number;
+            timeline: components["schemas"]["SalesInterval"][];
         };
         SalesSum: {
             count: number;
@@ -1609,12 +2728,74 @@ export interface components {
                 repaired: boolean;
             }[];
         };
+        Pass: {
+            id: components["schemas"]["Id"];
+            orderId: components["schemas"]["Id"];
+            /** @description Only while the caller holds the ticket. */
+            code?: string;
+            /** @enum {string} */
+            status: "valid" | "admitted" | "on_resale" | "void" | "transferred" | "resold";
+            title: string;
+            price: number;
+            showId?: components["schemas"]["Id"];
+            section?: string;
+            row?: string;
+            seat?: string;
+            category?: string;
+            venue?: string;
+            when?: string;
+            /** Format: date-time */
+            admittedAt?: string;
+            /** @description It came by a transfer. */
+            received?: boolean;
+            /** @enum {string} */
+            resalePaidBy?: "payout" | "refund";
+            resaleLimit?: number;
+        };
+        DoorTicket: {
+            id: components["schemas"]["Id"];
+            orderId: components["schemas"]["Id"];
+            codeId: components["schemas"]["Id"];
+            title: string;
+            /** @enum {string} */
+            status: "valid" | "admitted" | "on_resale" | "void";
+            showId?: components["schemas"]["Id"];
+            section?: string;
+            row?: string;
+            seat?: string;
+            categoryIndex?: number;
+            /** Format: date-time */
+            admittedAt?: string;
+            device?: string;
+            scanId?: components["schemas"]["Id"];
+        };
+        StaffLink: {
+            id: components["schemas"]["Id"];
+            showId?: components["schemas"]["Id"];
+            label: string;
+            token?: string;
+            /** Format: date-time */
+            createdAt: string;
+            /** @description The scanner page with the token. */
+            path?: string;
+        };
+        TicketKeys: {
+            /** @description A JSON Web Key Set. */
+            keys: {
+                kid: string;
+                kty: string;
+                crv: string;
+                x: string;
+                /** Format: date-time */
+                signsFrom: string;
+            }[];
+        };
         TicketHistoryEntry: {
             version: components["schemas"]["Version"];
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            event: "created" | "edited" | "reserved" | "released" | "sold";
+            event: "created" | "edited" | "reserved" | "released" | "sold" | "on_resale" | "void" | "withdrawn" | "taken_down" | "updated";
             /** @description The ticket after the event. */
             ticket: components["schemas"]["Ticket"];
         };
@@ -1623,10 +2804,10 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            event: "placed" | "payment_started" | "payment_declined" | "paid" | "cancelled" | "refund_due" | "refunded" | "refund_refused" | "settled_by_operator" | "intent_changed" | "refund_changed" | "dispute_changed" | "transfer_reversed" | "ticket_returned" | "recheck_scheduled";
+            event: "placed" | "payment_started" | "payment_declined" | "paid" | "cancelled" | "refund_due" | "refunded" | "refund_refused" | "settled_by_operator" | "intent_changed" | "refund_changed" | "dispute_changed" | "transfer_reversed" | "ticket_returned" | "recheck_scheduled" | "ticket_resold" | "show_cancelled";
             /** @description The new status of the refund or dispute. */
             status?: string;
-            /** @description payment_declined: the gateway's words; cancelled: by_buyer, expired or payment_unclear. */
+            /** @description payment_declined: the gateway's words; cancelled: by_buyer, expired, payment_unclear or show_cancelled. */
             reason?: string;
             /** @description payment_declined: the same in one word, as the error's `code`. */
             code?: string;
@@ -1809,6 +2990,12 @@ export interface components {
                 userId: string;
                 /** @description Only while reserved or sold. */
                 orderId?: components["schemas"]["Id"];
+                showId?: components["schemas"]["Id"];
+                /**
+                 * @description On the event that sets it.
+                 * @enum {string}
+                 */
+                status?: "on_resale" | "void" | "withdrawn" | "taken_down";
             };
         };
         OrderCreatedEvent: {
@@ -1930,7 +3117,7 @@ export interface components {
              * @description Present once the buyer no longer has the ticket.
              * @enum {string}
              */
-            ticketStatus?: "void" | "relisted";
+            ticketStatus?: "void" | "relisted" | "resold";
         };
         Stats: {
             /** Format: date-time */
@@ -2339,6 +3526,8 @@ export interface components {
         Limit: number;
         /** @description Cursor from a `Link` header. */
         After: string;
+        /** @description The last `token`, for clients without cookies. It restores the place after a node fails. */
+        QueueToken: string;
         /** @description Only events of a greater version. */
         AfterVersion: number;
         /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
@@ -2473,6 +3662,660 @@ export interface operations {
                 };
             };
             403: components["responses"]["ForeignPage"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getAccount: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The account. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Account"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    closeAccount: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "password": "correct horse"
+                 *     }
+                 */
+                "application/json": {
+                    password: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Closed and signed out. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            409: components["responses"]["Conflict"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    exportAccount: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Up to 10,000 rows of each list. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccountData"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    changePassword: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "currentPassword": "correct horse",
+                 *       "password": "battery staple"
+                 *     }
+                 */
+                "application/json": {
+                    currentPassword: string;
+                    password: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Changed, with a new session cookie. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["User"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    offersPasswordReset: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The answer. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        available: boolean;
+                    };
+                };
+            };
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    requestPasswordReset: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "email": "ada@example.com"
+                 *     }
+                 */
+                "application/json": {
+                    email: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The same answer whether or not a mail is sent. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Record<string, never>;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            403: components["responses"]["ForeignPage"];
+            409: components["responses"]["Conflict"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    resetPassword: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "token": "from-the-link",
+                 *       "password": "battery staple"
+                 *     }
+                 */
+                "application/json": {
+                    token: string;
+                    password: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Signed in. All other sessions have ended. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["User"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            403: components["responses"]["ForeignPage"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    requestConfirmation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Accepted. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Record<string, never>;
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            409: components["responses"]["Conflict"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    confirmAddress: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "token": "from-the-link"
+                 *     }
+                 */
+                "application/json": {
+                    token: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Confirmed. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Record<string, never>;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            403: components["responses"]["ForeignPage"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    printOrder: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page per ticket. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    printTicket: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    pollQueue: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The last `token`, for clients without cookies. It restores the place after a node fails. */
+                "Usher-Queue-Token"?: components["parameters"]["QueueToken"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The place. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["QueuePlace"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    joinQueue: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The last `token`, for clients without cookies. It restores the place after a node fails. */
+                "Usher-Queue-Token"?: components["parameters"]["QueueToken"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The place. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["QueuePlace"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    leaveQueue: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The last `token`, for clients without cookies. It restores the place after a node fails. */
+                "Usher-Queue-Token"?: components["parameters"]["QueueToken"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The caller is outside. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["QueuePlace"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    lookUp: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "query": "ada@example.com",
+                 *       "reason": "Reported as fraud"
+                 *     }
+                 */
+                "application/json": {
+                    query: string;
+                    reason: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The order and its buyer, or the account with up to 200 rows of each list. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccountData"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    blockAccount: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "reason": "Reported as fraud"
+                 *     }
+                 */
+                "application/json": {
+                    reason: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The account. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Account"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    unblockAccount: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "reason": "Reported as fraud"
+                 *     }
+                 */
+                "application/json": {
+                    reason: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The account. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Account"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    takeDownTicket: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "reason": "Reported as fraud"
+                 *     }
+                 */
+                "application/json": {
+                    reason: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Taken down. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listAudit: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AuditEntry"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getOutbox: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The outbox of the whole cluster. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Outbox"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -2667,6 +4510,41 @@ export interface operations {
             default: components["responses"]["Refused"];
         };
     };
+    withdrawTicket: {
+        parameters: {
+            query?: never;
+            header?: {
+                /**
+                 * @description The version that the change is based on, in quotes; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["Stale"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
     getTicketHistory: {
         parameters: {
             query?: {
@@ -2757,7 +4635,16 @@ export interface operations {
                  *     }
                  */
                 "application/json": {
-                    ticketId: components["schemas"]["Id"];
+                    ticketId?: components["schemas"]["Id"];
+                    ticketIds?: components["schemas"]["Id"][];
+                    showId?: components["schemas"]["Id"];
+                    items?: {
+                        category?: string;
+                        quantity?: number;
+                        /** @description False lets the party be split. */
+                        together?: boolean;
+                        ticketIds?: components["schemas"]["Id"][];
+                    }[];
                 };
             };
         };
@@ -2779,6 +4666,103 @@ export interface operations {
             404: components["responses"]["NotFound"];
             422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getWaitingListPlace: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The place. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WaitingListPlace"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    joinWaitingList: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                /**
+                 * @example {
+                 *       "category": "Stalls",
+                 *       "quantity": 2
+                 *     }
+                 */
+                "application/json": {
+                    /** @description By default any. */
+                    category?: string;
+                    /** @description By default 1. */
+                    quantity?: number;
+                };
+            };
+        };
+        responses: {
+            /** @description The place. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WaitingListPlace"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    leaveWaitingList: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The caller is not on the list. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -3101,7 +5085,7 @@ export interface operations {
                 "application/json": {
                     /** @description By default every ticket that is not refunded yet. */
                     ticketIds?: components["schemas"]["Id"][];
-                    /** @description Put the tickets back on sale. By default they are voided. */
+                    /** @description Put the tickets back on sale instead of voiding them. The default is true only for a show. */
                     relist?: boolean;
                 };
             };
@@ -3121,6 +5105,1163 @@ export interface operations {
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
             422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listOrderTickets: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Empty until the order is complete. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Pass"][];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listWallet: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path: {
+                /** @description How the caller got them. */
+                id: "bought" | "received";
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Newest first. A page may be empty and still have a `Link` header. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Pass"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
+            410: components["responses"]["Gone"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getTicketCode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The ticket. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Pass"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    replaceTicketCode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The ticket afterwards. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Pass"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            /** @description `ticket_used`, `resale_in_progress` or `too_many_reissues`. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            /** @description `ticket_void`. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    transferTicket: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": {
+                    email: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The ticket afterwards. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Pass"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            /** @description `ticket_used`, `resale_in_progress` or `too_many_reissues`. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            /** @description `ticket_void`. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    offerResale: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": {
+                    price: number | string;
+                };
+            };
+        };
+        responses: {
+            /** @description The ticket afterwards. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Pass"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            /** @description `ticket_used`, `resale_in_progress` or `too_many_reissues`. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            /** @description `ticket_void`. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    endResale: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The ticket afterwards. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Pass"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            /** @description `ticket_used`, `resale_in_progress` or `too_many_reissues`. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            /** @description `ticket_void`. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    capResale: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": {
+                    /** @description 0 forbids resale, and null removes the cap. */
+                    price: number | string | null;
+                };
+            };
+        };
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    checkIn: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": {
+                    code?: string;
+                    /** @description Instead of `code`, after a look-up. */
+                    ticketId?: components["schemas"]["Id"];
+                    /** @description With `ticketId`: refuse unless this is still its code. */
+                    codeId?: components["schemas"]["Id"];
+                    /** @description Refuse tickets of other shows. */
+                    showId?: components["schemas"]["Id"];
+                    /** @description Random. A repeat of the admitting scan gets 201 again. */
+                    scanId?: components["schemas"]["Id"];
+                    /** @description How long ago an offline scan was made. */
+                    ageMs?: number;
+                    device?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Admitted. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DoorTicket"];
+                };
+            };
+            /** @description `code_malformed`, `code_foreign`, `code_forged` or an invalid field. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            /** @description `wrong_door`. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            404: components["responses"]["NotFound"];
+            /** @description `already_admitted`, with the fields of DoorTicket beside `errors`, or `resale_in_progress`. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            /** @description `code_replaced`, `ticket_void` or `code_key_revoked`. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    undoCheckIn: {
+        parameters: {
+            query?: {
+                /** @description Undo only this scan. */
+                scanId?: components["schemas"]["Id"];
+            };
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listDoorTickets: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path: {
+                /** @description A show's ID, or `standalone`. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page may be empty and still have a `Link` header. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DoorTicket"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
+            410: components["responses"]["Gone"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    lookUpTickets: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": {
+                    email: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Empty for an unknown address. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DoorTicket"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listStaffLinks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Without tokens. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffLink"][];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    createStaffLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": {
+                    label?: string;
+                    /** @description Limits the link to this show. */
+                    showId?: components["schemas"]["Id"];
+                };
+            };
+        };
+        responses: {
+            /** @description The only response with the token. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffLink"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            /** @description `too_many_staff_links`. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    revokeStaffLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listTicketKeys: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Oldest first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketKeys"];
+                };
+            };
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    rotateTicketKey: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The keys afterwards. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketKeys"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            /** @description `too_many_keys`. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    revokeTicketKey: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The key's `kid`. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The keys afterwards. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketKeys"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            /** @description `key_in_use`. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listShows: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+                /** @description Words of the title, venue or description. */
+                q?: string;
+                /** @description First date at the venue, such as 2027-06-14, or an instant. By default 24 hours ago. */
+                from?: string;
+                /** @description Last date at the venue, or an instant. */
+                to?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page, without `available`. A page may be short and still have a next one. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            410: components["responses"]["Gone"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    createShow: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ShowForm"];
+            };
+        };
+        responses: {
+            /** @description Created. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listMyShows: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page, without `available`. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            410: components["responses"]["Gone"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getShow: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The show. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    editShow: {
+        parameters: {
+            query?: never;
+            header?: {
+                /**
+                 * @description The version that the change is based on, in quotes; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ShowForm"];
+            };
+        };
+        responses: {
+            /** @description Changed. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["Stale"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    publishShow: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. A repeat changes nothing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    stopShow: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. A repeat changes nothing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    cancelShow: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. A repeat changes nothing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listSeats: {
+        parameters: {
+            query?: {
+                /** @description Seats on a page. The default and maximum is that of unpaged lists. */
+                limit?: number;
+                /** @description Number of seats to skip. */
+                after?: number;
+            };
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShowSeat"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    importSeats: {
+        parameters: {
+            query?: {
+                /** @description Read the file without storing it. */
+                preview?: boolean;
+            };
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "text/csv": string;
+                "application/json": Record<string, never>;
+            };
+        };
+        responses: {
+            /** @description The show, or the preview. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"] | components["schemas"]["SeatPreview"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getSeatPlan: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The plan. It never changes once the show is published. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SeatPlan"];
+                };
+            };
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getAvailability: {
+        parameters: {
+            query?: {
+                /** @description The cursor of the previous response. */
+                since?: string;
+            };
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A state that a node shares among its visitors for half a second. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShowAvailability"];
+                };
+            };
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getShowCalendar: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One event. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/calendar": string;
+                };
+            };
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getShowSales: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The totals. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShowSales"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    exportShowSales: {
+        parameters: {
+            query?: {
+                /** @description With semicolons, prices have a decimal comma. */
+                separator?: "comma" | "semicolon";
+            };
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One line for each ticket. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];

@@ -11,6 +11,7 @@ export const default_search: TicketSearch = { q: '', sort: '-created' };
 export const keys = {
   session: ['session'] as const,
   config: ['config'] as const,
+  shows: ['shows'] as const,
   tickets: ['tickets'] as const,
   ticketLists: ['tickets', 'for-sale'] as const,
   ticketList: (search: TicketSearch) => ['tickets', 'for-sale', search] as const,

@@ -10,7 +10,7 @@ export const payoutTexts = {
   amounts: { sales: 'Sales', fees: 'Fees', refunds: 'Refunds', disputes: 'Chargebacks', owed: 'Owed to buyers', net: 'Net' },
   order: (id: string): string => `Order ${id}`,
   unpaid: 'This order has not been paid.',
-  ticket: { void: 'Ticket voided', relisted: 'Ticket back on sale' },
+  ticket: { void: 'Ticket voided', relisted: 'Ticket back on sale', resold: 'Ticket resold' },
 
   refund: {
     open: 'Refund…',

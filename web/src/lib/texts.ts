@@ -6,6 +6,8 @@ export const texts = {
   documentTitle: (page: string) => `${page} · Usher`,
 
   nav: {
+    account: 'Your account',
+    shows: 'Shows',
     label: 'Main',
     skip: 'Skip to the content',
     home: 'Usher: tickets for sale',

@@ -165,6 +165,7 @@ export class FakeServer {
         return this.putTicket(request, id);
       case 'GET orders':
         if (!id) return { status: 200, body: this.orders };
+        if (part === 'tickets') return { status: 200, body: [] };
         if (part === 'payment') return found(this.orders.filter((order) => order.id === id).map((order) => saleOf(order))[0]);
         return found(part ? this.orderHistory.get(id) : this.orders.find((order) => order.id === id));
       case 'POST orders':

@@ -90,7 +90,7 @@ test('the buyer sees a void ticket, a failed refund, what is owed, and that it w
 test('a ticket from a test payment is not stamped as paid', async () => {
   openPage(`/orders/${sold({ test: true }, { test: true }).orderId}`, server, { config: with_stripe });
   expect(await screen.findByRole('article')).toHaveTextContent(/Test$/);
-  expect(screen.queryByText(/Show this ticket at the door/)).not.toBeInTheDocument();
+  expect(screen.queryByText(/Show the code below at the door/)).not.toBeInTheDocument();
 });
 
 test('a refund whose answer is lost is made once', async () => {

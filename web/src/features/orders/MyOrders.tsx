@@ -11,6 +11,7 @@ import { mineTexts } from '@/lib/mineTexts';
 import { orderTexts } from '@/lib/orderTexts';
 import { saleTexts } from '@/lib/saleTexts';
 import { myOrdersQuery } from './api';
+import { hasNoTicketLeft, lossOf, totalOf } from './summary';
 import css from './OrderView.module.css';
 
 export function MyOrders({ only }: { only?: Order['status'] }) {
@@ -67,8 +68,8 @@ function Rows({ orders }: { orders: Order[] }) {
 
 function Row({ order }: { order: Order }) {
   const left_ms = useRemaining(order.status === 'created' ? order.expiresAt : null);
-  const { id, title, price } = order.ticket;
-  const isVoid = order.status === 'cancelled' || order.ticketStatus !== undefined;
+  const { id, title } = order.ticket;
+  const isVoid = order.status === 'cancelled' || hasNoTicketLeft(order);
   const stamp =
     isVoid ? { text: orderTexts.order.cancelledStamp }
     : order.status === 'complete' && order.test ? { text: orderTexts.order.testStamp, tone: 'quiet' as const }
@@ -79,14 +80,15 @@ function Row({ order }: { order: Order }) {
       <TicketPaper
         id={id}
         title={title}
-        price={price}
+        price={totalOf(order)}
+        {...(order.tickets && { note: orderTexts.seats.count(order.tickets.length) })}
         to={`/orders/${order.id}`}
         state={isVoid ? 'void' : 'open'}
         stamp={stamp}
       />
       <div className={css.facts}>
         <p className={css.status} data-status={isVoid ? 'cancelled' : order.status}>
-          {order.ticketStatus ? orderTexts.order.returned : mineTexts.orders.status[order.status]}
+          {hasNoTicketLeft(order) ? lossOf(order).title : mineTexts.orders.status[order.status]}
         </p>
         {order.refundStatus && <p className="soft">{saleTexts.refund[order.refundStatus]}</p>}
         {order.disputeStatus && <p className="soft">{saleTexts.dispute[order.disputeStatus]}</p>}

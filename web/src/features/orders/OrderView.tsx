@@ -1,6 +1,6 @@
 // One order from hold to ticket: time left, payment, and how it ended.
 import { useQuery } from '@tanstack/react-query';
-import { lazy, Suspense } from 'react';
+import { lazy, type ReactNode, Suspense } from 'react';
 import { ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
@@ -14,12 +14,14 @@ import { orderTexts } from '@/lib/orderTexts';
 import { patiently } from '@/lib/patiently';
 import { texts } from '@/lib/texts';
 import { orderHistoryQuery, orderQuery } from './api';
+import { OrderSeats } from './OrderSeats';
 import { PaymentPanel } from './PaymentPanel';
+import { hasNoTicketLeft, lossOf, totalOf } from './summary';
 import css from './OrderView.module.css';
 
 const AfterSale = lazy(async () => ({ default: (await patiently(() => import('./AfterSale'))).AfterSale }));
 
-export function OrderView({ id }: { id: string }) {
+export function OrderView({ id, codes }: { id: string; codes?: (order: Order) => ReactNode }) {
   const query = useQuery(orderQuery(id));
   const order = query.data;
   const history = useQuery(orderHistoryQuery(id, order?.version)).data ?? [];
@@ -33,20 +35,24 @@ export function OrderView({ id }: { id: string }) {
     );
   }
   const expired = hasExpired(order, history);
+  const isOpen = order.status === 'created' || order.status === 'awaiting:payment';
   return (
     <>
       <TicketPaper
         hero
         id={order.ticket.id}
         title={order.ticket.title}
-        price={order.ticket.price}
+        price={totalOf(order)}
         state={paperOf(order)}
         stamp={stampOf(order, expired)}
-        note={order.status === 'created' ? texts.ticket.heldFor : texts.ticket.admit}
+        note={order.status === 'created' ? texts.ticket.heldFor : order.tickets ? orderTexts.seats.count(order.tickets.length) : texts.ticket.admit}
       />
       <div className={css.split}>
         <div className={css.side}>
+          {isOpen && <OrderSeats order={order} />}
           <Stage order={order} expired={expired} history={history} />
+          <Suspense fallback={null}>{order.status === 'complete' && !hasNoTicketLeft(order) && codes?.(order)}</Suspense>
+          {!isOpen && <OrderSeats order={order} />}
           <Suspense fallback={null}>{(order.status === 'complete' || history.some(({ event }) => event === 'refund_changed')) && <AfterSale order={order} />}</Suspense>
         </div>
         <OrderTrail history={history} />
@@ -70,7 +76,7 @@ function outcomeOf(order: Order, expired: boolean): string | null {
     case 'awaiting:payment':
       return spoken.charging;
     case 'complete':
-      return order.ticketStatus ? orderTexts.order.returnedBody : spoken.paid(order.ticket.title);
+      return hasNoTicketLeft(order) ? lossOf(order).body : spoken.paid(order.ticket.title);
     case 'cancelled':
       return expired ? spoken.expired : spoken.cancelled;
   }
@@ -88,13 +94,14 @@ function Stage({ order, expired, history }: { order: Order; expired: boolean; hi
         </Panel>
       );
     case 'complete':
-      if (order.ticketStatus) return <Notice outcome title={orderTexts.order.returned}>{orderTexts.order.returnedBody}</Notice>;
+      if (hasNoTicketLeft(order)) return <Notice outcome title={lossOf(order).title}>{lossOf(order).body}</Notice>;
       return (
-        <Notice tone="good" outcome title={orderTexts.order.paid} actions={<ButtonLink to="/my-tickets">{texts.nav.mine}</ButtonLink>}>
+        <Notice tone="good" outcome title={order.tickets ? orderTexts.seats.booked(order.tickets.length) : orderTexts.order.paid} actions={<ButtonLink to="/my-tickets">{texts.nav.mine}</ButtonLink>}>
           {order.test ? orderTexts.order.testBody : orderTexts.order.paidBody}
         </Notice>
       );
     case 'cancelled': {
+      if (order.showCancelled) return <Notice outcome title={lossOf(order).title}>{lossOf(order).body}</Notice>;
       const unclear = history.some((entry) => entry.reason === 'payment_unclear');
       // Certain only when the history is here, and nobody had to look for money that was taken.
       const isFree = !unclear && history.some(({ event }) => event === 'cancelled') && !history.some(({ event }) => /^(refund|settled|recheck)/.test(event));
@@ -104,8 +111,8 @@ function Stage({ order, expired, history }: { order: Order; expired: boolean; hi
           title={unclear ? orderTexts.order.unclear : expired ? orderTexts.order.expired : orderTexts.order.cancelled}
           actions={
             <>
-              <ButtonLink look="primary" to={`/tickets/${order.ticket.id}`}>
-                {orderTexts.order.lookAgain}
+              <ButtonLink look="primary" to={order.showId ? `/shows/${order.showId}` : `/tickets/${order.ticket.id}`}>
+                {order.showId ? orderTexts.seats.show : orderTexts.order.lookAgain}
               </ButtonLink>
               <ButtonLink to="/">{orderTexts.order.back}</ButtonLink>
             </>
@@ -130,11 +137,11 @@ function OrderTrail({ history }: { history: OrderHistoryEntry[] }) {
 }
 
 function paperOf(order: Order): PaperState {
-  return order.status === 'cancelled' || order.ticketStatus ? 'void' : order.status === 'complete' ? 'open' : 'due';
+  return order.status === 'cancelled' || hasNoTicketLeft(order) ? 'void' : order.status === 'complete' ? 'open' : 'due';
 }
 
 function stampOf(order: Order, expired: boolean) {
-  if (order.ticketStatus) return { text: orderTexts.order.cancelledStamp, tone: 'bad' as const };
+  if (hasNoTicketLeft(order)) return { text: orderTexts.order.cancelledStamp, tone: 'bad' as const };
   if (order.status === 'complete' && order.test) return { text: orderTexts.order.testStamp, tone: 'quiet' as const };
   if (order.status === 'complete') return { text: orderTexts.order.paidStamp, tone: 'good' as const };
   if (order.status !== 'cancelled') return null;

@@ -19,6 +19,7 @@ import { cancelOrder, lastToken, orderQuery, payOrder } from './api';
 import type { SandboxToken } from './sandbox';
 import { SandboxCards } from './SandboxCards';
 import type { CardForm } from './stripe';
+import { totalOf } from './summary';
 import css from './OrderView.module.css';
 
 const StripeCard = lazy(async () => ({ default: (await patiently(() => import('./StripeCard'))).StripeCard }));
@@ -84,10 +85,23 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
   // What this window was told just now, or what the order's history says: the same words.
   const isDeclined = hasStatus(payError, 402); // whatever its code: there is one for each reason
   const why = isDeclined ? { reason: payError.message, code: payError.errors[0]?.code } : declined;
-  const amount = money(order.ticket.price, currency);
+  const amount = money(totalOf(order), currency);
+  const countdown = <Countdown until={order.expiresAt} outOf_ms={config.orderLifetimeMs} label={orderTexts.order.timeLeft} />;
+  if (totalOf(order) === 0) {
+    return (
+      <div className={css.pay}>
+        {countdown}
+        <ErrorNotice outcome error={payError} />
+        <Button look="primary" wide onClick={() => pay.mutate('free')}>
+          {orderTexts.seats.accept}
+        </Button>
+        {letGo}
+      </div>
+    );
+  }
   return (
     <div className={css.pay}>
-      <Countdown until={order.expiresAt} outOf_ms={config.orderLifetimeMs} label={orderTexts.order.timeLeft} />
+      {countdown}
       {why && (
         <Notice tone="bad" outcome title={isOfCard(why) ? orderTexts.order.declined : orderTexts.order.notPaid}>
           {isOfCard(why) ? orderTexts.order.declinedBody(sentence(why.reason)) : sentence(why.reason)}

@@ -28,14 +28,14 @@ export function SaleCard({ sale, operatorToken }: Props): ReactNode {
         {sale.items.map(({ ticketId, title, status }) => (
           <div key={ticketId} className={css.actions}>
             <h3 dir="auto">{title}</h3>
-            {(status === 'void' || status === 'relisted') && <p className="soft">{payoutTexts.ticket[status]}</p>}
+            {status !== 'valid' && status !== 'unpaid' && <p className="soft">{payoutTexts.ticket[status]}</p>}
           </div>
         ))}
         <p className={css.meta}>{`${formatDateTime(new Date(sale.createdAt))} · ${payoutTexts.order(sale.orderId)}`}</p>
       </header>
       {isPaid ? <Amounts amounts={{ sales: total, fees: fee, refunds: refunded, disputes: disputed, owed, net }} /> : <p>{payoutTexts.unpaid}</p>}
       <SaleStatus sale={sale} />
-      {isPaid && <RefundForm key={sale.refunds.length} sale={sale} operatorToken={operatorToken} />}
+      {isPaid && (operatorToken !== undefined || !sale.operatorRefunds) && <RefundForm key={sale.refunds.length} sale={sale} operatorToken={operatorToken} />}
     </article>
   );
 }
@@ -52,15 +52,21 @@ function RefundForm({ sale, operatorToken }: Props): ReactNode {
   const client = useQueryClient();
   const currency = useCurrency();
   const [isOpen, setOpen] = useState(false);
-  const [relist, setRelist] = useState(false);
+  const [relist, setRelist] = useState(sale.showId !== undefined);
+  const [kept, setKept] = useState<string[]>([]);
+  const valid = sale.items.filter(({ status }) => status === 'valid');
+  const chosen = valid.filter(({ ticketId }) => !kept.includes(ticketId));
+  const isPartial = chosen.length < valid.length;
   const refund = useMutation({
-    mutationFn: () => refundSale(sale, relist, operatorToken),
+    mutationFn: () => refundSale(sale, relist, operatorToken, isPartial ? chosen.map(({ ticketId }) => ticketId) : undefined),
     onSuccess: () => announce(words.requested),
     onSettled: () => client.invalidateQueries({ queryKey: keys.orders }),
   });
-  const amount = refundable(sale, currency.decimals);
-  const hasTicket = sale.items.some(({ status }) => status === 'valid');
-  if (amount <= 0) return <ErrorNotice outcome error={refund.error} />;
+  const left = refundable(sale, currency.decimals);
+  const prices = chosen.reduce((sum, { price }) => sum + price, 0);
+  const amount = isPartial || sale.items.some(({ status }) => status === 'resold') ? Math.min(left, Math.max(prices, sale.owed)) : left;
+  const hasTicket = valid.length > 0;
+  if (amount <= 0 && !isPartial && !valid.some(({ price }) => price === 0)) return <ErrorNotice outcome error={refund.error} />;
   return (
     <>
       <div className={css.actions}>
@@ -74,11 +80,21 @@ function RefundForm({ sale, operatorToken }: Props): ReactNode {
           </label>
         )}
         {isOpen && (
-          <Button look="danger" busy={refund.isPending} onClick={() => refund.mutate()}>
+          <Button look="danger" disabled={isPartial && chosen.length === 0} busy={refund.isPending} onClick={() => refund.mutate()}>
             {words.confirm(money(amount, currency))}
           </Button>
         )}
       </div>
+      {isOpen && valid.length > 1 && (
+        <div>
+          {valid.map(({ ticketId, title, price }) => (
+            <label key={ticketId} className={css.choice}>
+              <input type="checkbox" checked={!kept.includes(ticketId)} onChange={({ target }) => setKept(target.checked ? kept.filter((id) => id !== ticketId) : [...kept, ticketId])} />
+              <span dir="auto">{`${title} · ${money(price, currency)}`}</span>
+            </label>
+          ))}
+        </div>
+      )}
       {isOpen && hasTicket && <p className={css.meta}>{words.warning}</p>}
       <ErrorNotice outcome error={refund.error} />
     </>

@@ -60,7 +60,7 @@ export async function startOnboarding(country: string): Promise<string> {
   return (await send<{ url: string }>('POST', '/api/seller/onboarding', { body })).data.url;
 }
 
-/** Refunds the rest of a sale: as the operator with `bearer`, otherwise as the signed-in seller. */
-export function refundSale({ orderId, refunds }: Sale, relist: boolean, bearer?: string): Promise<Refund> {
-  return once<Refund>(`refund:${orderId}:${refunds.length}`, `/api/orders/${orderId}/refunds`, { relist }, bearer ? { bearer, own: false } : {});
+/** Refunds `ticketIds`, or else the rest of a sale: as the operator with `bearer`, otherwise as the signed-in seller. */
+export function refundSale({ orderId, refunds }: Sale, relist: boolean, bearer?: string, ticketIds?: string[]): Promise<Refund> {
+  return once<Refund>(`refund:${orderId}:${refunds.length}`, `/api/orders/${orderId}/refunds`, { relist, ticketIds }, bearer ? { bearer, own: false } : {});
 }

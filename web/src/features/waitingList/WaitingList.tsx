@@ -1,0 +1,92 @@
+// A show's waiting list: the form to join it, one's position, and an open offer.
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
+import { Button, ButtonLink } from '@/components/Button';
+import controls from '@/components/controls.module.css';
+import { Field } from '@/components/Field';
+import { ErrorNotice, Notice } from '@/components/Notice';
+import { Panel } from '@/components/Page';
+import { command, send } from '@/lib/api';
+import type { components } from '@/lib/api-types';
+import { formatDateTime } from '@/lib/format';
+import { keys } from '@/lib/keys';
+import { wayIn } from '@/lib/router';
+import { useCurrentUser } from '@/lib/session';
+import { waitingListTexts as words } from '@/lib/waitingListTexts';
+import css from './WaitingList.module.css';
+
+type Place = components['schemas']['WaitingListPlace'];
+
+const poll_ms = 15_000;
+const tickets_max = 100;
+
+/** `categories` names those that are sold out. */
+export function WaitingList({ showId, categories }: { showId: string; categories: string[] }): ReactNode {
+  const user = useCurrentUser();
+  const client = useQueryClient();
+  const path = `/api/shows/${showId}/waiting-list`;
+  // An offer is an order, so its feed event refreshes this key.
+  const queryKey = [...keys.orders, 'waiting-list', showId];
+  const place = useQuery({
+    queryKey,
+    queryFn: async ({ signal }) => (await send<Place>('GET', path, { signal, fresh: true, own: true })).data,
+    enabled: Boolean(user),
+    refetchInterval: ({ state }) => state.data?.status !== 'none' && poll_ms,
+  }).data;
+  const [chosen, setChosen] = useState('');
+  const [quantity, setQuantity] = useState('1');
+  const category = categories.includes(chosen) ? chosen : categories[0];
+  const onSettled = (): Promise<void> => client.invalidateQueries({ queryKey });
+  const join = useMutation({ mutationFn: () => command('POST', path, { body: { category, quantity: Number(quantity) } }), onSettled });
+  const leave = useMutation({ mutationFn: () => command('DELETE', path, {}), onSettled });
+
+  if (place?.orderId && place.expiresAt) {
+    return (
+      <Notice tone="good" outcome title={words.offered} actions={<ButtonLink look="primary" to={`/orders/${place.orderId}`}>{words.openOffer}</ButtonLink>}>
+        {words.heldUntil(formatDateTime(new Date(place.expiresAt)))}
+      </Notice>
+    );
+  }
+  if (place?.position) {
+    return (
+      <>
+        <Notice tone="wait" outcome title={words.position(place.position)} actions={<Button busy={leave.isPending} onClick={() => leave.mutate()}>{words.leave}</Button>}>
+          {words.wish(place.quantity ?? 1, place.category)} {words.lead}
+        </Notice>
+        <ErrorNotice outcome error={leave.error} />
+      </>
+    );
+  }
+  if (category === undefined || user === undefined) return null;
+  return (
+    <Panel>
+      <form
+        className={css.form}
+        onSubmit={(event) => {
+          event.preventDefault();
+          join.mutate();
+        }}
+      >
+        <h2>{words.title}</h2>
+        <p className="soft">{words.lead}</p>
+        {user ? (
+          <>
+            <label className={css.category}>
+              <span className={controls.label}>{words.category}</span>
+              <select className={controls.input} value={category} onChange={(event) => setChosen(event.target.value)}>
+                {categories.map((name) => (
+                  <option key={name} value={name}>{name}</option>
+                ))}
+              </select>
+            </label>
+            <Field label={words.quantity} type="number" required min={1} max={tickets_max} value={quantity} onChange={(event) => setQuantity(event.target.value)} />
+            <ErrorNotice outcome error={join.error} />
+            <Button type="submit" look="primary" busy={join.isPending}>{words.join}</Button>
+          </>
+        ) : (
+          <ButtonLink to={wayIn()}>{words.signIn}</ButtonLink>
+        )}
+      </form>
+    </Panel>
+  );
+}
