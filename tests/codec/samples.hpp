@@ -56,8 +56,10 @@ inline Samples<Ticket> samples(const Ticket*) {
        Ticket::Reserved{sample_listing, sample_order, sample_buyer, sample_time, sample_deadline}},
       {"ticket_released", Ticket::Released{sample_listing, sample_order, sample_deadline}},
       {"ticket_sold", Ticket::Sold{sample_listing, sample_order, sample_time}},
-      {"ticket_seat_held", Ticket::SeatHeld{sample_listing, {1, 2, "S", "A", "3"}, sample_order, sample_buyer, 4, 5}},
-      {"ticket_resale_reserved", Ticket::ResaleReserved{sample_listing, sample_order, sample_buyer, 1, 2, {"r"}, true}},
+      {"ticket_seat_held",
+       Ticket::SeatHeld{sample_listing, {1, 2, "S", "A", "3"}, sample_order, sample_buyer, 4, 5}},
+      {"ticket_resale_reserved",
+       Ticket::ResaleReserved{sample_listing, sample_order, sample_buyer, 1, 2, {"r"}, true}},
       {"ticket_amended", Ticket::Amended{sample_listing, sample_order, Ticket::TakenDown{}}},
   };
 }
@@ -186,7 +188,17 @@ inline StateSamples<Order> state_samples(const Order*) {
 
 inline StateSamples<Account> state_samples(const Account*) {
   return {{"account",
-           {sample_seller, "Zoë@example.com", "scrypt$16384$8$1$c2FsdA$aGFzaA", sample_time, 300, true, false, false, true, {1, 2}, {3}}}};
+           {sample_seller,
+            "Zoë@example.com",
+            "scrypt$16384$8$1$c2FsdA$aGFzaA",
+            sample_time,
+            300,
+            true,
+            false,
+            false,
+            true,
+            {1, 2},
+            {3}}}};
 }
 
 inline StateSamples<Seller> state_samples(const Seller*) {
@@ -211,8 +223,11 @@ inline CommandSamples<Ticket> command_samples(const Ticket*) {
           {"ticket_relist", Ticket::Relist{sample_order, sample_time}},
           {"ticket_void", Ticket::Void{sample_order, sample_time}},
           {"ticket_call_off", Ticket::CallOff{}},
-          {"ticket_hold_seat", Ticket::HoldSeat{{sample_seller, "T", Money{1}, ShowId{}}, {2, 3}, sample_order, sample_buyer, 4}},
-          {"ticket_check_in", Ticket::CheckIn{{sample_seller, ShowId{}}, CodeId::mint(0, 1, 2), {{}, 3, "Gate"}}},
+          {"ticket_hold_seat",
+           Ticket::HoldSeat{
+               {sample_seller, "T", Money{1}, ShowId{}}, {2, 3}, sample_order, sample_buyer, 4}},
+          {"ticket_check_in",
+           Ticket::CheckIn{{sample_seller, ShowId{}}, CodeId::mint(0, 1, 2), {{}, 3, "Gate"}}},
           {"ticket_undo_check_in", Ticket::UndoCheckIn{{sample_seller}, ScanId{}}},
           {"ticket_reissue", Ticket::Reissue{{sample_buyer, sample_order}, {"c"}, {}}},
           {"ticket_offer_resale", Ticket::OfferResale{{sample_buyer}, Money{1}, true, 110}},
