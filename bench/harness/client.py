@@ -22,13 +22,8 @@ def token_for(jwt_key: str, user: str, email: str) -> str:
 
 class Client:
     def __init__(self, port: int, jwt_key: str, user: int = 1):
-        self.port, self.jwt_key = port, jwt_key
+        self.port = port
         self.token = token_for(jwt_key, f"{user:024x}", f"user{user}@bench.test")
-
-    def sign_up(self, email: str) -> None:
-        """Continues as the owner of a new account."""
-        user = self.ask("POST", "/api/users/signup", {"email": email, "password": "of the bench"})
-        self.token = token_for(self.jwt_key, user["id"], email)
 
     def ask(self, method: str, path: str, body: dict | str | None = None) -> Any:
         """A string is sent as CSV."""

@@ -282,9 +282,6 @@ int main(int argc, char** argv) {
   run->add_option("--watch", options.watch, "process ids whose trees' CPU and disk are counted");
   run->add_option("--disk", options.disk, "a folder on the disk whose writes are counted");
   run->add_option("--path", options.scenario_options.path, "of the scenario constant");
-  run->add_option("--requests", options.scenario_options.requests_file,
-                  "for the scenario replay: lines of METHOD PATH TOKEN JSON")
-      ->check(CLI::ExistingFile);
   run->add_option("--zipf", options.scenario_options.zipf_exponent);
   run->add_option("--buyers", options.sale.buyers, "of a flash sale");
   run->add_option("--on-sale", options.sale.tickets, "tickets of a flash sale");

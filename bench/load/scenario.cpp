@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
-#include <fstream>
 #include <optional>
 #include <thread>
 #include <utility>
@@ -336,35 +335,6 @@ class HotReserve final : public Script {
   std::string order_;
 };
 
-struct RequestList {
-  explicit RequestList(const std::string& file) {
-    std::ifstream in{file};
-    for (std::string method, path, token, body; std::getline(in >> method >> path >> token, body);)
-      write_request(requests.emplace_back(), method, path,
-                    "Authorization: Bearer " + token + "\r\n", body);
-  }
-  std::vector<std::string> requests;
-  std::atomic<std::size_t> sent{0};
-};
-
-class Replay final : public Script {
- public:
-  Replay(const World&, std::size_t, std::shared_ptr<RequestList> list) : list_(std::move(list)) {}
-  bool next(std::string& out, std::size_t&) override {
-    const std::size_t index = list_->sent++;
-    if (index >= list_->requests.size()) return false;
-    out = list_->requests[index];
-    return true;
-  }
-  Verdict answered(const Response& response) override {
-    return response.status / 100 == 2 ? Verdict::finished : Verdict::wrong;
-  }
-  void interrupted() override {}
-
- private:
-  std::shared_ptr<RequestList> list_;
-};
-
 // A scenario whose scripts need nothing but themselves.
 class Simple final : public Scenario {
  public:
@@ -541,10 +511,6 @@ const std::vector<ScenarioKind>& scenario_kinds() {
        }},
       {"shop_visit", "create a ticket, list or search, read four tickets, order, pay", 10'000,
        false, [](World& w, const Options&) { return shop_visits(w); }},
-      {"replay", "send each request of a file once", 0, false,
-       [](World& w, const Options& o) {
-         return simple<Replay>({"request"}, w, std::make_shared<RequestList>(o.requests_file));
-       }},
       {"mixed_90_10", "90 % read_one, 10 % edit_uniform", 1'000, false,
        [](World& w, const Options& o) {
          return simple<Mixed>({"read", "edit"}, w, o.write_percent);

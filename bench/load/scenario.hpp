@@ -19,7 +19,6 @@ struct ScenarioOptions {
   std::size_t write_percent = 10;  // mixed_90_10
   std::size_t list_limit = 20;     // list_20
   std::string path = "/";          // constant
-  std::string requests_file;       // replay
 };
 
 class Scenario {
