@@ -1,10 +1,12 @@
 // What is for sale: /api/tickets.
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
 #include <variant>
 
+#include "base/shared_calls.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/front/json_body.hpp"
@@ -44,8 +46,8 @@ asio::awaitable<Answered<Offered>> offer(Market& market, Ticket::Listing listing
   return answer_of<Offered>(std::move(start));
 }
 
-Response ticket_list(const Context& context, const Page<TicketRow>& page) {
-  auto response = json_response(200, json_array(page.rows, context.options.currency()));
+Response ticket_list(const Currency& currency, const Page<TicketRow>& page) {
+  auto response = json_response(200, json_array(page.rows, currency));
   response.header("ETag", list_etag(page));
   return response;
 }
@@ -70,8 +72,42 @@ Response of_age(Age age, Response response) {
   return response;
 }
 
+constexpr std::size_t shared_rows_max = 50;  // bounds the number of distinct shared reads
+
+struct RenderedPage {
+  Response response;
+  std::optional<std::string> next;
+};
+using FirstPages = SharedCalls<Answered<RenderedPage>>;
+
+// In a rush everybody opens the first page, so concurrent requests for it share one read and one
+// encoding. Shared reads queue as a client of their own: nobody waits behind another's backlog.
+asio::awaitable<Answered<RenderedPage>> page_for_sale(Context& context, FirstPages& first_pages,
+                                                      TicketSearch search) {
+  std::string key;
+  if (search.text.empty() && !search.page.after && !search.may_be_stale &&
+      search.page.limit <= shared_rows_max) {
+    key = std::to_string(static_cast<int>(search.sort)) + ':' + std::to_string(search.page.limit);
+    search.page.client = "first pages";
+  }
+  auto read = [&market = context.market, currency = context.options.currency(),
+               search = std::move(search)](Callback<RenderedPage> done) {
+    market.tickets_for_sale(search,
+                            [currency, done = std::move(done)](Answered<Page<TicketRow>> page) {
+                              if (!page) return done(tl::unexpected{std::move(page.error())});
+                              done(RenderedPage{ticket_list(currency, *page), page->next});
+                            });
+  };
+  auto start = [&first_pages, key = std::move(key),
+                read = std::move(read)](Callback<RenderedPage> done) {
+    key.empty() ? read(std::move(done)) : first_pages.call(key, read, std::move(done));
+  };
+  return answer_of<RenderedPage>(std::move(start));
+}
+
 // GET /api/tickets?limit&after&q&sort&consistency  ->  200 | 400 | 410 | 503
-asio::awaitable<Response> list_tickets(Context& context, const Request& request) {
+asio::awaitable<Response> list_tickets(FirstPages& first_pages, Context& context,
+                                       const Request& request) {
   const auto& limits = context.options.pages;
   const auto scope = scope_of(context.history(), request, "/api/tickets");
   auto search = read_search(request, limits, scope);
@@ -79,10 +115,10 @@ asio::awaitable<Response> list_tickets(Context& context, const Request& request)
   const auto age = age_for(context, request);
   if (!age) co_return age.error();
   search->may_be_stale = age->has_value();
-  auto reading = tickets_for_sale(context.market, std::move(*search));
-  const auto page = co_await std::move(reading);
+  auto reading = page_for_sale(context, first_pages, std::move(*search));
+  auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
-  auto response = ticket_list(context, *page);
+  auto response = std::move(page->response);
   add_next_link(response, request, "/api/tickets", scope, page->next, limits);
   co_return of_age(*age, std::move(response));
 }
@@ -99,7 +135,7 @@ asio::awaitable<Response> list_my_tickets(Context& context, const Request& reque
   auto reading = tickets_of(context.market, session->user, std::move(*page_request));
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
-  auto response = ticket_list(context, *page);
+  auto response = ticket_list(context.options.currency(), *page);
   response.header("Cache-Control", "private, no-cache");
   add_next_link(response, request, "/api/tickets/mine", scope, page->next, limits);
   co_return response;
@@ -314,7 +350,7 @@ asio::awaitable<Response> delete_ticket(Context& context, const Request& request
 }  // namespace
 
 void add_ticket_routes(Routes& routes) {
-  routes.on("GET", "/api/tickets", list_tickets)
+  routes.on("GET", "/api/tickets", std::bind_front(list_tickets, FirstPages{}))
       .on("POST", "/api/tickets", post_ticket)
       .on("GET", "/api/tickets/mine", list_my_tickets)
       .on("GET", "/api/tickets/:id", get_ticket)

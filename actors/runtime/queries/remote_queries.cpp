@@ -198,27 +198,11 @@ void RemoteQueries::execute(QueryRequest request, bool needs_all, Callback<Resul
 void RemoteQueries::gather_shared(std::string key, QueryRequest request, Callback<Results> done) {
   auto admitted = door_.admit(std::move(done));
   if (!admitted) return;
-  const ShareKey share_key{request.id, std::move(key)};
-  {
-    const std::lock_guard lock{mutex_};
-    const auto [running, is_new] = shared_.try_emplace(share_key);
-    // The running execution may have passed its fence before this call.
-    if (!is_new) return running->second.push_back(std::move(admitted));
-  }
-  execute_shared(share_key, request, {std::move(admitted)});
-}
-
-void RemoteQueries::execute_shared(const ShareKey& key, const QueryRequest& request,
-                                   Waiters waiters) {
-  gather(request,
-         [this, key, request, waiters = std::move(waiters)](const Answered<Results>& results) {
-           std::unique_lock lock{mutex_};
-           Waiters next = std::exchange(shared_.at(key), {});
-           if (next.empty()) shared_.erase(key);
-           lock.unlock();
-           if (!next.empty()) execute_shared(key, request, std::move(next));
-           for (const auto& waiter : waiters) waiter(results);
-         });
+  key += ':' + std::to_string(request.id);
+  const auto execute = [this, request = std::move(request)](Callback<Results> then) {
+    gather(request, std::move(then));
+  };
+  shared_.call(key, execute, std::move(admitted));
 }
 
 void RemoteQueries::ask_node(NodeNumber node, const QueryRequest& request,

@@ -18,6 +18,7 @@
 #include "actors/runtime/door.hpp"
 #include "actors/runtime/queries/cover.hpp"
 #include "actors/runtime/queries/query_frames.hpp"
+#include "base/shared_calls.hpp"
 
 namespace usher {
 
@@ -64,12 +65,9 @@ class RemoteQueries {
 
  private:
   class Execution;
-  using ShareKey = std::pair<QueryId, std::string>;
-  using Waiters = std::vector<Callback<Results>>;
 
   [[nodiscard]] std::shared_ptr<const ReplicaMap> replica_map() const;
   void execute(QueryRequest request, bool needs_all, Callback<Results> done);
-  void execute_shared(const ShareKey& key, const QueryRequest& request, Waiters waiters);
   void send(NodeNumber node, const QueryRequest& request, DurationMs timeout_ms,
             Callback<Told> done);
   void serve(std::string_view bytes, TimeMs deadline, Callback<Told> done);
@@ -80,9 +78,9 @@ class RemoteQueries {
   std::map<QueryId, Prepare> defined_;
   std::atomic<std::size_t> rotation_{0};
   std::atomic<bool> is_overridden_{false};
-  mutable std::mutex mutex_;  // guards the members below
+  SharedCalls<Answered<Results>> shared_;
+  mutable std::mutex mutex_;  // guards the member below
   std::shared_ptr<const ReplicaMap> override_;
-  std::map<ShareKey, Waiters> shared_;  // running executions, and the calls that wait for the next
 };
 
 }  // namespace usher
