@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "actors/cluster/membership/membership.hpp"
+#include "actors/market/admission/hidden_listings.hpp"
 #include "actors/market/ticket_shop.hpp"
 #include "cli/commands.hpp"
 #include "http/views/export_view.hpp"
@@ -85,6 +86,8 @@ int export_events(const std::vector<std::string>& paths) {
   if (!label) return fail(label.error());
   const Currency* currency = currency_of_label(*label);
   if (!currency) return fail("the data uses a currency that this version does not support");
+  for (const auto& each : directories)
+    if (!load_takedowns(*each.journal)) return fail("the lists cannot be read; run `usher verify`");
   http::ExportView view{*currency};
   return directories.size() == 1 && first.has_feed() ? export_feed(first, view)
                                                      : export_merged(directories, view);
