@@ -4,9 +4,9 @@
 #include <random>
 #include <utility>
 
+#include "actors/cluster/membership/small_file.hpp"
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/admission/hidden_listings.hpp"
-#include "actors/cluster/membership/small_file.hpp"
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/delivery/delivery_parts.hpp"
 #include "base/log/log.hpp"

@@ -4,8 +4,8 @@
 #include <atomic>
 #include <functional>
 
-#include "actors/market/buyer_queries.hpp"
 #include "actors/market/allocation/allocator_hosting.hpp"
+#include "actors/market/buyer_queries.hpp"
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/codec/question_codec.hpp"
 #include "actors/market/codec/show_codec.hpp"

@@ -12,8 +12,6 @@
 
 namespace usher {
 
-
-
 // ---- orders
 
 std::vector<ViewRow> Hosted<Order>::rows(const OrderId& id, const Order::State& order) {

@@ -23,7 +23,8 @@ namespace usher {
 struct TicketShop {
   // Directories were the shop's before they had names.
   static ApplicationName application() { return {"tickets", true}; }
-  using Aggregates = AggregateList<Ticket, Order, Account, Subscription, ServiceToken, Seller, Show, Waiter, TicketKeys, DoorStaff, Mail, AuditEntry>;
+  using Aggregates = AggregateList<Ticket, Order, Account, Subscription, ServiceToken, Seller, Show,
+                                   Waiter, TicketKeys, DoorStaff, Mail, AuditEntry>;
   using Residents = AggregateList<Allocator, Delivery, WaitingRoom>;
 
   struct Tally : ReplayCounts {

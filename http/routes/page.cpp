@@ -59,10 +59,30 @@ asio::awaitable<Response> page_with_state(std::shared_ptr<Context> context, cons
 
 const std::vector<std::string>& page_paths() {
   static const std::vector<std::string> paths = {
-      "/",           "/tickets/new", "/tickets/:id", "/tickets/:id/edit",
-      "/my-tickets", "/selling",     "/sales", "/wallet", "/door",       "/orders",
-      "/orders/:id", "/auth/signin", "/auth/signup", "/auth/signout",
-      "/operator", "/account", "/auth/forgot", "/auth/reset", "/auth/confirm", "/shows", "/shows/new", "/shows/mine", "/shows/:id", "/shows/:id/manage",
+      "/",
+      "/tickets/new",
+      "/tickets/:id",
+      "/tickets/:id/edit",
+      "/my-tickets",
+      "/selling",
+      "/sales",
+      "/wallet",
+      "/door",
+      "/orders",
+      "/orders/:id",
+      "/auth/signin",
+      "/auth/signup",
+      "/auth/signout",
+      "/operator",
+      "/account",
+      "/auth/forgot",
+      "/auth/reset",
+      "/auth/confirm",
+      "/shows",
+      "/shows/new",
+      "/shows/mine",
+      "/shows/:id",
+      "/shows/:id/manage",
   };
   return paths;
 }

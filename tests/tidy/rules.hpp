@@ -528,9 +528,9 @@ inline Offences decisions_numbered_twice(const std::vector<File>& files) {
 
 // Every text file that is kept, without what is built, installed or recorded.
 inline std::vector<File> read_repository(const std::filesystem::path& root) {
-  static const std::set<std::string> skipped = {"build",        "data",         "data-blog",
-                                                "data-cluster", "data-mail", "node_modules", "dist",
-                                                "corpus",       "coverage",     "results"};
+  static const std::set<std::string> skipped = {
+      "build",        "data", "data-blog", "data-cluster", "data-mail",
+      "node_modules", "dist", "corpus",    "coverage",     "results"};
   static const std::set<std::string> kinds = {
       ".cpp", ".hpp", ".h",   ".go",  ".md",   ".txt", ".cmake", ".toml",    ".yaml",   ".yml",
       ".sh",  ".ts",  ".tsx", ".css", ".html", ".py",  ".conf",  ".service", ".socket", ""};

@@ -8,14 +8,14 @@
 namespace usher {
 
 enum class ReminderName : std::uint8_t {
-  expire = 1,       // the order's deadline
-  settle = 2,       // a charge was started: ask the gateway (again) until its outcome is definite
-  tell_ticket = 3,  // the order has ended: tell its ticket until that has recorded it
-  refund = 4,       // money came for an order that can't be completed: give it back
-  look_up = 5,      // the operator wrote a payment off: look until nothing can have been charged
-  poll = 6,         // routine follow-up: an open challenge, an intent to cancel, a pending refund
-  recheck = 7,      // look again for a charge that the gateway could not find
-  show_work = 20,  // a show was cancelled: go on until all its orders are refunded
+  expire = 1,         // the order's deadline
+  settle = 2,         // a charge was started: ask the gateway (again) until its outcome is definite
+  tell_ticket = 3,    // the order has ended: tell its ticket until that has recorded it
+  refund = 4,         // money came for an order that can't be completed: give it back
+  look_up = 5,        // the operator wrote a payment off: look until nothing can have been charged
+  poll = 6,           // routine follow-up: an open challenge, an intent to cancel, a pending refund
+  recheck = 7,        // look again for a charge that the gateway could not find
+  show_work = 20,     // a show was cancelled: go on until all its orders are refunded
   pay_reseller = 10,  // a ticket was resold: tell the reseller's order until it has recorded that
 };
 

@@ -15,15 +15,15 @@ namespace usher {
 
 // Persisted as one byte: never renumber.
 enum class View : std::uint8_t {
-  for_sale_by_time = 1,     // created_at, ticket id (its slot last: Id::by_time)
-  for_sale_by_price = 2,    // price, created_at, ticket id
-  tickets_by_owner = 3,     // owner, created_at, ticket id
-  orders_by_buyer = 4,      // buyer, placed_at, order id
-  orders_by_reference = 8,  // one of references_of(), payment id
-  relisted_orders = 9,      // ticket id in hex, placed_at, order id
-  tickets_by_show = 10,  // show, seat index
+  for_sale_by_time = 1,       // created_at, ticket id (its slot last: Id::by_time)
+  for_sale_by_price = 2,      // price, created_at, ticket id
+  tickets_by_owner = 3,       // owner, created_at, ticket id
+  orders_by_buyer = 4,        // buyer, placed_at, order id
+  orders_by_reference = 8,    // one of references_of(), payment id
+  relisted_orders = 9,        // ticket id in hex, placed_at, order id
+  tickets_by_show = 10,       // show, seat index
   tickets_by_recipient = 11,  // holder after a transfer, created_at, ticket id
-  tickets_taken_down = 12,  // created_at, ticket id
+  tickets_taken_down = 12,    // created_at, ticket id
 };
 
 [[nodiscard]] std::vector<ViewRow> rows_of(const TicketId& id, const Ticket::State& state);
