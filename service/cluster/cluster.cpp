@@ -602,6 +602,11 @@ tl::expected<NodePlace, std::string> take_place(const ClusterOptions& options,
                                                 std::size_t scheduler_threads, const fs::path& data,
                                                 const Journal& journal,
                                                 std::vector<Agreement> agreements) {
+  if (const auto stored = read_membership(data);
+      !journal.holds_all() && stored && (!*stored || (*stored)->standing.phase != Phase::founded))
+    return tl::unexpected(std::string{
+        "this data directory holds only some shards and has lost its cluster membership: start "
+        "with an empty one and run `usher cluster replace`, or restore a backup"});
   if (!options.is_on()) {
     if (auto why = why_not_alone(data)) return tl::unexpected(*std::move(why));
     return NodePlace{std::make_unique<ActorThreads>(scheduler_threads), nullptr};
