@@ -30,17 +30,21 @@ std::vector<Agreement> agreements_of(const Config& config, const Secrets& secret
 }
 
 Settings settings_of(const Config& config) {
-  constexpr std::array<std::string_view, 10> sections = {
-      "api",      "auth", "accounts", "tickets",  "orders",
-      "payments", "rate", "readers",  "webhooks", "subscriptions"};
+  constexpr std::array<std::string_view, 11> sections = {
+      "waiting_room", "api",  "auth",    "accounts", "tickets",      "orders",
+      "payments",     "rate", "readers", "webhooks", "subscriptions"};
   // Of sections that are about the machine.
-  constexpr std::array<std::string_view, 7> others = {"limits.request_line_bytes_max",
-                                                      "limits.head_bytes_max",
-                                                      "limits.headers_max",
-                                                      "limits.body_bytes_max",
-                                                      "limits.json_depth_max",
-                                                      "cluster.heartbeat",
-                                                      "cluster.election"};
+  constexpr std::array<std::string_view, 11> others = {"server.public_url",
+                                                       "mail.enabled",
+                                                       "mail.smtp_url",
+                                                       "mail.from",
+                                                       "limits.request_line_bytes_max",
+                                                       "limits.head_bytes_max",
+                                                       "limits.headers_max",
+                                                       "limits.body_bytes_max",
+                                                       "limits.json_depth_max",
+                                                       "cluster.heartbeat",
+                                                       "cluster.election"};
   constexpr std::size_t value_bytes_max = 100;  // all of them are in a greeting
   Settings all;
   for (const Setting& setting : settings()) {
