@@ -61,6 +61,21 @@ class UsherCluster(System):
     def launch(self, folder: Path) -> None:
         self.folder = folder
         self.start_nodes(self.nodes)
+        self.wait_until_placed()
+
+    def wait_until_placed(self) -> None:
+        """Founders start with every shard, and then drop those that are not theirs."""
+        given = [option.rpartition("=")[2] for option in self.context.usher_options
+                 if "cluster.replicas=" in option]
+        if not given or not given[-1].isdigit():
+            return
+        replicas = min(int(given[-1]), self.size) * figure(self.ports[0], "usher_shards")
+        until = time.monotonic() + SETTLE_SECONDS_MAX
+        while (self.figure("usher_shards_held") != replicas or self.figure("usher_shards_moving")
+               or self.figure("usher_shards_purging")):
+            if time.monotonic() > until:
+                raise BenchError(f"replicas are still moving after {SETTLE_SECONDS_MAX} s")
+            time.sleep(0.5)
 
     def start_nodes(self, nodes: list[Usher]) -> None:
         """All at once, as none is ready without the others."""
@@ -75,7 +90,7 @@ class UsherCluster(System):
                   "--node", f"127.0.0.1:{first.port}", *words])
 
     def add_node(self) -> None:
-        """Until it votes in all shards. It is not asked."""
+        """Until it votes in its shards. It is not asked."""
         address = f"127.0.0.1:{kept_port()}"
         node = self.node_with(join=self.links, listen=address)
         self.nodes.append(node)
