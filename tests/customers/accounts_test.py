@@ -60,12 +60,15 @@ class Accounts(ShopCase):
         self.assertNotRegex(export.text, "scrypt|ben@")
 
     def test_a_closed_account_shows_no_address_and_its_sessions_never_return(self):
-        listing, order = self.offer(self.ann), self.buy(self.ann, ticketId=self.offer(self.ben))
+        self.offer(self.ann)
+        ticket = self.offer(self.ben)
+        order = self.buy(self.ann, ticketId=ticket)
+        self.node.post(f"/api/tickets/{ticket}/resale", {"price": 10}, self.ann.session, 200)
         self.admin("POST", "lookups", query=self.ann.email, reason=f"asked by {self.ann.email}")
         self.close(self.ann, 400, "wrong")
         self.close(self.ann, 204)
         self.assertEqual(self.sign_in(), 400)
-        self.assertNotIn(listing, self.node.get("/api/tickets").text)
+        self.assertEqual(self.node.get("/api/tickets").json, [])
         self.admin("POST", "lookups", 404, query=self.ann.email, reason="check")
         shown = [self.admin("POST", "lookups", query=query, reason="check").text
                  for query in (order, self.ann.id)]

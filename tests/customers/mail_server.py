@@ -60,6 +60,8 @@ class MailServer:
                           options: Any) -> str:
         if address.startswith("unknown"):
             return f"550 {address} does not exist"
+        if address.startswith("remote"):
+            return "550 relay not permitted"
         envelope.rcpt_tos.append(address)
         return "250 OK"
 

@@ -115,6 +115,11 @@ class Mails(ShopCase):
         self.assertEqual(self.server.connections, 1)
         self.assertNotIn("unknown@", self.node.log())
 
+    def test_a_refusal_to_relay_keeps_the_mail(self):
+        self.start()
+        self.sign_up("remote@example.com")
+        self.assertIn("550", eventually("a failure", lambda: self.outbox()["next"][0].get("error")))
+
     def test_no_address_can_be_flooded(self):
         self.start({"mail.per_address_max": "2"})
         seller, buyer = self.people()

@@ -41,23 +41,31 @@ struct AccountOf {
     const ShardNumber shard = runtime.shards.shard_of(user.slot());
     if (!scan.covers(shard)) return failed_with(Failure::unavailable);
     const auto moment = runtime.journal.store().moment();
-    // Streams are ordered by the length of their names first.
-    for (std::size_t length = 1; length <= stream_name_bytes_max; ++length) {
-      const auto prefix = ByteWriter{}.u16(shard).varint(length).take() + stream_kind<Account>;
-      const auto cursor = moment->scan(Family::streams, keys::all_with(prefix));
-      for (; cursor->valid(); cursor->next()) {
-        const auto key = keys::read_stream_key(cursor->key());
-        if (!key || key->version != 1 || slot_of_text(key->stream.substr(1)) != user.slot())
-          continue;
+    KeyRange rest = keys::all_with(keys::shard_prefix(shard));
+    auto cursor = moment->scan(Family::streams, rest);
+    while (cursor->valid()) {
+      const auto key = keys::read_stream_key(cursor->key());
+      if (!key) return failed_with(Failure::unavailable);
+      if (!key->stream.starts_with(stream_kind<Account>)) {
+        // Streams are grouped by the length of their names: skip to the next group of accounts.
+        const std::string group = ByteWriter{}.u16(shard).varint(key->stream.size()).take();
+        rest.lower = group + stream_kind<Account>;
+        if (cursor->key() > rest.lower) rest.lower = keys::behind(group);
+        cursor = moment->scan(Family::streams, rest);
+        continue;
+      }
+      if (key->version == 1 && slot_of_text(key->stream.substr(1)) == user.slot()) {
         const Email name = *key_of<Account>(key->stream);
         const auto account = stored_aggregate<Account>(runtime.journal, shard, name);
         if (!account || !account->state) return failed_with(Failure::unavailable);
-        if (account->state->user.text != user.hex()) continue;
-        scan.add_entry({});
-        return Page<Item>{{Item{name, account->version, *account->state}}, {}};
+        if (account->state->user.text == user.hex()) {
+          scan.add_entry({});
+          return Page<Item>{{Item{name, account->version, *account->state}}, {}};
+        }
       }
-      if (cursor->error()) return failed_with(Failure::unavailable);
+      cursor->next();
     }
+    if (cursor->error()) return failed_with(Failure::unavailable);
     return Page<Item>{};
   }
 };

@@ -19,6 +19,16 @@ std::size_t read_message(char* into, std::size_t size, std::size_t count, void* 
   return copied;
 }
 
+// Some servers refuse to relay with the same 550 as for an unknown recipient.
+std::size_t note_relay_refusal(char* data, std::size_t size, std::size_t count,
+                               void* flag) noexcept {
+  const std::string_view line{data, size * count};
+  for (const std::string_view sign : {" 5.7.", "relay", "Relay"})
+    if (line.starts_with('5') && line.find(sign) != std::string_view::npos)
+      *static_cast<bool*>(flag) = true;
+  return line.size();
+}
+
 int is_aborted(void* flag, curl_off_t, curl_off_t, curl_off_t, curl_off_t) noexcept {
   return static_cast<std::atomic<bool>*>(flag)->load() ? 1 : 0;
 }
@@ -46,6 +56,7 @@ std::optional<MailError> MailTransport::deliver(const MailMessage& message) {
 std::optional<MailError> MailTransport::send(const MailMessage& message) {
   const std::string bytes = to_mime(message);
   std::string_view unsent = bytes;
+  bool refuses_relay = false;
   std::array<char, CURL_ERROR_SIZE> error{};
   const std::unique_ptr<curl_slist, void (*)(curl_slist*)> recipients{
       curl_slist_append(nullptr, message.to.c_str()), curl_slist_free_all};
@@ -74,6 +85,8 @@ std::optional<MailError> MailTransport::send(const MailMessage& message) {
   set(CURLOPT_UPLOAD, 1L);
   set(CURLOPT_READFUNCTION, &smtp::read_message);
   set(CURLOPT_READDATA, static_cast<void*>(&unsent));
+  set(CURLOPT_HEADERFUNCTION, &smtp::note_relay_refusal);
+  set(CURLOPT_HEADERDATA, static_cast<void*>(&refuses_relay));
   set(CURLOPT_NOPROGRESS, 0L);
   set(CURLOPT_XFERINFOFUNCTION, &smtp::is_aborted);
   set(CURLOPT_XFERINFODATA, static_cast<void*>(&is_aborted_));
@@ -86,7 +99,7 @@ std::optional<MailError> MailTransport::send(const MailMessage& message) {
   if (reply < 400) return MailError{curl_easy_strerror(result)};
   const bool is_about_recipient = std::string_view{error.data()}.starts_with("RCPT");
   return MailError{"The mail server answered " + std::to_string(reply),
-                   smtp::is_permanent(reply, is_about_recipient, unsent.empty()),
+                   smtp::is_permanent(reply, is_about_recipient && !refuses_relay, unsent.empty()),
                    is_about_recipient};
 }
 

@@ -1,6 +1,8 @@
 // Viewing, downloading and closing one's own account: /api/users/me.
 #include <utility>
 
+#include "actors/market/admission/admission_service.hpp"
+#include "actors/market/codec/customer_codec.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
@@ -12,6 +14,9 @@
 namespace usher::http {
 namespace own_account_routes {
 namespace {
+
+constexpr const char* reserved_ticket =
+    "A buyer has reserved one of your tickets. Try again when that order has ended";
 
 // GET /api/users/me  ->  200 | 401
 asio::awaitable<Response> view(Context& context, const Request& request) {
@@ -58,8 +63,7 @@ std::string obstacle_to_closing(const Holdings& holdings, TimeMs now) {
   for (const OrderRow& order : holdings.orders)
     if (!order.state.has_ended()) return "Pay or cancel your open orders first";
   for (const TicketRow& ticket : holdings.listings)
-    if (ticket.state.hold && !ticket.state.sale())
-      return "A buyer has reserved one of your tickets. Try again when that order has ended";
+    if (ticket.state.hold && !ticket.state.sale()) return reserved_ticket;
   for (const ShowRow& show : holdings.shows)
     if (show.state.was_published && show.state.stage != Show::Stage::cancelled &&
         now < std::max(show.state.details.starts_at, show.state.sale_closes_at()))
@@ -86,6 +90,26 @@ asio::awaitable<std::optional<Response>> withdraw_listings(Context& context, Use
   co_return std::nullopt;
 }
 
+asio::awaitable<std::optional<Response>> end_resales(Context& context, UserId user,
+                                                     std::vector<TicketRow> held) {
+  const TicketSelection purchases{TicketSelection::Kind::bought_by, user};
+  const PageRequest page{Holdings::rows_max, {}, user.text};
+  auto reading = call_service<Page<TicketRow>>(*context.market.admission(),
+                                               &AdmissionService::tickets, purchases, page);
+  const auto bought = co_await std::move(reading);
+  if (!bought) co_return problem(bought.error());
+  held.insert(held.end(), bought->rows.begin(), bought->rows.end());
+  for (const TicketRow& ticket : held) {
+    if (!ticket.state.resale || ticket.state.resale->sale.holder != user) continue;
+    if (ticket.state.hold) co_return error_response(409, code::account_in_use, reserved_ticket);
+    Ticket::Command command = Ticket::EndResale{user};
+    auto asking = ask<Ticket>(context.market, ticket.id, std::move(command), context.ask_options());
+    const auto ended = co_await std::move(asking);
+    if (!ended) co_return problem(ended.error());
+  }
+  co_return std::nullopt;
+}
+
 // DELETE /api/users/me {password}  ->  204 | 400 | 401 | 409 | 429
 // Closing is the last step, so an interrupted request can be repeated.
 asio::awaitable<Response> close_account(Context& context, const Request& request) {
@@ -97,12 +121,17 @@ asio::awaitable<Response> close_account(Context& context, const Request& request
   auto checking = require_password(context, request, *body, "password", *account);
   const auto refusal = co_await std::move(checking);
   if (refusal) co_return *refusal;
+  if (!all_nodes_read_customer_records())
+    co_return problem(failed_with(Failure::unavailable).value());
 
   auto reading = holdings_of(context, account->state.user);
   const auto holdings = co_await std::move(reading);
   if (!holdings) co_return problem(holdings.error());
   const std::string obstacle = obstacle_to_closing(*holdings, context.market.now());
   if (!obstacle.empty()) co_return error_response(409, code::account_in_use, obstacle);
+  auto ending = end_resales(context, account->state.user, holdings->received);
+  const auto unended = co_await std::move(ending);
+  if (unended) co_return *unended;
   auto withdrawing = withdraw_listings(context, account->state.user);
   const auto failure = co_await std::move(withdrawing);
   if (failure) co_return *failure;

@@ -1,6 +1,7 @@
 // Changing and resetting a password, and confirming an address.
 #include <utility>
 
+#include "actors/market/codec/customer_codec.hpp"
 #include "actors/market/customers/sealed_tokens.hpp"
 #include "base/text.hpp"
 #include "http/front/errors.hpp"
@@ -75,7 +76,8 @@ asio::awaitable<Response> change(Context& context, const Request& request) {
 
 // GET /api/users/password-reset  ->  200
 asio::awaitable<Response> offers_reset(Context& context, const Request&) {
-  const bool available = context.services.customers && context.services.customers->sends_mail();
+  const bool available = context.services.customers && context.services.customers->sends_mail() &&
+                         all_nodes_read_customer_records();
   auto text = json_of(
       [&](JsonWriter& json) { json.begin_object().field("available", available).end_object(); });
   co_return json_response(200, std::move(text));
@@ -89,6 +91,8 @@ asio::awaitable<Response> request_reset(Context& context, const Request& request
   const auto body = customer_body(context, request);
   if (!body) co_return problem(body.error());
   if (!context.services.customers->sends_mail()) co_return mail_is_off();
+  if (!all_nodes_read_customer_records())
+    co_return problem(failed_with(Failure::unavailable).value());
   const std::string address{trimmed(body->text("email").value_or(""))};
   if (!is_email(address))
     co_return field_error(code::invalid_email, "Email must be valid", "email");
