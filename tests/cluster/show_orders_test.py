@@ -52,7 +52,7 @@ class ShowOrders(unittest.TestCase):
     def tearDown(self):
         self.node.kill()
         print(self.node.log.read_text()[-1500:])  # shown only after a failure
-        status, output = usher("verify", "--data", self.node.data)
+        status, output = usher("verify", self.node.data)
         self.assertEqual(status, 0, output)
 
     def restart(self):

@@ -9,13 +9,17 @@
 #include "actors/market/projections/rows.hpp"
 #include "actors/market/shows/show_hosting.hpp"
 #include "actors/runtime/projections/page_of_rows.hpp"
+#include "actors/runtime/shard_map.hpp"
 
 namespace usher {
 namespace {
 
 template <class A, class Visit>
-bool visit_show_rows(const Journal& journal, View view, std::string prefix, Visit visit) {
+bool visit_show_rows(const Journal& journal, const ShowId& show, View view, std::string prefix,
+                     Visit visit) {
+  const ShardSet shards{ShardMap{journal.shard_count()}.shard_of(show.slot())};
   RowQuery query;
+  query.shards = &shards;  // fails if the shard has moved away
   query.view = static_cast<std::uint8_t>(view);
   query.prefix = std::move(prefix);
   const auto take = [&](const Row&, const RowState<A>& found) { visit(found.key, found.state); };
@@ -79,8 +83,8 @@ Answered<std::shared_ptr<Stock>> read_stock(const Journal& journal, ShardNumber 
     else if (stock->inventory.held_until(OrderId{key.bytes()}))
       stock->waiting.note_offer({key, waiter.wish});
   };
-  if (!visit_show_rows<Ticket>(journal, View::tickets_by_show, show_prefix(id), add_ticket) ||
-      !visit_show_rows<Waiter>(journal, waiters_by_show, raw_key(id), add_waiter))
+  if (!visit_show_rows<Ticket>(journal, id, View::tickets_by_show, show_prefix(id), add_ticket) ||
+      !visit_show_rows<Waiter>(journal, id, waiters_by_show, raw_key(id), add_waiter))
     return failed_with(Failure::unavailable);
   return stock;
 }
@@ -105,8 +109,8 @@ Answered<ShowSales> read_show_sales(const Journal& journal, const ShowId& id) {
   const auto add_ticket = [&](const TicketId&, const Ticket::State& ticket) {
     if (ticket.admission) ++sales.checked_in;
   };
-  if (!visit_show_rows<Order>(journal, orders_by_show, raw_key(id), add_order) ||
-      !visit_show_rows<Ticket>(journal, View::tickets_by_show, show_prefix(id), add_ticket))
+  if (!visit_show_rows<Order>(journal, id, orders_by_show, raw_key(id), add_order) ||
+      !visit_show_rows<Ticket>(journal, id, View::tickets_by_show, show_prefix(id), add_ticket))
     return failed_with(Failure::unavailable);
   fill_buckets(payments, sales);
   return sales;
