@@ -61,7 +61,7 @@ void write_pass(JsonWriter& json, const Pass& pass, const Show::State* show, boo
   json.begin_object().field("id", pass.id.hex());
   if (!pass.code.empty()) json.field("code", pass.code);
   json.field("status", pass_status_name(pass.status)).field("orderId", pass.order.hex());
-  json.field("title", ticket.listing.title);
+  json.field("title", show ? show->details.title : ticket.listing.title);
   json.key("price").raw(to_decimal(ticket.listing.price, currency));
   write_ticket_seat(json, ticket);
   if (show) {

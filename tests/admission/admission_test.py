@@ -188,6 +188,8 @@ class OneShop(unittest.TestCase):
         kept, given, resold, refunded, offered = self.ann.pay(self.ann.does(
             "POST", "orders", showId=show, items=[{"category": "Floor", "quantity": 5}]))
         self.assertEqual((kept["category"], kept["resaleLimit"]), ("Floor", 10))
+        self.seller.does("PUT", f"shows/{show}", title="Tosca")
+        self.assertEqual(self.ann.does("GET", f"tickets/{kept['id']}/code")["title"], "Tosca")
         self.ann.does("POST", f"tickets/{given['id']}/transfer", email=self.ben.email)
         for each in (resold, offered):
             self.ann.does("POST", f"tickets/{each['id']}/resale", price=10)
