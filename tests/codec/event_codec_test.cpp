@@ -96,7 +96,7 @@ TEST_CASE("the events of one kind of aggregate are unknown to the others") {
   CHECK(decode_event<Account>(record.type, 1, record.payload).error() == CodecError::unknown_type);
   CHECK(decode_event<RequestKey>(record.type, 1, record.payload).error() ==
         CodecError::unknown_type);
-  for (const std::uint16_t type : std::initializer_list<std::uint16_t>{0, 6, 15, 16, 65'535})
+  for (const std::uint16_t type : std::initializer_list<std::uint16_t>{0, 9, 15, 16, 65'535})
     CHECK(decode_event<Ticket>(type, 1, record.payload).error() == CodecError::unknown_type);
 }
 
