@@ -11,6 +11,7 @@
 #include "actors/market/hosting.hpp"
 #include "actors/market/seating/seat_plan.hpp"
 #include "actors/market/shows/show_service.hpp"
+#include "actors/runtime/messages.hpp"
 #include "tests/sim/payments/shop_cluster.hpp"
 #include "tests/sim/taps.hpp"
 #include "tests/support/long_run.hpp"
