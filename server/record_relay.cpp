@@ -12,6 +12,12 @@ namespace {
 
 constexpr std::string_view relayed_prefix = "records:";
 
+bool is_takedown(const Record& record) {
+  if (static_cast<RecordType>(record.type) != RecordType::ticket_amended) return false;
+  const auto event = decode_event<Ticket>(record.type, record.schema, record.payload);
+  return event && Ticket::change_in<Ticket::TakenDown>(*event);
+}
+
 }  // namespace
 
 void RecordRelay::offer(const Runtime& runtime, const std::vector<FeedRecord>& records) {
@@ -22,8 +28,8 @@ void RecordRelay::offer(const Runtime& runtime, const std::vector<FeedRecord>& r
     if (!runtime.directory.is_readable(record.shard)) continue;  // old records of an arriving shard
     const auto type = static_cast<RecordType>(record.type);
     // Every replica sends these, so that they survive the loss of the leader.
-    const bool is_urgent =
-        sign_out_in(each) || revocation_in(each) || type == RecordType::order_payment_declined;
+    const bool is_urgent = sign_out_in(each) || revocation_in(each) || is_takedown(record) ||
+                           type == RecordType::order_payment_declined;
     if (!is_urgent &&
         (type != RecordType::order_paid || runtime.leaders[record.shard] != runtime.cluster.self))
       continue;

@@ -17,7 +17,9 @@ namespace usher::testing {
 // Before its start().
 inline void open_by_hand(const Runtime& node) {
   auto& runtime = const_cast<Runtime&>(node);
-  runtime.replicator = std::make_unique<Replicator>(runtime.journal);  // of a node that is alone
+  // That of a standalone node, at the same address: Runtime::directory refers into it.
+  std::destroy_at(runtime.replicator.get());
+  std::construct_at(runtime.replicator.get(), runtime.journal);
   runtime.fence = {};
   std::vector<ShardNumber> all(runtime.shard_actors.size());
   std::iota(all.begin(), all.end(), ShardNumber{0});
