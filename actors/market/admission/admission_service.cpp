@@ -196,7 +196,8 @@ class Service final : public AdmissionService {
   }
 
   void refresh_takedowns(Callback<std::monostate> done) override {
-    if (queries_.holds_all()) return done(std::monostate{});
+    if (queries_.holds_all() && queries_.door().runtime().journal.has_feed())
+      return done(std::monostate{});
     const auto asked_at = Steady::now();
     std::unique_lock lock{mutex_};
     if (asked_at < takedowns_expire_) {
