@@ -11,7 +11,7 @@ using namespace usher;
 namespace {
 
 constexpr std::size_t at_once = 4;
-constexpr WebhookOutcome done{200}, silence{0};
+const WebhookOutcome done{200}, silence{0};
 
 struct Called {
   // One attempt, from its beginning to its end.

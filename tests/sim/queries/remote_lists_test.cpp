@@ -4,7 +4,9 @@
 
 #include <map>
 
+#include "actors/market/buyer_queries.hpp"
 #include "actors/market/list_codec.hpp"
+#include "actors/runtime/queries/log_tail.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "base/hex.hpp"
 #include "tests/sim/payments/shop_cluster.hpp"
@@ -153,6 +155,27 @@ struct QueriedShop : ShopCluster {
       CHECK(answer.second.size() > std::string_view{"unavailable"}.size());
     }
   }
+  void offer_one() {
+    REQUIRE(await<Offered>([&](auto done) {
+      entry().offer({the_seller, "Late", Money{1'000}}, {{}, deadline()}, done);
+    }));
+  }
+  LogTail& tail() { return members[0]->node->tail(); }
+  // The whole log, page by page.
+  std::vector<std::pair<ShardNumber, Offset>> log_order() {
+    std::vector<std::pair<ShardNumber, Offset>> order;
+    LogRange range{tail().log().start(), {}, page_rows};
+    for (bool has_more = true; has_more;) {
+      const auto page = await<LogPage>(
+          [&](auto done) { tail().log().read(range, ClusterLog::Mode::fenced, {}, done); });
+      for (const FeedRecord& each : page.value().records) {
+        order.emplace_back(each.record.shard, range.after[each.record.shard]++);
+        CHECK(each.seq == order.size());
+      }
+      has_more = page->has_more;
+    }
+    return order;
+  }
   std::uint64_t sent() { return members[0]->node->gauges().asks_forwarded; }
 
   std::vector<TicketId> tickets;
@@ -274,6 +297,102 @@ TEST_CASE_FIXTURE(QueriedShop, "unknown queries, invalid arguments and oversized
   const std::uint64_t before = sent();
   CHECK_FALSE(succeeds(padding_id, std::string(query_request_bytes_max, 'x')));
   CHECK(sent() == before);
+}
+
+TEST_CASE_FIXTURE(QueriedShop, "a node that has lost one replica still answers for its others") {
+  open();
+  const std::string local = for_sale();
+  place({n2, n3, n2 | n3, n2 | n3, n2 | n3, n2 | n3});
+  queries(1).set_replica_map(on_the_others);
+  CHECK(for_sale() == local);
+}
+
+TEST_CASE_FIXTURE(QueriedShop, "a replica that leaves during a read does not answer") {
+  open();
+  place(ReplicaMap(6, n2));
+  constexpr QueryId leaving_id = 1'000;
+  queries(2).define(leaving_id, [&](std::string_view) {
+    return RemoteQueries::Task{members[1]->node->runtime().lists, {}, [&](const ShardSet&) {
+                                 queries(2).set_replica_map(ReplicaMap(6, n3));
+                                 return std::string{};
+                               }};
+  });
+  CHECK_FALSE(await<RemoteQueries::Results>([&](auto done) {
+    queries(1).gather({leaving_id, {0}, {}}, done);
+  }));
+}
+
+TEST_CASE_FIXTURE(QueriedShop, "equal public lists share the execution after the running one") {
+  open();
+  place(ReplicaMap(6, n2));
+  const std::uint64_t before = sent();
+  std::size_t rows = 0;
+  for (std::size_t client = 0; client < 20; ++client)
+    entry().tickets_for_sale({TicketSort::oldest, {}, {1 + client % 2, {}, std::to_string(client)}},
+                             [&](const auto& page) { rows += page.value().rows.size(); });
+  pass(1'000);
+  CHECK(rows == 30);
+  CHECK(sent() == before + 4);
+}
+
+TEST_CASE_FIXTURE(QueriedShop, "the log has the same order for every placement and page size") {
+  open();
+  trade();
+  const auto local = log_order();
+  CHECK(local.size() == members[0]->journal->feed_end());
+  for (const ReplicaMap& map : {disjoint, on_the_others})
+    for (const std::size_t rows : {1u, 7u, 100u}) {
+      place(map);
+      page_rows = rows;
+      CHECK(log_order() == local);
+    }
+}
+
+TEST_CASE_FIXTURE(QueriedShop, "the tail polls only while leased, and reports a lost shard") {
+  open();
+  place(disjoint);
+  const auto published = std::make_shared<std::size_t>(0);
+  tail().set_listener(
+      [published](const auto&, const auto& records) { *published += records.size(); });
+  const auto catch_up = [&] {
+    return await<LogPosition>([&](auto done) { tail().catch_up(done); });
+  };
+  auto lease = tail().lease();
+  CHECK(records_before(catch_up().value()) == ticket_count);
+  for (int i = 0; i < 6; ++i) offer_one();
+  pass(2'000);
+  CHECK(*published == 6);
+  CHECK(tail().recent(ticket_count, 100).value().records.size() == 6);
+  CHECK_FALSE(tail().recent(ticket_count - 1, 100));
+
+  lease.reset();
+  pass(1'000);
+  const std::uint64_t before = sent();
+  pass(3'000);
+  CHECK(sent() == before);
+
+  lease = tail().lease();
+  crash(*members[2]);
+  CHECK_FALSE(catch_up());
+  CHECK_FALSE(tail().keep_running());
+}
+
+TEST_CASE_FIXTURE(QueriedShop, "one query per replica finds the live orders of many buyers") {
+  open();
+  trade();
+  place(disjoint);
+  const auto live = [&] {
+    return await<std::vector<std::vector<OrderId>>>([&](auto done) {
+      find_live_orders(queries(1), {the_seller, the_buyer}, 0, done);
+    });
+  };
+  const std::uint64_t before = sent();
+  const auto found = live().value();
+  CHECK(found.at(0).empty());
+  CHECK(found.at(1).size() == 4);
+  CHECK(sent() == before + 2);
+  crash(*members[2]);
+  CHECK_FALSE(live());
 }
 
 }  // namespace remote_lists_test
