@@ -42,6 +42,10 @@ struct Search {
   using Item = ShowRow;
   ShowSearch wanted;
 
+  std::string share_key() const {
+    return query_bytes(wanted.text, wanted.from, wanted.to, wanted.from_date, wanted.to_date,
+                       wanted.page.limit, wanted.page.after);
+  }
   ListPlan plan(const ListReaders& node) const {
     return {node.queue_for(TicketSearch{{}, wanted.text, wanted.page}), wanted.page.client,
             wanted.page.limit};

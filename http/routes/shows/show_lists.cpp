@@ -39,7 +39,8 @@ Validated<ShowSearch> read_show_search(const Context& context, const Request& re
   ShowSearch search;
   search.text = std::move(common->text);
   search.page = std::move(common->page);
-  search.from = context.market.now() - show_day_ms;
+  // In whole seconds, so that concurrent visitors can share a read.
+  search.from = context.market.now() / 1000 * 1000 - show_day_ms;
   if (!read_start_bound(request.query_param("from").value_or(""), -show_day_ms, search.from,
                         search.from_date))
     complaints.push_back(
