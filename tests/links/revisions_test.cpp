@@ -118,6 +118,18 @@ TEST_CASE("changes that would break the zone rule are refused") {
   CHECK(mentions(Running{"abc"}.add(), "cluster.zone"));
 }
 
+TEST_CASE("a forgotten zone is kept, and a changed one waits for disk space") {
+  Running six{"abcabc"};
+  six.facts.reports[4]->zone = "";
+  CHECK_FALSE(reconcile(six.cluster, six.facts));
+  six.facts.reports[4]->zone = "b";
+  six.facts.reports[1]->free_bytes = 0;
+  CHECK_FALSE(reconcile(six.cluster, six.facts));
+  six.facts.reports[1]->free_bytes = 100 * mebibyte;
+  six.settle();
+  CHECK(six.assigned(1) == shard_count);
+}
+
 TEST_CASE("a node must have room for its new replicas, a quarter more, and its reserve") {
   Running three{"---"};
   three.newcomer.reserve_bytes = mebibyte;

@@ -50,7 +50,8 @@ std::optional<std::string> quorum_risk(const Standing& before, const Standing& a
   const ReplicaSet renewed = nodes_with_new_store(before, after);
   const ReplicaSet with_data = facts.connected & ~renewed, running = facts.connected | renewed;
   // Repairs must work while nodes are down. Other changes can wait.
-  const bool is_repair = renewed.any() || change.what == Kind::remove;
+  const bool is_repair =
+      renewed.any() || change.what == Kind::remove || change.what == Kind::undrain;
   // Of several dead nodes one has to go first. Moves to the others wait, with their old voters.
   const bool removes_dead_node = change.what == Kind::remove && !running.test(change.node);
   const auto health = shard_health(before, facts);

@@ -85,6 +85,22 @@ bool can_take_over_from_ballots(const Standing& cluster, const ClusterFacts& fac
   return is_majority(cluster, facts.are_connected()) && facts.have_all_reported();
 }
 
+// One forgotten setting must not make the planner ignore all zones.
+bool has_new_zone(const Standing& cluster, const ClusterFacts& facts, NodeNumber node) {
+  const auto& report = facts.reports[node];
+  if (!report || report->zone == place_at(cluster, node).zone) return false;
+  if (!report->zone.empty() || !cluster.layout.is_placed()) return true;
+  const auto nodes = nodes_in(remaining_nodes(cluster));
+  return std::all_of(nodes.begin(), nodes.end(), [&](NodeNumber other) {
+    return facts.reports[other] && facts.reports[other]->zone.empty();
+  });
+}
+
+bool would_overfill(const Standing& before, Standing after, const ClusterFacts& facts) {
+  update_targets(before, after, facts);
+  return disk_risk(before, after, facts).has_value();
+}
+
 bool has_finished_joining(const Standing& cluster, const ClusterFacts& facts, NodeNumber node) {
   if (!place_at(cluster, node).is_joining) return false;
   for (ShardNumber shard = 0; shard < facts.shard_count(); ++shard) {
@@ -154,12 +170,13 @@ std::optional<Standing> reconcile(const Standing& cluster, const ClusterFacts& f
     if (auto changed = change_nodes(after, change, seen)) after = std::move(changed->standing);
   };
   const auto nodes = nodes_in(facts.connected & remaining_nodes(cluster));
-  for (const NodeNumber node : nodes) {
-    const auto& report = facts.reports[node];
-    if (report && report->zone != place_at(cluster, node).zone)
-      attempt({.what = Kind::locate, .node = node, .zone = report->zone});
+  for (const NodeNumber node : nodes)
     if (has_finished_joining(cluster, facts, node)) attempt({Kind::admit, node});
-  }
+  const Standing with_old_zones = after;
+  for (const NodeNumber node : nodes)
+    if (has_new_zone(cluster, facts, node))
+      attempt({.what = Kind::locate, .node = node, .zone = facts.reports[node]->zone});
+  if (after != with_old_zones && would_overfill(cluster, after, facts)) after = with_old_zones;
   if (!is_partially_replicated(after))
     for (const NodeNumber node : nodes) attempt({Kind::revote, node});
   attempt({Kind::forget});
