@@ -18,12 +18,16 @@ tl::expected<void, std::string> check_same_history(const Journal& backup,
     const Offset common =
         survivors[shard] ? std::min(survivors[shard]->end.next, backup.shard_end(shard)) : 0;
     if (common == 0) continue;
-    const auto ours = survivors[shard]->read(common - 1);
-    const auto theirs = read_logged(backup, shard, common - 1, common);
+    // A deposed leader's log may end in entries that a later term replaced.
+    const bool may_be_deposed = survivors[shard]->end.epoch < backup.log_end(shard).term;
+    const Offset offset = may_be_deposed ? 0 : common - 1;
+    const auto ours = survivors[shard]->read(offset);
+    const auto theirs = read_logged(backup, shard, offset, offset + 1);
     if (!ours || !theirs) return tl::unexpected(ours ? theirs.error() : ours.error());
     if (ours->empty() || theirs->empty() || ours->front() != theirs->front())
       return tl::unexpected("the latest backup differs from shard " + std::to_string(shard) +
-                            " of this cluster, so it belongs to another shop or history. Remove it "
+                            " of this cluster, so it belongs to another shop or history. Move its "
+                            "folder aside, remove it "
                             "with `usher backup remove`, or restore all nodes from it");
   }
   return {};
@@ -52,9 +56,15 @@ tl::expected<void, std::string> collect_with_backup(const Runtime& runtime, cons
   if (!backup) return tl::unexpected("the latest backup can't be used: " + backup.error());
   if (auto checked = check_same_history(**backup, sources); !checked) return checked;
   for (ShardNumber shard = 0; shard < options.shard_count; ++shard)
-    if (!sources[shard] || sources[shard]->end.next < (*backup)->shard_end(shard))
-      sources[shard] = local_source(**backup, shard);
+    keep_most_advanced(sources[shard], local_source(**backup, shard));
   return collect();
+}
+
+bool is_ahead_somewhere(const BackupInfo& backup, const ShardSources& survivors) {
+  if (backup.shard_ends.size() != survivors.size()) return false;
+  for (std::size_t shard = 0; shard < survivors.size(); ++shard)
+    if (backup.shard_ends[shard] > survivors[shard]->end.next) return true;
+  return false;
 }
 
 }  // namespace
@@ -69,10 +79,10 @@ tl::expected<SalvagePlan, std::string> plan_salvage(const Runtime& runtime,
   std::uint64_t records = 0;
   for (const auto& source : plan.survivors) records += source ? source->end.next : 0;
   plan.loss = "the reachable nodes have " + std::to_string(records) + " records. ";
+  if (!backups.empty())
+    for (const auto& each : RocksdbStore::backups_in(backups).value_or(std::vector<BackupInfo>{}))
+      if (each.is_whole) plan.backup = each;
   if (const ShardSet lost = missing_shards(plan.survivors); !lost.empty()) {
-    if (!backups.empty())
-      for (const auto& each : RocksdbStore::backups_in(backups).value_or(std::vector<BackupInfo>{}))
-        if (each.is_whole) plan.backup = each;
     if (!plan.backup)
       return tl::unexpected(
           "no reachable node has shards " + shard_ranges(lost) + ": start a node that has them" +
@@ -80,6 +90,11 @@ tl::expected<SalvagePlan, std::string> plan_salvage(const Runtime& runtime,
     plan.loss += "Shards " + shard_ranges(lost) + " have no replica left and go back to backup " +
                  std::to_string(plan.backup->number) + " of " +
                  http::iso_time(plan.backup->taken_s * 1'000) + ". ";
+  } else if (plan.backup && is_ahead_somewhere(*plan.backup, plan.survivors)) {
+    plan.loss += "Backup " + std::to_string(plan.backup->number) +
+                 " replaces the replicas that are older than it. ";
+  } else {
+    plan.backup.reset();
   }
   plan.loss +=
       "Keep clients away, and stop the other survivors once this node has copied their shards. Any "

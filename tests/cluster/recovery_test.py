@@ -126,6 +126,20 @@ class ForceFromBackup(PartialCase):
         one.kill()
         self.expect(usher("verify", one.data), 0, f"in {SHARDS} shards")
 
+    def test_a_backup_wins_over_a_survivor_that_is_older(self):
+        nodes, left, right = self.six_nodes()
+        right[0].kill()
+        tickets = offers(left, 30)
+        self.back_up(left[0])
+        kill(*right)
+        right[0].start()
+        eventually(lambda: "older than it" in left[0].cluster("force")[1])
+        self.force(left[0], "Backup 1 replaces")
+        kill(*nodes)
+        left[0].start()
+        eventually(left[0].is_ready)
+        self.expect_tickets(left[0], tickets)
+
 
 if __name__ == "__main__":
     unittest.main()
