@@ -1,5 +1,7 @@
+import { ButtonLink } from '@/components/Button';
 import { Page, PageHead } from '@/components/Page';
 import { Payouts } from '@/features/sales/Payouts';
+import { showTexts } from '@/features/shows/texts';
 import { SellTicket } from '@/features/tickets/SellTicket';
 import { sellingTexts } from '@/lib/sellingTexts';
 import { SignedIn } from './SignedIn';
@@ -8,7 +10,9 @@ export function SellPage() {
   return (
     <SignedIn>
       <Page title={sellingTexts.listing.sellTitle}>
-        <PageHead title={sellingTexts.listing.sellTitle} lead={sellingTexts.listing.sellLead} />
+        <PageHead title={sellingTexts.listing.sellTitle} lead={sellingTexts.listing.sellLead}>
+          <ButtonLink to="/shows/new">{showTexts.list.create}</ButtonLink>
+        </PageHead>
         <Payouts />
         <SellTicket />
       </Page>

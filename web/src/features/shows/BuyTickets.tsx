@@ -61,11 +61,16 @@ export function BuyTickets({ show }: { show: Show }) {
             {words.together}
           </label>
         )}
-        {hall && cart.seats.length > 0 && <ChosenSeats {...shop} hall={hall} />}
         {show.limitPerBuyer !== null && <p className={css.small}>{words.limit(show.limitPerBuyer)}</p>}
       </Panel>
       {hall && <OwnSeats {...shop} hall={hall} most={most} />}
       {!hall && show.seats > 0 && (plan.failureReason ? <LoadFailure error={plan.failureReason} retry={() => void plan.refetch()} /> : <TicketSkeletons count={1} />)}
+      {/* After the map, which would otherwise move under a finger. */}
+      {hall && cart.seats.length > 0 && (
+        <Panel>
+          <ChosenSeats {...shop} hall={hall} />
+        </Panel>
+      )}
       {show.status === 'on_sale' && <Checkout {...shop} hall={hall} label={count > 0 ? words.reserve(count, money(total, currency)) : null} />}
     </div>
   );

@@ -54,7 +54,7 @@ export const showTexts = {
     help: 'Tap to zoom in and choose, drag to move. By keyboard: arrows move, N finds the next free seat, Enter chooses, + and − zoom.',
     zoomIn: 'Zoom in',
     zoomOut: 'Zoom out',
-    whole: 'Whole hall',
+    whole: 'Reset',
     states: { free: 'available', taken: 'taken', chosen: 'chosen' },
     seat: (section: string, row: string, seat: string) => `${section ? `${section}, row` : 'Row'} ${row}, seat ${seat}`,
     list: 'Choose from a list of seats',

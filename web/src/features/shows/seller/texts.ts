@@ -91,7 +91,7 @@ export const sellerTexts = {
     counts: { sold: 'Sold', held: 'Held', available: 'Available', checkedIn: 'Checked in', waiting: 'Waiting list' },
     takings: 'Takings',
     category: 'Category',
-    chart: (interval: string, peak: number) => `Tickets sold per ${interval}. Peak: ${formatCount(peak)}.`,
+    chart: (interval: string, peak: number) => `Tickets sold per ${interval.replace(/^1 /, '')}. Peak: ${formatCount(peak)}.`,
     nothing: 'Nothing is sold yet.',
     export: 'Export CSV',
     orders: 'Orders and refunds',
