@@ -1,5 +1,6 @@
 #include "actors/market/caf_payments.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -38,6 +39,61 @@ Callback<Seen<Seller>> picking_account(PaymentMode mode, Callback<PayoutAccount>
     if (!account) return done(rejected_as(Rejection::not_found));
     done(*account);
   };
+}
+
+// With payouts, a refund and a resale of one ticket would both pay its holder. So each first checks
+// that the other has not begun.
+
+void check_not_being_resold(Market& market, OrderId order, std::vector<TicketId> tickets,
+                            KeptDeadline kept, Callback<void> done) {
+  if (tickets.empty()) return done({});
+  const TicketId next = tickets.back();
+  tickets.pop_back();
+  market.get(next, kept.seen_at(market.now()), [=, &market](const Answered<Seen<Ticket>>& seen) {
+    if (!seen) return done(tl::unexpected(seen.error()));
+    const Ticket::State& ticket = *seen->state;
+    if ((ticket.resale && ticket.hold && ticket.resale->sale.order == order) ||
+        (!ticket.resales.empty() && ticket.resales.back().from == order))
+      return done(rejected_as(Rejection::resale_in_progress));
+    check_not_being_resold(market, order, tickets, kept, done);
+  });
+}
+
+bool is_being_refunded(const Order::State& order, const TicketId& ticket) {
+  if (const Order::Payment* payment = order.captured_payment())
+    for (const Refund& refund : payment->refunds)
+      if (refund.status != Refund::Status::failed &&
+          std::count(refund.tickets.begin(), refund.tickets.end(), ticket) > 0)
+        return true;
+  return order.find_return(ticket) != nullptr;
+}
+
+std::vector<TicketId> tickets_to_take_back(const Order::State& order,
+                                           const RefundRequest& request) {
+  std::vector<TicketId> tickets;
+  const auto& named = request.tickets;
+  for (const LineItem& item : order.items())
+    if ((named.empty() || std::count(named.begin(), named.end(), item.ticket) > 0) &&
+        !order.find_resale(item.ticket) && !is_being_refunded(order, item.ticket))
+      tickets.push_back(item.ticket);
+  return tickets;
+}
+
+void check_not_being_refunded(Market& market, const Order::State& purchase, KeptDeadline kept,
+                              Callback<void> done) {
+  if (!purchase.resale || !purchase.resale->by_payout) return done({});
+  const TicketId id = purchase.ticket.id;
+  market.get(id, kept.seen_at(market.now()), [=, &market](const Answered<Seen<Ticket>>& ticket) {
+    if (!ticket) return done(tl::unexpected(ticket.error()));
+    if (!ticket->state->resale) return done({});
+    market.get(ticket->state->resale->sale.order, kept.seen_at(market.now()),
+               [id, done](const Answered<Seen<Order>>& earlier) {
+                 if (!earlier) return done(tl::unexpected(earlier.error()));
+                 if (is_being_refunded(*earlier->state, id))
+                   return done(rejected_as(Rejection::ticket_withdrawn));
+                 done({});
+               });
+  });
 }
 
 }  // namespace
@@ -83,7 +139,8 @@ void CafPayments::add_terms(OrderId order, Order::StartPayment start, TimeMs dea
     const Money fee =
         platform_fee(state.total(), options_.fee_basis_points, parts_.gateway.limits().step);
     payout_account(sale->seller, kept.seen_at(market_.now()),
-                   [start, fee, done](const Answered<PayoutAccount>& account) {
+                   [this, order_state = sale->order.state, kept, start, fee,
+                    done](const Answered<PayoutAccount>& account) {
                      if (!account && std::holds_alternative<Failure>(account.error().why))
                        return done(tl::unexpected(account.error()));
                      if (!account || !account->ready)
@@ -91,7 +148,10 @@ void CafPayments::add_terms(OrderId order, Order::StartPayment start, TimeMs dea
                      Order::StartPayment complete = start;
                      complete.terms.destination = account->id;
                      complete.terms.fee = fee;
-                     done(std::move(complete));
+                     check_not_being_refunded(market_, *order_state, kept,
+                                              [complete, done](const Answered<void>& checked) {
+                                                done(checked.map([&complete] { return complete; }));
+                                              });
                    });
   });
 }
@@ -118,7 +178,13 @@ void CafPayments::refund(OrderId order, RefundRequest request, TimeMs deadline,
     if (!sale) return done(tl::unexpected(sale.error()));
     if (request.seller && *request.seller != sale->seller)
       return done(rejected_as(Rejection::not_owner));
-    market_.ask(order, command, {kept.seen_at(market_.now()), std::nullopt}, on_recorded);
+    std::vector<TicketId> tickets;
+    if (options_.payouts) tickets = tickets_to_take_back(*sale->order.state, request);
+    check_not_being_resold(
+        market_, order, std::move(tickets), kept, [=, this](const Answered<void>& checked) {
+          if (!checked) return done(tl::unexpected(checked.error()));
+          market_.ask(order, command, {kept.seen_at(market_.now()), std::nullopt}, on_recorded);
+        });
   });
 }
 

@@ -173,6 +173,36 @@ TEST_CASE_FIXTURE(Shop, "a relisted ticket sells again, and the seller sees both
   CHECK(verify() == "");
 }
 
+TEST_CASE_FIXTURE(Shop, "with payouts, a refund and a resale of one ticket exclude each other") {
+  options.payouts = true;
+  open();
+  onboard_seller();
+  REQUIRE(await<PayoutAccount>([&](auto done) {
+    payments().record_payout_account(the_buyer, "acct_2", true, deadline(), done);
+  }));
+  REQUIRE(pay("pm_visa"));
+  const OrderId first = at.order;
+  const Ticket::OfferResale offer{{the_buyer, first}, price, /*by_payout=*/true};
+  REQUIRE(await<Seen<Ticket>>([&](auto done) {
+    market().ask(listed, offer, {deadline(), {}}, done);
+  }));
+  SUBCASE("the resale is reserved first") {
+    place_order(listed);
+    at.order = first;
+    const auto refunded = refund(the_seller);
+    REQUIRE_FALSE(refunded);
+    CHECK((refunded.error().why == Why{Rejection::resale_in_progress}));
+  }
+  SUBCASE("the refund is requested first") {
+    gateway.intercept = [](const Call&, const auto&) -> GatewayReply { return Unknown{"500"}; };
+    REQUIRE(refund(the_seller));
+    place_order(listed);
+    const auto paid = pay("pm_visa");
+    REQUIRE_FALSE(paid);
+    CHECK((paid.error().why == Why{Rejection::ticket_withdrawn}));
+  }
+}
+
 TEST_CASE_FIXTURE(Shop, "with payouts, a payment needs a seller who can receive it") {
   options.payouts = true;
   options.fee_basis_points = 250;
