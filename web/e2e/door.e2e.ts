@@ -128,11 +128,13 @@ test('two offline scanners lose no scan across a reload, a 503 and a lost respon
   for (let i = 0; i < 7; ++i) await Purchase.paid(shop, { seller, buyer });
   const passes = await buyer.ok<Pass[]>('GET', '/api/wallet/bought');
 
+  await (await Purchase.paid(shop, { seller, buyer })).refund();
   await seller.ok('POST', '/api/tickets', { title: 'Spare', price: 5 });
   await north.goto('/my-tickets');
   await press(north.page, 'Withdraw: Spare');
   await press(north.page, 'Withdraw the listing');
   await sees(north.page, /^Withdrawn$/);
+  await sees(north.page, 'Refunded and void');
   await inspect(north.page, 'listings');
   await north.page.getByRole('link', { name: 'Check-in' }).click();
   await north.page.getByLabel('Name of this scanner').fill('North');
@@ -151,6 +153,8 @@ test('two offline scanners lose no scan across a reload, a 503 and a lost respon
   await south.page.getByLabel('E-mail, ticket number').fill(passes[6]?.orderId ?? '');
   await press(south.page, 'Look up');
   await press(south.page, 'Admit');
+  await south.page.getByLabel('E-mail, ticket number').focus();
+  expect(await scan(south.page, passes[6]?.code)).toMatch(/^Refused\s+Already admitted/);
 
   let isBusy = true;
   let sent = 0;

@@ -51,6 +51,7 @@ export const doorTexts = {
   online: 'Online',
   offline: 'Offline',
   list: (count: string, time: string): string => `Offline list: ${count} sold, as of ${time}`,
+  noShows: 'Tickets of a show can be checked offline only in that show’s own scanner.',
   noList: 'The offline list is not loaded yet',
   waiting: (count: number): string => `${count} waiting to be sent`,
   unauthorized: 'This link is revoked, or the session has ended. Waiting scans are kept on this device.',

@@ -8,6 +8,7 @@ export const texts = {
   nav: {
     account: 'Your account',
     shows: 'Shows',
+    browseShows: 'Browse shows',
     label: 'Main',
     skip: 'Skip to the content',
     home: 'Usher: tickets for sale',

@@ -51,8 +51,9 @@ export function Scanner({ showId, token }: { showId: string | undefined; token: 
         {list?.show && <p className={css.name}>{list.show.title}</p>}
         <p className="soft">
           <strong>{line === 'offline' ? doorTexts.offline : doorTexts.online}</strong>
-          {waiting > 0 && ` · ${doorTexts.waiting(waiting)}`} · {list ? doorTexts.list(formatCount(list.tickets.length), timeText(list.at)) : doorTexts.noList}
+          {waiting > 0 && ` · ${doorTexts.waiting(waiting)}`} · {list ? doorTexts.list(formatCount(list.tickets.filter(({ status }) => status !== 'void').length), timeText(list.at)) : doorTexts.noList}
         </p>
+        {!showId && !token && <p className="soft">{doorTexts.noShows}</p>}
         {line === 'unauthorized' && <Notice tone="bad">{doorTexts.unauthorized}</Notice>}
         {hasCamera && <Camera onCode={(code) => check({ code })} />}
         <div role="alert">{shown && <Verdict key={shown.scanId} scan={shown} undo={undo} admit={() => setLast(door.admitAnyway(shown))} />}</div>
@@ -72,7 +73,7 @@ export function Scanner({ showId, token }: { showId: string | undefined; token: 
           </ul>
         </Section>
       )}
-      <LookUp door={door} admit={({ id, codeId }) => check({ ticketId: id, codeId })} undo={undo} />
+      <LookUp door={door} check={check} undo={undo} />
       {recent.length > 0 && (
         <Section title={doorTexts.recent}>
           <ul className={css.rows}>
@@ -131,14 +132,21 @@ function CodeInput({ onCode }: { onCode: (code: string) => void }): ReactNode {
   );
 }
 
-function LookUp({ door, admit, undo }: { door: Door; admit: (ticket: DoorTicket) => void; undo: (scan: Scan) => void }): ReactNode {
+function LookUp({ door, check, undo }: { door: Door; check: (what: Parameters<Door['check']>[0]) => void; undo: (scan: Scan) => void }): ReactNode {
   const [query, setQuery] = useState('');
   const { mutate, data, error, isPending } = useMutation({ mutationFn: () => door.lookUp(query) });
+  // After a look-up, a hand scanner types into this field.
+  const submit = (): void => {
+    const code = /U1[A-Z2-7]{144}/i.exec(query)?.[0];
+    if (!code) return mutate();
+    setQuery('');
+    check({ code });
+  };
   const scanOf = (ticket: DoorTicket): Scan => ({ scanId: ticket.scanId ?? '', ticketId: ticket.id, at: Date.parse(ticket.admittedAt ?? ''), device: ticket.device ?? '', state: 'admitted', label: door.labelOf(ticket) });
   return (
     <Section title={doorTexts.lookUp}>
       <div className={css.inline}>
-        <Form label={doorTexts.lookUp} error={null} onSubmit={() => mutate()}>
+        <Form label={doorTexts.lookUp} error={null} onSubmit={submit}>
           <Field label={doorTexts.query} autoComplete="off" autoCapitalize="none" value={query} onChange={(event) => setQuery(event.target.value)} />
           <Button type="submit" busy={isPending}>
             {doorTexts.lookUp}
@@ -156,7 +164,7 @@ function LookUp({ door, admit, undo }: { door: Door; admit: (ticket: DoorTicket)
           .map((ticket) => (
             <Row key={ticket.id} lines={[door.labelOf(ticket), doorTexts.states[ticket.status]]}>
               {ticket.status === 'admitted' && <Button onClick={() => undo(scanOf(ticket))}>{doorTexts.undo}</Button>}
-              {(ticket.status === 'valid' || ticket.status === 'on_resale') && <Button onClick={() => admit(ticket)}>{doorTexts.admit}</Button>}
+              {(ticket.status === 'valid' || ticket.status === 'on_resale') && <Button onClick={() => check({ ticketId: ticket.id, codeId: ticket.codeId })}>{doorTexts.admit}</Button>}
             </Row>
           ))}
       </ul>

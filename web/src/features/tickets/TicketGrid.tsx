@@ -103,9 +103,12 @@ function NothingFor({ search, onClear }: { search: TicketSearch; onClear: () => 
     <Empty
       title={texts.list.empty}
       action={
-        <ButtonLink look="primary" to="/tickets/new">
-          {texts.list.emptyAction}
-        </ButtonLink>
+        <>
+          <ButtonLink look="primary" to="/tickets/new">
+            {texts.list.emptyAction}
+          </ButtonLink>
+          <ButtonLink to="/shows">{texts.nav.browseShows}</ButtonLink>
+        </>
       }
     >
       {texts.list.emptyBody}
