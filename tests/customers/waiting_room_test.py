@@ -5,6 +5,10 @@ from shop_case import OPERATOR, ShopCase, eventually
 
 
 class WaitingRoom(ShopCase):
+    def setUp(self):
+        super().setUp()
+        self.settings["waiting_room.grace"] = "10m"  # these visitors do not poll
+
     def open_room(self, visitors, **fields):
         self.show = self.publish(self.sign_up("seller@example.com"), waitingRoom=1, **fields)
         self.one_ticket = {"showId": self.show, "items": [{"category": "Floor", "quantity": 1}]}
