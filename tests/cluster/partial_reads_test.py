@@ -14,6 +14,7 @@ from urllib.parse import quote
 from grown_test import kill, start
 from loopback import BUILD, TOKEN, eventually
 from placement_test import WAIT, PlacementCase, holdings, load, settle
+from show_orders_test import in_seconds
 
 OPERATOR = {"Authorization": f"Bearer {TOKEN}"}
 POLL = {"Accept": "application/json"}
@@ -28,6 +29,11 @@ def ok(node, method, path, body=None, **options):
 
 def admin(node, method, path, body=None):
     return ok(node, method, path, body, headers=OPERATOR)
+
+
+def sign_up(node, address):
+    headers = node.ask("POST", "/api/users/signup", {"email": address, "password": "a password"})[2]
+    return {"Cookie": headers["Set-Cookie"].split(";")[0]}
 
 
 def pages(nodes, path, **options):
@@ -116,13 +122,14 @@ class Shop(PlacementCase):
             node.settings.update({
                 "auth.sign_out_delay_max": "1s", "orders.live_per_buyer_max": 4,
                 "payments.declines_per_buyer_max": 2, "webhooks.http": "true",
-                "webhooks.private_addresses": "true"})
+                "webhooks.private_addresses": "true", "mail.enabled": "true",
+                "mail.folder": self.folder / "mail"})
         start(*self.all)
         settle(*self.all)
         self.switch_from_all_and_drain_a_node()
         for check in (self.feed, self.buyer_limit, self.lists, self.idempotent_retries,
                       self.subscriptions, self.sign_out_and_revocation, self.decline_limit,
-                      self.unreachable_shard):
+                      self.show_code_and_mail, self.takedown, self.unreachable_shard):
             with self.subTest(check.__name__):
                 check()
 
@@ -261,9 +268,7 @@ class Shop(PlacementCase):
 
     def sign_out_and_revocation(self):
         one = self.all[0]
-        headers = one.ask("POST", "/api/users/signup",
-                          {"email": "leaver@example.com", "password": "a long password"})[2]
-        session = {"Cookie": headers["Set-Cookie"].split(";")[0]}
+        session = sign_up(one, "leaver@example.com")
         token = admin(one, "POST", "/api/admin/tokens", {"service": "audit", "scopes": ["events"]})
         service = {"Authorization": f"Bearer {token['token']}"}
         streams = [Stream(node, headers=who) for node in self.all for who in (session, service)]
@@ -293,6 +298,40 @@ class Shop(PlacementCase):
         for node in self.all:  # another buyer's order adds no decline of its own
             eventually(lambda: pay(node, self.orders[1]) == 429)
 
+    def show_code_and_mail(self):
+        empty = self.all[5]
+        fan = sign_up(empty, "fan@example.com")
+        show = ok(empty, "POST", "/api/shows", {
+            "title": "Gala", "venue": "Hall", "startsAt": in_seconds(86400), "timeZone": "UTC",
+            "categories": [{"name": "Adult", "price": 20, "capacity": 10}]})["id"]
+        ok(empty, "POST", f"/api/shows/{show}/publish")
+        order = ok(empty, "POST", "/api/orders", {
+            "showId": show, "items": [{"category": "Adult", "quantity": 6}]}, headers=fan)["id"]
+        ok(empty, "POST", "/api/payments", {"orderId": order, "token": "tok_visa"}, headers=fan)
+        tickets = ok(empty, "GET", f"/api/orders/{order}/tickets", headers=fan)
+        for node, other, ticket in zip(self.all, self.all[::-1], tickets, strict=True):
+            for path in ("/api/shows?q=gala", "/api/shows/mine"):
+                self.assertEqual([each["id"] for each in ok(node, "GET", path)], [show])
+            for path in (f"/api/shows/{show}/sales", f"/api/door/lists/{show}"):
+                ok(node, "GET", path)
+            self.assertEqual(len(ok(node, "GET", "/api/wallet/bought", headers=fan)), 6)
+            self.assertIn(order, str(ok(node, "GET", "/api/users/me/export", headers=fan)))
+            scan = {"code": ticket["code"]}
+            ok(node, "POST", "/api/check-ins", scan)
+            self.assertEqual(other.ask("POST", "/api/check-ins", scan)[0], 409)
+            events = pages([node], self.old_link, headers={**OPERATOR, **POLL})[0]
+            self.assertNotIn(ticket["code"][-40:], str(events))
+        eventually(lambda: any(
+            b"fan@example.com" in text and b"application/pdf" in text
+            for text in (mail.read_bytes() for mail in (self.folder / "mail").glob("*.eml"))))
+
+    def takedown(self):
+        ticket = self.all[0].offer("Fraud")
+        admin(self.all[5], "DELETE", f"/api/admin/tickets/{ticket}", {"reason": "reported"})
+        for node in self.all:
+            eventually(lambda: "Fraud" not in str(pages([node], self.old_link, headers=POLL)[0]))
+            self.assertNotIn("Fraud", str(ok(node, "GET", f"/api/tickets/{ticket}/history")))
+
     def unreachable_shard(self):
         empty = self.all[5]
         before = pages([empty], "/api/tickets?limit=100")[0]
@@ -306,6 +345,7 @@ class Shop(PlacementCase):
         kill(lost[1])
         requests = [("GET", path, None) for path in (
             "/api/tickets", "/api/tickets?q=opera", "/api/tickets?consistency=stale",
+            "/api/shows", "/api/shows/mine", "/api/wallet/bought",
             "/api/tickets/mine", "/api/orders", "/api/seller/sales", "/api/seller/totals",
             "/api/events", "/api/admin/tokens", "/api/admin/payments/unsettled", SUBSCRIPTIONS)]
         requests += [("POST", f"{SUBSCRIPTIONS}/dead/next", {"limit": 1}),
