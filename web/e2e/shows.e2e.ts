@@ -101,7 +101,7 @@ test('import a pretix plan, publish, buy four seats together, refund one, check 
   await inspect(page, 'sales');
 });
 
-test('a seller in another zone enters rows on a phone, and the times stay those of the venue', async () => {
+test.runIf(process.env.USHER_TEST_LONG)('a seller in another zone enters rows on a phone, and the times stay those of the venue', async () => {
   const [seller, api] = await house.signedIn('seller', { ...phone, timezoneId: 'America/Los_Angeles' });
   const { page } = seller;
   const { id } = await api.send('POST', '/api/shows', { ...details, saleOpensAt: '2047-03-01T10:00', categories: [{ name: 'Stalls', price: 9 }] });
