@@ -26,6 +26,10 @@ void AllocationBatch::run(Transaction::Done done) {
       transaction_.include<Order>(hold->order);
     const auto* settle = std::get_if<Allocator::Settle>(&request.ask.command);
     if (!settle || is_settled(*settle)) continue;
+    // The order and the request that ended it both send one.
+    if (!settles_.empty() && settles_.back()->order == settle->order &&
+        settles_.back()->outcome == settle->outcome)
+      continue;
     settles_.push_back(settle);
     for (const auto& tell : settle->outcome.tickets) transaction_.include<Ticket>(tell.ticket);
   }

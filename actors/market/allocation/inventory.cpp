@@ -101,11 +101,21 @@ void Inventory::vacate(std::uint64_t index) {
 
 void Inventory::observe(std::uint64_t place, const Ticket::State* ticket) {
   if (place >= places_.size()) return;
+  Place& known = places_[place];
+  const Ticket::Hold* sale = ticket ? ticket->sale() : nullptr;
+  if (known.use == Use::held && sale && sale->order == known.order && !sale->voided) {
+    known.use = Use::sold;  // the usual case, which need not touch the picker
+    --categories_[known.category].held;
+    ++categories_[known.category].sold;
+    if (--live_orders_.at(known.order).tickets > 0) return;
+    live_orders_.erase(known.order);
+    --known.buyer->second.live_orders;
+    return;
+  }
   vacate(place);
   places_[place].has_ticket = ticket != nullptr;
   if (!ticket || (ticket->is_unsold() && ticket->listing.show == id_)) return;
   const Pick pick{place, ticket->seat.category};
-  const Ticket::Hold* sale = ticket->sale();
   if (ticket->hold && !sale)
     return occupy(pick, Use::held, {ticket->buyer, ticket->hold->order, ticket->hold->deadline});
   occupy(pick, sale && !sale->voided ? Use::sold : Use::blocked, {ticket->buyer, {}, 0});
