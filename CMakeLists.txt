@@ -115,9 +115,10 @@ usher_layer(usher_http
                     http/routes/customers http/requests/shows http/views/shows
             LINK usher_service usher_actors dep_asio dep_crypto dep_json dep_ssl dep_prometheus
                  dep_yaml)
-foreach(layer IN ITEMS base consensus persistence runtime codec actors front service http)
+foreach(layer IN ITEMS base consensus persistence runtime actors front service http)
   usher_unity(usher_${layer})
 endforeach()
+usher_unity(usher_codec APART actors/market/codec/ticket_codec.cpp)  # tests link another in its place
 usher_unity(usher_links APART actors/cluster/membership/link_version.cpp)  # tests link another in its place
 # The node serves its own description.
 file(READ ${PROJECT_SOURCE_DIR}/docs/openapi.yaml OPENAPI_YAML)

@@ -1046,7 +1046,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Cancel the show for good, and refund and notify its buyers in the background. */
+        /**
+         * Cancel the show for good, and refund and notify its buyers in the background.
+         * @description The operator must send a JSON body with a `reason` for the audit log.
+         */
         post: operations["cancelShow"];
         delete?: never;
         options?: never;
