@@ -184,7 +184,7 @@ FOR_EVERY_STORE("a directory of format 4 goes on, and is of format 5 from the fi
 }
 
 TEST_CASE("a format that is older than those that are known, or newer, is refused") {
-  for (const std::uint32_t version : {3U, 6U}) {
+  for (const std::uint32_t version : {3U, 7U}) {
     JournalOn<MemoryPlace> journal;
     WriteBatch batch;
     batch.put(Family::meta, keys::format(), keys::format_value({version, 4}));
