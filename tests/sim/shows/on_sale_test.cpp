@@ -233,14 +233,19 @@ class OnSale {
       expect(state.has_ended(), "an order has not ended");
       expect(!refused_.contains(row.id), "a refused order exists");
       std::int64_t due = state.amounts().owed.minor;
+      std::int64_t discounts = 0;  // of resales: the seller keeps them unless a refund came first
       for (const OrderedSeat& seat : state.show->seats) {
+        if (const auto* resale = state.find_resale(seat.ticket); resale && !is_cancelled_)
+          discounts += seat.price.minor - resale->price.minor;
         if (!state.captured_payment() || is_cancelled_ || state.find_return(seat.ticket) ||
             state.find_resale(seat.ticket))
           continue;
         expect(sold.insert(seat.ticket).second, "a seat is sold twice");
         due += seat.price.minor;
       }
-      expect(kept[row.id] == due, "money does not equal tickets");
+      expect(kept[row.id] >= due && kept[row.id] <= due + discounts,
+             "money does not equal tickets: kept " + std::to_string(kept[row.id]) + ", due " +
+                 std::to_string(due) + ", resold " + std::to_string(state.resold.size()));
       if (state.show->is_offer) seen.emplace("offer");
       if (state.is_free()) seen.emplace("free");
       if (state.is_called_off) seen.emplace("called off");
