@@ -48,6 +48,7 @@ class ProxyTest(unittest.TestCase):
     def proxy(self, setup):
         with tempfile.TemporaryDirectory() as name, self.subTest(setup):
             self.folder, self.port = Path(name), free_port()
+            self.folder.chmod(0o711)  # workers drop root, and buffer large bodies here
             self.upstream = f"127.0.0.1:{free_port()}"
             self.front = f"http://127.0.0.1:{self.port}"
             paths = "".join(f"{kind}_temp_path {kind};"
