@@ -537,11 +537,9 @@ TEST_CASE("a further node knocks, is added, and another one leaves for ever") {
   CHECK(change(4, {NodeChange::What::remove, 2}) == "2");
   for (const NodeNumber node : {NodeNumber{1}, NodeNumber{3}, NodeNumber{4}}) {
     CHECK_FALSE(cluster[2].links().is_removed());
-    REQUIRE(eventually([&] {
-      return place_at(cluster[static_cast<NodeNumber>(node)].links().standing(), 2).role ==
-             Role::leaving;
-    }));
-    cluster[static_cast<NodeNumber>(node)].links().let_go(2);
+    REQUIRE(eventually(
+        [&] { return place_at(cluster[node].links().standing(), 2).role == Role::leaving; }));
+    cluster[node].links().let_go(2);
   }
   CHECK(eventually([&] { return cluster[2].links().is_removed(); }));
   // Who comes back with a copy of its directory, from before, is told so.
