@@ -94,7 +94,7 @@ TEST_CASE("comments name files that exist") {
 TEST_CASE("every metric is documented, and every documented one is there") {
   std::vector<File> sources;
   for (const File& file : repository())
-    if ((is_below(file.path, "server") && file.path.ends_with("_figures.cpp")) ||
+    if ((is_below(file.path, "server") && file.path.ends_with(".cpp")) ||
         file.path == "http/front/metrics.cpp")
       sources.push_back(file);
   REQUIRE(sources.size() >= 3);
