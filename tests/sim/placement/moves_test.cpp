@@ -18,9 +18,9 @@ using Scenario = std::function<void(MovingCluster&)>;
 
 ReplicaSet only(NodeNumber node) { return ReplicaSet{}.set(node); }
 
-Finding play(Seed seed, NodeNumber founders, const Scenario& scenario,
-             MoveMutant mutant = MoveMutant::none) {
-  Finding found;
+sim::Finding play(Seed seed, NodeNumber founders, const Scenario& scenario,
+                  MoveMutant mutant = MoveMutant::none) {
+  sim::Finding found;
   consensus::run_within_raft(USHER_RAFT_LIBRARY, [&] {
     MovingCluster cluster{seed, founders, mutant};
     scenario(cluster);
@@ -38,7 +38,7 @@ void check_seeds(Seed quick, NodeNumber founders, const Scenario& scenario) {
     last = std::stoull(text.substr(text.find('-') + 1));
   }
   for (Seed seed = first; seed <= last; ++seed) {
-    const Finding found = play(seed, founders, scenario);
+    const sim::Finding found = play(seed, founders, scenario);
     CHECK_MESSAGE(found.check.empty(),
                   "seed " << seed << ": " << found.check << ": " << found.what);
   }
