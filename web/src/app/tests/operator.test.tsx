@@ -29,6 +29,7 @@ function controlRoom(told: string[] = [], cluster?: object, gauges: Gauges = {})
       told.push(`${input} ${init?.body as string}`);
       return new Response(null, { status: 204 });
     }
+    if (input !== '/api/admin/stats') return Response.json({ errors: [{ message: 'Not Found' }] }, { status: 404 });
     second += 1;
     const labels = { service: 'orders', subscription: 'replica' };
     const stats: Stats = {
