@@ -1,5 +1,5 @@
 // What subscriptions read of shards that may be on other nodes: the functions of
-// projections/subscription_log.hpp as remote queries, and the ends of the shards. One per node. Any
+// subscription_log.hpp as remote queries, and the ends of the shards. One per node. Any
 // thread may call, and callbacks come on any.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Typed arguments and results for remote queries, in the forms of codec/forms.hpp.
+// Typed arguments and results for remote queries, in the forms of forms.hpp.
 #pragma once
 
 #include <algorithm>
