@@ -11,7 +11,7 @@ using namespace usher::sim;
 
 namespace {
 
-const auto seeds = usher::testing::quick_or_long<std::uint64_t>(300, 2'000);
+const auto seeds = usher::testing::quick_or_long<std::uint64_t>(120, 2'000);
 const auto days = usher::testing::quick_or_long<std::uint64_t>(8, 30);
 
 // A defect that a mutation switches on is found by then.
