@@ -5,4 +5,7 @@ import ts from 'typescript-eslint';
 export default ts.config(js.configs.recommended, ...ts.configs.recommended, {
   // These scripts run in Node or in a browser, so there is no one list of globals.
   rules: { 'no-undef': 'off' },
+}, {
+  files: ['bench/peers/**'], // a CommonJS package
+  rules: { '@typescript-eslint/no-require-imports': 'off' },
 });
