@@ -4,12 +4,13 @@ import shlex
 import statistics
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import TypeVar
 
 from . import machine, setup
 from .processes import BenchError
-from .systems import ROOT
+from .systems import ROOT, Context, Usher
 
 T = TypeVar("T")
 DEFAULT_SETTINGS = ROOT / "config" / "usher.toml"
@@ -24,6 +25,19 @@ def options(description: str | None, rounds: int = 3) -> argparse.ArgumentParser
     parser.set_defaults(config=DEFAULT_SETTINGS, set=[ACCESS_LOG])
     parser.add_argument("--rounds", type=int, default=rounds)
     return parser
+
+
+def builds(arguments: argparse.Namespace) -> dict[str, Path]:
+    baseline = {"Baseline": arguments.baseline} if arguments.baseline else {}
+    return {"This build": arguments.build, **baseline}
+
+
+def default_node(context: Context, build: Path, *settings: str) -> Usher:
+    """A node with the defaults of its own version."""
+    own_defaults = context.scratch / "empty.toml"
+    own_defaults.touch()
+    return Usher(replace(context, build=build.resolve(), usher_config=own_defaults, usher_options=[
+        *context.usher_options, *(f"--set={each}" for each in settings)]))
 
 
 def alternating(arguments: argparse.Namespace, rivals: Sequence[T]) -> Iterator[T]:
