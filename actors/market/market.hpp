@@ -79,6 +79,7 @@ struct Reservation {
   Order::Bought ticket;
   UserId buyer;
   TimeMs deadline = 0;
+  bool is_allocated = false;  // a repeat has found an order that a show's allocator placed
 };
 
 class AdmissionService;

@@ -150,7 +150,8 @@ class Reserving final : public Making<Order, Reservation> {
       if (!hold || hold->order != id || hold->sold) return done(std::optional<Reservation>{});
       const auto& listing = seen->state->listing;
       Order::Bought bought{ticket, listing.title, listing.price, seen->version - 1};
-      done(std::optional{Reservation{id, std::move(bought), buyer, hold->deadline}});
+      const bool is_allocated = listing.show && !seen->state->resale;
+      done(std::optional{Reservation{id, std::move(bought), buyer, hold->deadline, is_allocated}});
     };
     market_.ask(ticket_, Ticket::Reserve{id, buyer_, hold_ms_}, before(deadline_, market_),
                 std::move(on_answer));
@@ -158,7 +159,7 @@ class Reserving final : public Making<Order, Reservation> {
   std::optional<Reservation> recognised(const OrderId& id,
                                         const Order::State& first) const override {
     if (first.buyer != buyer_) return std::nullopt;
-    return Reservation{id, first.ticket, first.buyer, first.deadline};
+    return Reservation{id, first.ticket, first.buyer, first.deadline, first.show && !first.resale};
   }
 
   const TicketId ticket_;

@@ -76,11 +76,33 @@ Response placed_response(const Context& context, const OrderId& id, Version vers
   return response;
 }
 
+// The order that an earlier request placed under this key, or else `refusal`. It writes nothing,
+// because only a key that is already claimed has version 1.
+asio::awaitable<Response> earlier_order_or(Context& context, OnceKey key, UserId buyer,
+                                           Response refusal) {
+  const RequestKey::Command repeat = RequestKey::Claim{key.fingerprint, {}};
+  const AskOptions if_claimed{.deadline = context.deadline(), .if_version = 1};
+  auto asking = ask<RequestKey>(context.market, key.id, repeat, if_claimed);
+  const auto claim = co_await std::move(asking);
+  if (!claim && is(claim.error(), Rejection::stale_version)) co_return refusal;
+  if (!claim) co_return problem(claim.error());
+  const OrderId id{claim->state->id};
+  auto reading = get<Order>(context.market, id, context.deadline());
+  const auto order = co_await std::move(reading);
+  if (!order && !is(order.error(), Rejection::not_found)) co_return problem(order.error());
+  if (!order || order->state->buyer != buyer) co_return refusal;
+  co_return placed_response(context, id, order->version, *order->state);
+}
+
 asio::awaitable<Response> order_from_show(Context& context, const Request& request, UserId buyer,
                                           OrderRequest wanted, MadeOnce once) {
   const ShowId show = wanted.show ? *wanted.show : show_of(*wanted.items.front().ticket);
   auto admitting = refuse_unless_admitted(context, request, show, buyer);
   auto refusal = co_await std::move(admitting);
+  if (refusal && refusal->status == 403 && once.key) {
+    auto looking = earlier_order_or(context, *once.key, buyer, *std::move(refusal));
+    co_return co_await std::move(looking);
+  }
   if (refusal) co_return *std::move(refusal);
   OrderId id = context.market.new_order_id(show.slot());
   if (once.key) {
@@ -160,10 +182,11 @@ asio::awaitable<Response> post_order(Context& context, const Request& request) {
     auto ordering = order_from_show(context, request, session->user, *std::move(wanted), once);
     co_return co_await std::move(ordering);
   }
-  if (!body->find("ticketId")) {  // the answer must have `tickets`
+  if (reserved->is_allocated || !body->find("ticketId")) {  // the answer must have `tickets`
     auto reading = get<Order>(context.market, reserved->order, context.deadline());
     const auto order = co_await std::move(reading);
     if (order) co_return placed_response(context, reserved->order, order->version, *order->state);
+    if (reserved->is_allocated) co_return problem(order.error());
   }
   // A repeated request may find a deadline from before the clock was set back.
   const TimeMs now =

@@ -45,6 +45,30 @@ class WaitingRoom(ShopCase):
         self.assertEqual(self.visit(second, "DELETE"), "outside")
         self.node.post("/api/orders", self.one_ticket, third.session)
 
+    def test_a_repeated_order_gets_the_same_answer_without_admission(self):
+        self.start()
+        [buyer] = self.open_room(1)
+
+        def order(body, key, expect=201):
+            headers = buyer.session | {"Idempotency-Key": key}
+            return self.node.post("/api/orders", body, headers, expect).json | {"expiresInMs": 0}
+
+        tickets = [f"{int(self.show, 16) + place:024x}" for place in (1, 2)]
+        bodies = {"one": {"ticketId": tickets[0]}, "list": {"ticketIds": [tickets[1]]},
+                  "best": self.one_ticket}
+        order(self.one_ticket, "one", 403)  # does not use up the key
+        self.assertEqual(self.visit(buyer), "admitted")
+        placed = {key: order(body, key) for key, body in bodies.items()}
+        too_many = {"showId": self.show, "items": [{"category": "Floor", "quantity": 50}]}
+        order(too_many, "refused", 400)
+        self.assertEqual(self.visit(buyer, "DELETE"), "outside")
+
+        self.assertEqual({key: order(body, key) for key, body in bodies.items()}, placed)
+        order(too_many, "refused", 403)
+        order(too_many, "best", 422)
+        for _ in range(2):
+            order(self.one_ticket, "new", 403)
+
     def test_before_the_opening_nobody_has_a_position(self):
         self.start()
         [early] = self.open_room(1, saleOpensAt="2037-03-01T10:00")
