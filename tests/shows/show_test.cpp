@@ -1,5 +1,6 @@
 #include <doctest/doctest.h>
 
+#include "actors/market/allocation/waiting_list.hpp"
 #include "actors/market/codec/show_codec.hpp"
 #include "actors/market/seating/seat_plan.hpp"
 #include "actors/market/shows/shared_reads.hpp"
@@ -50,6 +51,21 @@ TEST_CASE_FIXTURE(Life, "an interrupted import keeps the old plan, and two impor
   CHECK(state.plan.pieces == std::vector<Version>{5, 6});
   CHECK(state.plan.seats() == 20);
   CHECK_FALSE(run(piece("c", 0, Show::plan_pieces_max + 1)));
+}
+
+TEST_CASE("a full waiting list has room only for its own buyers, until one leaves") {
+  WaitingList list;
+  const auto join = [&list](const UserId& buyer) {
+    list.add({WaiterId{}, {ShowId{}, buyer, std::nullopt, 1, list.next_rank()}});
+  };
+  for (std::size_t i = 1; i < Allocator::waiters_max; ++i) join(UserId{std::to_string(i)});
+  const UserId last{"last"}, late{"late"};
+  CHECK(list.has_room_for(last));
+  join(last);
+  CHECK_FALSE(list.has_room_for(late));
+  CHECK(list.has_room_for(last));
+  list.remove(last);
+  CHECK(list.has_room_for(late));
 }
 
 TEST_CASE_FIXTURE(Life, "the sale window includes its start and excludes its end") {

@@ -181,7 +181,7 @@ Answered<void> AllocationBatch::plan_join(const Allocator::JoinList& join) {
   if (known && known->wish.category == wish.category && known->wish.quantity == wish.quantity)
     return {};
   if (WaitingList::category_for(wish, inventory)) return refused_for(Rejection::not_sold_out);
-  if (!known && list.size() >= Allocator::waiters_max)
+  if (!list.has_room_for(join.buyer))
     return refused_for(Rejection::sold_out, "The waiting list is full");
   plan_leave(join.buyer);
   transaction_.include<Waiter>(join.id, /*is_new=*/true);

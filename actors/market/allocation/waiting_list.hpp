@@ -28,6 +28,9 @@ class WaitingList {
   [[nodiscard]] std::size_t size() const { return entries_.size(); }
   [[nodiscard]] std::uint64_t next_rank() const { return next_rank_; }
   [[nodiscard]] const Entry* find(const UserId& buyer) const;
+  [[nodiscard]] bool has_room_for(const UserId& buyer) const {
+    return size() < Allocator::waiters_max || find(buyer) != nullptr;
+  }
   [[nodiscard]] const Entry* next_to_serve(const Inventory& inventory) const;
   [[nodiscard]] WaitingPlace place_for(const UserId& buyer, const Inventory& inventory) const;
   // A category that can fill the wish now.
