@@ -409,7 +409,7 @@ std::vector<Setting> all_settings() {
       count(SETTING(mail, workers), 1, 32, "Mails that are rendered and sent at once."),
       count(SETTING(mail, per_address_max), 1, 1'000'000,
             "Mails of one kind per day to an unconfirmed address, and notices of sales or "
-            "transfers per hour to a confirmed one. Further ones are dropped."),
+            "transfers per hour to a confirmed one. Further ones wait or are dropped, by kind."),
 
       count(SETTING(pdf, workers), 1, 64, "Threads that render downloaded tickets."),
       count(SETTING(pdf, queue_max), 1, 10'000,

@@ -25,6 +25,17 @@ constexpr int mail_worker_niceness = 10;  // sales get the processor first
 
 std::optional<Mail::Command> finished(MailOutcome outcome) { return Mail::Finish{outcome}; }
 
+std::optional<Mail::Command> limited(MailKind kind) {
+  if (is_essential(kind)) return Mail::Defer{Mail::over_limit};
+  return finished(MailOutcome::suppressed);
+}
+
+// Reaching a limit says nothing about the server, so it must not slow down other mail.
+bool is_failed_attempt(const Mail::Command& result) {
+  const auto* deferred = std::get_if<Mail::Defer>(&result);
+  return deferred != nullptr && deferred->error != Mail::over_limit;
+}
+
 void log_mailer_exception(const std::exception_ptr& error) {
   try {
     if (error) std::rethrow_exception(error);
@@ -137,12 +148,13 @@ asio::awaitable<void> Mailer::drain() {
       unrecorded_.emplace(mail.id, *result);
       ++failures_in_a_row_;
     }
-    if (!recorded || std::holds_alternative<Mail::Defer>(*result)) break;
+    if (!recorded || is_failed_attempt(*result)) break;
   }
 }
 
 void Mailer::count(const MailRow& mail, const Mail::Command& result) {
   if (const auto* deferred = std::get_if<Mail::Defer>(&result)) {
+    if (!is_failed_attempt(result)) return;
     ++failures_in_a_row_;
     ++gauges_.failures;
     return log::warn("mail could not be sent and will be retried",
@@ -174,7 +186,7 @@ asio::awaitable<std::optional<Mail::Command>> Mailer::attempt(MailRow mail) {
   if (!tickets) co_return std::nullopt;
   if (!budget_.take(account->id.text, account->state.confirmed, request.kind,
                     context_.steady_now()))
-    co_return finished(MailOutcome::suppressed);
+    co_return limited(request.kind);
 
   MailMessage message = compose(mail, account->state, *address, !tickets->empty());
   auto delivering = deliver(std::move(message), *std::move(tickets));

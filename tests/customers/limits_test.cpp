@@ -60,6 +60,8 @@ TEST_CASE("retries slow down to a limit and end with the first outcome") {
   };
   run(Mail::Defer{});
   CHECK(mail.due == Mail::retry_step_ms);
+  run(Mail::Defer{Mail::over_limit});
+  CHECK(mail.due == Mail::retry_ms_max);
   for (int attempt = 0; attempt < 1'000; ++attempt) run(Mail::Defer{});
   CHECK(mail.due == Mail::retry_ms_max);
   run(Mail::Finish{});

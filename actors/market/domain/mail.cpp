@@ -31,9 +31,12 @@ Mail::Decision Mail::decide(const State* state, const Command& command, TimeMs n
   if (state->outcome) return Accepted<Event, Effect>{};
   if (const auto* finish = std::get_if<Finish>(&command))
     return Accepted<Event, Effect>{{Finished{finish->outcome}}, {}};
+  const std::string& error = std::get<Defer>(command).error;
   const DurationMs delay =
-      std::min(retry_step_ms * static_cast<DurationMs>(state->attempts + 1), retry_ms_max);
-  return Accepted<Event, Effect>{{Deferred{std::get<Defer>(command).error, now + delay}}, {}};
+      error == over_limit
+          ? retry_ms_max
+          : std::min(retry_step_ms * static_cast<DurationMs>(state->attempts + 1), retry_ms_max);
+  return Accepted<Event, Effect>{{Deferred{error, now + delay}}, {}};
 }
 
 Mail::State Mail::evolve(const State* state, const Event& event) {

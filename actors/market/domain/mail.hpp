@@ -41,6 +41,14 @@ constexpr MailKind last_of(MailKind) { return MailKind::transfer_sent; }
          kind == MailKind::waiting_list_offer;
 }
 
+// It tells a buyer about tickets or money, so the limit per address delays it instead of dropping
+// it.
+[[nodiscard]] constexpr bool is_essential(MailKind kind) {
+  return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
+         kind == MailKind::refund || kind == MailKind::show_cancelled ||
+         kind == MailKind::waiting_list_offer;
+}
+
 struct MailRequest {
   MailKind kind = MailKind::confirmation;
   UserId to = {};
@@ -69,6 +77,8 @@ struct Mail {
   static constexpr DurationMs retry_step_ms = 2'000;  // each failure adds this to the delay
   static constexpr DurationMs retry_ms_max = 15 * 60'000;
   static constexpr DurationMs lifetime_ms = 5 * 86'400'000;
+  // The error of a mail that was not attempted. It is retried after retry_ms_max.
+  static constexpr const char* over_limit = "The address has reached mail.per_address_max";
 
   // An attempt has failed.
   struct Defer {
