@@ -88,7 +88,8 @@ std::vector<Setting> all_settings() {
            "Proxies whose X-Forwarded-For and X-Forwarded-Proto headers are trusted."),
       text(SETTING(server, public_url), is_public_url,
            "a URL without a path, such as https://tickets.example.com, or empty",
-           "Where users reach the shop, for links in mail. Required with mail.smtp_url."),
+           "Where users reach the shop, for links in mail, calendars and page metadata. Required "
+           "with mail.smtp_url."),
       duration(SETTING(server, shutdown_time_ms), 0, 10 * minute,
                "After SIGTERM, how long requests in flight have to finish."),
 

@@ -7,6 +7,7 @@
 
 #include "actors/market/payments/currency_scale.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
+#include "base/host_port.hpp"
 #include "base/hundredths.hpp"
 #include "http/requests/shows/seat_import.hpp"
 
@@ -227,6 +228,8 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   options.requests = {requests, requests};
   options.sign_ins = per_minute(config.rate.signins_per_minute_per_client);
   options.origins = {config.auth.check_origin, config.auth.origins};
+  if (!config.server.public_url.empty())
+    options.public_url = completed_url(config.server.public_url);
   options.sign_in_pauses.failures_free = config.rate.signin_failures_free;
   options.sign_in_pauses.address_failures_free = addresses_share * config.rate.signin_failures_free;
   options.sign_in_pauses.pause_ms_max = config.rate.signin_pause_ms_max;

@@ -37,6 +37,7 @@ struct FeedLimits {
 struct RouteOptions {
   AuthOptions auth;
   OriginRules origins;
+  std::string public_url;  // without a final slash; empty: links use the request's Host
   ValidationLimits validation;
   PageLimits pages;
   FeedLimits feed;

@@ -59,7 +59,7 @@ std::string meta(std::string_view kind, std::string_view name, std::string_view 
   return out.append(escaped_for_html(content)).append("\" />");
 }
 
-std::string head(const About& about, const Request& request) {
+std::string head(const Context& context, const About& about, const Request& request) {
   std::string out = "<title>";
   out.append(escaped_for_html(about.title)).append(" \u00b7 ").append(shop).append("</title>");
   out += meta("name", "description", about.description);
@@ -67,7 +67,7 @@ std::string head(const About& about, const Request& request) {
   out += meta("property", "og:type", "website");
   out += meta("property", "og:title", about.title);
   out += meta("property", "og:description", about.description);
-  if (const auto origin = origin_of(request); !origin.empty()) {
+  if (const auto origin = origin_of(context, request); !origin.empty()) {
     std::string path = percent_encoded(request.path);
     for (auto at = path.find("%2F"); at != std::string::npos; at = path.find("%2F", at))
       path.replace(at, 3, "/");
@@ -80,7 +80,8 @@ std::string head(const About& about, const Request& request) {
 
 }  // namespace
 
-std::string origin_of(const Request& request) {
+std::string origin_of(const Context& context, const Request& request) {
+  if (!context.options.public_url.empty()) return context.options.public_url;
   const auto host = request.headers.find("Host").value_or("");
   const auto is_of_a_host = [](char c) {
     return is_alpha(c) || is_digit(c) ||
@@ -95,7 +96,7 @@ asio::awaitable<std::string> page_head(Context& context, const Request& request)
   const auto show = co_await std::move(asking_show);
   if (show) {
     const About of_show{shortened(show->title), show->description};
-    co_return head(of_show, request) + show->script;
+    co_return head(context, of_show, request) + show->script;
   }
   About about{std::string{shop_title}, std::string{shop_description}};
   if (const auto id = ticket_of(request.path)) {
@@ -109,7 +110,7 @@ asio::awaitable<std::string> page_head(Context& context, const Request& request)
                           upper(std::string{currency.code}) + ". " + state_of(state);
     }
   }
-  co_return head(about, request);
+  co_return head(context, about, request);
 }
 
 }  // namespace usher::http

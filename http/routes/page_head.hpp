@@ -17,8 +17,8 @@ struct Context;
 // that is not there, or cannot be read now, has the shop's.
 [[nodiscard]] asio::awaitable<std::string> page_head(Context& context, const Request& request);
 
-// "https://tickets.example", from the Host that the client named. Empty when that is no plain
-// host[:port], which could lead anywhere or say anything.
-[[nodiscard]] std::string origin_of(const Request& request);
+// "https://tickets.example": server.public_url, or else from the request's Host. Empty when that is
+// no plain host[:port], which could lead anywhere or say anything.
+[[nodiscard]] std::string origin_of(const Context& context, const Request& request);
 
 }  // namespace usher::http

@@ -66,6 +66,13 @@ class Mails(ShopCase):
                              "General admission", "Music Society"):
                     self.assertEqual(printed.count(fact.replace(" ", "")), 2, (fact, printed))
 
+    def test_calendar_links_use_the_public_url(self):
+        self.start({"server.public_url": PUBLIC_URL + "/"})
+        seller = self.sign_up("seller@example.com")
+        show = self.publish(seller)
+        calendar = self.download(f"/api/shows/{show}/calendar.ics", seller).decode()
+        self.assertIn(f"{PUBLIC_URL}/shows/{show}", calendar.replace("\r\n ", ""))
+
     def test_a_title_cannot_add_a_header_or_a_recipient(self):
         self.start({"tickets.titles": "any"})
         seller, buyer = self.people()

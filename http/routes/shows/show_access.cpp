@@ -64,8 +64,8 @@ Response show_problem(const Refusal& refusal) {
   return error_response(400, code::invalid_show, refusal.detail);
 }
 
-std::string show_page_url(const Request& request, const ShowId& id) {
-  const std::string origin = origin_of(request);
+std::string show_page_url(const Context& context, const Request& request, const ShowId& id) {
+  const std::string origin = origin_of(context, request);
   return origin.empty() ? origin : origin + "/shows/" + id.hex();
 }
 

@@ -38,7 +38,8 @@ using ShowLookup = tl::expected<FoundShow, Response>;
 // Adds the reason to invalid_show.
 [[nodiscard]] Response show_problem(const Refusal& refusal);
 // Empty if the request names no usable host.
-[[nodiscard]] std::string show_page_url(const Request& request, const ShowId& id);
+[[nodiscard]] std::string show_page_url(const Context& context, const Request& request,
+                                        const ShowId& id);
 
 void add_show_list_routes(Routes& routes);
 void add_show_seat_routes(Routes& routes);

@@ -22,7 +22,7 @@ asio::awaitable<std::optional<ShowHead>> show_head(Context& context, const Reque
   auto counting = read_allocation(context, show, Allocator::ReadAvailability{});
   const auto counts = co_await std::move(counting);
   const ShowView view = show.view(context, counts ? &counts->state->availability : nullptr);
-  const std::string schema = show_schema_json(view, show_page_url(request, *id));
+  const std::string schema = show_schema_json(view, show_page_url(context, request, *id));
   const Show::Details& details = show.state->details;
   co_return ShowHead{
       details.title, details.venue + ", " + readable_time(details.starts_at, details.time_zone),

@@ -133,7 +133,7 @@ asio::awaitable<Response> get_show_calendar(Context& context, const Request& req
   const auto show = co_await std::move(finding);
   if (!show) co_return show.error();
   Response response;
-  response.body = calendar_of(show->id, *show->state, show_page_url(request, show->id));
+  response.body = calendar_of(show->id, *show->state, show_page_url(context, request, show->id));
   response.header("Content-Type", "text/calendar; charset=utf-8");
   response.header("Content-Disposition", "attachment; filename=\"show.ics\"");
   co_return response;
