@@ -42,7 +42,7 @@ Callback<Seen<Seller>> picking_account(PaymentMode mode, Callback<PayoutAccount>
 }
 
 // With payouts, a refund and a resale of one ticket would both pay its holder. So each first checks
-// that the other has not begun.
+// that the other has not begun. The refund's check is not atomic with its commit (docs/tickets.md).
 
 void check_not_being_resold(Market& market, OrderId order, std::vector<TicketId> tickets,
                             KeptDeadline kept, Callback<void> done) {
