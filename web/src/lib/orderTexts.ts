@@ -80,6 +80,8 @@ export const orderTexts = {
     offer: 'It is your turn on the waiting list. When the time runs out, the offer goes to the next person.',
     accept: 'Accept for free',
     showCancelled: { title: 'The show is cancelled', body: 'Anything you paid goes back to your card.' },
+    kept: (count: number, all: number) => `You still have ${count} of ${all} tickets`,
+    passedOn: { title: 'Passed on', body: 'Your code is no longer valid.' },
     resold: { title: 'Resold', body: 'Your code is no longer valid.' },
   },
 

@@ -11,7 +11,7 @@ export function OrderPage({ id }: { id: string }) {
   return (
     <SignedIn>
       <Page title={orderTexts.order.title}>
-        <OrderView id={id} codes={(order) => <OrderTickets orderId={id} version={order.version} />} />
+        <OrderView id={id} codes={(order, onLoaded) => <OrderTickets orderId={id} version={order.version} onLoaded={onLoaded} />} />
       </Page>
     </SignedIn>
   );

@@ -21,6 +21,19 @@ test('after paying the focus is on what came of it, and it is announced', async 
   await waitFor(() => expect(live()).toContain('Payment received'));
 });
 
+test.each([
+  ['Passed on', ['transferred']],
+  ['Resold', ['resold']],
+  ['You still have 1 of 3 tickets', ['valid', 'transferred', 'void']],
+])('a paid order says "%s" when its tickets are %j', async (title, statuses) => {
+  const order = server.addOrder(server.addTicket(), { status: 'complete' });
+  const body = statuses.map((status) => ({ ...server.addTicket(), orderId: order.id, status }));
+  server.routes.set(`GET /api/orders/${order.id}/tickets`, () => ({ status: 200, body }));
+  openPage(`/orders/${order.id}`, server);
+  await screen.findByText(title, { selector: '[role=status] p' });
+  expect(screen.queryByText('It is yours')).not.toBeInTheDocument();
+});
+
 test('after a decline the focus is on why, and the next try starts there', async () => {
   const order = server.addOrder(server.addTicket());
   const { user } = openPage(`/orders/${order.id}`, server);

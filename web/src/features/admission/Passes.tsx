@@ -1,6 +1,6 @@
 // The tickets of one order, and all that the user holds.
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { Empty, Section, TicketSkeletons } from '@/components/Page';
 import { useMore } from '@/components/useMore';
@@ -47,8 +47,11 @@ function PassList({ passes }: { passes: Pass[] }): ReactNode {
 }
 
 /** `version` is the order's, so that a refund or a resale shows at once. */
-export function OrderTickets({ orderId, version }: { orderId: string; version?: number }): ReactNode {
+export function OrderTickets({ orderId, version, onLoaded }: { orderId: string; version?: number; onLoaded?: (passes: Pass[]) => void }): ReactNode {
   const { data, failureReason } = usePasses(orderId, version);
+  useEffect(() => {
+    if (data) onLoaded?.(data);
+  }, [data, onLoaded]);
   const user = useCurrentUser();
   const passes = data ?? savedPasses(user?.id).filter((pass) => pass.orderId === orderId);
   if (passes.length === 0) return <ErrorNotice error={failureReason} />;

@@ -1,6 +1,6 @@
 // One order from hold to ticket: time left, payment, and how it ended.
 import { useQuery } from '@tanstack/react-query';
-import { lazy, type ReactNode, Suspense } from 'react';
+import { lazy, type ReactNode, Suspense, useState } from 'react';
 import { ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
@@ -9,19 +9,20 @@ import { type PaperState, TicketPaper } from '@/components/TicketPaper';
 import { useAnnounced } from '@/lib/announce';
 import { serverNow } from '@/lib/clock';
 import { useDocumentTitle } from '@/lib/documentTitle';
-import type { Order, OrderHistoryEntry } from '@/lib/schema';
+import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
 import { orderTexts } from '@/lib/orderTexts';
 import { patiently } from '@/lib/patiently';
 import { texts } from '@/lib/texts';
 import { orderHistoryQuery, orderQuery } from './api';
 import { OrderSeats } from './OrderSeats';
 import { PaymentPanel } from './PaymentPanel';
-import { hasNoTicketLeft, lossOf, totalOf } from './summary';
+import { handoverOf, hasNoTicketLeft, lossOf, totalOf } from './summary';
 import css from './OrderView.module.css';
 
 const AfterSale = lazy(async () => ({ default: (await patiently(() => import('./AfterSale'))).AfterSale }));
 
-export function OrderView({ id, codes }: { id: string; codes?: (order: Order) => ReactNode }) {
+export function OrderView({ id, codes }: { id: string; codes?: (order: Order, onLoaded: (passes: Pass[]) => void) => ReactNode }) {
+  const [passes, setPasses] = useState<Pass[]>([]);
   const query = useQuery(orderQuery(id));
   const order = query.data;
   const history = useQuery(orderHistoryQuery(id, order?.version)).data ?? [];
@@ -50,8 +51,8 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order) =>
       <div className={css.split}>
         <div className={css.side}>
           {isOpen && <OrderSeats order={order} />}
-          <Stage order={order} expired={expired} history={history} />
-          <Suspense fallback={null}>{order.status === 'complete' && !hasNoTicketLeft(order) && codes?.(order)}</Suspense>
+          <Stage order={order} expired={expired} history={history} passes={passes.filter((pass) => pass.orderId === order.id)} />
+          <Suspense fallback={null}>{order.status === 'complete' && !hasNoTicketLeft(order) && codes?.(order, setPasses)}</Suspense>
           {!isOpen && <OrderSeats order={order} />}
           <Suspense fallback={null}>{(order.status === 'complete' || history.some(({ event }) => event === 'refund_changed')) && <AfterSale order={order} />}</Suspense>
         </div>
@@ -82,7 +83,8 @@ function outcomeOf(order: Order, expired: boolean): string | null {
   }
 }
 
-function Stage({ order, expired, history }: { order: Order; expired: boolean; history: OrderHistoryEntry[] }) {
+function Stage({ order, expired, history, passes }: { order: Order; expired: boolean; history: OrderHistoryEntry[]; passes: Pass[] }) {
+  const change = hasNoTicketLeft(order) ? lossOf(order) : handoverOf(passes);
   const last = history.findLast(({ event }) => event === 'payment_started' || event === 'payment_declined');
   useAnnounced(outcomeOf(order, expired));
   switch (order.status) {
@@ -94,7 +96,7 @@ function Stage({ order, expired, history }: { order: Order; expired: boolean; hi
         </Panel>
       );
     case 'complete':
-      if (hasNoTicketLeft(order)) return <Notice outcome title={lossOf(order).title}>{lossOf(order).body}</Notice>;
+      if (change) return <Notice outcome title={change.title}>{change.body}</Notice>;
       return (
         <Notice tone="good" outcome title={order.tickets ? orderTexts.seats.booked(order.tickets.length) : orderTexts.order.paid} actions={<ButtonLink to="/my-tickets">{texts.nav.mine}</ButtonLink>}>
           {order.test ? orderTexts.order.testBody : orderTexts.order.paidBody}
