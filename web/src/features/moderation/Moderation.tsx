@@ -63,6 +63,7 @@ export function Moderation({ token }: { token: string }): ReactNode {
       <Section title={words.lookUp.title}>
         <CommandForm label={words.lookUp.action} look="plain" fields={[{ name: 'query', label: words.lookUp.query }, reason_field]} run={lookUp} />
         {found && <Found data={found} />}
+        {account?.blocked && <p className="soft">{words.stillOnSale}</p>}
         {account && !account.closed && (
           <CommandForm label={account.blocked ? words.unblock : words.block} look="danger" fields={[reason_field]} run={toggleBlock} />
         )}

@@ -8,6 +8,7 @@ export const words = {
   standing: { closed: 'Closed', blocked: 'Blocked', active: 'Active' },
   block: 'Block account',
   unblock: 'Unblock account',
+  stillOnSale: 'Its listings and shows stay on sale until you take them down or cancel them below. Its staff links still admit ticket holders.',
   order: 'Order',
   listing: 'Listing',
   show: 'Show',
