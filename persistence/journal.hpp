@@ -161,7 +161,7 @@ struct ApplicationName {
 
 struct JournalOptions {
   ShardNumber shard_count = 64;                 // fixed when the store is created
-  std::size_t version_cache_entries = 1 << 20;  // streams whose version is kept, 16 bytes each
+  std::size_t version_cache_entries = 1 << 16;  // streams whose version is kept, 16 bytes each
   std::function<CommitStamp()> clock_us;        // the wall clock, or the simulation's
   ApplicationName application;
   // What the application must not change while a store lives, in its own words ("currency usd"):
@@ -345,6 +345,13 @@ class Journal {
       FeedSeq after, std::size_t limit) const;
 
   [[nodiscard]] FeedSeq feed_end() const { return feed_end_.load(); }  // seq of the last record
+  // While this is true, the store may show records that feed_end() and shard_end() do not count.
+  // Covers apply(), by which a standalone node writes.
+  [[nodiscard]] bool is_applying() const { return is_applying_.load(); }
+  // A point read, which is cheaper than finding no events with read_stream().
+  [[nodiscard]] tl::expected<bool, StorageError> has_stream(ShardNumber shard,
+                                                            std::string_view stream,
+                                                            Reach reach) const;
   // The latest time in any record, also of one that waits: the clock may have been set back since.
   [[nodiscard]] CommitStamp newest_stamp() const { return newest_stamp_.load(); }
   [[nodiscard]] Offset shard_end(ShardNumber shard) const;  // next offset; 0 if not held
@@ -416,6 +423,7 @@ class Journal {
   std::vector<keys::ShardTail> tails_;           // by shard; what is applied
   std::unique_ptr<std::atomic<Offset>[]> ends_;  // the tails' ends, for other threads
   std::atomic<FeedSeq> feed_end_{0};
+  std::atomic<bool> is_applying_{false};
   std::unique_ptr<std::atomic<bool>[]> dropped_;  // by shard
   std::atomic<std::uint64_t> holdings_version_{0};
   std::atomic<bool> has_feed_{true};

@@ -190,6 +190,7 @@ std::vector<tl::expected<Appended, StorageError>> Journal::apply(Turn&& turn) {
   if (turn.entries_.empty()) return std::move(turn.outcomes_);
   INVARIANT(turn.number_ != 0);
   store_promises();
+  is_applying_ = true;
   store_.apply(std::move(turn.record_), turn.number_);
   for (const auto& [stream, version] : turn.versions_) versions_->put(stream, version);
   for (std::size_t i = 0; i < turn.entries_.size(); ++i) {
@@ -199,6 +200,7 @@ std::vector<tl::expected<Appended, StorageError>> Journal::apply(Turn&& turn) {
     ends_[shard].store(turn.tails_[i].next);
   }
   if (turn.next_seq_ != 0) feed_end_.store(turn.next_seq_ - 1);
+  is_applying_ = false;
   return std::move(turn.outcomes_);
 }
 

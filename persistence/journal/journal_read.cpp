@@ -104,6 +104,15 @@ tl::expected<std::vector<Record>, StorageError> Journal::read_stream(ShardNumber
   return records;
 }
 
+tl::expected<bool, StorageError> Journal::has_stream(ShardNumber shard, std::string_view stream,
+                                                     Reach reach) const {
+  const auto first =
+      store_.get(Family::streams, keys::with_version(keys::stream_prefix(shard, stream), 1), reach);
+  if (is_dropped(*this, shard)) return not_held;
+  if (!first) return tl::unexpected(first.error());
+  return first->has_value();
+}
+
 tl::expected<std::optional<Snapshot>, StorageError> Journal::read_snapshot(ShardNumber shard,
                                                                            std::string_view stream,
                                                                            Reach reach) const {

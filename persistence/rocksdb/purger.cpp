@@ -80,7 +80,9 @@ bool Purger::delete_ranges(const ShardSet& shards) {
     for (const std::string& key : meta_keys_of(shard))
       succeeded(batch.Delete(database_.family(Family::meta), key));
   }
-  return write(batch);
+  const bool is_written = write(batch);
+  database_.snapshots->clear();
+  return is_written;
 }
 
 // Rests as long as each step took, so the sweep uses at most half a core.

@@ -14,6 +14,7 @@
 #include <ctime>
 
 #include "persistence/files/file_owner.hpp"
+#include "persistence/rocksdb/rocksdb_memtable.hpp"
 
 namespace usher {
 namespace {
@@ -201,13 +202,13 @@ rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Famil
   table.cache_index_and_filter_blocks = true;  // or they would grow without a bound
   table.pin_l0_filter_and_index_blocks_in_cache = true;
   table.format_version = table_format;
+  table.index_type = rocksdb::BlockBasedTableOptions::kTwoLevelIndexSearch;
   rocksdb::ColumnFamilyOptions column;
   if (is_looked_up_by_key(family)) {
     table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(bloom_bits_per_key));
     // The filter of a full table has megabytes. In one block, each look-up that does not find it
     // in the cache reads all of it, and with some million tickets none did.
     table.partition_filters = true;
-    table.index_type = rocksdb::BlockBasedTableOptions::kTwoLevelIndexSearch;
     column.memtable_whole_key_filtering = true;
     column.memtable_prefix_bloom_size_ratio = 0.02;
   } else if (family == Family::reminders) {
@@ -216,6 +217,7 @@ rocksdb::ColumnFamilyOptions family_options(const RocksdbOptions& options, Famil
   }
   column.table_properties_collector_factories.push_back(TablePace::rests_by(pace));
   column.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
+  column.memtable_factory = skip_lists_by_bytes();
   // Within a shard, or a view, most keys grow: the search for a key's place starts at the last one.
   column.memtable_insert_with_hint_prefix_extractor.reset(
       rocksdb::NewFixedPrefixTransform(family == Family::views ? view_bytes : hint_bytes));
@@ -252,6 +254,22 @@ bool has_many_logs(const std::filesystem::path& folder) {
        file.increment(failed))
     logs += file->path().extension() == ".log" ? 1 : 0;
   return logs > logs_max;
+}
+
+// RocksDB itself opens only the first 16 of each family.
+bool open_aggregate_tables(const RocksdbDatabase& database) {
+  for (const Family family : {Family::streams, Family::snapshots}) {
+    rocksdb::ColumnFamilyMetaData tables;
+    database.db->GetColumnFamilyMetaData(database.family(family), &tables);
+    const std::unique_ptr<rocksdb::Iterator> at{
+        database.db->NewIterator({}, database.family(family))};
+    for (const auto& level : tables.levels)
+      for (const auto& table : level.files) {
+        at->Seek(table.smallestkey);
+        if (!at->status().ok()) return false;
+      }
+  }
+  return true;
 }
 
 }  // namespace
@@ -303,8 +321,11 @@ tl::expected<std::shared_ptr<RocksdbDatabase>, std::string> open_rocksdb(
     const std::filesystem::path& folder, const RocksdbOptions& options, OpenMode mode,
     const std::shared_ptr<FirstFailure>& first_failure) {
   auto database = std::make_shared<RocksdbDatabase>();
-  constexpr int cache_parts_log2 = 3;  // few: the whole filter of an older table has to fit in one
+  // Few: the whole filter or index of an older table has to fit in one.
+  const int cache_parts_log2 = options.block_cache_bytes < (64 << 20) ? 1 : 3;
   const auto cache = rocksdb::NewLRUCache(options.block_cache_bytes, cache_parts_log2);
+  if (mode != OpenMode::read_only)
+    database->snapshots = std::make_unique<SnapshotCache>(options.snapshot_cache_bytes);
   std::vector<rocksdb::ColumnFamilyDescriptor> families;
   for (std::size_t i = 0; i < family_count; ++i) {
     const auto family = static_cast<Family>(i);
@@ -343,6 +364,8 @@ tl::expected<std::shared_ptr<RocksdbDatabase>, std::string> open_rocksdb(
         opened.ToString() +
         ": the directory was created by an older version with a different format");
   if (!opened.ok()) return tl::unexpected(opened.ToString());
+  if (mode != OpenMode::read_only)
+    database->reads->allow_non_blocking_reads([&] { return open_aggregate_tables(*database); });
   return database;
 }
 

@@ -14,9 +14,11 @@
 #include <vector>
 
 #include "persistence/rocksdb/gaps.hpp"
+#include "persistence/rocksdb/key_frontier.hpp"
 #include "persistence/rocksdb/rocksdb_pace.hpp"
 #include "persistence/rocksdb/rocksdb_reads.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
+#include "persistence/rocksdb/snapshot_cache.hpp"
 #include "persistence/rocksdb/sweeper.hpp"
 
 namespace usher {
@@ -140,7 +142,9 @@ struct RocksdbDatabase {
   const std::shared_ptr<ReadFailures> read_failures = std::make_shared<ReadFailures>();
   const std::shared_ptr<TablePace> pace = std::make_shared<TablePace>();
   Gaps gaps;
-  std::unique_ptr<Sweeper> sweeper;  // null when it is only read
+  KeyFrontier frontier;
+  std::unique_ptr<SnapshotCache> snapshots;  // null when it is only read
+  std::unique_ptr<Sweeper> sweeper;          // null when it is only read
 };
 
 enum class OpenMode { read_only, existing, create };

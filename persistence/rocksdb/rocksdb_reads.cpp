@@ -1,6 +1,9 @@
 #include "persistence/rocksdb/rocksdb_reads.hpp"
 
+#include <optional>
 #include <utility>
+
+#include "persistence/rocksdb/table_file.hpp"
 
 namespace usher {
 
@@ -25,13 +28,21 @@ class WatchedReads::Read {
 
 class WatchedReads::File final : public rocksdb::FSRandomAccessFileOwnerWrapper {
  public:
-  File(std::unique_ptr<rocksdb::FSRandomAccessFile> file, WatchedReads& all)
-      : FSRandomAccessFileOwnerWrapper(std::move(file)), all_(all) {}
+  File(std::unique_ptr<rocksdb::FSRandomAccessFile> file, WatchedReads& all, std::string name)
+      : FSRandomAccessFileOwnerWrapper(std::move(file)), all_(all), name_(std::move(name)) {
+    const std::lock_guard lock{all_.mutex_};
+    all_.existing_.insert(name_);
+  }
+  ~File() override {
+    const std::lock_guard lock{all_.mutex_};
+    if (all_.existing_.contains(name_)) all_.closed_.insert(std::move(name_));
+  }
 
   rocksdb::IOStatus Read(std::uint64_t offset, std::size_t size, const rocksdb::IOOptions& options,
                          rocksdb::Slice* result, char* scratch,
                          rocksdb::IODebugContext* debug) const override {
-    const WatchedReads::Read waiting{all_};
+    std::optional<WatchedReads::Read> waiting;
+    if (!NonBlockingReads::current()) waiting.emplace(all_);
     return target()->Read(offset, size, options, result, scratch, debug);
   }
   rocksdb::IOStatus Prefetch(std::uint64_t offset, std::size_t size,
@@ -43,14 +54,41 @@ class WatchedReads::File final : public rocksdb::FSRandomAccessFileOwnerWrapper 
 
  private:
   WatchedReads& all_;
+  std::string name_;
 };
 
 rocksdb::IOStatus WatchedReads::NewRandomAccessFile(
     const std::string& name, const rocksdb::FileOptions& options,
     std::unique_ptr<rocksdb::FSRandomAccessFile>* file, rocksdb::IODebugContext* debug) {
-  auto opened = FileSystemWrapper::NewRandomAccessFile(name, options, file, debug);
-  if (opened.ok()) *file = std::make_unique<File>(std::move(*file), *this);
+  auto opened = is_posix_ ? open_table_file(name, file)
+                          : FileSystemWrapper::NewRandomAccessFile(name, options, file, debug);
+  if (opened.ok()) *file = std::make_unique<File>(std::move(*file), *this, name);
   return opened;
+}
+
+rocksdb::IOStatus WatchedReads::DeleteFile(const std::string& name,
+                                           const rocksdb::IOOptions& options,
+                                           rocksdb::IODebugContext* debug) {
+  {
+    const std::lock_guard lock{mutex_};
+    existing_.erase(name);
+    closed_.erase(name);
+  }
+  return FileSystemWrapper::DeleteFile(name, options, debug);
+}
+
+void WatchedReads::allow_non_blocking_reads(const std::function<bool()>& open_tables) {
+  std::unique_lock lock{mutex_};
+  closed_.clear();
+  lock.unlock();
+  const bool are_open = is_posix_ && open_tables();
+  lock.lock();
+  has_opened_tables_ = are_open;
+}
+
+bool WatchedReads::can_read_without_blocking() const {
+  const std::lock_guard lock{mutex_};
+  return has_opened_tables_ && closed_.empty();
 }
 
 DiskReads WatchedReads::counted() const {

@@ -15,6 +15,7 @@
 #include "persistence/rocksdb/purger.hpp"
 #include "persistence/rocksdb/rocksdb_cursor.hpp"
 #include "persistence/rocksdb/rocksdb_database.hpp"
+#include "persistence/rocksdb/table_file.hpp"
 #include "persistence/rocksdb/unfinished_directory.hpp"
 #include "persistence/rocksdb/write_behind.hpp"
 #include "persistence/wal/redo_overlay.hpp"
@@ -155,13 +156,22 @@ std::unique_ptr<Cursor> started(std::unique_ptr<RocksdbCursor> cursor,
 }
 
 tl::expected<std::optional<std::string>, StorageError> read_one(
-    const RocksdbDatabase& database, const rocksdb::ReadOptions& options,
+    const RocksdbDatabase& database, rocksdb::ReadOptions options,
     const std::shared_ptr<const RedoOverlay>& overlay, Family family, std::string_view key) {
   const RedoChange* change = overlay ? overlay->find(family, key) : nullptr;
   if (change) return change->value ? std::optional{std::string{*change->value}} : std::nullopt;
+  std::optional<NonBlockingReads> non_blocking;
+  if (options.read_tier == rocksdb::kBlockCacheTier &&
+      (family == Family::streams || family == Family::snapshots) &&
+      database.reads->can_read_without_blocking()) {
+    non_blocking.emplace();
+    options.read_tier = rocksdb::kReadAllTier;
+  }
   rocksdb::PinnableSlice value;
   const rocksdb::Status read =
       database.db->Get(options, database.family(family), slice(key), &value);
+  if (non_blocking && non_blocking->has_refused())
+    return tl::unexpected(StorageError::not_in_memory);
   database.read_failures->count_if_failed(read);
   if (read.IsNotFound()) return std::nullopt;
   if (!read.ok()) return tl::unexpected(error_of(read));
@@ -171,19 +181,48 @@ tl::expected<std::optional<std::string>, StorageError> read_one(
   return std::string{value.data(), value.size()};
 }
 
+bool is_beyond_frontier(RocksdbDatabase& database, Family family, std::string_view key,
+                        Reach reach) {
+  const auto verdict = database.frontier.check(family, key);
+  if (verdict != KeyFrontier::Verdict::needs_bound || reach == Reach::memory)
+    return verdict == KeyFrontier::Verdict::absent;
+  const KeyRange group = keys::all_with(std::string{key.substr(0, KeyFrontier::group_bytes)});
+  const rocksdb::Slice lower = slice(group.lower), upper = slice(group.upper);
+  rocksdb::ReadOptions options;
+  options.iterate_lower_bound = &lower;
+  if (!upper.empty()) options.iterate_upper_bound = &upper;
+  std::string greatest;
+  for (const Family each : KeyFrontier::families) {
+    const std::unique_ptr<rocksdb::Iterator> last{
+        database.db->NewIterator(options, database.family(each))};
+    last->SeekToLast();
+    if (!last->status().ok()) return false;
+    if (last->Valid()) greatest = std::max(greatest, last->key().ToString());
+  }
+  database.frontier.set_bound(key, greatest);
+  return false;
+}
+
 class RocksdbMoment final : public Moment {
  public:
   RocksdbMoment(std::shared_ptr<RocksdbDatabase> database,
                 std::shared_ptr<const RocksdbSnapshot> snapshot,
-                std::shared_ptr<const RedoOverlay> overlay)
+                std::shared_ptr<const RedoOverlay> overlay,
+                std::optional<SnapshotCache::Mark> cached)
       : database_(std::move(database)),
         snapshot_(std::move(snapshot)),
-        overlay_(std::move(overlay)) {}
+        overlay_(std::move(overlay)),
+        cached_(cached) {}
   tl::expected<std::optional<std::string>, StorageError> get(Family family,
                                                              std::string_view key) const override {
+    const bool is_cached = cached_ && family == Family::snapshots;
+    if (is_cached)
+      if (auto hit = database_->snapshots->find(key, cached_)) return hit;
     rocksdb::ReadOptions options;
     options.snapshot = snapshot_->get();
-    return read_one(*database_, options, overlay_, family, key);
+    auto value = read_one(*database_, options, overlay_, family, key);
+    if (is_cached && value && *value) database_->snapshots->fill(key, **value, *cached_);
+    return value;
   }
   std::unique_ptr<Cursor> scan(Family family, KeyRange range) const override {
     auto cursor = std::make_unique<RocksdbCursor>(database_, snapshot_, family, range);
@@ -194,6 +233,7 @@ class RocksdbMoment final : public Moment {
   std::shared_ptr<RocksdbDatabase> database_;  // destroyed last, after the snapshot
   std::shared_ptr<const RocksdbSnapshot> snapshot_;
   std::shared_ptr<const RedoOverlay> overlay_;  // mostly null
+  std::optional<SnapshotCache::Mark> cached_;
 };
 
 // Of a range that can't be read.
@@ -479,7 +519,13 @@ tl::expected<std::optional<std::string>, StorageError> RocksdbStore::get(Family 
                                                                          std::string_view key,
                                                                          Reach reach) const {
   auto overlay = overlay_;
+  std::optional<SnapshotCache::Mark> missed_at;
   if (behind_ && WriteBehind::is_at_hand(family)) {
+    if (auto hit = database_->snapshots->find(key)) return hit;
+    missed_at = database_->snapshots->mark();
+  }
+  if (behind_ && is_beyond_frontier(*database_, family, key, reach)) return std::nullopt;
+  if (missed_at) {
     if (auto waiting = behind_->find_waiting_snapshot(key)) return *std::move(waiting);
   } else if (behind_ && reach == Reach::memory) {
     if (behind_->may_change(family, key)) return tl::unexpected(StorageError::not_in_memory);
@@ -489,7 +535,9 @@ tl::expected<std::optional<std::string>, StorageError> RocksdbStore::get(Family 
   }
   rocksdb::ReadOptions options;
   options.read_tier = tier(reach);
-  return read_one(*database_, options, overlay, family, key);
+  auto value = read_one(*database_, options, overlay, family, key);
+  if (missed_at && value && *value) database_->snapshots->fill(key, **value, *missed_at);
+  return value;
 }
 
 std::unique_ptr<Cursor> RocksdbStore::scan(Family family, KeyRange range, Reach reach) const {
@@ -521,7 +569,8 @@ std::unique_ptr<Moment> RocksdbStore::moment() const {
   // Of a write that has failed some part may be in the families, of which no gap has heard.
   auto snapshot = std::make_shared<const RocksdbSnapshot>(
       *database_->db, still.overlay ? nullptr : database_->gaps.now());
-  return std::make_unique<RocksdbMoment>(database_, std::move(snapshot), std::move(still.overlay));
+  return std::make_unique<RocksdbMoment>(database_, std::move(snapshot), std::move(still.overlay),
+                                         still.cached);
 }
 
 std::optional<NewestRecord> RocksdbStore::acknowledged() const {

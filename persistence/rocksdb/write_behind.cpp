@@ -10,7 +10,6 @@
 
 #include "base/invariant.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/table_hash.hpp"
 
 namespace usher {
 namespace {
@@ -20,22 +19,6 @@ constexpr std::chrono::seconds flush_delay{5};  // a node that begins has better
 
 // What is looked up by key, or (a stream) by the beginning of its keys. Everything else is scanned.
 bool is_filtered(Family family) { return family == Family::journal || family == Family::streams; }
-// A stream's keys end in the version; who reads it asks for several.
-std::string_view filtered_part(Family family, std::string_view key) {
-  return family == Family::streams ? keys::without_version(key) : key;
-}
-
-std::uint64_t hash_of(Family family, std::string_view key) {
-  return hash_within(static_cast<std::uint64_t>(family), key);
-}
-
-// A key's bits are in one word of its filter, so in one line of the processor's cache (Putze,
-// Sanders, Singler: "Cache-, hash- and space-efficient Bloom filters").
-std::uint64_t bits_of(std::uint64_t hash) {
-  std::uint64_t bits = 0;
-  for (const int from : {28, 34, 40, 46, 52, 58}) bits |= std::uint64_t{1} << (hash >> from) % 64;
-  return bits;
-}
 
 // Sorted changes lie all over their entries, which have waited until no cache has them any more.
 void fetch_ahead_of(const RedoChange& change, std::span<const RedoChange> changes) {
@@ -49,27 +32,6 @@ void fetch_ahead_of(const RedoChange& change, std::span<const RedoChange> change
 }
 
 }  // namespace
-
-void KeyFilter::add(Family family, std::string_view key) {
-  newest_.push_back(hash_of(family, filtered_part(family, key)));
-}
-
-bool KeyFilter::may_have(Family family, std::string_view key) {
-  for (const std::uint64_t hash : newest_) {
-    words_[hash % words] |= bits_of(hash);
-    is_empty_ = false;
-  }
-  newest_.clear();
-  if (is_empty_) return false;
-  const std::uint64_t hash = hash_of(family, filtered_part(family, key));
-  return (words_[hash % words] & bits_of(hash)) == bits_of(hash);
-}
-
-void KeyFilter::clear() {
-  newest_.clear();
-  if (!is_empty_) std::fill(words_.begin(), words_.end(), 0);
-  is_empty_ = true;
-}
 
 bool WaitingKeys::has_any_in(const KeyRange& range) {
   in_order_.insert(newest_.begin(), newest_.end());
@@ -151,6 +113,9 @@ void WriteBehind::add(std::string entries, RedoNumber done) noexcept {
     const std::size_t before = to.changes_waiting;
     has_proposals_ = has_proposals_ || is_conditional(entries);
     to.add(std::move(entries), done);
+    database_.frontier.apply(std::span{to.changes}.subspan(before));
+    // Under mutex_, so that the cache and the scans show the changes at the same time.
+    database_.snapshots->apply(std::span{to.changes}.subspan(before));
     is_too_much = to.changes_waiting >= options_.changes_max || to.bytes >= options_.bytes_max;
     wakes = to.entries.size() == 1 ||
             (before < options_.changes_wanted && to.changes_waiting >= options_.changes_wanted);
@@ -164,9 +129,11 @@ void WriteBehind::add(std::string entries, RedoNumber done) noexcept {
 WriteBehind::Standstill WriteBehind::catch_up() noexcept {
   std::unique_lock still{writing_};
   if (overlay_) return {std::move(still), give_up()};
+  SnapshotCache::Mark cached;
   {
     const std::lock_guard lock{mutex_};
-    if (collecting_->entries.empty()) return {std::move(still), nullptr};
+    cached = database_.snapshots->mark();
+    if (collecting_->entries.empty()) return {std::move(still), nullptr, cached};
     // The mark that is written tells a start that nothing is left up to it. It never goes back; and
     // while each record is committed by its sync, it goes entry after entry, none left out and none
     // twice.
@@ -182,7 +149,7 @@ WriteBehind::Standstill WriteBehind::catch_up() noexcept {
   if (!write(*written_)) return {std::move(still), give_up()};
   const std::lock_guard lock{mutex_};
   written_->clear();
-  return {std::move(still), nullptr};
+  return {std::move(still), nullptr, cached};
 }
 
 std::optional<std::optional<std::string>> WriteBehind::find_waiting_snapshot(
@@ -251,12 +218,12 @@ bool WriteBehind::write(Generation& generation) {
     fetch_ahead_of(change, generation.changes);
     // A stream's entries are seen together: who reads it may do so at any moment.
     const bool goes_on =
-        change.family == Family::streams && filtered_part(change.family, change.key) == stream;
+        change.family == Family::streams && keys::without_version(change.key) == stream;
     // Where shards end, what the feed has and the mark are one part: a start goes by all of them.
     const bool is_last = change.family == Family::meta || change.family == Family::feed;
     if (batch.Count() >= part_changes && !goes_on && !is_last) write_part(batch, status);
     if (!status.ok()) break;
-    if (change.family == Family::streams) stream = filtered_part(change.family, change.key);
+    if (change.family == Family::streams) stream = keys::without_version(change.key);
     auto* family = database_.family(change.family);
     status = change.value ? batch.Put(family, slice(change.key), slice(*change.value))
                           : batch.Delete(family, slice(change.key));

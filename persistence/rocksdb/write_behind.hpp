@@ -25,6 +25,7 @@
 #include <utility>
 #include <vector>
 
+#include "persistence/rocksdb/key_filter.hpp"
 #include "persistence/rocksdb/rocksdb_database.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "persistence/wal/redo.hpp"
@@ -36,21 +37,6 @@ class WriteBatch;
 }  // namespace rocksdb
 
 namespace usher {
-
-// Which keys may be waiting: no false "no", few false "yes". For families that are asked by key.
-// Its bits are set when somebody asks, which a follower hardly ever does.
-class KeyFilter {
- public:
-  void add(Family family, std::string_view key);
-  [[nodiscard]] bool may_have(Family family, std::string_view key);
-  void clear();
-
- private:
-  static constexpr std::size_t words = 1 << 14;
-  std::vector<std::uint64_t> words_ = std::vector<std::uint64_t>(words);
-  bool is_empty_ = true;               // these are
-  std::vector<std::uint64_t> newest_;  // hashes that are not in them
-};
 
 // Which keys of one family wait; they must outlive it. Put in order when somebody asks: on most
 // nodes nobody does.
@@ -101,7 +87,8 @@ class WriteBehind {
   // What the families are to a reader.
   struct Standstill {
     std::unique_lock<std::mutex> lock;  // while it is held nothing is written to the families
-    std::shared_ptr<const RedoOverlay> overlay;  // what they will never have; null: nothing
+    std::shared_ptr<const RedoOverlay> overlay;      // what they will never have; null: nothing
+    std::optional<SnapshotCache::Mark> cached = {};  // when the cache agreed with the families
   };
   // Returns when everything that was added before the call is in the families. When writing has
   // failed that will never be, and the overlay has the rest. Take a snapshot or make an iterator
