@@ -323,6 +323,9 @@ void CafMarket::get(Email id, TimeMs deadline, Callback<Seen<Account>> done) {
   door_.get<Account>(std::move(id), deadline, std::move(done));
 }
 
+std::optional<Seen<Ticket>> CafMarket::peek(const TicketId& id) const {
+  return door_.peek<Ticket>(id);
+}
 void CafMarket::get_recent(Email id, DurationMs lag_ms_max, TimeMs deadline,
                            Callback<Seen<Account>> done) {
   get_recent_account(lists_.remote(), std::move(id), lag_ms_max, deadline, std::move(done));

@@ -49,6 +49,7 @@ class CafMarket : public Market {
   void get(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) override;
   void get(OrderId id, TimeMs deadline, Callback<Seen<Order>> done) override;
   void get(Email id, TimeMs deadline, Callback<Seen<Account>> done) override;
+  [[nodiscard]] std::optional<Seen<Ticket>> peek(const TicketId& id) const override;
   void get_recent(Email id, DurationMs lag_ms_max, TimeMs deadline,
                   Callback<Seen<Account>> done) override;
   void get_stale(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) override;

@@ -134,6 +134,10 @@ class Market {
   virtual void get(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) = 0;
   virtual void get(OrderId id, TimeMs deadline, Callback<Seen<Order>> done) = 0;
   virtual void get(Email id, TimeMs deadline, Callback<Seen<Account>> done) = 0;
+  // What get() would answer, if that is known without waiting (Door::peek).
+  [[nodiscard]] virtual std::optional<Seen<Ticket>> peek(const TicketId&) const {
+    return std::nullopt;
+  }
 
   // May lack what was answered within the last `lag_ms_max`, where that is cheaper.
   virtual void get_recent(Email id, DurationMs /*lag_ms_max*/, TimeMs deadline,

@@ -64,6 +64,20 @@ class Door {
     return runtime_.forwarding && runtime_.freshness.is_within(
                                       lag_ms_max, runtime_.forwarding->steady_ms(), runtime_.fence);
   }
+  // What get() would answer, if a standalone node can tell from memory without asking an actor.
+  // Like a list, it may show a commit whose effects have not been sent yet.
+  template <class A>
+  [[nodiscard]] std::optional<Seen<A>> peek(const typename A::Key& key) const {
+    if (runtime_.has_rounds || runtime_.fence || !may_peek(0)) return std::nullopt;
+    const auto snapshot = runtime_.journal.read_snapshot(runtime_.shards.shard_of(slot_of(key)),
+                                                         stream_of(key), Reach::memory);
+    if (!snapshot || !*snapshot || runtime_.journal.is_applying()) return std::nullopt;
+    auto state = decode_state<A>((*snapshot)->state);
+    if (!state) return std::nullopt;
+    runtime_.gauges.asks.fetch_add(1, std::memory_order_relaxed);
+    return Seen<A>{(*snapshot)->version,
+                   std::make_shared<const typename A::State>(*std::move(state))};
+  }
   // As get(), but what was answered within the last `lag_ms_max` may be missing. Then it mostly
   // takes no other node, and wakes no aggregate.
   template <class A>

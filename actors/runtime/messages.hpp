@@ -148,6 +148,10 @@ struct RemindersRead {
 struct Due {
   ReminderKey reminder;
   TimeMs not_before = 0;  // its due time, if ReminderRule::delay_ms_max makes it fire before that
+  std::uint64_t ends_batch = 0;  // if not 0, send BatchHandled when the aggregate has answered
+};
+struct BatchHandled {
+  std::uint64_t batch = 0;
 };
 
 // The outcome is a message, so that recovery can await it.
@@ -199,6 +203,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::Job)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::RemindersChanged)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::RemindersRead)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::Due)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::BatchHandled)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::Start)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::Deposed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::CoreTick)

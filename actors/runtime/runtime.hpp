@@ -48,10 +48,12 @@ struct RuntimeOptions {
   std::size_t replicated_log_bytes_max = 64 << 20;  // kept in memory for other nodes that lag
   std::size_t copy_piece_bytes = 256 << 10;         // at most at once, for one that lags more
   std::uint8_t spread_leads_at = 70;                // percent of a node's processors (homes.hpp)
-  bool recover_from_memory = true;  // at once, what the store has there; else by a reader
-  bool keep_snapshots = true;       // false, for tests: whoever is read is replayed
-  bool simulated = false;           // event-based actors only, no threads
-  bool attaches = false;            // call Hosted<A>::attach
+  bool recover_from_memory = true;    // at once, what the store has there; else by a reader
+  bool keep_snapshots = true;         // false, for tests: whoever is read is replayed
+  bool simulated = false;             // event-based actors only, no threads
+  bool attaches = false;              // call Hosted<A>::attach
+  std::size_t idle_actors_max = 512;  // per node and kind of aggregate: past it actors are reused
+  std::size_t reminder_batch = 64;  // per shard: more fire when these are handled, or after a tick
   bool operator==(const RuntimeOptions&) const = default;
 };
 

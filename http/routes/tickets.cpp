@@ -147,9 +147,14 @@ asio::awaitable<Response> get_ticket(Context& context, const Request& request) {
   if (!id) co_return not_found();
   const auto age = age_for(context, request);
   if (!age) co_return age.error();
-  auto asking = *age ? get_stale(context.market, *id, context.deadline())
-                     : get<Ticket>(context.market, *id, context.deadline());
-  const auto ticket = co_await std::move(asking);
+  Answered<Seen<Ticket>> ticket;
+  if (auto known = context.market.peek(*id)) {
+    ticket = *std::move(known);
+  } else {
+    auto asking = *age ? get_stale(context.market, *id, context.deadline())
+                       : get<Ticket>(context.market, *id, context.deadline());
+    ticket = co_await std::move(asking);
+  }
   if (!ticket) co_return of_age(*age, problem(ticket.error()));
   if (ticket->state->withdrawn && !ticket->state->hold) co_return of_age(*age, not_found());
   co_return of_age(*age, ticket_response(context, 200, *id, ticket->version, *ticket->state));

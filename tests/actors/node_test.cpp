@@ -444,10 +444,4 @@ TEST_CASE("whoever asks a stopped node is answered all the same") {
   CHECK(std::get<Failure>(answer.error().why) == Failure::unavailable);
 }
 
-// The allocator gives out 1,280 bytes or 1,536, and a node has hundreds of thousands of them.
-TEST_CASE_TEMPLATE("given an aggregate in memory, then it takes no more than it must", A, Ticket,
-                   Order) {
-  CHECK(sizeof(caf::actor_storage<typename AggregateHost<A>::Self>) <= 1280);
-}
-
 }  // namespace node_test

@@ -279,6 +279,23 @@ TEST_CASE("given many pages that are due, then the next is read when one is work
   CHECK(spec.fired.size() == 20);
 }
 
+TEST_CASE("a backlog fires in batches: the next when one is handled, or after a tick") {
+  RuntimeOptions options;
+  options.reminder_batch = 4;
+  RemindersSpec spec{options};
+  for (int i = 10; i < 30; ++i) spec.set(spec.key(std::to_string(i), -1'000));
+  spec.start();
+  CHECK(spec.fired.size() == 4);
+  caf::anon_send(spec.actor, BatchHandled{1});
+  spec.turns.run();
+  CHECK(spec.fired.size() == 8);
+  spec.pass(tick_ms);
+  caf::anon_send(spec.actor, BatchHandled{2});  // outdated
+  spec.turns.run();
+  CHECK(spec.fired.size() == 12);
+  CHECK(spec.times("10") == 1);
+}
+
 TEST_CASE("given that none can be read, then the figures say that something is overdue") {
   RemindersSpec spec;
   spec.refuses = true;

@@ -370,6 +370,68 @@ TEST_CASE("given unused aggregates, when the idle time has passed, then none is 
   CHECK(spec.totals.back() == 1);
 }
 
+TEST_CASE("above the limit of idle actors, they are reused and carry no state over") {
+  RuntimeOptions options;
+  options.idle_actors_max = 2;
+  SUBCASE("recovering from memory") {}
+  SUBCASE("recovering by a reader") { options.recover_from_memory = false; }
+  ShardSpec spec{options};
+  spec.node.start();
+  for (const std::int64_t round : {1, 2})
+    for (std::uint8_t number = 1; number <= 10; ++number) {
+      spec.add(number, {number});
+      spec.turns.run();
+      CHECK(spec.totals.back() == round * number);
+    }
+  spec.wake(11, 3);
+  CHECK(spec.rejected == 3);
+  CHECK(spec.most == 2);
+}
+
+TEST_CASE("an actor that appends or has a waiting caller is not reused") {
+  RuntimeOptions options;
+  options.idle_actors_max = 1;
+  ShardSpec spec{options};
+  spec.node.start();
+  spec.add(1, {1}, Reached{5});
+  spec.turns.run();
+  const SilentJournal journal{spec};
+  for (std::uint64_t number = 2; number <= 10; ++number) spec.add(number, {7}), spec.turns.run();
+  CHECK(spec.gauges.active_aggregates == 10);
+  caf::anon_send(journal.place, Tick{});
+  spec.turns.run();
+  CHECK(spec.totals == Totals(9, 7));
+  spec.wake(11, 30);
+  CHECK(spec.gauges.active_aggregates <= 3);  // the burst is over
+}
+
+TEST_CASE("a backlog of alarms is worked off without a tick, and none fires twice") {
+  RuntimeOptions options;
+  options.reminder_batch = 4;
+  ShardSpec spec{options};
+  spec.node.start();
+  for (std::uint64_t number = 1; number <= 50; ++number) spec.add(number, {1, spec.now() + 500});
+  spec.turns.run();
+  spec.turns.pass(1'000);
+  CHECK(spec.gauges.reminders_fired == 50);
+  CHECK(spec.gauges.reminders_near == 0);
+}
+
+TEST_CASE("a standalone node peeks at what is durable, and a cluster node never peeks") {
+  for (const bool is_standalone : {true, false}) {
+    ShardSpec spec{{}, is_standalone ? nullptr : core_among_others()};
+    spec.node.start();
+    spec.add(1, {5});
+    for (int i = 0; i < 20; ++i) spec.turns.pass(50);
+    REQUIRE(spec.totals == Totals{5});
+    const HungJournal hung{spec};
+    spec.add(1, {2});
+    spec.turns.run();
+    const auto seen = spec.door.peek<Counter>(ShardSpec::id(1));
+    CHECK((is_standalone ? seen && seen->state->total == 5 : !seen));
+  }
+}
+
 // How long somebody was unused is no time of day.
 TEST_CASE("given a clock that is set back, then nobody stays in memory for its sake") {
   for (const DurationMs ahead_ms : {DurationMs{0}, DurationMs{86'400'000}}) {
@@ -506,7 +568,7 @@ TEST_CASE("given a shard that is led again, then it opens when all of the former
 }
 
 TEST_CASE("given many in memory, when their shard is deposed, then others need not wait for them") {
-  ShardSpec spec;
+  ShardSpec spec{{.idle_actors_max = 1'000}};
   spec.node.start();
   spec.wake(1, 1'000);
   REQUIRE(spec.gauges.active_aggregates == 1'000);
@@ -549,7 +611,7 @@ TEST_CASE(
 // Each that went had all others looked at: a node with 375,000 of them led nothing for half a
 // minute. In processor time, which others take nothing from; it was 70 times as much.
 TEST_CASE("given very many in memory, then it takes hardly more to end them than to wake them") {
-  ShardSpec spec;
+  ShardSpec spec{{.idle_actors_max = 20'000}};
   spec.node.start();
   const std::clock_t began = std::clock();
   spec.wake(1, 20'000);

@@ -80,6 +80,8 @@ MarketOptions draw_options(test::Dice& dice) {
   options.look_up_lag_ms = static_cast<DurationMs>(one_of(dice, {1'000, 20'000}));
   if (options.gateway_workers == 1) options.let_go_after_ms = 100;  // else hardly ever
   options.recover_from_memory = dice.below(2) == 0;
+  options.idle_actors_max = options.active_aggregates_max == 16 ? 512 : 1;
+  options.reminder_batch = options.recover_from_memory ? 2 : 64;
   options.spread_leads_at = options.gateway_workers == 1 ? 0 : 70;  // percent: Member::busy
   return options;
 }

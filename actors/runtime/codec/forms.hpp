@@ -48,6 +48,8 @@
 
 namespace usher {
 
+inline constexpr std::size_t usual_encoded_bytes = 159;  // of an event or state
+
 // T or const T: one list of fields serves writing and reading.
 template <class X, class T>
 concept As = std::same_as<std::remove_const_t<X>, T>;
@@ -279,7 +281,7 @@ NewRecord encode_event(const std::variant<Events...>& event) {
       []<class E>(const E& e) {
         const std::uint8_t schema = written_schema<E>();
         ByteWriter out;
-        put_as(schema, out, e);
+        put_as(schema, out.reserve(usual_encoded_bytes), e);
         return NewRecord{static_cast<std::uint16_t>(RecordForm<E>::type), schema, out.take()};
       },
       event);
@@ -330,7 +332,7 @@ template <class State>
 std::string encode_state_fields(const State& state) {
   const std::uint8_t schema = written_schema<State>();
   ByteWriter out;
-  out.u8(schema);
+  out.reserve(usual_encoded_bytes).u8(schema);
   put_as(schema, out, state);
   return out.take();
 }

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <algorithm>
+#include <atomic>
 #include <caf/event_based_actor.hpp>
 #include <caf/stateful_actor.hpp>
 #include <exception>
@@ -44,6 +45,10 @@ class AggregateHost {
     Epoch epoch;
     caf::actor shard_actor;
     caf::actor reminders;
+    // How many requests the actor had received when it was last idle. If that is all that the shard
+    // has sent, the shard may reuse the actor by sending it a request for another key.
+    std::shared_ptr<std::atomic<std::uint64_t>> finished =
+        std::make_shared<std::atomic<std::uint64_t>>(0);
   };
 
   static caf::behavior make(Self* self, Place place) {
@@ -105,10 +110,6 @@ class AggregateHost {
   template <class Then>
   void recover(const caf::actor& readers, TimeMs deadline, Then then,
                std::function<void(Failure)> otherwise) {
-    if (const auto known = from_memory()) {
-      take_over(*known);
-      return then();
-    }
     if (now() > deadline) return otherwise(Failure::timed_out);
     auto job = recovery_job<A>(runtime(), place_->shard, place_->key, deadline);
     self_->request(readers, caf::infinite, std::move(job))
@@ -139,20 +140,33 @@ class AggregateHost {
 
   // ---- messages
 
-  void on_ask(Ask<A> ask) {
+  void receive_for(const typename A::Key& key) {
+    ++received_;
+    if (key == place_->key) return;
+    INVARIANT(is_idle() && watchers_.empty() && !leaving_ && !left_);
+    place_->key = key;
+    version_ = solo_ = 0;
+    state_ = nullptr;
+    recovered_ = false;
+  }
+
+  void on_ask(Ask<A>&& ask) {
+    receive_for(ask.key);
     if (left_) return unheard_.emplace_back(std::move(ask)), void();
-    when_recovered(std::move(ask), [this](Ask<A> heard) {
+    when_recovered(std::move(ask), [this](Ask<A>&& heard) {
       if (!must_recover() || !runtime().has_rounds) return enqueue(std::move(heard));
       when_fresh(std::move(heard), [this](Ask<A> fresh) { enqueue(std::move(fresh)); });
     });
   }
 
-  void on_get(Get<A> get) {
+  void on_get(Get<A>&& get) {
+    receive_for(get.key);
     if (left_) return unheard_.emplace_back(std::move(get)), void();
     when_recovered(std::move(get), [this](Get<A> heard) {
       if (runtime().has_rounds)  // a round ends behind the word of all that was shown before it
         return when_fresh(std::move(heard), [this](const Get<A>& fresh) { answer(fresh); });
       batch_ ? answer_beside_append(std::move(heard)) : answer(heard);
+      leave_if_idle();
     });
   }
 
@@ -187,6 +201,10 @@ class AggregateHost {
   template <class Request, class Then>
   void when_recovered(Request request, Then then) {
     if (!must_recover()) return then(std::move(request));
+    if (const auto known = from_memory()) {
+      take_over(*known);
+      return then(std::move(request));
+    }
     const auto held = std::make_shared<Request>(std::move(request));
     recover(
         is_duty(*held) ? runtime().duty : runtime().readers,
@@ -232,7 +250,7 @@ class AggregateHost {
     get.done(seen());
   }
 
-  void enqueue(Ask<A> ask) {
+  void enqueue(Ask<A>&& ask) {
     if (waiting_.size() >= runtime().options.waiting_commands_max)
       return refuse(ask.done, Failure::overloaded);
     waiting_.push_back(std::move(ask));
@@ -276,6 +294,7 @@ class AggregateHost {
       ask = waiting_.erase(ask);
     }
     expire_watchers(at);
+    leave_if_idle();
   }
 
   // ---- decide and append
@@ -358,6 +377,7 @@ class AggregateHost {
     Append append;
     append.shard = place_->shard;
     append.epoch = place_->epoch;
+    append.streams.reserve(1 + derived.births.size());
     append.streams.push_back({stream, version_, {}, encode_state(*batch.state)});
     for (const auto& event : batch.events) append.streams[0].records.push_back(encode(event));
     for (auto& birth : derived.births) append.streams.push_back(std::move(birth));
@@ -485,8 +505,12 @@ class AggregateHost {
 
   // Who waits for something that may take long, such as a payment, keeps nobody in memory.
   void leave_if_idle() {
-    if (leaving_ && !left_ && !batch_ && waiting_.empty() && unheard_.empty()) leave();
+    if (left_ || !is_idle()) return;
+    if (leaving_) return leave();
+    if (watchers_.empty() && !is_damaged_)
+      place_->finished->store(received_, std::memory_order_release);
   }
+  [[nodiscard]] bool is_idle() const { return !batch_ && waiting_.empty() && unheard_.empty(); }
 
   // Its next incarnation starts from the journal. What came for this one and was not looked at is
   // refused as not done when the mailbox goes.
@@ -532,7 +556,8 @@ class AggregateHost {
   std::list<Ask<A>> waiting_;           // while it is empty a list holds no memory; a deque does
   std::unique_ptr<Batch> batch_;        // in flight
   std::vector<Watch<A>> watchers_;
-  std::size_t solo_ = 0;  // so many commands are appended alone
+  std::size_t solo_ = 0;        // so many commands are appended alone
+  std::uint64_t received_ = 0;  // asks and gets
   bool recovered_ = false;
   bool is_damaged_ = false;  // and that was said
   bool leaving_ = false;

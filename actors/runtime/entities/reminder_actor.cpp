@@ -41,6 +41,11 @@ class Reminders {
         [&state](const RemindersChanged& changed) { state.change(changed); },
         [&state](Tick) { state.tick(); },
         [&state](AlarmAtom) { state.fire_due(); },
+        [&state](BatchHandled handled) {
+          if (handled.batch != state.batches_) return;  // a tick has fired the next one
+          state.awaits_batch_ = false;
+          state.fire_due();
+        },
         [self, &state](Stop) {
           state.end();
           self->quit();
@@ -267,6 +272,7 @@ class Reminders {
   }
 
   void tick() {
+    awaits_batch_ = false;
     follow_the_clock();
     read_ahead();
     look_at_doubtful();
@@ -277,11 +283,14 @@ class Reminders {
                         Tick{});
   }
 
+  // A backlog fires in batches. All at once, it would queue for so long that the retries join it.
   void fire_due() {
     follow_the_clock();  // it may have been set since the tick, and set again before the next
     bring_capped_forward();
     const TimeMs at = now();
-    while (!agenda_.empty() && agenda_.begin()->first <= at) {
+    for (std::size_t count = 1; !awaits_batch_ && !agenda_.empty() && agenda_.begin()->first <= at;
+         ++count) {
+      awaits_batch_ = count >= runtime_->options.reminder_batch;
       const ReminderKey key = agenda_.begin()->second;
       agenda_.erase(agenda_.begin());
       auto& attempt = near_.at(key);
@@ -289,7 +298,8 @@ class Reminders {
       attempt.next = at + pause_after(key, attempt.fired++);
       agenda_.emplace(attempt.next, key);
       runtime_->gauges.reminders_fired.fetch_add(1, std::memory_order_relaxed);
-      self_->send(shard_actor_, Due{key, attempt.is_capped ? key.due : 0});
+      self_->send(shard_actor_,
+                  Due{key, attempt.is_capped ? key.due : 0, awaits_batch_ ? ++batches_ : 0});
     }
     check_agenda();
     set_alarm(at);
@@ -297,7 +307,7 @@ class Reminders {
 
   // Wakes this actor for the next reminder if the next tick may come too late for it.
   void set_alarm(TimeMs at) {
-    if (agenda_.empty()) return;
+    if (agenda_.empty() || awaits_batch_) return;
     const DurationMs delay = std::max(agenda_.begin()->first - at, alarm_delay_ms_min);
     if (delay >= runtime_->options.reminder_tick_ms) return;
     const DurationMs steady = steady_ms(*self_);
@@ -368,6 +378,8 @@ class Reminders {
   // being looked up.
   std::set<ReminderKey> doubtful_, looked_at_;
   bool is_looking_ = false;
+  bool awaits_batch_ = false;
+  std::uint64_t batches_ = 0;
 };
 
 }  // namespace

@@ -13,7 +13,7 @@
 
 namespace usher {
 
-// Sends Due to `shard_actor`; takes RemindersChanged, Stop.
+// Sends Due to `shard_actor`; takes RemindersChanged, BatchHandled, Stop.
 caf::actor spawn_reminder_actor(caf::local_actor* parent, const Runtime& runtime, ShardNumber shard,
                                 caf::actor shard_actor);
 

@@ -3,10 +3,12 @@
 #pragma once
 
 #include <algorithm>
+#include <atomic>
 #include <caf/event_based_actor.hpp>
 #include <functional>
 #include <limits>
 #include <list>
+#include <memory>
 #include <optional>
 #include <unordered_map>
 #include <unordered_set>
@@ -48,7 +50,8 @@ class Residents {
   // True: its aggregate is at the door since this message, and waits to be let in.
   template <class M>
   [[nodiscard]] bool deliver(M message, DurationMs now) {
-    auto& resident = residents_[message.key];
+    const auto found = residents_.find(message.key);
+    auto& resident = found != residents_.end() ? found->second : add(message.key, now);
     if (!resident.actor || resident.has_left || is_locked(message.key)) {
       resident.held.emplace_back(std::move(message));
       return !resident.actor && resident.held.size() == 1;
@@ -190,8 +193,10 @@ class Residents {
 
  private:
   struct Resident {
-    caf::actor actor;      // null: at the door
-    DurationMs used = 0;   // by steady time
+    caf::actor actor;                                      // null: at the door
+    std::uint64_t sent = 0;                                // asks and gets
+    std::shared_ptr<std::atomic<std::uint64_t>> finished;  // of those; see AggregateHost::Place
+    DurationMs used = 0;                                   // by steady time
     bool is_told = false;  // to leave: it does not stay, and is not in `order_`
     bool has_left = false;
     std::optional<TimeMs> last_deadline;  // of its commands; nullopt: all of them are answered
@@ -199,10 +204,44 @@ class Residents {
     std::list<Message> held;  // a list, as it is nearly always empty
   };
 
+  // Specialised hosts keep state that is not in the journal.
+  static constexpr bool is_reusable = requires(typename AggregateHost<A>::Place place) {
+    place.finished;
+  };
+
+  // With a reused actor if possible: reading a cached snapshot is cheaper than starting an actor.
+  Resident& add(const Key& key, DurationMs now) {
+    const Runtime& runtime = *home_->runtime;
+    const std::size_t idle_max =
+        std::max<std::size_t>(runtime.options.idle_actors_max / runtime.shards.count(), 1);
+    // Aggregates that wait for admission go first.
+    const bool may_reuse = is_reusable && order_.size() >= idle_max && residents_.size() == inside_;
+    if (!may_reuse || is_locked(key) || away_.contains(key) || !is_oldest_idle(now))
+      return residents_[key];
+    auto reused = residents_.extract(order_.front());
+    reused.key() = order_.front() = key;
+    order_.splice(order_.end(), order_, order_.begin());
+    Resident& resident = residents_.insert(std::move(reused)).position->second;
+    runtime.gauges.passivations.fetch_add(1, std::memory_order_relaxed);
+    runtime.gauges.activations.fetch_add(1, std::memory_order_relaxed);
+    if (order_.size() > idle_max && is_oldest_idle(now)) passivate_oldest();  // after a burst
+    return resident;
+  }
+
+  // A busy one counts as just used, so that it does not hide the idle ones behind it.
+  bool is_oldest_idle(DurationMs now) {
+    Resident& oldest = residents_.at(order_.front());
+    if (oldest.finished->load(std::memory_order_acquire) == oldest.sent) return true;
+    oldest.used = now;
+    order_.splice(order_.end(), order_, order_.begin());
+    return false;
+  }
+
   void activate(const Key& key, Resident& resident, DurationMs now) {
     auto place = typename AggregateHost<A>::Place{
         home_->runtime,  key, home_->shard, home_->epoch, caf::actor{home_->parent},
         home_->reminders};
+    if constexpr (is_reusable) resident.finished = place.finished;
     resident.actor =
         home_->parent->template spawn<caf::lazy_init>(AggregateHost<A>::make, std::move(place));
     resident.used = now;
@@ -212,12 +251,14 @@ class Residents {
     home_->runtime->gauges.activations.fetch_add(1, std::memory_order_relaxed);
   }
 
-  void hand_in(Resident& resident, Ask<A> ask) {
+  void hand_in(Resident& resident, Ask<A>&& ask) {
+    ++resident.sent;
     const TimeMs deadline = deadline_of(ask);
     resident.last_deadline = std::max(resident.last_deadline.value_or(deadline), deadline);
     home_->parent->send(resident.actor, std::move(ask));
   }
-  void hand_in(Resident& resident, Get<A> get) {
+  void hand_in(Resident& resident, Get<A>&& get) {
+    ++resident.sent;
     home_->parent->send(resident.actor, std::move(get));
   }
 

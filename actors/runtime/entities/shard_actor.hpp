@@ -6,6 +6,7 @@
 #include <caf/actor_system.hpp>
 #include <caf/event_based_actor.hpp>
 #include <caf/response_promise.hpp>
+#include <caf/send.hpp>
 #include <caf/stateful_actor.hpp>
 #include <deque>
 #include <functional>
@@ -51,7 +52,7 @@ class Shard {
     needs_a_restart(self, *runtime, "a shard");
     const auto own = std::make_tuple(
         [&shard](Start start) { shard.start(start.epoch); }, [&shard](Deposed) { shard.depose(); },
-        [&shard](const Due& due) { shard.remind(due.reminder, due.not_before); },
+        [&shard](const Due& due) { shard.remind(due); },
         [&shard](const LockRequest& request) { return shard.lock(request); },
         [&shard](const Unlock& message) { shard.unlock(message); },
         [&shard](Tick) { shard.tick(); }, [&shard](Stop) { return shard.stop(); });
@@ -145,7 +146,7 @@ class Shard {
   }
 
   template <class A>
-  void ask(Ask<A> ask) {
+  void ask(Ask<A>&& ask) {
     if (ask.epoch != 0 && ask.epoch != runtime_->epochs[number_].load())
       return ask.done(failed_with(Failure::unavailable));
     deliver<A>(std::move(ask));
@@ -174,7 +175,8 @@ class Shard {
     let_in();
   }
 
-  void remind(const ReminderKey& reminder, TimeMs not_before) {
+  void remind(const Due& due) {
+    const ReminderKey& reminder = due.reminder;
     if (stopping_ || !is_open_) return;  // it is in the store: the next start fires it
     const bool is_known = with_aggregate_of(
         AllAggregates<App>{}, reminder.stream, [&]<class A>(std::type_identity<A>) {
@@ -183,7 +185,11 @@ class Shard {
             INVARIANT(key.has_value());
             auto reminding = in_the_background<A>(
                 *key, typename A::Remind{static_cast<ReminderName>(reminder.name)}, now());
-            reminding.not_before = not_before;
+            reminding.not_before = due.not_before;
+            if (due.ends_batch != 0)
+              reminding.done = [to = reminders_, batch = due.ends_batch](const Answered<Seen<A>>&) {
+                caf::anon_send(to, BatchHandled{batch});
+              };
             deliver<A>(std::move(reminding));
           } else {
             INVARIANT(!"a reminder of an aggregate that has none");

@@ -3,7 +3,6 @@
 #include <iterator>
 
 #include "actors/runtime/entities/locks.hpp"
-#include "persistence/key_layout.hpp"
 
 namespace usher {
 namespace {
@@ -25,13 +24,6 @@ Failure failure_of_append(StorageError error) {
 Transaction::Transaction(Site site) : site_(std::move(site)) {
   append_.shard = site_.runtime->shards.shard_of(site_.slot);
   append_.epoch = site_.epoch;
-}
-
-bool Transaction::is_absent(const Journal& journal, ShardNumber shard, const std::string& stream,
-                            Reach reach) {
-  const auto first = journal.store().get(
-      Family::streams, keys::with_version(keys::stream_prefix(shard, stream), 1), reach);
-  return first && !*first;
 }
 
 void Transaction::add(std::string stream, Reader reader) {

@@ -106,14 +106,10 @@ class Transaction {
   template <class A>
   static std::optional<Participant> read(const Journal& journal, ShardNumber shard,
                                          const std::string& stream, Reach reach) {
-    if (Hosted<A>::born_elsewhere && is_absent(journal, shard, stream, reach)) return Participant{};
     auto stored = stored_aggregate<A>(journal, shard, *key_of<A>(stream), reach);
     if (!stored) return std::nullopt;
     return Participant{stored->version, std::move(stored->state)};
   }
-  // A point read, which is cheaper than the scan by which recovery finds no events.
-  static bool is_absent(const Journal& journal, ShardNumber shard, const std::string& stream,
-                        Reach reach);
 
   void add(std::string stream, Reader reader);
   void read_all(const Done& done);

@@ -41,12 +41,17 @@ template <class A>
 tl::expected<Seen<A>, StorageError> stored_aggregate(const Journal& journal, ShardNumber shard,
                                                      const typename A::Key& key,
                                                      Reach reach = Reach::disk) {
-  const auto snapshot = journal.read_snapshot(shard, stream_of(key), reach);
+  const std::string stream = stream_of(key);
+  const auto snapshot = journal.read_snapshot(shard, stream, reach);
   if (!snapshot) return tl::unexpected(snapshot.error());
-  if (*snapshot)  // unless it is of another program's form
-    if (auto state = decode_state<A>((*snapshot)->state))
-      return Seen<A>{(*snapshot)->version,
-                     std::make_shared<const typename A::State>(*std::move(state))};
+  if (!*snapshot) {
+    const auto exists = journal.has_stream(shard, stream, reach);
+    if (!exists) return tl::unexpected(exists.error());
+    if (!*exists) return Seen<A>{};
+  } else if (auto state = decode_state<A>((*snapshot)->state)) {
+    return Seen<A>{(*snapshot)->version,
+                   std::make_shared<const typename A::State>(*std::move(state))};
+  }
   return replay_aggregate<A>(journal, shard, key, reach);
 }
 

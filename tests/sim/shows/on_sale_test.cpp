@@ -41,6 +41,7 @@ class OnSale {
  public:
   explicit OnSale(Seed seed, const Bug& bug = {}) : is_cancelled_(seed % 3 == 0), shop_(seed, 3) {
     shop_.options.recover_from_memory = seed % 2 == 0;
+    if (seed % 3 == 0) shop_.options.idle_actors_max = 1;
     if (seed % 4 == 0) shop_.options.active_aggregates_max = 9;
     if (!bug) return;
     for (auto& member : shop_.members)
