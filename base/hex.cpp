@@ -3,9 +3,12 @@
 namespace usher {
 
 std::string to_hex(std::string_view bytes) {
-  std::string out;
-  out.reserve(2 * bytes.size());
-  for (const char byte : bytes) append_hex(out, static_cast<std::uint8_t>(byte));
+  std::string out(2 * bytes.size(), '0');
+  char* next = out.data();
+  for (const char byte : bytes) {
+    *next++ = hex_digits[static_cast<std::uint8_t>(byte) >> 4];
+    *next++ = hex_digits[static_cast<std::uint8_t>(byte) & 15];
+  }
   return out;
 }
 

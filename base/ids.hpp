@@ -70,10 +70,7 @@ class Id {
   }
   // 24 lower-case hex digits.
   [[nodiscard]] std::string hex() const {
-    std::string text;
-    text.reserve(2 * size);
-    for (const std::uint8_t byte : bytes_) append_hex(text, byte);
-    return text;
+    return to_hex({reinterpret_cast<const char*>(bytes_.data()), size});
   }
 
   [[nodiscard]] constexpr Slot slot() const {

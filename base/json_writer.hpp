@@ -135,7 +135,9 @@ class JsonWriter {
 // The JSON of whatever `write(writer)` writes.
 template <class Write>
 [[nodiscard]] std::string json_of(Write write) {
+  constexpr std::size_t usual_bytes = 319;
   std::string out;
+  out.reserve(usual_bytes);
   JsonWriter writer{out};
   write(writer);
   return out;

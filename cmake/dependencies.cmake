@@ -45,6 +45,8 @@ usher_dependency(dep_asio Threads::Threads)
 # one allocated another would free in another way. Decided here, for all.
 target_compile_definitions(dep_asio INTERFACE ASIO_STANDALONE ASIO_NO_DEPRECATED
                            ASIO_HAS_STD_ALIGNED_ALLOC=1)
+# Asio caches two coroutine frames, and a request has ten. The rest would use slow aligned_alloc.
+target_compile_definitions(dep_asio INTERFACE ASIO_DISABLE_AWAITABLE_FRAME_RECYCLING)
 
 if(USHER_TESTS)
   find_package(doctest REQUIRED)

@@ -4,6 +4,7 @@
 namespace usher::http {
 
 std::optional<std::string> percent_decoded(std::string_view text, bool plus_is_blank) {
+  if (!plus_is_blank && text.find('%') == std::string_view::npos) return std::string{text};
   std::string out;
   out.reserve(text.size());
   for (std::size_t i = 0; i < text.size(); ++i) {

@@ -1,6 +1,8 @@
 // Character rules of HTTP (RFC 9110, RFC 3986): bytes, never the locale.
 #pragma once
 
+#include <algorithm>
+#include <array>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -18,6 +20,22 @@ constexpr bool is_token_char(char c) {
   if (is_digit(c) || is_alpha(c)) return true;
   return c != '\0' && std::string_view{"!#$%&'*+-.^_`|~"}.find(c) != std::string_view::npos;
 }
+
+// Looked up, not worked out: judging characters is most of what a head costs.
+struct CharClass {
+  std::array<bool, 256> has{};
+  explicit constexpr CharClass(bool (*holds)(char)) {
+    for (std::size_t byte = 0; byte < has.size(); ++byte)
+      has[byte] = holds(static_cast<char>(byte));
+  }
+};
+
+inline bool all_of(std::string_view text, const CharClass& chars) {
+  return std::all_of(text.begin(), text.end(),
+                     [&](char c) { return chars.has[static_cast<unsigned char>(c)]; });
+}
+
+inline constexpr CharClass token_chars{is_token_char};
 
 // Visible ASCII: what a request target may hold, once its form has been judged.
 constexpr bool is_visible(char c) { return c > 0x20 && c < 0x7f; }

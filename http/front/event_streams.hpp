@@ -64,6 +64,8 @@ struct EventStreamOptions {
   // Where events have ids of their own (PublicEvent::id): that of a place that all publish() had
   // said is behind by then, for who begins anew there. Any thread.
   std::function<std::string()> end_id = {};
+  // The least pause after a round. Events that arrive meanwhile share one write per stream.
+  std::size_t round_rest_ms = 0;
 };
 
 class StreamLane;

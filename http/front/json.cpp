@@ -1,7 +1,7 @@
 #include "http/front/json.hpp"
 
 #include <chrono>
-#include <cstdio>
+#include <cstdlib>
 #include <utility>
 
 namespace usher::http {
@@ -26,13 +26,22 @@ std::string iso_time(std::int64_t at_ms) {
   const auto day = chrono::floor<chrono::days>(time);
   const chrono::year_month_day date{day};
   const chrono::hh_mm_ss clock{time - day};
-  char text[40];
-  const int size = std::snprintf(
-      text, sizeof text, "%04d-%02u-%02uT%02d:%02d:%02d.%03dZ", static_cast<int>(date.year()),
-      static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()),
-      static_cast<int>(clock.hours().count()), static_cast<int>(clock.minutes().count()),
-      static_cast<int>(clock.seconds().count()), static_cast<int>(clock.subseconds().count()));
-  return {text, static_cast<std::size_t>(size)};
+  std::string text;
+  text.reserve(sizeof "2000-01-01T00:00:00.000Z");
+  const auto add = [&text](std::int64_t number, std::size_t width, char separator) {
+    const std::string digits = std::to_string(std::abs(number));
+    if (number < 0) text += '-';
+    for (auto size = digits.size() + (number < 0 ? 1 : 0); size < width; ++size) text += '0';
+    text.append(digits).push_back(separator);
+  };
+  add(static_cast<int>(date.year()), 4, '-');
+  add(static_cast<unsigned>(date.month()), 2, '-');
+  add(static_cast<unsigned>(date.day()), 2, 'T');
+  add(clock.hours().count(), 2, ':');
+  add(clock.minutes().count(), 2, ':');
+  add(clock.seconds().count(), 2, '.');
+  add(clock.subseconds().count(), 3, 'Z');
+  return text;
 }
 
 }  // namespace usher::http

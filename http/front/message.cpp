@@ -36,6 +36,8 @@ std::optional<std::string> Headers::joined(std::string_view name) const {
 }
 
 void Headers::add(std::string name, std::string value) {
+  constexpr std::size_t usual_count = 10;
+  if (entries.empty()) entries.reserve(usual_count);
   entries.emplace_back(std::move(name), std::move(value));
 }
 

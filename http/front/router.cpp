@@ -31,6 +31,7 @@ std::vector<std::string_view> segments_of(std::string_view path) {
   if (!path.empty() && path.front() == '/') path.remove_prefix(1);
   if (!path.empty() && path.back() == '/') path.remove_suffix(1);
   if (path.empty()) return segments;
+  segments.reserve(1 + static_cast<std::size_t>(std::count(path.begin(), path.end(), '/')));
   while (true) {
     const auto slash = path.find('/');
     segments.push_back(path.substr(0, slash));

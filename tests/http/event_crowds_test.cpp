@@ -79,6 +79,33 @@ TEST_CASE("a long round is followed by a rest") {
   }
 }
 
+TEST_CASE("the first event is written at once, and those during the rest share one write") {
+  Hub hub{{.round_rest_ms = 1}};
+  const auto stream = hub.open({});
+  for (PublicSeq seq = 1; seq <= 5; ++seq) hub.publish({event(seq)}, seq);
+  while (stream->calls == 0) hub.context.poll_one();
+  CHECK(stream->waiting() == 1);
+  hub.context.run();
+  CHECK(stream->waiting() == 5);
+  CHECK(stream->calls == 2);
+}
+
+TEST_CASE("a replay does not wait for the rest between rounds") {
+  asio::io_context context;
+  std::shared_ptr<PacedRounds> rounds;
+  int pages = 0;
+  const auto visit = [&](std::size_t) -> std::size_t {
+    if (++pages < 5) rounds->go_soon();
+    return 1;
+  };
+  rounds = std::make_shared<PacedRounds>(
+      PacedRounds::Pace{.step_work = 10, .rest_min = std::chrono::hours{1}},
+      PacedRounds::Members{[] { return std::size_t{1}; }, visit}, context.get_executor());
+  rounds->go_now();
+  context.poll();
+  CHECK(pages == 5);
+}
+
 TEST_CASE("streams that go or fail during a round cost no other one its turn") {
   Crowd crowd;
   crowd.streams[Crowd::size / 2]->throws = true;

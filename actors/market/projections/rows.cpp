@@ -25,6 +25,7 @@ std::string show_prefix(const ShowId& show) { return {show.bytes().begin(), show
 
 std::vector<ViewRow> rows_of(const TicketId& id, const Ticket::State& state) {
   std::vector<ViewRow> rows;
+  rows.reserve(3);
   if (state.is_for_sale()) {
     ByteWriter by_time;
     write_creation(by_time, state.created_at, id);

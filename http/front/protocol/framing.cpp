@@ -18,21 +18,6 @@ constexpr std::string_view header_bad = "Malformed header";
 constexpr std::string_view chunk_bad = "Malformed chunked body";
 constexpr std::string_view body_too_large = "Request body is too large";
 
-// Looked up, not worked out: judging characters is most of what a head costs.
-struct CharClass {
-  std::array<bool, 256> has{};
-  explicit constexpr CharClass(bool (*holds)(char)) {
-    for (std::size_t byte = 0; byte < has.size(); ++byte)
-      has[byte] = holds(static_cast<char>(byte));
-  }
-};
-
-bool all_of(std::string_view text, const CharClass& chars) {
-  return std::all_of(text.begin(), text.end(),
-                     [&](char c) { return chars.has[static_cast<unsigned char>(c)]; });
-}
-
-constexpr CharClass token_chars{is_token_char};
 constexpr CharClass digits{is_digit};
 
 constexpr bool is_field_char(char c) {

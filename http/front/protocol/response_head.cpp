@@ -21,18 +21,23 @@ bool is_of_the_front(std::string_view name) {
 
 // A value with a line end in it would be a second header: it is left out.
 bool is_one_line(std::string_view text) {
-  return text.find_first_of(std::string_view{"\r\n\0", 3}) == std::string_view::npos;
+  return std::none_of(text.begin(), text.end(),
+                      [](char c) { return c == '\r' || c == '\n' || c == '\0'; });
 }
 
 void add_line(std::string& out, std::string_view name, std::string_view value) {
-  out.append(name).append(": ").append(value).append("\r\n");
+  const std::size_t begin = out.size();
+  out.resize(begin + name.size() + value.size() + 4);
+  char* next = out.data() + begin;
+  next = std::copy_n(": ", 2, std::copy(name.begin(), name.end(), next));
+  std::copy_n("\r\n", 2, std::copy(value.begin(), value.end(), next));
 }
 
 }  // namespace
 
 std::string response_head(const Response& response, const HeadFacts& facts) {
   std::string out;
-  constexpr std::size_t usual_bytes = 320;
+  constexpr std::size_t usual_bytes = 640;
   out.reserve(usual_bytes);
   out.append("HTTP/1.1 ").append(std::to_string(response.status)).append(" ");
   out.append(reason_phrase(response.status)).append("\r\n");
@@ -45,7 +50,7 @@ std::string response_head(const Response& response, const HeadFacts& facts) {
     add_line(out, "Connection", "keep-alive");
   }
   for (const auto& [name, value] : response.headers.entries) {
-    const bool is_name = !name.empty() && std::all_of(name.begin(), name.end(), is_token_char);
+    const bool is_name = !name.empty() && all_of(name, token_chars);
     if (is_name && is_one_line(value) && !is_of_the_front(name)) add_line(out, name, value);
   }
   out.append("\r\n");

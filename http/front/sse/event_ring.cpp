@@ -12,7 +12,7 @@ namespace {
 // A data field ends with its line, so a line end inside it begins another one.
 void append_data(std::string& out, std::string_view data) {
   while (true) {
-    const auto end = data.find_first_of("\r\n");
+    const auto end = std::min(data.find('\r'), data.find('\n'));
     out.append("data: ").append(data.substr(0, end)).append("\n");
     if (end == std::string_view::npos) return;
     const bool pair = data[end] == '\r' && end + 1 < data.size() && data[end + 1] == '\n';
@@ -23,9 +23,11 @@ void append_data(std::string& out, std::string_view data) {
 }  // namespace
 
 SentEventPtr as_sent(const PublicEvent& event) {
-  std::string bytes =
-      "id: " + (event.id.empty() ? text_of({event.seq, event.mark}) : event.id) + "\nevent: ";
-  bytes.append(event.subject).append("\n");
+  constexpr std::size_t framing_bytes = 48;  // with a usual cursor
+  std::string bytes;
+  bytes.reserve(framing_bytes + event.id.size() + event.subject.size() + event.data.size());
+  bytes.append("id: ").append(event.id.empty() ? text_of({event.seq, event.mark}) : event.id);
+  bytes.append("\nevent: ").append(event.subject).append("\n");
   append_data(bytes, event.data);
   bytes.append("\n");
   return std::make_shared<const SentEvent>(

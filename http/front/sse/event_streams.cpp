@@ -86,7 +86,8 @@ StreamLane::StreamLane(EventStreamOptions options, FeedCursor through, ReadAfter
       ring_(options.ring_events, through),
       rounds_(std::make_shared<PacedRounds>(
           PacedRounds::Pace{options.step_writes * events_for_write,
-                            std::chrono::milliseconds(options.step_rest_ms)},
+                            std::chrono::milliseconds(options.step_rest_ms),
+                            std::chrono::milliseconds(options.round_rest_ms)},
           PacedRounds::Members{[this] { return everyone_.size(); },
                                [this](std::size_t place) { return visit(*everyone_[place]); }},
           executor_)),

@@ -15,7 +15,8 @@ void PacedRounds::go_now() {
 }
 
 void PacedRounds::go_soon() {
-  if (begin()) step_later();
+  if (begin()) return step_later();
+  round_->is_urgent = true;
 }
 
 // False: when the one that is under way has ended.
@@ -51,10 +52,11 @@ void PacedRounds::step_later() {
 
 // For each step but the last, which was a short one.
 void PacedRounds::rest() {
-  if (round_->steps == 1) return end();
+  if (round_->steps == 1 && (round_->is_urgent || pace_.rest_min.count() == 0)) return end();
+  const auto pause =
+      std::max<std::chrono::milliseconds>((round_->steps - 1) * pace_.step_rest, pace_.rest_min);
   // Not a member: this may outlive its executor.
-  const auto timer =
-      std::make_shared<asio::steady_timer>(executor_, (round_->steps - 1) * pace_.step_rest);
+  const auto timer = std::make_shared<asio::steady_timer>(executor_, pause);
   timer->async_wait([timer, weak = weak_from_this()](asio::error_code) {
     if (const auto rounds = weak.lock()) rounds->end();
   });

@@ -19,6 +19,7 @@ class PacedRounds : public std::enable_shared_from_this<PacedRounds> {
   struct Pace {
     std::size_t step_work = 1;              // in the units of `visit`
     std::chrono::milliseconds step_rest{};  // about as long as that work takes
+    std::chrono::milliseconds rest_min{};   // after a round, unless go_soon() waits
   };
   // A list, which is gone through from its end: a place that is given up may be filled with the
   // last one at any time, as that has had its turn.
@@ -40,6 +41,7 @@ class PacedRounds : public std::enable_shared_from_this<PacedRounds> {
     std::size_t left = 0;  // members, at the front of the list
     std::size_t steps = 0;
     bool is_followed = false;  // by another one
+    bool is_urgent = false;    // go_soon() has asked for that one
   };
 
   [[nodiscard]] bool begin();
