@@ -3,11 +3,11 @@
 #include "cli/command_line.hpp"
 
 // What jemalloc is told at its start (its manual, "TUNING"); MALLOC_CONF in the environment comes
-// after it. Freed memory is kept for a minute instead of ten seconds, in large pages: three nodes
-// take 6 to 12 % less of the processors' time, for some 20 MiB more each.
+// after it. Huge pages save CPU time. Freed memory, mostly flushed memtables, goes back to the
+// kernel after two seconds.
 extern "C" {
 const char* malloc_conf =  // NOLINT(misc-use-internal-linkage): jemalloc finds it by its name
-    "percpu_arena:percpu,thp:always,dirty_decay_ms:60000";
+    "percpu_arena:percpu,thp:always,dirty_decay_ms:2000";
 }
 
 int main(int argc, char** argv) { return usher::cli::run(argc, argv); }

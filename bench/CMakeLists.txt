@@ -49,12 +49,12 @@ if(PYTHON3)
   set_tests_properties(bench_smoke_front_bench bench_smoke_flat_cost bench_smoke_before_after
                        PROPERTIES LABELS long)
   if(TARGET usher_raft)
-    foreach(bench IN ITEMS on_sale headline expiry scale_out)
+    foreach(bench IN ITEMS on_sale headline expiry footprint scale_out)
       usher_add_test(bench_smoke_${bench} ${PYTHON3} TIMEOUT 900
         ARGS ${CMAKE_CURRENT_SOURCE_DIR}/${bench} --smoke --build ${CMAKE_BINARY_DIR}
              --results ${CMAKE_CURRENT_BINARY_DIR}/smoke)
     endforeach()
-    set_tests_properties(bench_smoke_expiry bench_smoke_scale_out
+    set_tests_properties(bench_smoke_expiry bench_smoke_footprint bench_smoke_scale_out
                          PROPERTIES LABELS long)
   endif()
   if(TARGET usher-events)

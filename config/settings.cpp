@@ -297,15 +297,19 @@ std::vector<Setting> all_settings() {
       count(SETTING(journal, group_commit_appends_max), 1, 65'536,
             "Maximum appends per group commit (one write batch and one fsync)."),
       bytes(SETTING(journal, block_cache_bytes), 0, 1'024 * gib,
-            "RocksDB block cache size. 0: 1/16 of memory (or of the container's limit), at most "
-            "256MiB."),
+            "RocksDB block cache size. 0: 1/32 of memory (or of the container's limit), at most "
+            "16MiB. The kernel's page cache holds the rest."),
+      bytes(SETTING(journal, snapshot_cache_bytes), 0, 1'024 * gib,
+            "Cache of the states of aggregates, about 130 bytes per ticket. 0: 1/64 of memory, at "
+            "most 16MiB."),
       bytes(SETTING(journal, write_buffer_bytes), mib, 16 * gib,
             "RocksDB memtable size per column family."),
       bytes(SETTING(journal, write_buffers_bytes), 0, 1'024 * gib,
             "Total memtable size across all column families. 0: 1/16 of memory, at most 256MiB."),
       bytes(SETTING(journal, wal_bytes_max), 0, 1'024 * gib,
-            "Write-ahead log size that forces a flush; bounds crash recovery time. 0: 1/16 of "
-            "memory, at most 128MiB (16MiB in a cluster). Cluster nodes use up to 25% less to "
+            "Write-ahead log size that forces a flush; bounds crash recovery time and memtable "
+            "memory. 0: 1/16 of "
+            "memory, at most 24MiB (16MiB in a cluster). Cluster nodes use up to 25% less to "
             "stagger their flushes."),
       duration(SETTING(journal, acked_sync_ms), 10, minute,
                "How often the highest acknowledged position is saved outside the log, to detect "
@@ -316,6 +320,9 @@ std::vector<Setting> all_settings() {
       count(SETTING(actors, active_aggregates_max), 0, 100'000'000,
             "Maximum aggregates in memory across all shards, about 2 KiB each. The least recently "
             "used are passivated first. 0: as many as fit in 1/8 of memory, at most 400000."),
+      count(SETTING(actors, idle_actors_max), 1, 100'000'000,
+            "Actors kept for each kind of aggregate. Above this number, idle actors are reused for "
+            "other aggregates."),
       duration(SETTING(actors, passivate_idle_ms), 10, day,
                "Passivate (unload) an aggregate that has been idle for this long."),
       count(SETTING(actors, asks_in_flight_max), 1, 10'000'000,

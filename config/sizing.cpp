@@ -26,11 +26,12 @@ constexpr std::uint64_t client_bytes_max = 1'024 * mib;
 
 // Shares of the memory. Together with what a node takes anyway (about 64 MiB), what requests take
 // while they are answered, and a start that reads its log, they stay below one half.
-constexpr std::uint64_t share_of_cache = 16;          // 1/16
+constexpr std::uint64_t share_of_cache = 32;          // 1/32
 constexpr std::uint64_t share_of_write_buffers = 16;  // of all families together
 constexpr std::uint64_t share_of_log = 16;            // a start has it in memory twice
+constexpr std::uint64_t share_of_snapshots = 64;
 // A shop whose nodes were all killed sells again when a majority has read its logs.
-constexpr std::uint64_t log_bytes_alone = 128 * mib;
+constexpr std::uint64_t log_bytes_alone = 24 * mib;
 constexpr std::uint64_t log_bytes_in_cluster = 16 * mib;
 constexpr std::uint64_t share_of_kept_log = 16;
 constexpr std::uint64_t share_of_aggregates = 8;
@@ -61,7 +62,9 @@ void size_memory(Sized& sized, const Machine& machine) {
   if (index_bytes == 0) index_bytes = part(memory, share_of_search_index, search_index_bytes_max);
   auto& journal = sized.config.journal;
   if (journal.block_cache_bytes == 0)
-    journal.block_cache_bytes = part(memory, share_of_cache, 256 * mib);
+    journal.block_cache_bytes = part(memory, share_of_cache, 16 * mib);
+  if (journal.snapshot_cache_bytes == 0)
+    journal.snapshot_cache_bytes = part(memory, share_of_snapshots, 16 * mib);
   if (journal.write_buffers_bytes == 0)
     journal.write_buffers_bytes = part(memory, share_of_write_buffers, 256 * mib);
   const auto log_bytes = sized.config.cluster.is_on() ? log_bytes_in_cluster : log_bytes_alone;
@@ -81,7 +84,8 @@ void size_memory(Sized& sized, const Machine& machine) {
       machine.is_memory_limited ? "the process memory limit is " : "this machine's memory is ";
   const std::uint64_t taken = journal.block_cache_bytes + journal.write_buffers_bytes +
                               2 * journal.wal_bytes_max + aggregates * aggregate_bytes +
-                              2 * cluster.log_bytes_max + index_bytes;
+                              2 * cluster.log_bytes_max + index_bytes +
+                              journal.snapshot_cache_bytes;
   if (machine.is_memory_limited)
     sized.remarks.push_back(
         where + size_text(static_cast<std::int64_t>(memory / mib * mib)) + ": " +

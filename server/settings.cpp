@@ -17,6 +17,7 @@ RocksdbOptions rocksdb_options(const Sized& sized) {
   const Config& config = sized.config;
   RocksdbOptions options;
   options.open_files_max = static_cast<int>(sized.files.tables);
+  options.snapshot_cache_bytes = config.journal.snapshot_cache_bytes;
   options.block_cache_bytes = config.journal.block_cache_bytes;
   options.write_buffer_bytes = config.journal.write_buffer_bytes;
   options.write_buffers_bytes = config.journal.write_buffers_bytes;
@@ -29,6 +30,7 @@ MarketOptions runtime_options(const Config& config) {
   MarketOptions options;
   options.attaches = config.mail.is_on();
   options.shard_count = static_cast<ShardNumber>(config.journal.shard_count);
+  options.idle_actors_max = config.actors.idle_actors_max;
   options.active_aggregates_max = config.actors.active_aggregates_max;
   options.passivate_idle_ms = config.actors.passivate_idle_ms;
   options.hold_ms_max = config.orders.lifetime_ms;
@@ -128,6 +130,7 @@ http::FrontOptions front_options(const Config& config) {
 
 http::EventStreamOptions stream_options(const Config& config) {
   http::EventStreamOptions options;
+  options.round_rest_ms = 10;
   options.ring_events = config.feed.ring_events;
   options.stream_buffer_bytes_max = config.limits.stream_buffer_bytes_max;
   options.replay_page_events = config.feed.replay_page;

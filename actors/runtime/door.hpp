@@ -69,6 +69,9 @@ class Door {
   template <class A>
   [[nodiscard]] std::optional<Seen<A>> peek(const typename A::Key& key) const {
     if (runtime_.has_rounds || runtime_.fence || !may_peek(0)) return std::nullopt;
+    if (std::cmp_greater_equal(runtime_.gauges.asks_in_flight.load(),
+                               runtime_.options.asks_in_flight_max))
+      return std::nullopt;
     const auto snapshot = runtime_.journal.read_snapshot(runtime_.shards.shard_of(slot_of(key)),
                                                          stream_of(key), Reach::memory);
     if (!snapshot || !*snapshot || runtime_.journal.is_applying()) return std::nullopt;

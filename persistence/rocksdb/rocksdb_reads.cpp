@@ -3,7 +3,7 @@
 #include <optional>
 #include <utility>
 
-#include "persistence/rocksdb/table_file.hpp"
+#include "persistence/rocksdb/rocksdb_table_file.hpp"
 
 namespace usher {
 

@@ -15,7 +15,7 @@
 #include "persistence/rocksdb/purger.hpp"
 #include "persistence/rocksdb/rocksdb_cursor.hpp"
 #include "persistence/rocksdb/rocksdb_database.hpp"
-#include "persistence/rocksdb/table_file.hpp"
+#include "persistence/rocksdb/rocksdb_table_file.hpp"
 #include "persistence/rocksdb/unfinished_directory.hpp"
 #include "persistence/rocksdb/write_behind.hpp"
 #include "persistence/wal/redo_overlay.hpp"

@@ -31,8 +31,9 @@ Sized sized(const Config& config, const Machine& on) {
 
 std::uint64_t planned_bytes(const Config& config) {
   const auto& journal = config.journal;
-  return journal.block_cache_bytes + journal.write_buffers_bytes + 2 * journal.wal_bytes_max +
-         config.actors.active_aggregates_max * aggregate_bytes + 2 * config.cluster.log_bytes_max;
+  return journal.snapshot_cache_bytes + journal.block_cache_bytes + journal.write_buffers_bytes +
+         2 * journal.wal_bytes_max + config.actors.active_aggregates_max * aggregate_bytes +
+         2 * config.cluster.log_bytes_max;
 }
 
 // A folder with the files of /proc and /sys that are read.
@@ -61,9 +62,10 @@ class FakeRoot {
 
 TEST_CASE("a large machine gets what a node can use, and no more") {
   const Sized large = sized(Config{}, machine(64 * gib, false));
-  CHECK(large.config.journal.block_cache_bytes == 256 * mib);
+  CHECK(large.config.journal.block_cache_bytes == 16 * mib);
+  CHECK(large.config.journal.snapshot_cache_bytes == 16 * mib);
   CHECK(large.config.journal.write_buffers_bytes == 256 * mib);
-  CHECK(large.config.journal.wal_bytes_max == 128 * mib);
+  CHECK(large.config.journal.wal_bytes_max == 24 * mib);
   CHECK(large.config.actors.active_aggregates_max == 400'000);
   CHECK(large.remarks.empty());
   CHECK(sized(Config{}, machine(0, false)).config.actors.active_aggregates_max == 400'000);

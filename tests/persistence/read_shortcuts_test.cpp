@@ -11,8 +11,8 @@
 #include "base/bytes.hpp"
 #include "persistence/rocksdb/key_frontier.hpp"
 #include "persistence/rocksdb/rocksdb_reads.hpp"
+#include "persistence/rocksdb/rocksdb_table_file.hpp"
 #include "persistence/rocksdb/snapshot_cache.hpp"
-#include "persistence/rocksdb/table_file.hpp"
 #include "tests/persistence/stores.hpp"
 #include "tests/support/dice.hpp"
 

@@ -134,7 +134,7 @@ void Segment::compact_texts(std::size_t extra_bytes) {
   std::size_t needed = extra_bytes;
   for (const Entry& entry : entries_) needed += entry.text_size;
   std::vector<char> texts;
-  texts.reserve(needed + needed / 4 + entries_.size());
+  texts.reserve(needed + needed / 8 + entries_.size());
   for (Entry& entry : entries_) {
     const std::string_view text = text_of(entry);
     entry.text_offset = static_cast<std::uint32_t>(texts.size());

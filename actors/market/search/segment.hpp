@@ -16,8 +16,9 @@ namespace usher::search {
 
 class Segment {
  public:
-  // Bounds the cost of inserting into the sorted arrays.
-  static constexpr std::size_t entries_max = 16'384;
+  // Bounds the cost of inserting into the sorted arrays. With 255 words each, narrow slices just
+  // fit an allocation of 1 MiB.
+  static constexpr std::size_t entries_max = 255 * 64;
 
   explicit Segment(Width width) : width_(width), slice_sizes_(bit_count(width)) {}
 

@@ -12,17 +12,17 @@ namespace usher {
 // While one exists, this thread's table reads fail instead of waiting for the disk. Not nested.
 class NonBlockingReads {
  public:
-  NonBlockingReads() { current_ = this; }
-  ~NonBlockingReads() { current_ = nullptr; }
+  NonBlockingReads() { of_thread = this; }
+  ~NonBlockingReads() { of_thread = nullptr; }
   NonBlockingReads(const NonBlockingReads&) = delete;
   NonBlockingReads& operator=(const NonBlockingReads&) = delete;
 
-  [[nodiscard]] static NonBlockingReads* current() { return current_; }
+  [[nodiscard]] static NonBlockingReads* current() { return of_thread; }
   [[nodiscard]] bool has_refused() const { return has_refused_; }
   rocksdb::IOStatus refuse();
 
  private:
-  static inline thread_local NonBlockingReads* current_ = nullptr;
+  static inline thread_local NonBlockingReads* of_thread = nullptr;
   bool has_refused_ = false;
 };
 

@@ -1,4 +1,4 @@
-#include "persistence/rocksdb/table_file.hpp"
+#include "persistence/rocksdb/rocksdb_table_file.hpp"
 
 #include <fcntl.h>
 #include <sys/uio.h>
