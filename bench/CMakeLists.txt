@@ -47,7 +47,7 @@ if(PYTHON3)
     set_tests_properties(bench_smoke_${bench} PROPERTIES TIMEOUT 300 PROCESSORS 4)
   endforeach()
   set_tests_properties(bench_smoke_front_bench bench_smoke_flat_cost bench_smoke_before_after
-                       PROPERTIES LABELS long)
+                       bench_smoke_run PROPERTIES LABELS long)
   if(TARGET usher_raft)
     foreach(bench IN ITEMS on_sale headline expiry footprint scale_out)
       usher_add_test(bench_smoke_${bench} ${PYTHON3} TIMEOUT 900

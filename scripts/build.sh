@@ -13,7 +13,8 @@ build() {  # PRESET [cmake --build arguments]
     is_supported_system || say "${container_hint:?}"
     return 1
   }
-  cmake --build --preset "$preset" -j "${jobs:?}" "$@"
+  # Huge pages make the compiler a few percent faster.
+  GLIBC_TUNABLES=glibc.malloc.hugetlb=1 cmake --build --preset "$preset" -j "${jobs:?}" "$@"
 }
 
 build_shop() {  # program and page

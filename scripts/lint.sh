@@ -10,6 +10,12 @@ source_files() {  # [PATTERN...]: the files that .gitignore does not exclude, wi
 
 cpp_files() { source_files '*.cpp' '*.hpp'; }
 
+older_files() {  # PATTERN...: those that lint_new does not check
+  local new
+  new=$(source_files | python3 -B scripts/lint/new_files.py)
+  source_files "$@" | grep -vxF -e "$new"
+}
+
 # The older files that the CI gives to clang-tidy: the domain rules and the code that decides what is
 # stored. Each folder is one translation unit, because most of the time goes to headers. The name
 # UnifiedSource makes the analyzer look into the included files.
@@ -18,10 +24,10 @@ quick_lint_files() {
   mkdir -p build/lint
   for folder in actors/runtime persistence actors/market/codec base; do
     file=build/lint/UnifiedSource-${folder##*/}.cpp
-    source_files "$folder/*.cpp" | sed 's|.*|#include "&"  // NOLINT(bugprone-suspicious-include)|' >"$file"
+    older_files "$folder/*.cpp" | sed 's|.*|#include "&"  // NOLINT(bugprone-suspicious-include)|' >"$file"
     echo "$file"
   done
-  source_files 'actors/market/domain/*.cpp' 'examples/blog/model/*.cpp'
+  older_files 'actors/market/domain/*.cpp' 'examples/blog/model/*.cpp'
 }
 
 lint_new() {  # [PATH...]: each language's linters on the files that are not in the baseline
@@ -48,6 +54,7 @@ lint_new() {  # [PATH...]: each language's linters on the files that are not in 
 
 lint() {
   need lint
+  export GLIBC_TUNABLES=glibc.malloc.hugetlb=1  # as for the compiler
   if [ "${1:-}" = --new ]; then
     lint_new "${@:2}"
     return

@@ -35,5 +35,5 @@ set_tests_properties(lab_self_test PROPERTIES TIMEOUT 240 ENVIRONMENT
 if(PYTHON3)
   add_test(NAME lab_smoke COMMAND ${PYTHON3} ${here}/smoke
            $<TARGET_FILE:usher-lab> $<TARGET_FILE:usher>)
-  set_tests_properties(lab_smoke PROPERTIES TIMEOUT 240 PROCESSORS 4)
+  set_tests_properties(lab_smoke PROPERTIES TIMEOUT 240 PROCESSORS 4 LABELS long)
 endif()

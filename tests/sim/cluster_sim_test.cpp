@@ -16,6 +16,7 @@ const auto days = usher::testing::quick_or_long<std::uint64_t>(8, 30);
 
 // A defect that a mutation switches on is found by then.
 constexpr std::uint64_t seeds_to_find = 2'000, days_to_find = 30;
+const doctest::skip only_in_long_runs{usher::testing::quick_or_long(true, false)};
 
 }  // namespace
 
@@ -71,7 +72,7 @@ TEST_CASE("a cluster that one node has founded grows, and keeps its promises mea
   CHECK(report.counts.done[static_cast<std::size_t>(OperationKind::add)] >= days / 3);
 }
 
-TEST_CASE("a defect of nodes among others is noticed") {
+TEST_CASE("a defect of nodes among others is noticed" * only_in_long_runs) {
   for (const auto mutation : {Mutation::reject_without_round, Mutation::drop_held_ask,
                               Mutation::retry_lost_ask, Mutation::cursor_without_shards}) {
     CAPTURE(name_of(mutation));
@@ -86,7 +87,7 @@ TEST_CASE("a defect of nodes among others is noticed") {
   }
 }
 
-TEST_CASE("what never ends is noticed, and so is a backup of two moments") {
+TEST_CASE("what never ends is noticed, and so is a backup of two moments" * only_in_long_runs) {
   for (const auto mutation : {Mutation::forget_drain, Mutation::keep_leaver, Mutation::torn_backup,
                               Mutation::overdue_by_syncs, Mutation::forget_move}) {
     CAPTURE(name_of(mutation));
