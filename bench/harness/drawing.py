@@ -29,7 +29,9 @@ def draw_bars(axes: Axes, plot: dict) -> None:
             axes.bar(xs, ys, width * 0.92, label=name, color=f"C{index}")
             axes.vlines(xs, lows, highs, color="black", linewidth=1)
             for x, y, _, high in bars:
-                axes.text(x, high, number(y), ha="center", va="bottom", fontsize=7)
+                axes.annotate(number(y), (x, high), (0, 2), textcoords="offset points",
+                              ha="center", va="bottom", fontsize=7, rotation=90)
+    axes.margins(y=0.15)
     axes.set_xticks(range(len(plot["groups"])), plot["groups"])
 
 
