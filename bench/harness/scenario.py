@@ -1,5 +1,6 @@
 """The frame of a benchmark script: options, rounds that alternate, and rows saved as they end."""
 import argparse
+import re
 import shlex
 import statistics
 import sys
@@ -38,6 +39,15 @@ def default_node(context: Context, build: Path, *settings: str) -> Usher:
     own_defaults.touch()
     return Usher(replace(context, build=build.resolve(), usher_config=own_defaults, usher_options=[
         *context.usher_options, *(f"--set={each}" for each in settings)]))
+
+
+def memory_mib(node: Usher, field: str = "VmRSS") -> float:
+    status = Path(f"/proc/{node.pids[0]}/status").read_text()
+    return int(re.findall(rf"{field}:\s*(\d+)", status)[0]) / 1024
+
+
+def peak_mib(node: Usher) -> float:
+    return memory_mib(node, "VmHWM")
 
 
 def alternating(arguments: argparse.Namespace, rivals: Sequence[T]) -> Iterator[T]:
