@@ -59,14 +59,25 @@ if(USHER_TSAN)
   target_link_options(usher_flags INTERFACE -fsanitize=thread)
 endif()
 
-# usher_layer(NAME FOLDER... LINK LIBS...): the .cpp files of the folders, not of those below them.
+# usher_layer(NAME [FOLDERS folders...] [FILES patterns...] [EXCEPT regex] LINK libraries...)
+# FOLDERS takes the .cpp files directly in each folder, and FILES also searches subfolders. A file
+# belongs to the first layer that names it.
 function(usher_layer name)
-  cmake_parse_arguments(arg "" "" "FOLDERS;LINK" ${ARGN})
+  cmake_parse_arguments(arg "" "EXCEPT" "FOLDERS;FILES;LINK" ${ARGN})
   set(sources)
   foreach(folder IN LISTS arg_FOLDERS)
     file(GLOB found CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.cpp)
     list(APPEND sources ${found})
   endforeach()
+  foreach(pattern IN LISTS arg_FILES)
+    file(GLOB_RECURSE found CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${pattern})
+    list(APPEND sources ${found})
+  endforeach()
+  if(arg_EXCEPT)
+    list(FILTER sources EXCLUDE REGEX ${arg_EXCEPT})
+  endif()
+  list(REMOVE_ITEM sources ${usher_taken_sources})
+  set(usher_taken_sources ${usher_taken_sources} ${sources} PARENT_SCOPE)
   add_library(${name} STATIC ${sources})
   target_link_libraries(${name} PUBLIC usher_flags ${arg_LINK})
 endfunction()
@@ -74,7 +85,7 @@ endfunction()
 usher_layer(usher_base FOLDERS base LINK dep_expected dep_icu)
 usher_layer(usher_log FOLDERS base/log LINK usher_base dep_log)
 usher_layer(usher_model FOLDERS actors/runtime/model LINK usher_base)
-usher_layer(usher_domain FOLDERS actors/market/domain LINK usher_model)
+usher_layer(usher_domain FILES actors/market/domain/*.cpp LINK usher_model)
 usher_layer(usher_persistence
             FOLDERS persistence persistence/files persistence/journal persistence/rocksdb
                     persistence/wal
@@ -91,18 +102,16 @@ usher_layer(usher_runtime
 # Between the nodes of a cluster; who is alone never uses it.
 usher_layer(usher_links FOLDERS actors/cluster/membership actors/cluster/transport
             LINK usher_runtime usher_persistence dep_caf_io dep_ssl)
-usher_layer(usher_codec FOLDERS actors/market/codec LINK usher_domain usher_runtime_codec)
+# The stored formats need no actors, so their tests link them alone.
+usher_layer(usher_codec
+            FILES actors/market/*_codec.cpp actors/market/core/stream_names.cpp
+            EXCEPT delivery_codec LINK usher_domain usher_runtime_codec)
 # Who has which event of a subscription: pure.
-usher_layer(usher_subscriptions FOLDERS actors/market/subscriptions LINK usher_codec)
-usher_layer(usher_actors
-            FOLDERS actors/market actors/market/delivery actors/market/payments
-                    actors/market/projections actors/market/search actors/market/workers
-                    actors/market/admission actors/market/allocation actors/market/seating
-                    actors/market/shows actors/market/customers actors/market/mail
-                    actors/market/waiting_room
-            LINK usher_runtime usher_subscriptions dep_crypto dep_cctz dep_csv dep_curl dep_json)
+usher_layer(usher_subscriptions FOLDERS actors/market/events/subscriptions LINK usher_codec)
 # Separate, so that only the server loads Pango and cairo.
-usher_layer(usher_printing FOLDERS actors/market/printing LINK usher_base dep_printing)
+usher_layer(usher_printing FOLDERS actors/market/mail/printing LINK usher_base dep_printing)
+usher_layer(usher_actors FILES actors/market/*.cpp
+            LINK usher_runtime usher_subscriptions dep_crypto dep_cctz dep_csv dep_curl dep_json)
 usher_layer(usher_config FOLDERS config LINK usher_base dep_expected dep_toml)
 # The web's engine: it would serve any application.
 usher_layer(usher_front FOLDERS http/front http/front/net http/front/protocol http/front/sse
@@ -110,15 +119,13 @@ usher_layer(usher_front FOLDERS http/front http/front/net http/front/protocol ht
 # What the program of any application needs, between the runtime and the web's engine.
 usher_layer(usher_service FOLDERS service service/cluster service/process
             LINK usher_runtime usher_links usher_front dep_cli)
-usher_layer(usher_http
-            FOLDERS http/requests http/views http/routes http/routes/admission http/routes/shows
-                    http/routes/customers http/requests/shows http/views/shows
+usher_layer(usher_http FILES http/*.cpp
             LINK usher_service usher_actors dep_asio dep_crypto dep_json dep_ssl dep_prometheus
                  dep_yaml)
 foreach(layer IN ITEMS base consensus persistence runtime actors front service http)
   usher_unity(usher_${layer})
 endforeach()
-usher_unity(usher_codec APART actors/market/codec/ticket_codec.cpp)  # tests link another in its place
+usher_unity(usher_codec APART actors/market/listings/ticket_codec.cpp)  # tests link another in its place
 usher_unity(usher_links APART actors/cluster/membership/link_version.cpp)  # tests link another in its place
 # The node serves its own description.
 file(READ ${PROJECT_SOURCE_DIR}/docs/openapi.yaml OPENAPI_YAML)

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/hosting.hpp"
-#include "actors/market/ticket_shop.hpp"
+#include "actors/market/core/hosting.hpp"
+#include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 #include "actors/runtime/shard_map.hpp"
 #include "base/clock.hpp"

@@ -3,8 +3,8 @@
 #include <vector>
 
 #include "actors/cluster/membership/membership.hpp"
-#include "actors/market/admission/hidden_listings.hpp"
-#include "actors/market/ticket_shop.hpp"
+#include "actors/market/listings/hidden_listings.hpp"
+#include "actors/market/wiring/ticket_shop.hpp"
 #include "cli/commands.hpp"
 #include "http/views/export_view.hpp"
 #include "persistence/journal/shard_sources.hpp"

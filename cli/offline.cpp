@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "actors/cluster/membership/small_file.hpp"
-#include "actors/market/projections/other_shards.hpp"
-#include "actors/market/projections/restored_shop.hpp"
-#include "actors/market/ticket_shop.hpp"
+#include "actors/market/wiring/other_shards.hpp"
+#include "actors/market/wiring/restored_shop.hpp"
+#include "actors/market/wiring/ticket_shop.hpp"
 #include "base/hex.hpp"
 #include "cli/commands.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"

@@ -6,7 +6,7 @@
 #include "actors/market/domain/ids.hpp"
 #include "http/front/errors.hpp"
 #include "http/requests/auth.hpp"
-#include "http/routes/services.hpp"
+#include "http/routes/events/services.hpp"
 #include "service/cluster_routes.hpp"
 
 namespace usher::cli {

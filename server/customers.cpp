@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "actors/market/node.hpp"
+#include "actors/market/wiring/node.hpp"
 #include "base/host_port.hpp"
 #include "base/log/log.hpp"
 #include "server/mail/mailer.hpp"

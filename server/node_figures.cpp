@@ -13,7 +13,7 @@
 #include <sstream>
 #include <string>
 
-#include "actors/market/delivery/delivery_parts.hpp"
+#include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/market.hpp"
 #include "base/read_file.hpp"
 #include "service/process/processor_use.hpp"

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "actors/market/options.hpp"
-#include "actors/market/payments/reconciler.hpp"
+#include "actors/market/core/options.hpp"
+#include "actors/market/sales/reconciler.hpp"
 #include "http/routes/context.hpp"
 
 namespace usher::cli {

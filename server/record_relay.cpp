@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "actors/market/codec/event_codec.hpp"
-#include "actors/market/delivery/subscription_door.hpp"
+#include "actors/market/core/event_codec.hpp"
+#include "actors/market/events/delivery/subscription_door.hpp"
 #include "actors/runtime/queries/log_pages.hpp"
 #include "actors/runtime/routing/forwarding.hpp"
 

@@ -1,6 +1,6 @@
 #include "server/sales.hpp"
 
-#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/core/event_codec.hpp"
 
 namespace usher::cli {
 namespace {

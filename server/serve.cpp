@@ -18,8 +18,8 @@
 #include <utility>
 
 #include "actors/cluster/membership/small_file.hpp"
-#include "actors/market/projections/restored_shop.hpp"
-#include "actors/market/ticket_shop.hpp"
+#include "actors/market/wiring/restored_shop.hpp"
+#include "actors/market/wiring/ticket_shop.hpp"
 #include "base/hex.hpp"
 #include "base/log/log.hpp"
 #include "http/routes/page.hpp"

@@ -12,9 +12,9 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-#include "actors/market/delivery/webhooks.hpp"
-#include "actors/market/node.hpp"
-#include "actors/market/payments/reconciler.hpp"
+#include "actors/market/events/delivery/webhooks.hpp"
+#include "actors/market/wiring/node.hpp"
+#include "actors/market/sales/reconciler.hpp"
 #include "config/config.hpp"
 #include "http/front/front.hpp"
 #include "http/front/static_files.hpp"

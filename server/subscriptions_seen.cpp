@@ -3,10 +3,10 @@
 #include <optional>
 #include <utility>
 
-#include "actors/market/codec/subscription_codec.hpp"
-#include "actors/market/delivery/delivery_parts.hpp"
-#include "actors/market/delivery/remote_log.hpp"
-#include "actors/market/projections/subscription_lists.hpp"
+#include "actors/market/events/subscription_codec.hpp"
+#include "actors/market/events/delivery/delivery_parts.hpp"
+#include "actors/market/events/delivery/remote_log.hpp"
+#include "actors/market/events/subscription_lists.hpp"
 #include "actors/runtime/runtime.hpp"
 
 namespace usher::cli {

@@ -4,7 +4,7 @@
 #include <mutex>
 #include <vector>
 
-#include "actors/market/delivery/subscription_door.hpp"
+#include "actors/market/events/delivery/subscription_door.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {

@@ -15,12 +15,12 @@
 #include <variant>
 #include <vector>
 
-#include "actors/market/allocation/allocator.hpp"
-#include "actors/market/domain/account.hpp"
-#include "actors/market/domain/order.hpp"
+#include "actors/market/shows/allocation/allocator.hpp"
+#include "actors/market/domain/accounts/account.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/rejection.hpp"
-#include "actors/market/domain/ticket.hpp"
-#include "actors/market/feed.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
+#include "actors/market/events/feed.hpp"
 #include "actors/runtime/answers.hpp"
 #include "actors/runtime/model/request_key.hpp"
 
@@ -125,7 +125,7 @@ class Market {
   [[nodiscard]] virtual AdmissionService* admission() { return nullptr; }
   [[nodiscard]] virtual const ShowService* shows() { return nullptr; }
 
-  // What is made at most once (actors/market/once.hpp), on top of the asks and of `history`.
+  // What is made at most once (actors/market/core/once.hpp), on top of the asks and of `history`.
   void offer(Ticket::Listing listing, MadeOnce once, Callback<Offered> done);
   void reserve(TicketId ticket, UserId buyer, DurationMs hold_ms, MadeOnce once,
                Callback<Reservation> done);

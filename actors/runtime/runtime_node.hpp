@@ -1,5 +1,5 @@
 // All actors of the runtime on one node, over one journal. An application puts its own beside them
-// (actors/market/node.cpp).
+// (actors/market/wiring/node.cpp).
 //
 // Two phases: the constructor wires, and nothing is set going; the application spawns what its
 // effects need and gives it to outside(); then start(). Until start() the journal is not written,

@@ -9,7 +9,7 @@
 #include <span>
 #include <vector>
 
-#include "actors/market/domain/ticket.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 
 namespace usher::lab {
 

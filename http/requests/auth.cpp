@@ -5,7 +5,7 @@
 #include <limits>
 #include <nlohmann/json.hpp>
 
-#include "actors/market/workers/sealing.hpp"
+#include "actors/market/core/sealing.hpp"
 #include "base/byte_order_mark.hpp"
 #include "base/json_writer.hpp"
 #include "http/front/ascii.hpp"

@@ -4,7 +4,7 @@
 #include <array>
 #include <iterator>
 
-#include "actors/market/domain/decline.hpp"
+#include "actors/market/domain/sales/decline.hpp"
 
 namespace usher::http {
 namespace {

@@ -3,7 +3,7 @@
 // test compares the two. A code never changes its meaning.
 #pragma once
 
-#include "actors/market/domain/decline.hpp"
+#include "actors/market/domain/sales/decline.hpp"
 #include "service/error_codes.hpp"
 
 namespace usher::http::code {

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/market/allocation/allocator.hpp"
+#include "actors/market/shows/allocation/allocator.hpp"
 #include "http/front/errors.hpp"
 
 namespace usher::http {

@@ -1,7 +1,7 @@
 // The body of POST /api/orders/:id/refunds.
 #pragma once
 
-#include "actors/market/payment_service.hpp"
+#include "actors/market/sales/payment_service.hpp"
 #include "http/front/json_body.hpp"
 
 namespace usher::http {

@@ -5,7 +5,7 @@
 #include <cmath>
 #include <utility>
 
-#include "actors/market/domain/subject.hpp"
+#include "actors/market/domain/events/subject.hpp"
 #include "base/hex.hpp"
 #include "http/front/public_event.hpp"
 #include "http/requests/error_codes.hpp"

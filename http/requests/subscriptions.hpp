@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/delivery/subscription_door.hpp"
-#include "actors/market/domain/service_token.hpp"
-#include "actors/market/domain/subscription.hpp"
-#include "actors/market/subscriptions/event_id.hpp"
+#include "actors/market/events/delivery/subscription_door.hpp"
+#include "actors/market/domain/events/service_token.hpp"
+#include "actors/market/domain/events/subscription.hpp"
+#include "actors/market/events/subscriptions/event_id.hpp"
 #include "http/front/json_body.hpp"
 #include "http/requests/subscription_codes.hpp"
 #include "http/requests/validation.hpp"

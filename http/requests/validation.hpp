@@ -7,7 +7,7 @@
 #include <string_view>
 #include <tl/expected.hpp>
 
-#include "actors/market/domain/account.hpp"
+#include "actors/market/domain/accounts/account.hpp"
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/money.hpp"
 #include "http/front/errors.hpp"

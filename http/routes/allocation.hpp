@@ -1,7 +1,7 @@
 // Asks a show's allocator from a route.
 #pragma once
 
-#include "actors/market/allocation/allocator.hpp"
+#include "actors/market/shows/allocation/allocator.hpp"
 #include "http/routes/context.hpp"
 #include "service/ask.hpp"
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "actors/market/market.hpp"
-#include "actors/market/once.hpp"
+#include "actors/market/core/once.hpp"
 #include "service/ask.hpp"
 #include "service/cluster/feed_names.hpp"
 

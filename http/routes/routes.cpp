@@ -17,7 +17,7 @@
 #include "http/requests/cross_origin.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/context.hpp"
-#include "http/routes/services.hpp"
+#include "http/routes/events/services.hpp"
 #include "http/routes/sessions.hpp"
 
 namespace usher::http {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/market/admission/admission_service.hpp"
-#include "actors/market/domain/show.hpp"
+#include "actors/market/domain/shows/show.hpp"
 #include "base/json_writer.hpp"
 
 namespace usher::http {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "actors/market/feed.hpp"
+#include "actors/market/events/feed.hpp"
 #include "base/invariant.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/subscriptions.hpp"

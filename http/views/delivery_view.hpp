@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <string>
 
-#include "actors/market/subscriptions/dispatcher.hpp"
+#include "actors/market/events/subscriptions/dispatcher.hpp"
 #include "base/currency.hpp"
 #include "http/front/public_event.hpp"
 

@@ -4,7 +4,7 @@
 #include <utility>
 #include <variant>
 
-#include "actors/market/admission/hidden_listings.hpp"
+#include "actors/market/listings/hidden_listings.hpp"
 #include "http/front/json.hpp"
 #include "http/front/public_event.hpp"
 #include "http/views/admission_view.hpp"

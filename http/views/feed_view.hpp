@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/feed.hpp"
+#include "actors/market/events/feed.hpp"
 #include "base/currency.hpp"
 #include "http/front/event_streams.hpp"
 #include "http/front/public_event.hpp"

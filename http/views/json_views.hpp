@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "actors/market/domain/order.hpp"
-#include "actors/market/domain/ticket.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/market.hpp"
 #include "base/json_writer.hpp"
 #include "http/front/json.hpp"

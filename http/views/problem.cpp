@@ -1,6 +1,6 @@
 #include "http/views/problem.hpp"
 
-#include "actors/market/domain/decline.hpp"
+#include "actors/market/domain/sales/decline.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/views/json_views.hpp"
 #include "service/refusals.hpp"

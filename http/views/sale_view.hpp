@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "actors/market/domain/order.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "base/json_writer.hpp"
 
 namespace usher::http {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "actors/market/domain/mail.hpp"
+#include "actors/market/domain/accounts/mail.hpp"
 
 namespace usher::cli {
 

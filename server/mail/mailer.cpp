@@ -9,9 +9,9 @@
 #include <chrono>
 #include <utility>
 
-#include "actors/market/customers/sealed_tokens.hpp"
+#include "actors/market/accounts/sealed_tokens.hpp"
 #include "base/log/log.hpp"
-#include "http/routes/customers/printable.hpp"
+#include "http/routes/admission/printable.hpp"
 #include "server/mail/mail_texts.hpp"
 
 namespace usher::cli {

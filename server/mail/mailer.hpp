@@ -15,7 +15,7 @@
 
 #include "actors/market/mail/mail_budget.hpp"
 #include "actors/market/mail/transport.hpp"
-#include "http/routes/customers/access.hpp"
+#include "http/routes/accounts/access.hpp"
 
 namespace usher::cli {
 

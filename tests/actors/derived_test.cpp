@@ -7,9 +7,9 @@
 #include <tuple>
 #include <vector>
 
-#include "actors/market/codec/event_codec.hpp"
-#include "actors/market/projections/restored_shop.hpp"
-#include "actors/market/ticket_shop.hpp"
+#include "actors/market/core/event_codec.hpp"
+#include "actors/market/wiring/restored_shop.hpp"
+#include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/projections/audit.hpp"
 #include "actors/runtime/projections/copied.hpp"
 #include "actors/runtime/projections/offline.hpp"

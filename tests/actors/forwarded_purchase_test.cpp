@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/node.hpp"
-#include "actors/market/projections/listings.hpp"
-#include "actors/market/ticket_shop.hpp"
+#include "actors/market/wiring/node.hpp"
+#include "actors/market/listings/listings.hpp"
+#include "actors/market/wiring/ticket_shop.hpp"
 #include "persistence/memory_store.hpp"
 #include "tests/support/led_by_hand.hpp"
 #include "tests/support/memory_links.hpp"

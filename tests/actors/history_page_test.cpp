@@ -2,8 +2,8 @@
 // shows must be what reading everything before it would show.
 #include <doctest/doctest.h>
 
-#include "actors/market/hosting.hpp"
-#include "actors/market/projections/listings.hpp"
+#include "actors/market/core/hosting.hpp"
+#include "actors/market/listings/listings.hpp"
 #include "actors/runtime/projections/history.hpp"
 #include "tests/support/test_node.hpp"
 

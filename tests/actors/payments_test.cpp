@@ -7,7 +7,7 @@
 #include <new>
 #include <stdexcept>
 
-#include "actors/market/domain/decline.hpp"
+#include "actors/market/domain/sales/decline.hpp"
 #include "actors/market/payments/gateway_actor.hpp"
 #include "actors/runtime/messages.hpp"
 #include "tests/support/test_node.hpp"

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/domain/decline.hpp"
+#include "actors/market/domain/sales/decline.hpp"
 #include "tests/support/dice.hpp"
 
 namespace stripe_answers_test {

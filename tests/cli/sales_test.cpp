@@ -5,7 +5,7 @@
 
 #include <map>
 
-#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/core/event_codec.hpp"
 #include "tests/support/test_node.hpp"
 
 namespace sales_test {

@@ -1,5 +1,5 @@
 // The stored bytes of a ticket's changes and extensions, of signing keys and of staff links.
-#include "actors/market/codec/admission_codec.hpp"
+#include "actors/market/admission/admission_codec.hpp"
 
 #include "tests/codec/samples.hpp"
 #include "tests/support/golden.hpp"

@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/core/event_codec.hpp"
 
 namespace usher::test {
 

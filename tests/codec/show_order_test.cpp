@@ -1,7 +1,7 @@
 // Golden files of orders for shows and of waiting lists.
 #include <doctest/doctest.h>
 
-#include "actors/market/codec/waiter_codec.hpp"
+#include "actors/market/shows/allocation/waiter_codec.hpp"
 #include "tests/codec/samples.hpp"
 #include "tests/support/golden.hpp"
 #include "tests/support/source_folder.hpp"

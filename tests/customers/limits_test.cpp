@@ -1,7 +1,7 @@
 // Limits and expiry of links and mail, in virtual time.
 #include <doctest/doctest.h>
 
-#include "actors/market/customers/sealed_tokens.hpp"
+#include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/mail/mail_budget.hpp"
 
 namespace limits_test {

@@ -1,5 +1,5 @@
 // The bytes of mail, audit entries and waiting room visits never change.
-#include "actors/market/codec/customer_codec.hpp"
+#include "actors/market/accounts/customer_codec.hpp"
 #include "tests/support/golden.hpp"
 #include "tests/support/source_folder.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/market/waiting_room/visitor_line.hpp"
+#include "actors/market/shows/waiting_room/visitor_line.hpp"
 
 #include <doctest/doctest.h>
 

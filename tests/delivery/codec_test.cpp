@@ -6,7 +6,7 @@
 #include <variant>
 #include <vector>
 
-#include "actors/market/delivery/delivery_codec.hpp"
+#include "actors/market/events/delivery/delivery_codec.hpp"
 #include "actors/runtime/codec/forms.hpp"
 #include "base/bytes.hpp"
 

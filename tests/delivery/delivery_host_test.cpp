@@ -1,5 +1,5 @@
 // The host of a subscription by itself, under a shard that is the test.
-#include "actors/market/delivery/delivery_host.hpp"
+#include "actors/market/events/delivery/delivery_host.hpp"
 
 #include <doctest/doctest.h>
 

@@ -7,11 +7,11 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/delivery/delivery_parts.hpp"
-#include "actors/market/delivery/subscription_door.hpp"
-#include "actors/market/node.hpp"
-#include "actors/market/ticket_shop.hpp"
-#include "actors/market/workers/sealing.hpp"
+#include "actors/market/events/delivery/delivery_parts.hpp"
+#include "actors/market/events/delivery/subscription_door.hpp"
+#include "actors/market/wiring/node.hpp"
+#include "actors/market/wiring/ticket_shop.hpp"
+#include "actors/market/core/sealing.hpp"
 #include "actors/runtime/messages.hpp"
 #include "persistence/memory_store.hpp"
 #include "tests/support/fickle_core.hpp"

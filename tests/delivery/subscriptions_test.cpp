@@ -10,12 +10,12 @@
 #include <set>
 #include <thread>
 
-#include "actors/market/codec/event_codec.hpp"
-#include "actors/market/delivery/delivery_parts.hpp"
-#include "actors/market/projections/restored_shop.hpp"
-#include "actors/market/projections/subscription_lists.hpp"
-#include "actors/market/projections/subscription_log.hpp"
-#include "actors/market/subscriptions/event_id.hpp"
+#include "actors/market/core/event_codec.hpp"
+#include "actors/market/events/delivery/delivery_parts.hpp"
+#include "actors/market/wiring/restored_shop.hpp"
+#include "actors/market/events/subscription_lists.hpp"
+#include "actors/market/events/subscription_log.hpp"
+#include "actors/market/events/subscriptions/event_id.hpp"
 #include "actors/runtime/messages.hpp"
 #include "tests/support/other_shards.hpp"
 #include "tests/support/test_node.hpp"

@@ -1,5 +1,5 @@
 // Which member is served first after a lease has expired.
-#include "actors/market/delivery/waiting_members.hpp"
+#include "actors/market/events/delivery/waiting_members.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,6 +1,6 @@
 // webhook_pace: who answers quickly is called by several at a time, and who says nothing ever more
 // seldom. (Over a whole node: webhook_test.)
-#include "actors/market/workers/webhook_pace.hpp"
+#include "actors/market/events/delivery/webhook_pace.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
 // Webhooks against a real server that hangs, fails, redirects and comes back.
-#include "actors/market/workers/webhook.hpp"
+#include "actors/market/events/delivery/webhook.hpp"
 
 #include <arpa/inet.h>
 #include <dlfcn.h>
@@ -17,10 +17,10 @@
 #include <mutex>
 #include <thread>
 
-#include "actors/market/delivery/delivery_parts.hpp"
-#include "actors/market/delivery/webhooks.hpp"
-#include "actors/market/workers/public_address.hpp"
-#include "actors/market/workers/sealing.hpp"
+#include "actors/market/events/delivery/delivery_parts.hpp"
+#include "actors/market/events/delivery/webhooks.hpp"
+#include "actors/market/outbound/public_address.hpp"
+#include "actors/market/core/sealing.hpp"
 #include "base/hex.hpp"
 #include "tests/support/test_node.hpp"
 

@@ -1,8 +1,8 @@
-// Payments that nobody but an operator can settle (actors/market/domain/order.hpp: O5).
+// Payments that nobody but an operator can settle (actors/market/domain/sales/order.hpp: O5).
 // Found in use: a charge was taken, its answer lost and its key forgotten by the gateway; the order
 // stayed awaiting:payment for ever, and its ticket with it.
-#include "actors/market/domain/decline.hpp"
-#include "actors/market/domain/order.hpp"
+#include "actors/market/domain/sales/decline.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "tests/domain/order_examples.hpp"
 #include "tests/support/aggregate_spec.hpp"
 

@@ -1,5 +1,5 @@
-// Tokens of services (actors/market/domain/service_token.hpp).
-#include "actors/market/domain/service_token.hpp"
+// Tokens of services (actors/market/domain/events/service_token.hpp).
+#include "actors/market/domain/events/service_token.hpp"
 
 #include "tests/support/aggregate_spec.hpp"
 

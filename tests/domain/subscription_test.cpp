@@ -1,7 +1,7 @@
-// What a subscription is, and what it refuses (actors/market/domain/subscription.hpp).
-#include "actors/market/domain/subscription.hpp"
+// What a subscription is, and what it refuses (actors/market/domain/events/subscription.hpp).
+#include "actors/market/domain/events/subscription.hpp"
 
-#include "actors/market/domain/subject.hpp"
+#include "actors/market/domain/events/subject.hpp"
 #include "tests/support/aggregate_spec.hpp"
 
 namespace subscription_test {

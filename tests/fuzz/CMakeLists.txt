@@ -24,10 +24,10 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   file(GLOB read_back CONFIGURE_DEPENDS
        ${CMAKE_SOURCE_DIR}/base/*.cpp ${CMAKE_SOURCE_DIR}/actors/market/domain/*.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/codec/*.cpp
-       ${CMAKE_SOURCE_DIR}/actors/market/workers/sealing.cpp
+       ${CMAKE_SOURCE_DIR}/actors/market/core/sealing.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/seating/*.cpp ${CMAKE_SOURCE_DIR}/http/requests/shows/*.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/shows/local_time.cpp
-       ${CMAKE_SOURCE_DIR}/actors/market/customers/sealed_tokens.cpp
+       ${CMAKE_SOURCE_DIR}/actors/market/accounts/sealed_tokens.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/mail/mime.cpp
        ${CMAKE_SOURCE_DIR}/actors/market/admission/ticket_code.cpp
        ${CMAKE_SOURCE_DIR}/actors/runtime/model/*.cpp ${CMAKE_SOURCE_DIR}/actors/runtime/codec/*.cpp

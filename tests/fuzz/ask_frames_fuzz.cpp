@@ -4,9 +4,9 @@
 #include <cstdlib>
 #include <string>
 
-#include "actors/market/codec/event_codec.hpp"
-#include "actors/market/codec/question_codec.hpp"
-#include "actors/market/hosting.hpp"
+#include "actors/market/core/event_codec.hpp"
+#include "actors/market/listings/question_codec.hpp"
+#include "actors/market/core/hosting.hpp"
 #include "actors/runtime/routing/ask_frames.hpp"
 
 namespace {

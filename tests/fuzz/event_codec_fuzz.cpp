@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/core/event_codec.hpp"
 #include "base/bytes.hpp"
 
 namespace {

@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <string>
 
-#include "actors/market/list_codec.hpp"
+#include "actors/market/core/list_codec.hpp"
 #include "actors/runtime/queries/log_pages.hpp"
 #include "actors/runtime/queries/query_frames.hpp"
 

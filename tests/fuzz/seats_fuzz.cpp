@@ -3,7 +3,7 @@
 #include <cstdlib>
 #include <string>
 
-#include "actors/market/seating/seat_picker.hpp"
+#include "actors/market/shows/seating/seat_picker.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/shows/seat_import.hpp"

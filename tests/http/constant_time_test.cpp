@@ -7,7 +7,7 @@
 
 #include <vector>
 
-#include "actors/market/workers/password.hpp"
+#include "actors/market/accounts/password.hpp"
 #include "http/requests/auth.hpp"
 
 namespace {

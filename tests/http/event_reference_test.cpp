@@ -4,8 +4,8 @@
 #include <regex>
 #include <set>
 
-#include "actors/market/domain/subject.hpp"
-#include "actors/market/projections/subscription_log.hpp"
+#include "actors/market/domain/events/subject.hpp"
+#include "actors/market/events/subscription_log.hpp"
 #include "http/views/feed_view.hpp"
 #include "tests/support/api_client.hpp"
 #include "tests/support/dice.hpp"

@@ -8,8 +8,8 @@
 #include <thread>
 #include <tuple>
 
-#include "actors/market/codec/event_codec.hpp"
-#include "actors/market/delivery/delivery_parts.hpp"
+#include "actors/market/core/event_codec.hpp"
+#include "actors/market/events/delivery/delivery_parts.hpp"
 #include "http/front/public_event.hpp"
 #include "persistence/wal/redo.hpp"
 #include "service/cluster/feed_names.hpp"

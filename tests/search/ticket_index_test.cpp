@@ -7,9 +7,9 @@
 #include <sstream>
 #include <tuple>
 
-#include "actors/market/codec/event_codec.hpp"
-#include "actors/market/hosting.hpp"
-#include "actors/market/projections/listings.hpp"
+#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/hosting.hpp"
+#include "actors/market/listings/listings.hpp"
 #include "actors/market/search/search_page.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 #include "actors/runtime/shard_map.hpp"

@@ -1,4 +1,4 @@
-#include "actors/market/seating/seat_picker.hpp"
+#include "actors/market/shows/seating/seat_picker.hpp"
 
 #include <doctest/doctest.h>
 

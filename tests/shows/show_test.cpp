@@ -1,8 +1,8 @@
 #include <doctest/doctest.h>
 
-#include "actors/market/allocation/waiting_list.hpp"
-#include "actors/market/codec/show_codec.hpp"
-#include "actors/market/seating/seat_plan.hpp"
+#include "actors/market/shows/allocation/waiting_list.hpp"
+#include "actors/market/shows/show_codec.hpp"
+#include "actors/market/shows/seating/seat_plan.hpp"
 #include "actors/market/shows/shared_reads.hpp"
 #include "tests/support/golden.hpp"
 #include "tests/support/source_folder.hpp"

@@ -3,7 +3,7 @@
 #include <memory>
 #include <variant>
 
-#include "actors/market/hosting.hpp"
+#include "actors/market/core/hosting.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
 #include "actors/runtime/replication/replicator.hpp"

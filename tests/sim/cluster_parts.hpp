@@ -18,7 +18,7 @@
 #include "actors/cluster/membership/ballot.hpp"
 #include "actors/cluster/membership/founding.hpp"
 #include "actors/cluster/membership/greeting.hpp"
-#include "actors/market/node.hpp"
+#include "actors/market/wiring/node.hpp"
 #include "actors/runtime/common_clock.hpp"
 #include "actors/runtime/peers.hpp"
 #include "actors/runtime/placement/members.hpp"

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/live_reservations.hpp"
-#include "actors/market/ticket_shop.hpp"
+#include "actors/market/listings/live_reservations.hpp"
+#include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/replication/replicator.hpp"
 #include "consensus/factory.hpp"
 #include "tests/sim/clients.hpp"

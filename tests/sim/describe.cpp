@@ -4,8 +4,8 @@
 #include <string_view>
 #include <unordered_map>
 
-#include "actors/market/codec/event_codec.hpp"
-#include "actors/market/hosting.hpp"
+#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/hosting.hpp"
 #include "actors/runtime/messages.hpp"
 
 namespace usher::sim {

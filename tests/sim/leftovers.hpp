@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <string>
 
-#include "actors/market/node.hpp"
+#include "actors/market/wiring/node.hpp"
 #include "persistence/journal.hpp"
 #include "tests/sim/world.hpp"
 

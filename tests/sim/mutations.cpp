@@ -7,8 +7,8 @@
 #include <limits>
 #include <variant>
 
-#include "actors/market/codec/event_codec.hpp"
-#include "actors/market/hosting.hpp"
+#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/hosting.hpp"
 #include "actors/market/payments/gateway_actor.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/projections/derivation.hpp"

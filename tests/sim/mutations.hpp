@@ -13,7 +13,7 @@
 #include <string>
 #include <string_view>
 
-#include "actors/market/options.hpp"
+#include "actors/market/core/options.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/runtime/messages.hpp"
 #include "base/clock.hpp"

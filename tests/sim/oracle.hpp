@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/core/event_codec.hpp"
 #include "actors/market/market.hpp"
 #include "persistence/journal.hpp"
 #include "tests/sim/findings.hpp"

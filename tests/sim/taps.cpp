@@ -2,8 +2,8 @@
 
 #include <variant>
 
-#include "actors/market/codec/event_codec.hpp"
-#include "actors/market/hosting.hpp"
+#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/hosting.hpp"
 #include "actors/runtime/messages.hpp"
 
 namespace usher::sim {

@@ -5,7 +5,7 @@
 
 #include <cstddef>
 
-#include "actors/market/options.hpp"
+#include "actors/market/core/options.hpp"
 #include "tests/sim/clients.hpp"
 #include "tests/sim/gateway.hpp"
 #include "tests/support/dice.hpp"

@@ -1,6 +1,6 @@
-// Who gets which event, and when (actors/market/subscriptions/dispatcher.hpp). Time stands still
+// Who gets which event, and when (actors/market/events/subscriptions/dispatcher.hpp). Time stands still
 // but where a test lets it pass; a row is durable when `sync` says so.
-#include "actors/market/subscriptions/dispatcher.hpp"
+#include "actors/market/events/subscriptions/dispatcher.hpp"
 
 #include <doctest/doctest.h>
 

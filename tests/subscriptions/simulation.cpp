@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/subscriptions/dispatcher.hpp"
+#include "actors/market/events/subscriptions/dispatcher.hpp"
 
 namespace usher::test {
 namespace {

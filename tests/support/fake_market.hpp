@@ -13,8 +13,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/codec/event_codec.hpp"
-#include "actors/market/domain/purchase.hpp"
+#include "actors/market/core/event_codec.hpp"
+#include "actors/market/domain/sales/purchase.hpp"
 #include "actors/market/market.hpp"
 #include "persistence/journal.hpp"
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <thread>
 
-#include "actors/market/node.hpp"
-#include "actors/market/ticket_shop.hpp"
+#include "actors/market/wiring/node.hpp"
+#include "actors/market/wiring/ticket_shop.hpp"
 #include "persistence/journal.hpp"
 #include "persistence/memory_store.hpp"
 #include "tests/support/eventually.hpp"

@@ -54,7 +54,7 @@ TEST_CASE("the two applications see the runtime, not each other") {
 
 TEST_CASE("what both applications' programs need knows neither") {
   for (const std::string path :
-       {"examples/blog/main.cpp", "server/serve.cpp", "http/routes/users.cpp"})
+       {"examples/blog/main.cpp", "server/serve.cpp", "http/routes/accounts/users.cpp"})
     CHECK(directions(path, "service/ask.hpp").empty());
   for (const std::string header : {"actors/runtime/door.hpp", "http/front/front.hpp"})
     CHECK(directions("service/serving.hpp", header).empty());
@@ -79,10 +79,10 @@ TEST_CASE("a listing in a document is a piece of a file") {
 }
 
 TEST_CASE("an include against the arrows is named with its line") {
-  const File file{"actors/market/domain/ticket.cpp",
+  const File file{"actors/market/domain/tickets/ticket.cpp",
                   "// ticket\n#include \"persistence/journal.hpp\"\n"};
   CHECK(wrong_directions(file) ==
-        Offences{"actors/market/domain/ticket.cpp:2: actors/market/domain may not "
+        Offences{"actors/market/domain/tickets/ticket.cpp:2: actors/market/domain may not "
                  "include persistence/journal.hpp"});
   CHECK_FALSE(
       directions("persistence/journal/journal.cpp", "actors/market/domain/ids.hpp").empty());
@@ -91,8 +91,8 @@ TEST_CASE("an include against the arrows is named with its line") {
       directions("actors/runtime/entities/shard_actor.hpp", "actors/market/market.hpp").empty());
   CHECK_FALSE(
       directions("actors/runtime/entities/shard_actor.hpp", "examples/blog/post.hpp").empty());
-  CHECK_FALSE(directions("actors/market/domain/ticket.hpp", "actors/runtime/messages.hpp").empty());
-  CHECK(directions("actors/market/domain/ticket.hpp", "actors/runtime/model/decision.hpp").empty());
+  CHECK_FALSE(directions("actors/market/domain/tickets/ticket.hpp", "actors/runtime/messages.hpp").empty());
+  CHECK(directions("actors/market/domain/tickets/ticket.hpp", "actors/runtime/model/decision.hpp").empty());
   CHECK_FALSE(
       directions("actors/market/codec/event_codec.cpp", "actors/market/market.hpp").empty());
   CHECK_FALSE(directions("config/config.cpp", "actors/market/domain/ids.hpp").empty());
@@ -121,7 +121,7 @@ TEST_CASE("each library has its place, heavy ones stay out of headers") {
   CHECK(libraries("persistence/rocksdb/rocksdb_database.hpp", "rocksdb/db.h").empty());
   CHECK(libraries("http/front/front.cpp", "rocksdb/db.h").size() == 1);
   CHECK(libraries("http/front/front.cpp", "caf/actor.hpp").size() == 1);
-  CHECK(libraries("actors/market/domain/ticket.cpp", "caf/actor.hpp").size() == 1);
+  CHECK(libraries("actors/market/domain/tickets/ticket.cpp", "caf/actor.hpp").size() == 1);
   CHECK(libraries("actors/runtime/host.hpp", "caf/actor.hpp").empty());
   CHECK(libraries("http/front/protocol/parser.hpp", "httplib.h").size() == 1);
   CHECK(libraries("tests/integration/client.hpp", "httplib.h").empty());
@@ -155,10 +155,10 @@ TEST_CASE("the domain has no clock, no randomness and no I/O") {
        std::vector<std::string>{"chrono", "random", "iostream", "fstream", "thread", "cstdlib"}) {
     CAPTURE(impure);
     const std::string include = "#include <" + impure + ">\n";
-    CHECK(impure_domain({"actors/market/domain/ticket.cpp", include}).size() == 1);
+    CHECK(impure_domain({"actors/market/domain/tickets/ticket.cpp", include}).size() == 1);
     CHECK(impure_domain({"actors/runtime/host.cpp", include}).empty());
   }
-  CHECK(impure_domain({"actors/market/domain/ticket.cpp", "#include <vector>\n"}).empty());
+  CHECK(impure_domain({"actors/market/domain/tickets/ticket.cpp", "#include <vector>\n"}).empty());
 }
 
 TEST_CASE("a header opens with its purpose and is included once") {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/core/event_codec.hpp"
 #include "actors/runtime/projections/replay.hpp"
 
 namespace usher {

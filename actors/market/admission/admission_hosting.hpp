@@ -1,7 +1,7 @@
 // What the runtime needs to host keys and staff links.
 #pragma once
 
-#include "actors/market/codec/admission_codec.hpp"
+#include "actors/market/admission/admission_codec.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {

@@ -1,7 +1,7 @@
 #include "actors/market/admission/admission_lists.hpp"
 
-#include "actors/market/list_codec.hpp"
-#include "actors/market/projections/rows.hpp"
+#include "actors/market/core/list_codec.hpp"
+#include "actors/market/core/rows.hpp"
 #include "actors/market/search/list_readers.hpp"
 #include "actors/runtime/projections/view_page.hpp"
 #include "actors/runtime/queries/list_query.hpp"

@@ -6,7 +6,7 @@
 
 #include "actors/market/admission/admission_hosting.hpp"
 #include "actors/market/admission/admission_lists.hpp"
-#include "actors/market/admission/hidden_listings.hpp"
+#include "actors/market/listings/hidden_listings.hpp"
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 

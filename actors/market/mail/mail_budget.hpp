@@ -6,7 +6,7 @@
 #include <string_view>
 #include <unordered_map>
 
-#include "actors/market/domain/mail.hpp"
+#include "actors/market/domain/accounts/mail.hpp"
 
 namespace usher {
 

@@ -8,8 +8,8 @@
 #include <optional>
 #include <utility>
 
-#include "actors/market/codec/event_codec.hpp"
-#include "actors/market/hosting.hpp"
+#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/hosting.hpp"
 #include "actors/market/payments/checked_call.hpp"
 #include "actors/market/payments/gateway_actor.hpp"
 #include "actors/runtime/failures.hpp"

@@ -14,7 +14,7 @@
 #include <memory>
 #include <variant>
 
-#include "actors/market/options.hpp"
+#include "actors/market/core/options.hpp"
 #include "actors/market/payments/gateway_pacer.hpp"
 #include "actors/runtime/answers.hpp"
 #include "base/trace.hpp"

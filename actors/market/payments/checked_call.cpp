@@ -2,7 +2,7 @@
 
 #include <optional>
 
-#include "actors/market/domain/decline.hpp"
+#include "actors/market/domain/sales/decline.hpp"
 
 namespace usher {
 namespace {

@@ -4,7 +4,7 @@
 #include <functional>
 #include <string>
 
-#include "actors/market/options.hpp"
+#include "actors/market/core/options.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 
 namespace usher {

@@ -14,7 +14,7 @@
 #include <functional>
 #include <string>
 
-#include "actors/market/options.hpp"
+#include "actors/market/core/options.hpp"
 #include "actors/market/payments/gateway_line.hpp"
 #include "actors/market/payments/gateway_pacer.hpp"
 #include "actors/runtime/runtime.hpp"

@@ -6,7 +6,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-#include "actors/market/domain/payment.hpp"
+#include "actors/market/domain/sales/payment.hpp"
 
 namespace usher {
 

@@ -13,7 +13,7 @@
 #include <map>
 #include <optional>
 
-#include "actors/market/domain/order.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "base/trace.hpp"
 #include "persistence/journal.hpp"
 

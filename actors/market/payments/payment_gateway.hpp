@@ -10,7 +10,7 @@
 #include <variant>
 
 #include "actors/market/domain/money.hpp"
-#include "actors/market/domain/order.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "base/currency.hpp"
 
 namespace usher {

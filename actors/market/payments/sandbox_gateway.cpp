@@ -7,7 +7,7 @@
 #include <string_view>
 #include <thread>
 
-#include "actors/market/domain/decline.hpp"
+#include "actors/market/domain/sales/decline.hpp"
 #include "actors/market/payments/gateway_admin.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "base/clock.hpp"

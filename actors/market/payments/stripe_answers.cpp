@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "actors/market/domain/decline.hpp"
+#include "actors/market/domain/sales/decline.hpp"
 #include "actors/market/payments/stripe_json.hpp"
 
 namespace usher::stripe {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "actors/market/domain/decline.hpp"
+#include "actors/market/domain/sales/decline.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
 #include "actors/market/payments/stripe_answers.hpp"
 #include "actors/market/payments/stripe_objects.hpp"

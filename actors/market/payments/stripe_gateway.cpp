@@ -7,7 +7,7 @@
 #include <thread>
 #include <utility>
 
-#include "actors/market/domain/decline.hpp"
+#include "actors/market/domain/sales/decline.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/payments/stripe_admin.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "actors/market/domain/decline.hpp"
+#include "actors/market/domain/sales/decline.hpp"
 #include "base/text.hpp"
 
 namespace usher::stripe {

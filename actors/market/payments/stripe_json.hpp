@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "actors/market/payments/payment_gateway.hpp"
-#include "actors/market/workers/https_call.hpp"
+#include "actors/market/outbound/https_call.hpp"
 
 namespace usher::stripe {
 

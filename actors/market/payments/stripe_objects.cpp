@@ -1,6 +1,6 @@
 #include "actors/market/payments/stripe_objects.hpp"
 
-#include "actors/market/domain/decline.hpp"
+#include "actors/market/domain/sales/decline.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
 
 namespace usher::stripe {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "actors/market/market.hpp"
-#include "actors/market/options.hpp"
+#include "actors/market/core/options.hpp"
 #include "actors/runtime/shard_scan.hpp"
 
 namespace usher {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/core/event_codec.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
 #include "actors/runtime/shard_map.hpp"
 #include "base/hex.hpp"

@@ -5,8 +5,8 @@
 #include <tuple>
 #include <utility>
 
-#include "actors/market/codec/event_codec.hpp"
-#include "actors/market/projections/rows.hpp"
+#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/rows.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
 
 namespace usher::search {

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/domain/ticket.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/search/title_index.hpp"
 #include "actors/runtime/shard_scan.hpp"
 #include "persistence/journal.hpp"

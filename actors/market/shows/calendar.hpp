@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "actors/market/domain/show.hpp"
+#include "actors/market/domain/shows/show.hpp"
 
 namespace usher {
 

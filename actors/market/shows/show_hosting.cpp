@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "actors/market/projections/rows.hpp"
+#include "actors/market/core/rows.hpp"
 #include "actors/runtime/shard_map.hpp"
 
 namespace usher {

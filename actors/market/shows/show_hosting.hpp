@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/codec/show_codec.hpp"
-#include "actors/market/seating/seat_plan.hpp"
+#include "actors/market/shows/show_codec.hpp"
+#include "actors/market/shows/seating/seat_plan.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {

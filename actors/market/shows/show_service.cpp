@@ -3,8 +3,8 @@
 #include <memory>
 #include <utility>
 
-#include "actors/market/list_codec.hpp"
-#include "actors/market/projections/rows.hpp"
+#include "actors/market/core/list_codec.hpp"
+#include "actors/market/core/rows.hpp"
 #include "actors/market/search/list_readers.hpp"
 #include "actors/market/search/query.hpp"
 #include "actors/market/shows/local_time.hpp"

@@ -6,7 +6,7 @@
 #include <string>
 #include <variant>
 
-#include "actors/market/domain/show.hpp"
+#include "actors/market/domain/shows/show.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/seating/plan_layout.hpp"
+#include "actors/market/shows/seating/plan_layout.hpp"
 #include "http/requests/shows/seat_import.hpp"
 
 namespace usher::http {

@@ -7,8 +7,8 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-#include "actors/market/domain/show.hpp"
-#include "actors/market/seating/seat_plan.hpp"
+#include "actors/market/domain/shows/show.hpp"
+#include "actors/market/shows/seating/seat_plan.hpp"
 #include "http/requests/validation.hpp"
 
 namespace usher::http {

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/market/domain/show.hpp"
+#include "actors/market/domain/shows/show.hpp"
 #include "http/requests/validation.hpp"
 
 namespace usher::http {

@@ -6,7 +6,7 @@
 #include <asio/use_awaitable.hpp>
 #include <chrono>
 
-#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/core/event_codec.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "base/text.hpp"
 #include "http/front/text.hpp"

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "actors/market/admission/admission_service.hpp"
-#include "actors/market/domain/show.hpp"
+#include "actors/market/domain/shows/show.hpp"
 #include "base/json_writer.hpp"
 #include "http/front/json_body.hpp"
 #include "http/routes/context.hpp"

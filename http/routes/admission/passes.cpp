@@ -7,7 +7,7 @@
 #include "http/requests/price_text.hpp"
 #include "http/routes/admission/access.hpp"
 #include "http/routes/listing.hpp"
-#include "http/routes/seller_account.hpp"
+#include "http/routes/sales/seller_account.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/admission_view.hpp"
 #include "http/views/json_views.hpp"

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "actors/market/shows/show_service.hpp"
-#include "http/routes/customers/access.hpp"
+#include "http/routes/accounts/access.hpp"
 
 namespace usher::http {
 

@@ -2,12 +2,12 @@
 #include <utility>
 
 #include "actors/market/admission/admission_service.hpp"
-#include "actors/market/codec/customer_codec.hpp"
+#include "actors/market/accounts/customer_codec.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/customers/holdings.hpp"
-#include "http/routes/payment_access.hpp"
+#include "http/routes/sales/payment_access.hpp"
 #include "http/routes/queries.hpp"
 #include "http/views/problem.hpp"
 

@@ -1,14 +1,14 @@
 // One show: create, read, edit, publish, stop and cancel.
 #include <algorithm>
 
-#include "actors/market/codec/show_codec.hpp"
+#include "actors/market/shows/show_codec.hpp"
 #include "actors/market/shows/calendar.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/shows/show_form.hpp"
-#include "http/routes/customers/access.hpp"
+#include "http/routes/accounts/access.hpp"
 #include "http/routes/queries.hpp"
-#include "http/routes/seller_account.hpp"
+#include "http/routes/sales/seller_account.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/routes/shows/show_access.hpp"
 #include "http/views/problem.hpp"

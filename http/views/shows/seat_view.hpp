@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/market/seating/seat_plan.hpp"
+#include "actors/market/shows/seating/seat_plan.hpp"
 #include "http/views/shows/show_view.hpp"
 
 namespace usher::http {

@@ -4,7 +4,7 @@
 #include <tuple>
 
 #include "actors/cluster/membership/greeting.hpp"
-#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/core/event_codec.hpp"
 #include "actors/runtime/codec/forms.hpp"
 
 namespace usher {
@@ -47,4 +47,4 @@ struct Earlier<Ticket::State> : NewSchema<Ticket::State> {};
 
 }  // namespace usher
 
-#include "actors/market/codec/ticket_codec.cpp"
+#include "actors/market/listings/ticket_codec.cpp"

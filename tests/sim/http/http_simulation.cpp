@@ -5,9 +5,9 @@
 #include <optional>
 #include <vector>
 
-#include "actors/market/feed.hpp"
-#include "actors/market/node.hpp"
-#include "actors/market/ticket_shop.hpp"
+#include "actors/market/events/feed.hpp"
+#include "actors/market/wiring/node.hpp"
+#include "actors/market/wiring/ticket_shop.hpp"
 #include "http/routes/sessions.hpp"
 #include "persistence/journal.hpp"
 #include "persistence/memory_store.hpp"

@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "actors/market/ticket_shop.hpp"
+#include "actors/market/wiring/ticket_shop.hpp"
 #include "tests/sim/payments/shop_cluster.hpp"
 #include "tests/support/long_run.hpp"
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/payment_service.hpp"
+#include "actors/market/sales/payment_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "tests/support/dice.hpp"
 

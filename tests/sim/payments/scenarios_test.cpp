@@ -1,7 +1,7 @@
 // Single payment stories on whole nodes, in simulated time.
 #include <doctest/doctest.h>
 
-#include "actors/market/codec/event_codec.hpp"
+#include "actors/market/core/event_codec.hpp"
 #include "actors/runtime/codec/forms.hpp"
 #include "tests/sim/payments/shop_cluster.hpp"
 

@@ -1,6 +1,6 @@
 #include "tests/sim/payments/shop_cluster.hpp"
 
-#include "actors/market/ticket_shop.hpp"
+#include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/replication/replicator.hpp"
 #include "consensus/factory.hpp"
 #include "tests/sim/disk_checks.hpp"

@@ -4,8 +4,8 @@
 
 #include <map>
 
-#include "actors/market/buyer_queries.hpp"
-#include "actors/market/list_codec.hpp"
+#include "actors/market/listings/buyer_queries.hpp"
+#include "actors/market/core/list_codec.hpp"
 #include "actors/runtime/queries/log_tail.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "base/hex.hpp"

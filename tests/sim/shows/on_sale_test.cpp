@@ -7,9 +7,9 @@
 #include <map>
 #include <set>
 
-#include "actors/market/allocation/allocator_hosting.hpp"
-#include "actors/market/hosting.hpp"
-#include "actors/market/seating/seat_plan.hpp"
+#include "actors/market/shows/allocation/allocator_hosting.hpp"
+#include "actors/market/core/hosting.hpp"
+#include "actors/market/shows/seating/seat_plan.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/runtime/messages.hpp"
 #include "tests/sim/payments/shop_cluster.hpp"

@@ -1,0 +1,41 @@
+// Tokens that the shop hands out and takes back: links in mail, and places in a waiting room. They
+// are encrypted and authenticated under a key derived from JWT_KEY and their purpose.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "actors/market/domain/accounts/account.hpp"
+#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/shows/waiting_room.hpp"
+
+namespace usher {
+
+inline constexpr std::size_t sealed_token_bytes_max = 2'048;
+
+struct AccountLink {
+  UserId user;
+  std::string password_mark;  // makes a reset link single-use
+  bool operator==(const AccountLink&) const = default;
+};
+[[nodiscard]] AccountLink link_for(const Account::State& account);
+
+// Reading gives nullopt for a token that is damaged, expired or made for anything else.
+[[nodiscard]] std::string link_token(std::string_view key, MailKind purpose,
+                                     const AccountLink& link, TimeMs until);
+[[nodiscard]] std::optional<AccountLink> read_link_token(std::string_view key, MailKind purpose,
+                                                         std::string_view token, TimeMs now);
+
+// WaitingRoom::Visit::visitor. A place token is bound to it, and so to one show and one user.
+[[nodiscard]] std::uint64_t visitor_id(std::string_view key, const RoomId& room,
+                                       const UserId& user);
+[[nodiscard]] std::string place_token(std::string_view key, std::uint64_t visitor,
+                                      const WaitingRoom::Place& place, TimeMs now);
+[[nodiscard]] std::optional<WaitingRoom::Place> read_place_token(std::string_view key,
+                                                                 std::uint64_t visitor,
+                                                                 std::string_view token,
+                                                                 TimeMs now);
+
+}  // namespace usher

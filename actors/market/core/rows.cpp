@@ -1,0 +1,100 @@
+#include "actors/market/core/rows.hpp"
+
+#include "actors/market/core/order_rows.hpp"
+#include "base/bytes.hpp"
+
+namespace usher {
+namespace {
+
+// Things of one millisecond stand in the order in which their ids were drawn.
+template <class I>
+void write_creation(ByteWriter& key, TimeMs created_at, const I& id) {
+  const auto drawn = id.by_time();
+  key.sorted_i64(created_at).raw({reinterpret_cast<const char*>(drawn.data()), drawn.size()});
+}
+
+}  // namespace
+
+std::string owner_prefix(const UserId& user) {
+  ByteWriter writer;
+  writer.text(user.text);
+  return writer.take();
+}
+
+std::string show_prefix(const ShowId& show) { return {show.bytes().begin(), show.bytes().end()}; }
+
+std::vector<ViewRow> rows_of(const TicketId& id, const Ticket::State& state) {
+  std::vector<ViewRow> rows;
+  rows.reserve(3);
+  if (state.is_for_sale()) {
+    ByteWriter by_time;
+    write_creation(by_time, state.created_at, id);
+    rows.push_back({View::for_sale_by_time, by_time.take()});
+    ByteWriter by_price;
+    by_price.sorted_i64(state.listing.price.minor);
+    write_creation(by_price, state.created_at, id);
+    rows.push_back({View::for_sale_by_price, by_price.take()});
+  }
+  if (const Ticket::Hold* sale = state.sale(); sale && sale->transferred) {
+    ByteWriter by_recipient;
+    by_recipient.text(sale->holder->text);
+    write_creation(by_recipient, state.created_at, id);
+    rows.push_back({View::tickets_by_recipient, by_recipient.take()});
+  }
+  if (state.taken_down) {
+    ByteWriter by_time;
+    write_creation(by_time, state.created_at, id);
+    rows.push_back({View::tickets_taken_down, by_time.take()});
+  }
+  if (state.listing.show) {
+    ByteWriter by_show;
+    by_show.raw(show_prefix(*state.listing.show));
+    by_show.sorted_i64(static_cast<std::int64_t>(state.seat.index));
+    rows.push_back({View::tickets_by_show, by_show.take()});
+    return rows;
+  }
+  ByteWriter by_owner;
+  by_owner.text(state.listing.owner.text);
+  write_creation(by_owner, state.created_at, id);
+  rows.push_back({View::tickets_by_owner, by_owner.take()});
+  return rows;
+}
+
+std::string reference_prefix(const std::string& reference) {
+  return ByteWriter{}.text(reference).take();
+}
+
+std::vector<std::string> references_of(const Order::Payment& payment) {
+  if (payment.terms == PaymentTerms{}) return {};
+  std::vector<std::string> references{payment.id.hex()};
+  if (!payment.intent.id.empty()) references.push_back(payment.intent.id);
+  if (payment.has_charge()) references.push_back(payment.detail);
+  return references;
+}
+
+std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state) {
+  ByteWriter by_buyer;
+  by_buyer.text(state.buyer.text);
+  write_creation(by_buyer, state.placed_at, id);
+  std::vector<ViewRow> rows{{View::orders_by_buyer, by_buyer.take()}};
+  for (const auto& payment : state.payments)
+    for (const auto& reference : references_of(payment))
+      rows.push_back({View::orders_by_reference, reference_prefix(reference) + payment.id.hex()});
+  if (state.status != Order::Status::complete) return rows;
+  if (state.show) rows.push_back({orders_by_show, raw_key(state.show->id) + raw_key(id)});
+  const TicketReturn* returned = state.find_return(state.ticket.id);
+  if (const UserId* payee = state.payee()) {
+    ByteWriter by_payee;
+    by_payee.text(payee->text);
+    write_creation(by_payee, state.placed_at, id);
+    rows.push_back({orders_by_payee, by_payee.take()});
+  } else if ((returned && returned->relisted) || !state.resold.empty()) {
+    ByteWriter by_ticket;
+    by_ticket.text(state.ticket.id.hex());
+    write_creation(by_ticket, state.placed_at, id);
+    rows.push_back({View::relisted_orders, by_ticket.take()});
+  }
+  return rows;
+}
+
+}  // namespace usher

@@ -1,0 +1,108 @@
+#include "actors/market/core/sealing.hpp"
+
+#include <openssl/core_names.h>
+#include <openssl/evp.h>
+#include <openssl/rand.h>
+
+#include <array>
+#include <memory>
+
+#include "actors/runtime/codec/forms.hpp"
+#include "base/byte_order_mark.hpp"
+
+namespace usher {
+namespace {
+
+constexpr std::size_t nonce_bytes = 12, tag_bytes = 16;
+constexpr std::string_view purpose = "usher: secrets of webhooks";
+
+struct FreeContext {
+  void operator()(EVP_CIPHER_CTX* context) const { EVP_CIPHER_CTX_free(context); }
+  void operator()(EVP_MAC_CTX* context) const { EVP_MAC_CTX_free(context); }
+};
+using Context = std::unique_ptr<EVP_CIPHER_CTX, FreeContext>;
+using MacContext = std::unique_ptr<EVP_MAC_CTX, FreeContext>;
+
+const unsigned char* bytes_of(std::string_view text) {
+  return reinterpret_cast<const unsigned char*>(text.data());
+}
+unsigned char* bytes_of(std::string& text) { return reinterpret_cast<unsigned char*>(text.data()); }
+
+// Null: there is none.
+MacContext new_hmac() {
+  // Never freed, as workers may outlive main().
+  static EVP_MAC* const hmac = EVP_MAC_fetch(nullptr, OSSL_MAC_NAME_HMAC, nullptr);
+  MacContext made{hmac ? EVP_MAC_CTX_new(hmac) : nullptr};
+  std::string digest = OSSL_DIGEST_NAME_SHA2_256;
+  const std::array settings{
+      OSSL_PARAM_construct_utf8_string(OSSL_MAC_PARAM_DIGEST, digest.data(), 0),
+      OSSL_PARAM_construct_end()};
+  if (!made || EVP_MAC_CTX_set_params(made.get(), settings.data()) != 1) return {};
+  return made;
+}
+
+}  // namespace
+
+std::string hmac_of(std::string_view key, std::string_view text) {
+  std::array<unsigned char, EVP_MAX_MD_SIZE> mac{};
+  std::size_t size = 0;
+  thread_local MacContext context;  // making one takes longer than a token's signature
+  if (!context) context = new_hmac();
+  if (key.empty()) key = "";  // a null pointer would mean the key before
+  const bool is_done = context &&
+                       EVP_MAC_init(context.get(), bytes_of(key), key.size(), nullptr) == 1 &&
+                       EVP_MAC_update(context.get(), bytes_of(text), text.size()) == 1 &&
+                       EVP_MAC_final(context.get(), mac.data(), &size, mac.size()) == 1;
+  if (!is_done) return {};
+  return {reinterpret_cast<const char*>(mac.data()), size};
+}
+
+// nonce, tag, text
+std::string seal(std::string_view key, std::string_view secret) {
+  const auto own_key = hmac_of(key, purpose);
+  std::string sealed(nonce_bytes + tag_bytes + secret.size(), '\0');
+  auto* const nonce = bytes_of(sealed);
+  auto* const tag = nonce + nonce_bytes;
+  int size = 0;
+  const Context context{EVP_CIPHER_CTX_new()};
+  const bool is_done =
+      context && !own_key.empty() && RAND_bytes(nonce, nonce_bytes) == 1 &&
+      EVP_EncryptInit_ex(context.get(), EVP_aes_256_gcm(), nullptr, bytes_of(own_key), nonce) ==
+          1 &&
+      EVP_EncryptUpdate(context.get(), tag + tag_bytes, &size, bytes_of(secret),
+                        static_cast<int>(secret.size())) == 1 &&
+      EVP_EncryptFinal_ex(context.get(), tag + tag_bytes + size, &size) == 1 &&
+      EVP_CIPHER_CTX_ctrl(context.get(), EVP_CTRL_GCM_GET_TAG, tag_bytes, tag) == 1;
+  return is_done ? sealed : std::string{};
+}
+
+static std::optional<std::string> unseal_exactly(std::string_view key, std::string_view sealed) {
+  if (sealed.size() < nonce_bytes + tag_bytes) return std::nullopt;
+  const auto own_key = hmac_of(key, purpose);
+  std::string tag{sealed.substr(nonce_bytes, tag_bytes)};
+  const auto text = sealed.substr(nonce_bytes + tag_bytes);
+  std::string secret(text.size(), '\0');
+  int size = 0;
+  const Context context{EVP_CIPHER_CTX_new()};
+  const bool is_done =
+      context && !own_key.empty() &&
+      EVP_DecryptInit_ex(context.get(), EVP_aes_256_gcm(), nullptr, bytes_of(own_key),
+                         bytes_of(sealed)) == 1 &&
+      EVP_DecryptUpdate(context.get(), bytes_of(secret), &size, bytes_of(text),
+                        static_cast<int>(text.size())) == 1 &&
+      EVP_CIPHER_CTX_ctrl(context.get(), EVP_CTRL_GCM_SET_TAG, tag_bytes, bytes_of(tag)) == 1 &&
+      EVP_DecryptFinal_ex(context.get(), bytes_of(secret) + size, &size) == 1;
+  return is_done ? std::optional{secret} : std::nullopt;
+}
+
+std::optional<std::string> unseal(std::string_view key, std::string_view sealed) {
+  if (auto secret = unseal_exactly(key, sealed)) return secret;
+  return unseal_exactly(with_bom_toggled(key), sealed);
+}
+
+std::string_view key_for_signing(std::string_view key) {
+  constexpr std::uint16_t accepts_both_since = 12;
+  return cluster_version >= accepts_both_since ? without_bom(key) : key;
+}
+
+}  // namespace usher

@@ -1,0 +1,123 @@
+#include "actors/market/domain/accounts/account.hpp"
+
+#include <algorithm>
+
+namespace usher {
+namespace {
+
+Account::Decision handle(const Account::State* account, const Account::SignUp& sign_up,
+                         TimeMs now) {
+  if (account && (!account->closed || account->user == sign_up.user))
+    return reject(Rejection::email_in_use);
+  return Accepted<Account::Event, Account::Effect>{
+      {Account::SignedUp{sign_up.user, sign_up.email, sign_up.password_hash, now}}, {}};
+}
+
+// Sessions may be ahead of their account, which has come back from a backup: the one that asks, and
+// others that nobody knows of. Versions follow the clock, so that these end all the same.
+Account::Decision handle(const Account::State* account, const Account::SignOut& sign_out,
+                         TimeMs now) {
+  if (!account || account->user != sign_out.user) return reject(Rejection::not_found);
+  if (sign_out.session_version < account->session_version)
+    return Accepted<Account::Event, Account::Effect>{};
+  const auto version = std::max(sign_out.session_version + 1, static_cast<std::uint64_t>(now));
+  return Accepted<Account::Event, Account::Effect>{
+      {Account::SignedOut{account->user, version, now}}, {}};
+}
+
+bool may_request_link(const std::vector<TimeMs>& earlier, TimeMs now) {
+  return earlier.size() < Account::links_max || now - earlier.front() >= Account::links_window_ms;
+}
+
+bool has_effect(const Account::State& account, Account::Change change, TimeMs now) {
+  switch (change) {
+    case Account::Change::request_confirmation:
+      return !account.confirmed && may_request_link(account.confirmations_requested, now);
+    case Account::Change::request_reset:
+      return !account.blocked && may_request_link(account.resets_requested, now);
+    case Account::Change::confirm_address:
+      return !account.confirmed;
+    case Account::Change::block:
+      return !account.blocked;
+    case Account::Change::unblock:
+      return account.blocked;
+    case Account::Change::set_password:
+    case Account::Change::close:
+      break;
+  }
+  return true;
+}
+
+Account::Decision handle(const Account::State* account, const Account::Update& update, TimeMs now) {
+  using Change = Account::Change;
+  if (!account || account->closed || account->user != update.user)
+    return reject(Rejection::not_found);
+  const bool needs_password =
+      update.change == Change::set_password || update.change == Change::close;
+  if (needs_password && account->blocked) return reject(Rejection::not_owner);
+  if (needs_password && update.checked_hash != account->password_hash)
+    return reject(Rejection::stale_version);
+
+  Accepted<Account::Event, Account::Effect> accepted;
+  if (!has_effect(*account, update.change, now)) return accepted;
+  accepted.events.emplace_back(Account::Updated{update.change, update.new_hash, now});
+  if (needs_password || update.change == Change::block) {
+    const auto version = std::max(account->session_version + 1, static_cast<std::uint64_t>(now));
+    accepted.events.emplace_back(Account::SignedOut{account->user, version, now});
+  }
+  return accepted;
+}
+
+void note_link(std::vector<TimeMs>& times, TimeMs at) {
+  times.push_back(at);
+  if (times.size() > Account::links_max) times.erase(times.begin());
+}
+
+void apply(Account::State& account, const Account::Updated& e) {
+  switch (e.change) {
+    case Account::Change::request_confirmation:
+      return note_link(account.confirmations_requested, e.at);
+    case Account::Change::request_reset:
+      return note_link(account.resets_requested, e.at);
+    case Account::Change::confirm_address:
+      account.confirmed = true;
+      break;
+    case Account::Change::set_password:
+      account.password_hash = e.new_hash;
+      break;
+    case Account::Change::block:
+    case Account::Change::unblock:
+      account.blocked = e.change == Account::Change::block;
+      break;
+    case Account::Change::close:
+      account.closed = account.was_closed = true;
+      account.confirmed = false;
+      account.email.clear();
+      account.password_hash.clear();
+  }
+}
+// The link limits belong to the address, so they outlast a closed account.
+void apply(Account::State& account, const Account::SignedUp& e) {
+  account.user = e.user;
+  account.email = e.email;
+  account.password_hash = e.password_hash;
+  account.created_at = e.at;
+  account.closed = false;
+}
+void apply(Account::State& account, const Account::SignedOut& e) {
+  account.session_version = e.session_version;
+}
+
+}  // namespace
+
+Account::Decision Account::decide(const State* state, const Command& command, TimeMs now) {
+  return std::visit([&](const auto& c) { return handle(state, c, now); }, command);
+}
+
+Account::State Account::evolve(const State* state, const Event& event) {
+  State next = state ? *state : State{};
+  std::visit([&](const auto& e) { apply(next, e); }, event);
+  return next;
+}
+
+}  // namespace usher

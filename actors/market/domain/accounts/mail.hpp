@@ -1,0 +1,129 @@
+// One outgoing mail. It is created in the same append as the event that calls for it
+// (actors/market/outbox/mail_batch.hpp) and stays in the outbox until it has an outcome. It stores
+// no address, link or ticket code: the mailer looks those up when it sends.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "actors/market/domain/ids.hpp"
+#include "actors/market/domain/money.hpp"
+#include "actors/runtime/model/decision.hpp"
+#include "actors/runtime/model/reminder.hpp"
+
+namespace usher {
+
+using MailId = Id<struct MailTag>;
+
+// Persisted: never renumber. The comments name the fields of MailRequest that a kind uses.
+enum class MailKind : std::uint8_t {
+  confirm_address = 1,
+  reset_password,
+  password_changed,
+  confirmation,        // to the buyer, with the PDF: order id, title, amount, quantity
+  sale,                // to the seller or reseller: order id, title, amount, quantity
+  refund,              // to the buyer: order id, title, amount
+  show_cancelled,      // to a holder: show id, title
+  waiting_list_offer,  // id of the order that holds the tickets, title, quantity, until
+  transfer_received,   // with the PDF: ticket id, title
+  transfer_sent,       // ticket id, title
+};
+constexpr MailKind last_of(MailKind) { return MailKind::transfer_sent; }
+[[nodiscard]] std::string_view name_of(MailKind kind);
+
+// Someone is waiting for it, so it goes ahead of a backlog of receipts.
+[[nodiscard]] constexpr bool is_urgent(MailKind kind) {
+  return kind == MailKind::reset_password || kind == MailKind::password_changed ||
+         kind == MailKind::waiting_list_offer;
+}
+
+// It tells a buyer about tickets or money, so the limit per address delays it instead of dropping
+// it.
+[[nodiscard]] constexpr bool is_essential(MailKind kind) {
+  return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
+         kind == MailKind::refund || kind == MailKind::show_cancelled ||
+         kind == MailKind::waiting_list_offer;
+}
+
+struct MailRequest {
+  MailKind kind = MailKind::confirmation;
+  UserId to = {};
+  std::string about = {};  // the id of the order, ticket or show, in hex
+  std::string title = {};
+  Money amount = {};
+  std::uint64_t quantity = 1;
+  TimeMs until = 0;  // when its link or offer expires; 0: never
+  bool operator==(const MailRequest&) const = default;
+};
+
+// Persisted: never renumber.
+enum class MailOutcome : std::uint8_t {
+  sent = 1,
+  rejected,    // the server refused it permanently
+  expired,     // it could not be delivered in time
+  suppressed,  // the address has reached its limit
+  obsolete,    // the account is closed or never existed
+};
+constexpr MailOutcome last_of(MailOutcome) { return MailOutcome::obsolete; }
+[[nodiscard]] std::string_view name_of(MailOutcome outcome);
+
+struct Mail {
+  using Key = MailId;
+
+  static constexpr DurationMs retry_step_ms = 2'000;  // each failure adds this to the delay
+  static constexpr DurationMs retry_ms_max = 15 * 60'000;
+  static constexpr DurationMs lifetime_ms = 5 * 86'400'000;
+  // The error of a mail that was not attempted. It is retried after retry_ms_max.
+  static constexpr const char* over_limit = "The address has reached mail.per_address_max";
+
+  // An attempt has failed.
+  struct Defer {
+    std::string error;  // without the server's text, which may quote the address
+    bool operator==(const Defer&) const = default;
+  };
+  struct Finish {
+    MailOutcome outcome = MailOutcome::sent;
+    bool operator==(const Finish&) const = default;
+  };
+  using Command = std::variant<Defer, Finish>;
+
+  struct Queued {
+    MailRequest request;
+    TimeMs at = 0;
+    bool operator==(const Queued&) const = default;
+  };
+  struct Deferred {
+    std::string error;
+    TimeMs due = 0;
+    bool operator==(const Deferred&) const = default;
+  };
+  struct Finished {
+    MailOutcome outcome = MailOutcome::sent;
+    bool operator==(const Finished&) const = default;
+  };
+  using Event = std::variant<Queued, Deferred, Finished>;
+
+  struct State {
+    MailRequest request;
+    TimeMs queued_at = 0;
+    TimeMs due = 0;
+    std::uint64_t attempts = 0;
+    std::string error;
+    std::optional<MailOutcome> outcome;
+    bool operator==(const State&) const = default;
+  };
+
+  using Effect = std::monostate;
+  using Decision = Decided<Event, Effect>;
+
+  static Decision decide(const State* state, const Command& command, TimeMs now);
+  static State evolve(const State* state, const Event& event);
+  // None: one mailer polls the outbox, so a backlog wakes no actors.
+  static std::vector<Reminder> reminders(const State&) { return {}; }
+};
+
+}  // namespace usher

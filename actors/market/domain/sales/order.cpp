@@ -1,0 +1,644 @@
+// The rules of an order: one overload per command and per event; a missing one does not compile.
+#include "actors/market/domain/sales/order.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "actors/market/domain/sales/decline.hpp"
+#include "actors/market/domain/sales/order_change.hpp"
+#include "base/invariant.hpp"
+
+namespace usher {
+namespace {
+
+using Status = Order::Status;
+using PaymentStatus = Order::PaymentStatus;
+
+Order::Decision accept(std::vector<Order::Event> events, std::vector<Order::Effect> effects = {}) {
+  return Accepted<Order::Event, Order::Effect>{std::move(events), std::move(effects)};
+}
+
+bool is_expired(const Order::State& order, TimeMs now) { return now >= order.deadline; }
+
+Order::Cancelled cancelled(const Order::State& order, Order::Reason reason, TimeMs now) {
+  return {order.buyer, order.ticket.id, reason, now};
+}
+
+// O2: there is exactly one while the order awaits payment.
+const Order::Payment& payment_in_flight(const Order::State& order) {
+  const auto started = std::find_if(
+      order.payments.begin(), order.payments.end(),
+      [](const Order::Payment& payment) { return payment.status == PaymentStatus::started; });
+  INVARIANT(started != order.payments.end());
+  return *started;
+}
+
+// ---- StartPayment
+
+// What a repeated request is answered: what became of the attempt it names.
+Order::Decision outcome_of(const Order::Payment& payment) {
+  switch (payment.status) {
+    case PaymentStatus::started:
+    case PaymentStatus::captured:
+      return accept({});
+    case PaymentStatus::declined:
+    case PaymentStatus::refund_due:  // declined first; the money that came later goes back
+    case PaymentStatus::refunded:
+    case PaymentStatus::refund_refused:
+    case PaymentStatus::written_off:
+      break;
+  }
+  return reject(Rejection::payment_declined);
+}
+
+Order::Decision handle(const Order::State& order, const Order::StartPayment& start, TimeMs now) {
+  if (start.payer != order.buyer) return reject(Rejection::not_owner);
+  if (const auto* known = order.find_payment(start.payment)) return outcome_of(*known);
+  switch (order.status) {
+    case Status::cancelled:
+      return reject(Rejection::order_cancelled);
+    case Status::complete:
+      return reject(Rejection::order_complete);
+    case Status::awaiting_payment:
+      return reject(Rejection::payment_in_flight);
+    case Status::created:
+      break;
+  }
+  if (is_expired(order, now)) return reject(Rejection::order_expired);  // O2
+  if (order.payments.size() >= Order::payments_max) return reject(Rejection::too_many_payments);
+  if (order.is_free()) return accept(paid_for_nothing(order.buyer, start.payment, now));
+  return accept({Order::PaymentStarted{order.buyer, start.payment, start.token, now, start.terms}});
+}
+
+// ---- SettlePayment: by the status of the payment it names, because outcomes come late and twice
+
+Order::Decision settle(const Order::State& order, const Order::Payment& payment,
+                       const Order::Captured& captured, TimeMs now) {
+  if (payment.status == PaymentStatus::started)
+    return accept({Order::Paid{order.buyer, payment.id, captured.charge, now}});
+  // O3: it was settled as declined, so the order may have gone on without this money.
+  if (payment.status == PaymentStatus::declined || payment.status == PaymentStatus::written_off)
+    return accept({Order::RefundDue{order.buyer, payment.id, captured.charge, now}});
+  return accept({});
+}
+
+Order::Decision settle(const Order::State& order, const Order::Payment& payment,
+                       const Order::Refused& refused, TimeMs now) {
+  const Order::PaymentDeclined declined{order.buyer, payment.id, refused.reason, refused.code};
+  if (payment.status == PaymentStatus::written_off) return accept({declined});  // certain now
+  if (payment.status != PaymentStatus::started) return accept({});
+  // Expiry waited for this outcome (O2). Without this there would be no further try, only a lock.
+  if (is_expired(order, now))
+    return accept({declined, cancelled(order, Order::Reason::expired, now)});
+  return accept({declined});
+}
+
+Order::Decision handle(const Order::State& order, const Order::SettlePayment& answer, TimeMs now) {
+  const auto* payment = order.find_payment(answer.payment);
+  if (!payment) return reject(Rejection::not_found);
+  return std::visit([&](const auto& outcome) { return settle(order, *payment, outcome, now); },
+                    answer.outcome);
+}
+
+Order::Decision handle(const Order::State& order, const Order::SettleRefund& settled, TimeMs now) {
+  const auto* payment = order.find_payment(settled.payment);
+  if (!payment) return accept({});
+  const bool is_due = payment->status == PaymentStatus::refund_due;
+  const bool is_refused = payment->status == PaymentStatus::refund_refused;
+  if (settled.refusal && is_due)
+    return accept({Order::RefundRefused{order.buyer, payment->id, *settled.refusal, now}});
+  // It was asked for twice, and the second answer is better: nobody has to give it back by hand.
+  if (!settled.refusal && (is_due || is_refused))
+    return accept({Order::Refunded{order.buyer, payment->id}});
+  return accept({});
+}
+
+// ---- SettleByOperator
+
+Order::Decision settle_charge(const Order::State& order, const Order::SettleByOperator& settle,
+                              const Order::OperatorSettled& word, TimeMs now) {
+  if (settle.verdict == Order::Verdict::captured)
+    return accept({word, Order::Paid{order.buyer, settle.payment, settle.charge, now}});
+  // As when the gateway refuses: expiry has waited (O2).
+  if (is_expired(order, now)) return accept({word, cancelled(order, Order::Reason::expired, now)});
+  return accept({word});
+}
+
+Order::Decision handle(const Order::State& order, const Order::SettleByOperator& settle,
+                       TimeMs now) {
+  const auto* payment = order.find_payment(settle.payment);
+  if (!payment) return reject(Rejection::not_found);
+  const Order::OperatorSettled word{order.buyer, payment->id, settle.verdict, settle.note, now};
+  const bool about_refund = settle.verdict == Order::Verdict::refunded;
+  // A retry names the charge that is known. Another one is money that was taken twice, which nobody
+  // would give back if it were taken for the same.
+  if (settle.verdict == Order::Verdict::captured && payment->has_charge())
+    return settle.charge == payment->detail ? accept({}) : reject(Rejection::payment_settled);
+  // The buyer could still pass the challenge, and so pay a second time.
+  const bool has_secret = payment->intent.phase == Intent::Phase::challenged ||
+                          payment->intent.phase == Intent::Phase::cancelling;
+  if (settle.verdict == Order::Verdict::captured && has_secret &&
+      payment->status != PaymentStatus::written_off)
+    return reject(Rejection::payment_in_flight);
+  switch (payment->status) {
+    case PaymentStatus::started:
+      if (about_refund) break;
+      return settle_charge(order, settle, word, now);
+    case PaymentStatus::refund_due:
+    case PaymentStatus::refund_refused:
+      if (!about_refund) break;
+      return accept({word, Order::Refunded{order.buyer, payment->id}});
+    // The order may have gone on since: this money goes back, as it does when the gateway reports
+    // it.
+    case PaymentStatus::declined:
+    case PaymentStatus::written_off:
+      if (settle.verdict == Order::Verdict::not_charged) return accept({});  // no news
+      if (about_refund) break;
+      return accept({word, Order::RefundDue{order.buyer, payment->id, settle.charge, now}});
+    case PaymentStatus::refunded:
+      if (about_refund) return accept({});  // a retry
+      break;
+    case PaymentStatus::captured:
+      if (about_refund) return settle_owed_refund(order, word);
+      break;
+  }
+  return reject(Rejection::payment_settled);
+}
+
+// Paying again could charge twice, so the order ends with it.
+Order::Decision handle(const Order::State& order, const Order::LetGo& let_go, TimeMs now) {
+  const auto* payment = order.find_payment(let_go.payment);
+  const bool is_in_flight = payment && payment->status == PaymentStatus::started;
+  if (!is_in_flight || !(let_go.at_once || now >= order.hold_until())) return accept({});
+  return accept({cancelled(order, Order::Reason::payment_unclear, now)});
+}
+
+Order::Decision handle(const Order::State& order, const Order::Cancel& cancel, TimeMs now) {
+  if (cancel.by != order.buyer) return reject(Rejection::not_owner);
+  switch (order.status) {
+    case Status::cancelled:
+      return accept({});  // a retry
+    case Status::complete:
+      return reject(Rejection::order_complete);
+    case Status::awaiting_payment:
+      if (const auto* challenged = order.challenged_payment())  // O6
+        return accept({Order::PaymentDeclined{order.buyer, challenged->id,
+                                              std::string{Order::written_off_reason},
+                                              std::string{decline::authentication_required}},
+                       cancelled(order, Order::Reason::by_buyer, now)});
+      return reject(Rejection::payment_in_flight);  // O2
+    case Status::created:
+      break;
+  }
+  return accept({cancelled(order, Order::Reason::by_buyer, now)});
+}
+
+Order::Decision handle(const Order::State& order, const Order::Observe& observed, TimeMs now) {
+  if (!order.find_payment(observed.payment)) return reject(Rejection::not_found);
+  OrderChange change{order, observed.payment, now};
+  if (observed.endpoint <= GatewayEndpoint::cancel_intent)
+    observe_intent(change, observed);
+  else if (observed.endpoint == GatewayEndpoint::charges)
+    observe_charge(change, observed.report);
+  else
+    observe_returns(change, observed);
+  return change.finish();
+}
+
+Order::Decision handle(const Order::State& order, const Order::RequestRefund& request, TimeMs now) {
+  return request_refund(order, request, now);
+}
+
+Order::Decision handle(const Order::State& order, const Order::ChargeNotFound& missing,
+                       TimeMs now) {
+  const auto* payment = order.find_payment(missing.payment);
+  if (!payment) return reject(Rejection::not_found);
+  const Order::Refused refused{std::string{Order::written_off_reason},
+                               std::string{decline::payment_not_charged}};
+  auto decided = settle(order, *payment, refused, now);
+  if (!decided->events.empty())
+    decided->events.emplace_back(
+        Order::RecheckScheduled{order.buyer, payment->id, now + missing.interval_ms_min});
+  return decided;
+}
+
+Order::Decision handle(const Order::State&, const Order::Place&, TimeMs) {
+  return reject(Rejection::already_exists);
+}
+
+Order::Decision handle(const Order::State& order, const Order::NoteResale& resale, TimeMs now) {
+  return note_resale(order, resale, now);
+}
+
+Order::Decision handle(const Order::State& order, const Order::CallOff&, TimeMs) {
+  if (order.is_called_off || order.status == Status::cancelled) return accept({});
+  return accept({Order::CalledOff{order.buyer}});
+}
+
+// ---- gateway calls: they follow from the state
+
+using Effects = std::vector<Order::Effect>;
+
+std::vector<Order::GatewayCall> writes_due(const Order::State& order, TimeMs now) {
+  std::vector<Order::GatewayCall> calls;
+  for (const auto& payment : order.payments) {
+    if (const auto endpoint = next_intent_write(payment, now))
+      calls.push_back(gateway_call(*endpoint, order, payment));
+    for (auto& call : refund_writes(order, payment)) calls.push_back(std::move(call));
+  }
+  return calls;
+}
+
+// The first try of each write that the events make due.
+void add_new_writes(const Order::State& before, const Order::State& after, TimeMs now,
+                    Effects& out) {
+  const auto known = writes_due(before, now);
+  for (auto& call : writes_due(after, now)) {
+    const bool is_new = std::none_of(known.begin(), known.end(), [&](const auto& old) {
+      return old.endpoint == call.endpoint && old.payment.id == call.payment.id &&
+             old.refund == call.refund && old.amount == call.amount;
+    });
+    if (is_new) out.emplace_back(std::move(call));
+  }
+}
+
+// A write that moves money may have been executed, so its retry starts with a read.
+void add_retries(const Order::State& order, TimeMs now, Effects& out) {
+  for (auto& call : writes_due(order, now)) {
+    if (call.endpoint == GatewayEndpoint::confirm_intent)
+      call.endpoint = GatewayEndpoint::retrieve_intent;
+    if (call.endpoint == GatewayEndpoint::create_refund)
+      call = gateway_call(GatewayEndpoint::list_refunds, order, call.payment);
+    out.emplace_back(std::move(call));
+  }
+  for (const auto& payment : order.payments) {
+    if (payment.is_challenged() && now < payment.intent.hold_until)
+      out.emplace_back(gateway_call(GatewayEndpoint::retrieve_intent, order, payment));
+    if (has_refund_in(payment, Refund::Status::pending))
+      out.emplace_back(gateway_call(GatewayEndpoint::list_refunds, order, payment));
+    if (payment.recheck_at != 0 && now >= payment.recheck_at)
+      out.emplace_back(gateway_call(GatewayEndpoint::charges, order, payment));
+  }
+}
+
+// ---- Remind: a reminder may be late or come twice, so each asks whether it still matters
+
+Order::Decision expire(const Order::State& order, TimeMs now) {
+  if (order.status != Status::created || !is_expired(order, now)) return accept({});
+  return accept({cancelled(order, Order::Reason::expired, now)});
+}
+
+Order::ChargeCard charge_again(const Order::State& order, const Order::Payment& payment) {
+  return {payment.id, order.total(),     payment.token, payment.at, /*again=*/true,
+          {},         order.ticket.title};
+}
+
+Order::Decision charge_card(const Order::State& order) {
+  if (order.status != Status::awaiting_payment || payment_in_flight(order).terms.uses_intent)
+    return accept({});
+  return accept({}, {charge_again(order, payment_in_flight(order))});
+}
+
+Order::Decision look_up(const Order::State& order) {
+  std::vector<Order::Effect> effects;
+  for (const auto& payment : order.payments)
+    if (payment.is_in_doubt(ReminderName::look_up) && !payment.terms.uses_intent)
+      effects.emplace_back(Order::LookUp{charge_again(order, payment)});
+  return accept({}, std::move(effects));
+}
+
+Order::Decision tell_ticket(const Order::State& order) {
+  if (!order.has_ended()) return accept({});
+  return accept({}, {Order::outcome_for_ticket(order)});
+}
+
+Order::Decision give_back(const Order::State& order) {
+  std::vector<Order::Effect> effects;
+  for (const auto& payment : order.payments)
+    if (payment.status == PaymentStatus::refund_due && !payment.terms.uses_intent)
+      effects.emplace_back(Order::GiveBack{payment.id, order.total(), payment.detail});
+  return accept({}, std::move(effects));
+}
+
+Order::Decision on_reminder(const Order::State& order, ReminderName name, TimeMs now) {
+  switch (name) {
+    case ReminderName::expire:
+      return expire(order, now);
+    case ReminderName::settle:
+      return charge_card(order);
+    case ReminderName::tell_ticket:
+      return tell_ticket(order);
+    case ReminderName::refund:
+      return give_back(order);
+    case ReminderName::look_up:
+      return look_up(order);
+    default:
+      return accept({});
+  }
+}
+
+Order::Decision handle(const Order::State& order, const Order::Remind& remind, TimeMs now) {
+  auto decided = on_reminder(order, remind.name, now);
+  if (remind.name != ReminderName::tell_ticket) add_retries(order, now, decided->effects);
+  return decided;
+}
+
+// ---- what an event sets off at once, and its reminder again until the answer is recorded
+
+void set_off(const Order::State& order, const Order::PaymentStarted& e, Effects& out) {
+  if (e.terms.uses_intent || order.is_free()) return;
+  out.emplace_back(Order::ChargeCard{
+      e.payment, order.total(), e.token, e.at, /*again=*/false, {}, order.ticket.title});
+}
+
+void set_off(const Order::State& order, const Order::Paid& e, Effects& out) {
+  out.emplace_back(Order::TellTicket{order.ticket.id, /*sold=*/true, e.at});
+}
+
+void set_off(const Order::State& order, const Order::Cancelled& e, Effects& out) {
+  out.emplace_back(Order::TellTicket{order.ticket.id, /*sold=*/false, e.at});
+  if (e.reason == Order::Reason::payment_unclear && !payment_in_flight(order).terms.uses_intent)
+    out.emplace_back(Order::LookUp{charge_again(order, payment_in_flight(order))});
+}
+
+void set_off(const Order::State& order, const Order::RefundDue& e, Effects& out) {
+  if (order.find_payment(e.payment)->terms.uses_intent) return;
+  out.emplace_back(Order::GiveBack{e.payment, order.total(), e.charge});
+}
+
+void set_off(const Order::State& order, const Order::OperatorSettled& e, Effects& out) {
+  const auto* payment = order.find_payment(e.payment);
+  // The verdict closes the intent on record. If it is not what was paid, it must not stay payable.
+  if (payment && e.verdict == Order::Verdict::captured && payment->has_open_intent() &&
+      !payment->intent.id.empty())
+    out.emplace_back(gateway_call(GatewayEndpoint::cancel_intent, order, *payment));
+  if (payment && !payment->terms.uses_intent && e.verdict == Order::Verdict::not_charged)
+    out.emplace_back(Order::LookUp{charge_again(order, *payment)});
+}
+
+void set_off(const Order::State&, const Order::TicketReturned& e, Effects& out) {
+  out.emplace_back(outcome_of_return(e.returned));
+}
+
+void set_off(const Order::State&, const Order::Placed&, Effects&) {}
+void set_off(const Order::State&, const Order::PaymentDeclined&, Effects&) {}
+void set_off(const Order::State&, const Order::Refunded&, Effects&) {}
+void set_off(const Order::State&, const Order::RefundRefused&, Effects&) {}
+void set_off(const Order::State&, const Order::IntentChanged&, Effects&) {}
+void set_off(const Order::State&, const Order::RefundChanged&, Effects&) {}
+void set_off(const Order::State&, const Order::DisputeChanged&, Effects&) {}
+void set_off(const Order::State&, const Order::TransferReversed&, Effects&) {}
+void set_off(const Order::State&, const Order::RecheckScheduled&, Effects&) {}
+void set_off(const Order::State&, const Order::TicketResold&, Effects&) {}
+void set_off(const Order::State&, const Order::CalledOff&, Effects&) {}
+
+// ---- events
+
+Order::Payment& payment_of(Order::State& order, const PaymentId& id) {
+  const auto found = std::find_if(order.payments.begin(), order.payments.end(),
+                                  [&](const Order::Payment& payment) { return payment.id == id; });
+  INVARIANT(found != order.payments.end());
+  return *found;
+}
+
+void apply(Order::State& order, const Order::Placed& e) {
+  order.ticket = e.ticket;
+  order.buyer = e.buyer;
+  order.placed_at = e.at;
+  order.deadline = e.deadline;
+  order.show = e.show;
+  order.resale = e.resale;
+}
+
+void apply(Order::State& order, const Order::PaymentStarted& e) {
+  order.status = Status::awaiting_payment;
+  order.payments.push_back({e.payment, PaymentStatus::started, e.token, {}, e.at, {}, e.terms});
+}
+
+void apply(Order::State& order, const Order::PaymentDeclined& e) {
+  auto& payment = payment_of(order, e.payment);
+  // One that was written off has let go of the order already: that may have ended since.
+  if (payment.status == PaymentStatus::started) order.status = Status::created;
+  payment.status = PaymentStatus::declined;
+  payment.detail = e.reason;
+  payment.code = e.code;
+}
+
+void note_charge(Order::Payment& payment, const std::string& charge) {
+  payment.detail = charge;
+  payment.recheck_at = 0;
+  if (payment.terms.uses_intent) payment.intent = {Intent::Phase::closed, payment.intent.id};
+}
+
+void apply(Order::State& order, const Order::Paid& e) {
+  auto& payment = payment_of(order, e.payment);
+  payment.status = PaymentStatus::captured;
+  note_charge(payment, e.charge);
+  order.status = Status::complete;
+  order.ended_at = e.at;
+}
+
+void write_off(Order::Payment& payment, std::string_view words, std::string_view code) {
+  payment.status = PaymentStatus::written_off;
+  payment.detail = std::string{words};
+  payment.code = std::string{code};
+}
+
+void apply(Order::State& order, const Order::Cancelled& e) {
+  if (e.reason == Order::Reason::payment_unclear)
+    write_off(payment_of(order, payment_in_flight(order).id), Order::unclear_reason,
+              decline::payment_unclear);
+  order.status = Status::cancelled;
+  order.ended_at = e.at;
+}
+
+// The order's own status stays: this is about money that came for an attempt already settled.
+void apply(Order::State& order, const Order::RefundDue& e) {
+  auto& payment = payment_of(order, e.payment);
+  payment.status = PaymentStatus::refund_due;
+  note_charge(payment, e.charge);
+  payment.at = e.at;
+  if (payment.terms.uses_intent)
+    payment.refunds.push_back({.id = RefundId{payment.id.bytes()},
+                               .origin = Refund::Origin::automatic,
+                               .amount = order.total(),
+                               .reverses_transfer = !payment.terms.destination.empty(),
+                               .at = e.at});
+}
+
+void apply(Order::State& order, const Order::Refunded& e) {
+  payment_of(order, e.payment).status = PaymentStatus::refunded;
+}
+
+// `detail` stays the charge: that is what the operator has to look for.
+void apply(Order::State& order, const Order::RefundRefused& e) {
+  payment_of(order, e.payment).status = PaymentStatus::refund_refused;
+}
+
+// What the other verdicts come to is in the event behind this one.
+void apply(Order::State& order, const Order::OperatorSettled& e) {
+  if (e.verdict != Order::Verdict::not_charged) return;
+  write_off(payment_of(order, e.payment), Order::written_off_reason, decline::payment_not_charged);
+  order.status = Status::created;
+}
+
+void apply(Order::State& order, const Order::IntentChanged& e) {
+  payment_of(order, e.payment).intent = e.intent;
+}
+
+template <class Record, class IsSame>
+void replace_or_add(std::vector<Record>& records, const Record& record, IsSame is_same) {
+  const auto found = std::find_if(records.begin(), records.end(), is_same);
+  if (found == records.end()) return records.push_back(record);
+  *found = record;
+}
+
+void apply(Order::State& order, const Order::RefundChanged& e) {
+  replace_or_add(payment_of(order, e.payment).refunds, e.refund, [&](const Refund& old) {
+    if (e.refund.id != RefundId{}) return old.id == e.refund.id;
+    return !old.reference.empty() && old.reference == e.refund.reference;
+  });
+}
+
+void apply(Order::State& order, const Order::DisputeChanged& e) {
+  replace_or_add(payment_of(order, e.payment).disputes, e.dispute,
+                 [&](const Dispute& old) { return old.reference == e.dispute.reference; });
+}
+
+void apply(Order::State& order, const Order::TransferReversed& e) {
+  payment_of(order, e.payment).reversed = e.reversed;
+}
+
+void apply(Order::State& order, const Order::TicketReturned& e) {
+  order.returns.push_back(e.returned);
+}
+
+void apply(Order::State& order, const Order::RecheckScheduled& e) {
+  payment_of(order, e.payment).recheck_at = e.due;
+}
+
+void apply(Order::State& order, const Order::TicketResold& e) { order.resold.push_back(e.resale); }
+
+void apply(Order::State& order, const Order::CalledOff&) { order.is_called_off = true; }
+
+// When the payment wants the reminder, if it does.
+std::optional<TimeMs> due_for(const Order::State& order, const Order::Payment& payment,
+                              ReminderName kind) {
+  if (kind == ReminderName::recheck)
+    return payment.recheck_at == 0 ? std::nullopt : std::optional{payment.recheck_at};
+  const bool is_polled = payment.is_challenged() ||
+                         has_refund_in(payment, Refund::Status::pending) ||
+                         (payment.status == PaymentStatus::declined && payment.has_open_intent());
+  if (!(kind == ReminderName::poll ? is_polled : order.is_unsettled(payment, kind)))
+    return std::nullopt;
+  TimeMs since = payment.at;
+  for (const Refund& refund : payment.refunds) since = std::max(since, refund.at);
+  for (const Dispute& dispute : payment.disputes) since = std::max(since, dispute.changed_at);
+  return since;
+}
+
+// One reminder for all payments that it is about, at the earliest.
+std::optional<TimeMs> earliest(const Order::State& order, ReminderName kind) {
+  std::optional<TimeMs> at;
+  for (const auto& payment : order.payments)
+    if (const auto due = due_for(order, payment, kind)) at = std::min(at.value_or(*due), *due);
+  return at;
+}
+
+}  // namespace
+
+bool Order::Payment::has_charge() const {
+  switch (status) {
+    case PaymentStatus::started:
+    case PaymentStatus::declined:
+    case PaymentStatus::written_off:
+      return false;
+    case PaymentStatus::captured:
+    case PaymentStatus::refund_due:
+    case PaymentStatus::refunded:
+    case PaymentStatus::refund_refused:
+      break;
+  }
+  return true;
+}
+
+bool Order::Payment::is_in_doubt(ReminderName kind) const {
+  switch (kind) {
+    case ReminderName::settle:
+      return status == PaymentStatus::started;
+    case ReminderName::refund:
+      return status == PaymentStatus::refund_due || status == PaymentStatus::refund_refused;
+    case ReminderName::look_up:
+      return status == PaymentStatus::written_off;
+    default:
+      return false;
+  }
+}
+
+const Order::Payment* Order::State::find_payment(const PaymentId& id) const {
+  const auto found = std::find_if(payments.begin(), payments.end(),
+                                  [&](const Payment& payment) { return payment.id == id; });
+  return found == payments.end() ? nullptr : &*found;
+}
+
+Order::Decision Order::decide(const State* state, const Command& command, TimeMs now) {
+  if (const auto* place = std::get_if<Place>(&command); place && !state)
+    return place_order(*place, now);
+  if (!state) return reject(Rejection::not_found);
+  auto decided = std::visit([&](const auto& c) { return handle(*state, c, now); }, command);
+  if (!decided) return decided;
+  if (decided->events.empty()) {
+    tell_seats_together(*state, decided->effects);
+    return decided;
+  }
+  State after = *state;
+  const auto take = [&](const Event& event) {
+    std::visit([&](const auto& e) { set_off(*state, e, decided->effects); }, event);
+    std::visit([&](const auto& e) { apply(after, e); }, event);
+  };
+  for (const auto& event : decided->events) take(event);
+  for (auto& event : follow_call_off(after, now))
+    take(decided->events.emplace_back(std::move(event)));
+  add_new_writes(*state, after, now, decided->effects);
+  tell_seats_together(after, decided->effects);
+  return decided;
+}
+
+Order::State Order::evolve(const State* state, const Event& event) {
+  State next = state ? *state : State{};
+  std::visit([&](const auto& e) { apply(next, e); }, event);
+  return next;
+}
+
+std::vector<Reminder> Order::reminders(const State& state) {
+  std::vector<Reminder> wanted;
+  switch (state.status) {
+    case Status::created:
+      wanted.push_back({ReminderName::expire, state.deadline});
+      break;
+    case Status::awaiting_payment:
+      if (state.challenged_payment())
+        wanted.push_back({ReminderName::expire, state.hold_until()});
+      else
+        wanted.push_back({ReminderName::settle, usher::payment_in_flight(state).at});
+      break;
+    case Status::complete:
+    case Status::cancelled:
+      add_ticket_reminders(state, wanted);
+      break;
+  }
+  // A refund that was refused has nothing more to set off, but it is still owed: its reminder keeps
+  // it in the operator's list.
+  for (const auto name :
+       {ReminderName::refund, ReminderName::look_up, ReminderName::poll, ReminderName::recheck})
+    if (const auto since = earliest(state, name)) wanted.push_back({name, *since});
+  return wanted;
+}
+
+Order::TellTicket Order::outcome_for_ticket(const State& state) {
+  if (const auto* returned = state.find_return(state.ticket.id))
+    return outcome_of_return(*returned);
+  return {state.ticket.id, state.status == Status::complete, state.ended_at};
+}
+
+}  // namespace usher

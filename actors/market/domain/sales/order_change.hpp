@@ -1,0 +1,94 @@
+// Shared by the files that hold the order's rules: order.cpp and order_*.cpp.
+#pragma once
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "actors/market/domain/sales/order.hpp"
+
+namespace usher {
+
+// A decision about one payment, built in steps that each see the state after the earlier ones.
+class OrderChange {
+ public:
+  OrderChange(Order::State order, PaymentId payment, TimeMs now)
+      : order_(std::move(order)), payment_(payment), now_(now) {}
+
+  // References into the state last until the next record() or run().
+  [[nodiscard]] const Order::State& order() const { return order_; }
+  [[nodiscard]] const Order::Payment& payment() const { return *order_.find_payment(payment_); }
+  [[nodiscard]] TimeMs now() const { return now_; }
+  [[nodiscard]] bool has_events() const { return !accepted_.events.empty(); }
+
+  void record(Order::Event event) {
+    order_ = Order::evolve(&order_, event);
+    accepted_.events.push_back(std::move(event));
+  }
+  // For an event that starts with the buyer and the payment.
+  template <class Event, class... Rest>
+  void record(Rest... rest) {
+    record(Order::Event{Event{order_.buyer, payment_, std::move(rest)...}});
+  }
+  // Records the events of another command.
+  void run(const Order::Command& command) {
+    auto decided = Order::decide(&order_, command, now_);
+    if (!decided) return;
+    for (auto& event : decided->events) record(std::move(event));
+  }
+  void call(Order::GatewayCall call) { accepted_.effects.emplace_back(std::move(call)); }
+
+  [[nodiscard]] Order::Decision finish() { return std::move(accepted_); }
+
+ private:
+  Order::State order_;
+  PaymentId payment_;
+  TimeMs now_;
+  Accepted<Order::Event, Order::Effect> accepted_;
+};
+
+[[nodiscard]] inline Order::GatewayCall gateway_call(GatewayEndpoint endpoint,
+                                                     const Order::State& order,
+                                                     const Order::Payment& payment) {
+  return {endpoint, payment, order.total(), order.ticket.title};
+}
+
+// ---- order_intents.cpp
+
+// The write that the payment's intent needs next, if any.
+[[nodiscard]] std::optional<GatewayEndpoint> next_intent_write(const Order::Payment& payment,
+                                                               TimeMs now);
+void observe_intent(OrderChange& change, const Order::Observe& observed);
+void observe_charge(OrderChange& change, const GatewayReport& report);
+
+// ---- order_refunds.cpp
+
+[[nodiscard]] bool has_refund_in(const Order::Payment& payment, Refund::Status status);
+// The refunds to create and the transfer to reverse.
+[[nodiscard]] std::vector<Order::GatewayCall> refund_writes(const Order::State& order,
+                                                            const Order::Payment& payment);
+[[nodiscard]] Order::Decision request_refund(const Order::State& order,
+                                             const Order::RequestRefund& request, TimeMs now);
+// The operator has returned what a failed refund left owed.
+[[nodiscard]] Order::Decision settle_owed_refund(const Order::State& order,
+                                                 const Order::OperatorSettled& verdict);
+// Refunds, disputes and reversals.
+void observe_returns(OrderChange& change, const Order::Observe& observed);
+[[nodiscard]] Order::Decision note_resale(const Order::State& order, const TicketResale& resale,
+                                          TimeMs now);
+// Requests the refund of all that is left, once. Nothing while the order cannot be refunded.
+[[nodiscard]] std::vector<Order::Event> refund_called_off(const Order::State& order, TimeMs now);
+
+// ---- order_shows.cpp
+
+[[nodiscard]] Order::Decision place_order(const Order::Place& place, TimeMs now);
+[[nodiscard]] std::vector<Order::Event> paid_for_nothing(const UserId& buyer,
+                                                         const PaymentId& payment, TimeMs now);
+// O8: the events that the state calls for.
+[[nodiscard]] std::vector<Order::Event> follow_call_off(const Order::State& order, TimeMs now);
+[[nodiscard]] Order::TellTicket outcome_of_return(const TicketReturn& returned);
+void add_ticket_reminders(const Order::State& order, std::vector<Reminder>& out);
+// For a show, replaces every TellTicket by one TellSeats.
+void tell_seats_together(const Order::State& order, std::vector<Order::Effect>& effects);
+
+}  // namespace usher

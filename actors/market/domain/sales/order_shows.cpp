@@ -1,0 +1,99 @@
+// Orders for shows, and tickets that are sold on.
+#include <algorithm>
+
+#include "actors/market/domain/sales/order_change.hpp"
+
+namespace usher {
+
+std::string seat_text(const OrderedSeat& seat) {
+  if (seat.number.empty()) return seat.category;
+  std::string text = seat.section.empty() ? "" : seat.section + ", ";
+  if (!seat.row.empty()) text += "row " + seat.row + ", ";
+  return text + "seat " + seat.number;
+}
+
+std::vector<LineItem> Order::State::items() const {
+  if (!show) return {{ticket.id, ticket.title, ticket.price}};
+  std::vector<LineItem> lines;
+  lines.reserve(show->seats.size());
+  for (const OrderedSeat& seat : show->seats) {
+    const std::string where = seat_text(seat);
+    lines.push_back({seat.ticket, where.empty() ? ticket.title : ticket.title + " (" + where + ")",
+                     seat.price});
+  }
+  return lines;
+}
+
+Money Order::State::total() const {
+  if (!show) return ticket.price;
+  Money sum;
+  for (const OrderedSeat& seat : show->seats) sum.minor += seat.price.minor;
+  return sum;
+}
+
+const TicketResale* Order::State::find_resale(const TicketId& id) const {
+  for (const TicketResale& each : resold)
+    if (each.ticket == id) return &each;
+  return nullptr;
+}
+
+const UserId* Order::State::payee() const {
+  if (resale) return resale->by_payout ? &resale->reseller : &resale->seller;
+  return show ? &show->seller : nullptr;
+}
+
+Order::TellTicket outcome_of_return(const TicketReturn& returned) {
+  return {returned.ticket, /*sold=*/false, returned.at, returned.relisted, !returned.relisted};
+}
+
+Order::TellSeats Order::outcome_for_seats(const State& state) {
+  TellSeats tell{state.show->id, {}, state.resale.has_value()};
+  for (const OrderedSeat& seat : state.show->seats)
+    tell.tickets.push_back({seat.ticket, state.status == Status::complete, state.ended_at});
+  for (const TicketReturn& returned : state.returns)
+    tell.tickets.push_back(outcome_of_return(returned));
+  return tell;
+}
+
+// Each is cleared by the ticket event with its time. A resold ticket records no more such events.
+void add_ticket_reminders(const Order::State& order, std::vector<Reminder>& out) {
+  if (!order.show) {
+    if (order.resold.empty())
+      out.push_back({ReminderName::tell_ticket, Order::outcome_for_ticket(order).ended_at});
+    return;
+  }
+  out.push_back({ReminderName::tell_ticket, order.ended_at});
+  for (const TicketReturn& returned : order.returns)
+    if (!order.find_resale(returned.ticket))
+      out.push_back({ReminderName::tell_ticket, returned.at});
+}
+
+void tell_seats_together(const Order::State& order, std::vector<Order::Effect>& effects) {
+  const auto is_for_ticket = [](const Order::Effect& effect) {
+    return std::holds_alternative<Order::TellTicket>(effect);
+  };
+  if (order.show && std::erase_if(effects, is_for_ticket) > 0)
+    effects.emplace_back(Order::outcome_for_seats(order));
+}
+
+std::vector<Order::Event> paid_for_nothing(const UserId& buyer, const PaymentId& payment,
+                                           TimeMs now) {
+  return {Order::PaymentStarted{buyer, payment, {}, now},
+          Order::Paid{buyer, payment, std::string{Order::no_charge}, now}};
+}
+
+Order::Decision place_order(const Order::Place& place, TimeMs now) {
+  Accepted<Order::Event, Order::Effect> accepted;
+  accepted.events.emplace_back(
+      Order::Placed{place.ticket, place.buyer, now, place.deadline, place.show});
+  return accepted;
+}
+
+std::vector<Order::Event> follow_call_off(const Order::State& order, TimeMs now) {
+  if (!order.is_called_off) return {};
+  if (order.status == Order::Status::created)
+    return {Order::Cancelled{order.buyer, order.ticket.id, Order::Reason::show_cancelled, now}};
+  return refund_called_off(order, now);
+}
+
+}  // namespace usher

@@ -1,0 +1,333 @@
+#include "actors/market/domain/shows/show.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "base/text.hpp"
+
+namespace usher {
+namespace show_rules {
+namespace {
+
+using Categories = std::vector<Show::Category>;
+using Events = std::vector<Show::Event>;
+using Stage = Show::Stage;
+
+struct Objection {
+  Rejection why;
+  std::string message = {};
+};
+using Outcome = tl::expected<Events, Objection>;
+
+tl::unexpected<Objection> refused(Rejection why) { return tl::unexpected{Objection{why}}; }
+tl::unexpected<Objection> invalid(std::string message) {
+  return tl::unexpected{Objection{Rejection::invalid_show, std::move(message)}};
+}
+
+std::string about(const std::string& category) { return "Category \"" + category + "\" "; }
+
+std::optional<std::size_t> find_in(const Categories& categories, std::string_view name) {
+  for (std::size_t i = 0; i < categories.size(); ++i)
+    if (categories[i].name == name) return i;
+  const std::string wanted = folded(name);
+  for (std::size_t i = 0; i < categories.size(); ++i)
+    if (folded(categories[i].name) == wanted) return i;
+  return std::nullopt;
+}
+
+// Adds the places that the capacities need.
+void extend_standing(Show::State& show) {
+  std::vector<std::uint64_t> existing(show.categories.size());
+  for (const auto& range : show.standing)
+    if (range.category < existing.size()) existing[range.category] += range.count;
+  for (std::size_t i = 0; i < existing.size(); ++i)
+    if (const auto wanted = show.categories[i].capacity.value_or(0); wanted > existing[i])
+      show.standing.push_back({i, show.places(), wanted - existing[i]});
+}
+
+std::string fault_of_category(const Show::State& show, const Show::Category& category) {
+  if (category.capacity > Show::places_max)
+    return "A show can have at most " + std::to_string(Show::places_max) + " places";
+  if (category.shares.empty()) return {};
+  if (category.capacity) return about(category.name) + "cannot have a capacity and share another's";
+  const auto owner = show.find_category(category.shares);
+  if (!owner || !show.categories[*owner].shares.empty())
+    return about(category.name) + "must share with a category that has places of its own";
+  return {};
+}
+
+// S3 and the limits. Empty if they hold.
+std::string fault_of(Show::State show) {
+  if (show.details.sale_opens_at >= show.sale_closes_at())
+    return "The sale must open before it closes";
+  if (show.categories.size() > Show::categories_max)
+    return "A show can have at most " + std::to_string(Show::categories_max) + " categories";
+  std::set<std::string> names;
+  for (const auto& category : show.categories) {
+    if (!names.insert(folded(category.name)).second) return about(category.name) + "appears twice";
+    if (auto fault = fault_of_category(show, category); !fault.empty()) return fault;
+  }
+  for (const auto& group : show.plan.groups) {
+    const auto found = show.find_category(group.category);
+    if (!found) return about(group.category) + "has seats, so the show must list it with a price";
+    if (show.categories[*found].capacity || !show.categories[*found].shares.empty())
+      return about(group.category) + "has seats, so it can neither have a capacity nor share one";
+  }
+  extend_standing(show);
+  if (show.places() > Show::places_max)
+    return "A show can have at most " + std::to_string(Show::places_max) + " places";
+  if (show.standing.size() > Show::standing_ranges_max)
+    return "Capacities can be raised at most " + std::to_string(Show::standing_ranges_max) +
+           " times";
+  return {};
+}
+
+Outcome checked(const Show::State* show, Show::Event event) {
+  if (auto fault = fault_of(Show::evolve(show, event)); !fault.empty())
+    return invalid(std::move(fault));
+  return Events{std::move(event)};
+}
+
+Outcome handle(const Show::State& show, const Show::Create& create, TimeMs) {
+  if (show.seller != create.seller) return refused(Rejection::already_exists);
+  return Events{};
+}
+
+Outcome handle(const Show::State& show, const Show::Edit& edit, TimeMs now) {
+  if (edit.by != show.seller) return refused(Rejection::not_owner);
+  if (show.stage == Stage::cancelled) return invalid("A cancelled show cannot be edited");
+  Categories ordered, added = edit.categories;
+  for (std::size_t i = 0; show.was_published && i < show.categories.size(); ++i) {  // S1
+    const Show::Category& old = show.categories[i];
+    const auto found = find_in(added, old.name);
+    if (!found) return invalid(about(old.name) + "cannot be removed or renamed once published");
+    const Show::Category& next = added[*found];
+    if (folded(next.shares) != folded(old.shares) || (old.capacity && !next.capacity))
+      return invalid(about(old.name) + "must keep its kind of places once published");
+    ordered.push_back(next);
+    added.erase(added.begin() + static_cast<std::ptrdiff_t>(*found));
+  }
+  ordered.insert(ordered.end(), added.begin(), added.end());
+  if (edit.details == show.details && ordered == show.categories) return Events{};
+  return checked(&show, Show::Edited{edit.details, std::move(ordered), now});
+}
+
+Show::PlanAdopted adoption(Categories categories, std::vector<Show::SeatGroup> groups) {
+  for (const auto& group : groups) {
+    if (!group.price) continue;
+    if (const auto found = find_in(categories, group.category))
+      categories[*found].price = *group.price;
+    else
+      categories.push_back({group.category, *group.price, std::nullopt, {}});
+  }
+  return {std::move(groups), std::move(categories)};
+}
+
+Outcome handle(const Show::State& show, const Show::StorePlanPiece& piece, TimeMs) {  // S2
+  if (piece.by != show.seller) return refused(Rejection::not_owner);
+  if (show.stage != Stage::draft) return invalid("Only the seats of a draft can be changed");
+  if (piece.count > Show::plan_pieces_max || piece.index >= piece.count ||
+      piece.bytes.size() > Show::plan_piece_bytes_max)
+    return invalid("The seating plan is too large");
+  const Show::PlanAdopted adopted = adoption(show.categories, piece.groups);
+  if (auto fits = checked(&show, adopted); !fits) return fits;
+  if (show.plan.digest == piece.digest && adopted.categories == show.categories) return Events{};
+  const std::size_t stored = show.upload.digest == piece.digest ? show.upload.pieces.size() : 0;
+  if (piece.index < stored) return Events{};
+  if (piece.index > stored) return invalid("Another import of seats has replaced this one");
+  Events events{Show::PlanPieceStored{piece.digest, piece.index, piece.bytes}};
+  if (piece.index + 1 == piece.count) events.emplace_back(adopted);
+  return events;
+}
+
+Outcome handle(const Show::State& show, const Show::MoveTo& move, TimeMs now) {
+  if (move.by && *move.by != show.seller) return refused(Rejection::not_owner);
+  if (move.stage == show.stage) return Events{};
+  if (show.stage == Stage::cancelled) return invalid("The show is cancelled");
+  if (move.stage == Stage::draft) return invalid("A published show cannot become a draft again");
+  if (move.stage == Stage::stopped && !show.was_published) return invalid("A draft is not on sale");
+  const Show::Moved moved{move.stage, now};
+  if (move.stage != Stage::published) return Events{moved};
+  if (now >= show.sale_closes_at())
+    return invalid("The sale would already be closed: move the start or the end of the sale");
+  if (Show::evolve(&show, moved).places() == 0)
+    return invalid("The show has no places: import seats or give a category a capacity");
+  return Events{moved};
+}
+
+bool is_cancelling(const Show::State& show) {
+  return show.stage == Stage::cancelled && !show.cancellation_finished;
+}
+
+Outcome handle(const Show::State& show, const Show::FinishCancellation&, TimeMs) {
+  return is_cancelling(show) ? Events{Show::CancellationFinished{}} : Events{};
+}
+
+Outcome handle(const Show::State&, const Show::Remind&, TimeMs) { return Events{}; }
+
+Outcome outcome_of(const Show::State* show, const Show::Command& command, TimeMs now) {
+  if (show) return std::visit([&](const auto& each) { return handle(*show, each, now); }, command);
+  const auto* create = std::get_if<Show::Create>(&command);
+  if (!create) return refused(Rejection::not_found);
+  return checked(nullptr, Show::Created{create->seller, create->details, create->categories, now});
+}
+
+void fold(Show::State& show, const Show::Created& event) {
+  show.seller = event.seller;
+  show.details = event.details;
+  show.categories = event.categories;
+  show.created_at = show.changed_at = event.at;
+}
+
+void fold(Show::State& show, const Show::Edited& event) {
+  show.details = event.details;
+  show.categories = event.categories;
+  show.changed_at = event.at;
+}
+
+void fold(Show::State& show, const Show::PlanPieceStored& event) {
+  if (event.index == 0) show.upload = {event.digest, {}, {}};
+  show.upload.pieces.push_back(show.version);
+}
+
+void fold(Show::State& show, const Show::PlanAdopted& event) {
+  show.plan = std::exchange(show.upload, {});
+  show.plan.groups = event.groups;
+  show.categories = event.categories;
+}
+
+void fold(Show::State& show, const Show::Moved& event) {
+  show.stage = event.stage;
+  show.changed_at = event.at;
+  show.upload = {};
+  if (event.stage == Stage::published) show.was_published = true;
+  show.cancellation_finished = !show.was_published;  // a draft has no orders
+}
+
+void fold(Show::State& show, const Show::CancellationFinished&) {
+  show.cancellation_finished = true;
+}
+
+}  // namespace
+}  // namespace show_rules
+
+ShowId aligned_show_id(const ShowId::Bytes& drawn) {
+  ShowId::Bytes bytes = drawn;
+  bytes[9] &= 0xF0U;
+  bytes[10] = bytes[11] = 0;
+  return ShowId{bytes};
+}
+
+TicketId ticket_at(const ShowId& show, std::uint64_t place) {
+  static_assert(Show::places_max < 1U << 20U);
+  const std::uint64_t number = place + 1;
+  TicketId::Bytes bytes = show.bytes();
+  bytes[9] |= static_cast<std::uint8_t>((number >> 16U) & 0x0FU);
+  bytes[10] = static_cast<std::uint8_t>(number >> 8U);
+  bytes[11] = static_cast<std::uint8_t>(number);
+  return TicketId{bytes};
+}
+
+std::optional<std::uint64_t> place_of(const ShowId& show, const TicketId& ticket) {
+  const auto& bytes = ticket.bytes();
+  const std::uint64_t number = (bytes[9] & 0x0FU) << 16U | unsigned{bytes[10]} << 8U | bytes[11];
+  if (number == 0 || show_of(ticket) != show) return std::nullopt;
+  return number - 1;
+}
+
+ShowId show_of(const TicketId& ticket) { return aligned_show_id(ticket.bytes()); }
+
+std::uint64_t Show::StoredPlan::seats() const {
+  std::uint64_t sum = 0;
+  for (const SeatGroup& group : groups) sum += group.seats;
+  return sum;
+}
+
+std::uint64_t Show::State::places() const {
+  return standing.empty() ? plan.seats() : standing.back().first + standing.back().count;
+}
+
+std::optional<std::size_t> Show::State::find_category(std::string_view name) const {
+  return show_rules::find_in(categories, name);
+}
+
+std::size_t Show::State::quota_of(std::size_t category) const {
+  const std::string& owner = categories[category].shares;
+  return owner.empty() ? category : find_category(owner).value_or(category);
+}
+
+std::uint64_t Show::State::capacity_of(std::size_t category) const {
+  const Category& quota = categories[quota_of(category)];
+  if (quota.capacity) return *quota.capacity;
+  for (const SeatGroup& group : plan.groups)
+    if (group.category == quota.name) return group.seats;
+  const std::string name = folded(quota.name);
+  for (const SeatGroup& group : plan.groups)
+    if (folded(group.category) == name) return group.seats;
+  return 0;
+}
+
+TimeMs Show::State::sale_closes_at() const {
+  return details.sale_closes_at.value_or(details.starts_at);
+}
+
+Show::Status Show::State::status(TimeMs now) const {
+  if (stage == Stage::draft) return Status::draft;
+  if (stage == Stage::cancelled) return Status::cancelled;
+  if (now >= sale_closes_at()) return Status::ended;
+  if (stage == Stage::stopped) return Status::stopped;
+  return details.sale_opens_at > now ? Status::scheduled : Status::on_sale;
+}
+
+Show::Decision Show::decide(const State* state, const Command& command, TimeMs now) {
+  auto events = show_rules::outcome_of(state, command, now);
+  if (!events) return reject(events.error().why);
+  Accepted<Event, Effect> accepted{*std::move(events), {}};
+  if (!state) return accepted;
+  const bool is_public = state->was_published || std::holds_alternative<MoveTo>(command);
+  const bool resumes = std::holds_alternative<Remind>(command) && show_rules::is_cancelling(*state);
+  if (resumes || (is_public && !accepted.events.empty())) accepted.effects.emplace_back(Changed{});
+  return accepted;
+}
+
+Show::State Show::evolve(const State* state, const Event& event) {
+  State show = state ? *state : State{};
+  ++show.version;
+  std::visit([&](const auto& each) { show_rules::fold(show, each); }, event);
+  if (show.was_published) show_rules::extend_standing(show);
+  return show;
+}
+
+std::vector<Reminder> Show::reminders(const State& state) {
+  if (!show_rules::is_cancelling(state)) return {};
+  return {{ReminderName::show_work, state.changed_at}};
+}
+
+std::string Show::objection(const State* state, const Command& command) {
+  // The time matters to one rule only, which is the cause if no other is.
+  for (const TimeMs now : {TimeMs{0}, state ? state->sale_closes_at() : 0})
+    if (const auto outcome = show_rules::outcome_of(state, command, now); !outcome)
+      return outcome.error().message;
+  return {};
+}
+
+std::string_view name_of(Show::Status status) {
+  switch (status) {
+    case Show::Status::draft:
+      return "draft";
+    case Show::Status::scheduled:
+      return "scheduled";
+    case Show::Status::on_sale:
+      return "on_sale";
+    case Show::Status::stopped:
+      return "stopped";
+    case Show::Status::ended:
+      return "ended";
+    case Show::Status::cancelled:
+      break;
+  }
+  return "cancelled";
+}
+
+}  // namespace usher

@@ -1,0 +1,297 @@
+// Codes, admission, transfer, resale, refunds and withdrawal (T3 to T6).
+#include "actors/market/domain/tickets/ticket_entry.hpp"
+
+#include <algorithm>
+#include <limits>
+
+namespace usher {
+namespace ticket_rules {
+namespace {
+
+Ticket::Decision unchanged() { return Accepted<Ticket::Event, Ticket::Effect>{}; }
+
+bool is_being_resold(const Ticket::State& ticket) { return ticket.resale && ticket.hold; }
+
+std::optional<Rejection> why_not_passed_on(const Ticket::State& ticket,
+                                           const Ticket::Claimant& by) {
+  if (!ticket.belongs_to(by)) return Rejection::not_owner;
+  if (!ticket.valid_code()) return Rejection::ticket_void;
+  if (ticket.admission) return Rejection::ticket_used;
+  if (is_being_resold(ticket)) return Rejection::resale_in_progress;
+  return std::nullopt;
+}
+
+// A return may overtake its order's Sell. The return of an earlier holder changes nothing.
+Ticket::Decision take_back(const Ticket::State& ticket, const OrderId& order, TimeMs at,
+                           bool relists) {
+  Steps steps{ticket};
+  if (ticket.hold && ticket.hold->order == order && !ticket.hold->sold) {
+    if (relists && !ticket.resale) return steps.relist(order, at).finish();
+    steps.sell(order, at);
+  }
+  const Ticket::Hold* sale = steps.ticket().sale();
+  if (!sale || sale->order != order || sale->voided) return unchanged();
+  // The next buyer may have been charged already, so that purchase goes on.
+  if (is_being_resold(steps.ticket()))
+    return steps.amend(Ticket::Voided{order, at, relists}).finish();
+  steps.end_open_resale();
+  if (relists && !ticket.admission) return steps.relist(order, at).finish();
+  return steps.amend(Ticket::Voided{order, at, false}).finish();
+}
+
+// A page of history may start anywhere, so a change must tolerate a missing hold or resale.
+struct ApplyChange {
+  Ticket::State& ticket;
+
+  [[nodiscard]] Ticket::Hold& sale() const {
+    if (ticket.resale) return ticket.resale->sale;
+    if (!ticket.hold) ticket.hold = Ticket::Hold{};
+    return *ticket.hold;
+  }
+  void operator()(const Ticket::Voided& e) const {
+    sale().voided = true;
+    if (ticket.resale) ticket.resale->relists = e.relists;
+  }
+  void operator()(const Ticket::Admitted& e) const { ticket.admission = e.scan; }
+  void operator()(const Ticket::AdmissionUndone&) const { ticket.admission.reset(); }
+  void operator()(const Ticket::Reissued& e) const {
+    Ticket::Hold& held = sale();
+    held.holder = e.to;
+    held.code = e.code;
+    ++held.reissues;
+    if (e.from != e.to) held.transferred = true;
+  }
+  void operator()(const Ticket::ResaleOffered& e) const {
+    if (!ticket.face_value) ticket.face_value = ticket.listing.price;
+    if (!ticket.resale) ticket.resale = Ticket::Resale{sale(), ticket.listing.price};
+    ticket.resale->sale.holder = e.reseller;
+    ticket.resale->by_payout = e.by_payout;
+    ticket.resale->until = e.until;
+    ticket.hold.reset();
+  }
+  void operator()(const Ticket::ResaleEnded&) const {
+    if (!ticket.resale) return;
+    ticket.hold = ticket.resale->sale;
+    ticket.listing.price = ticket.resale->paid;
+    ticket.resale.reset();
+  }
+  void operator()(const Ticket::ResaleCapped& e) const { ticket.resale_cap = e.cap; }
+  void operator()(const Ticket::Withdrawn&) const { ticket.withdrawn = true; }
+  void operator()(const Ticket::CalledOff&) const { ticket.withdrawn = ticket.called_off = true; }
+  void operator()(const Ticket::TakenDown&) const {
+    ticket.withdrawn = ticket.taken_down = true;
+    ticket.listing.title = Ticket::removed_title;
+  }
+};
+
+bool is_above_cap(const Ticket::State& ticket) {
+  return ticket.resale_cap && ticket.listing.price > *ticket.resale_cap;
+}
+
+}  // namespace
+
+void apply_change(Ticket::State& ticket, const Ticket::Change& change) {
+  std::visit(ApplyChange{ticket}, change);
+}
+
+void complete_resale(Ticket::State& ticket, const Ticket::Sold& sold) {
+  const Ticket::Resale& resale = *ticket.resale;
+  const TimeMs at =
+      ticket.resales.empty() ? sold.at : std::max(sold.at, ticket.resales.back().at + 1);
+  ticket.resales.push_back(
+      {resale.sale.order, sold.order, resale.paid, sold.listing.price, resale.by_payout, at});
+  ticket.resale.reset();
+}
+
+Steps& Steps::record(Ticket::Event event) {
+  ticket_ = Ticket::evolve(&ticket_, event);
+  accepted_.events.push_back(std::move(event));
+  return *this;
+}
+
+Steps& Steps::amend(Ticket::Change change, std::optional<Money> price) {
+  apply_change(ticket_, change);
+  if (price) ticket_.listing.price = *price;
+  std::optional<OrderId> order;
+  if (ticket_.hold) order = ticket_.hold->order;
+  accepted_.events.emplace_back(Ticket::Amended{ticket_.listing, order, std::move(change)});
+  return *this;
+}
+
+Steps& Steps::sell(const OrderId& order, TimeMs at) {
+  const bool is_resale = ticket_.resale.has_value();
+  record(Ticket::Sold{ticket_.listing, order, at});
+  if (is_resale) accepted_.effects.push_back(ticket_.resales.back());
+  return *this;
+}
+
+Steps& Steps::relist(OrderId order, TimeMs at) {
+  Ticket::Listing listing = ticket_.listing;
+  listing.price = ticket_.face_value.value_or(listing.price);
+  return record(Ticket::Released{std::move(listing), order, at});
+}
+
+Steps& Steps::end_open_resale() {
+  return ticket_.resale && !ticket_.hold ? amend(Ticket::ResaleEnded{}) : *this;
+}
+
+// Whatever would have ended the offer while it was reserved ends it now.
+Ticket::Decision release_resale(const Ticket::State& ticket, const Ticket::Release& release) {
+  Steps steps{ticket};
+  steps.record(Ticket::Released{ticket.listing, release.order, release.ended_at});
+  const Ticket::Resale& resale = *ticket.resale;
+  if (resale.sale.voided || ticket.withdrawn || is_above_cap(ticket)) steps.end_open_resale();
+  if (resale.relists) steps.relist(resale.sale.order, release.ended_at);
+  return steps.finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Relist& relist, TimeMs) {
+  return take_back(ticket, relist.order, relist.returned_at, /*relists=*/true);
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Void& refund, TimeMs) {
+  return take_back(ticket, refund.order, refund.returned_at, /*relists=*/false);
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::CheckIn& check_in, TimeMs) {
+  if (!ticket.is_checked_by(check_in.staff)) return reject(Rejection::wrong_door);
+  if (!ticket.valid_code()) return reject(Rejection::ticket_void);
+  if (ticket.valid_code() != check_in.code) return reject(Rejection::code_replaced);
+  if (ticket.admission) return unchanged();
+  if (is_being_resold(ticket)) return reject(Rejection::resale_in_progress);
+  Steps steps{ticket};
+  return steps.end_open_resale().amend(Ticket::Admitted{check_in.code, check_in.scan}).finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::UndoCheckIn& undo, TimeMs) {
+  if (!ticket.is_checked_by(undo.staff)) return reject(Rejection::wrong_door);
+  if (!ticket.admission || (undo.scan && *undo.scan != ticket.admission->id)) return unchanged();
+  return Steps{ticket}.amend(Ticket::AdmissionUndone{ticket.admission->id}).finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Reissue& reissue, TimeMs now) {
+  const Ticket::Hold* sale = ticket.sale();
+  if (sale && sale->code == reissue.code) return unchanged();  // a retry
+  if (!sale) return reject(Rejection::not_owner);
+  if (const auto why = why_not_passed_on(ticket, reissue.by)) return reject(*why);
+  if (sale->reissues >= Ticket::reissues_max) return reject(Rejection::too_many_reissues);
+  Steps steps{ticket};
+  if (reissue.to != reissue.by.user) steps.end_open_resale();
+  steps.amend(Ticket::Reissued{reissue.by.user, reissue.to, sale->code_id(), reissue.code, now});
+  return steps.finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::OfferResale& offer, TimeMs now) {
+  if (const auto why = why_not_passed_on(ticket, offer.by)) return reject(*why);
+  if (ticket.withdrawn || (offer.until != 0 && now >= offer.until))
+    return reject(Rejection::ticket_withdrawn);
+  if (ticket.resales.size() >= Ticket::resales_max) return reject(Rejection::too_many_reissues);
+  const auto limit = ticket.resale_limit(offer.by_payout, offer.cap_percent);
+  if (limit && offer.price > *limit) return reject(Rejection::resale_price_too_high);
+  Steps steps{ticket};
+  return steps
+      .amend(Ticket::ResaleOffered{offer.by.user, offer.by_payout, offer.until}, offer.price)
+      .finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::EndResale& end, TimeMs) {
+  if (!ticket.belongs_to({end.by})) return reject(Rejection::not_owner);
+  if (is_being_resold(ticket)) return reject(Rejection::resale_in_progress);
+  return Steps{ticket}.end_open_resale().finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::CapResale& cap, TimeMs) {
+  if (cap.by != ticket.listing.owner) return reject(Rejection::not_owner);
+  if (cap.cap == ticket.resale_cap) return unchanged();
+  Steps steps{ticket};
+  steps.amend(Ticket::ResaleCapped{cap.cap});
+  if (is_above_cap(steps.ticket())) steps.end_open_resale();
+  return steps.finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Withdraw& withdraw, TimeMs now) {
+  if (ticket.resale && ticket.belongs_to({withdraw.by}))
+    return decide(ticket, Ticket::EndResale{withdraw.by}, now);
+  if (withdraw.by != ticket.listing.owner) return reject(Rejection::not_owner);
+  if (ticket.hold || ticket.resale) return reject(Rejection::ticket_reserved);
+  if (ticket.listing.show) return reject(Rejection::ticket_in_show);
+  if (ticket.withdrawn) return unchanged();
+  return Steps{ticket}.amend(Ticket::Withdrawn{}).finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::TakeDown&, TimeMs) {
+  if (ticket.taken_down) return unchanged();
+  return Steps{ticket}.amend(Ticket::TakenDown{}).end_open_resale().finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::CallOff&, TimeMs) {
+  if (ticket.called_off) return unchanged();
+  return Steps{ticket}.amend(Ticket::CalledOff{}).end_open_resale().finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Remind&, TimeMs now) {
+  auto decided =
+      has_lapsed_offer(ticket, now) ? Steps{ticket}.end_open_resale().finish() : unchanged();
+  decided->effects = ticket.resales;
+  return decided;
+}
+
+}  // namespace ticket_rules
+
+const Ticket::Hold* Ticket::State::sale() const {
+  if (resale) return &resale->sale;
+  return hold && hold->sold ? &*hold : nullptr;
+}
+
+std::optional<CodeId> Ticket::State::valid_code() const {
+  const Hold* sold = sale();
+  if (!sold || sold->voided || called_off) return std::nullopt;
+  return sold->code_id();
+}
+
+bool Ticket::State::belongs_to(const Claimant& claimant) const {
+  const Hold* sold = sale();
+  if (!sold) return false;
+  return sold->holder ? *sold->holder == claimant.user : claimant.buyer_of == sold->order;
+}
+
+bool Ticket::State::is_checked_by(const Staff& staff) const {
+  return staff.seller == listing.owner && (!staff.show || staff.show == listing.show);
+}
+
+std::optional<Money> Ticket::State::resale_limit(bool by_payout,
+                                                 std::optional<std::uint64_t> cap_percent) const {
+  std::optional<Money> limit = resale_cap;
+  const auto lower_to = [&limit](Money most) { limit = std::min(limit.value_or(most), most); };
+  if (cap_percent) {
+    const __int128_t most = __int128_t{face_value.value_or(listing.price).minor} * *cap_percent;
+    lower_to({static_cast<std::int64_t>(
+        std::min<__int128_t>(most / 100, std::numeric_limits<std::int64_t>::max()))});
+  }
+  if (!by_payout) lower_to(resale ? resale->paid : listing.price);  // a refund cannot be larger
+  return limit;
+}
+
+std::string_view Ticket::violation(const State& before, const Event& event) {
+  if (const auto* admitted = change_in<Admitted>(event)) {
+    if (before.admission) return "was admitted twice";
+    if (before.valid_code() != admitted->code) return "was admitted with a void code";
+    if (before.resale) return "was admitted while offered for resale";
+  }
+  const auto* reissued = change_in<Reissued>(event);
+  if (reissued && (before.valid_code() != reissued->voided || reissued->code == reissued->voided))
+    return "got a new code that does not replace its valid one";
+  const bool is_held =
+      std::holds_alternative<Reserved>(event) || std::holds_alternative<SeatHeld>(event);
+  if ((is_held && before.sale()) || (std::holds_alternative<ResaleReserved>(event) && before.hold))
+    return "was sold again while another order had it";
+  const auto* sold = std::get_if<Sold>(&event);
+  if (sold && (!before.hold || before.hold->order != sold->order))
+    return "was sold to an order that did not hold it";
+  const bool changes_hands = reissued || change_in<ResaleOffered>(event) || sold ||
+                             std::holds_alternative<Released>(event);
+  if (changes_hands && before.admission) return "changed hands after admission";
+  return {};
+}
+
+}  // namespace usher

@@ -1,0 +1,59 @@
+#include "actors/market/listings/hidden_listings.hpp"
+
+#include <atomic>
+#include <mutex>
+#include <unordered_set>
+
+#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/rows.hpp"
+
+namespace usher {
+namespace {
+
+struct HiddenListings {
+  std::mutex mutex;  // guards ids
+  std::unordered_set<TicketId> ids;
+  std::atomic<std::size_t> count{0};
+};
+
+HiddenListings& hidden_listings() {
+  static HiddenListings listings;
+  return listings;
+}
+
+}  // namespace
+
+void hide_listing(const TicketId& id) {
+  HiddenListings& hidden = hidden_listings();
+  const std::lock_guard lock{hidden.mutex};
+  hidden.ids.insert(id);
+  hidden.count = hidden.ids.size();
+}
+
+bool is_listing_hidden(const TicketId& id) {
+  HiddenListings& hidden = hidden_listings();
+  if (hidden.count == 0) return false;
+  const std::lock_guard lock{hidden.mutex};
+  return hidden.ids.contains(id);
+}
+
+std::size_t hidden_listing_count() { return hidden_listings().count; }
+
+void note_takedown(const Record& record) {
+  if (record.type != static_cast<std::uint16_t>(RecordType::ticket_amended)) return;
+  const auto id = key_of<Ticket>(record.stream);
+  const auto event = decode_event<Ticket>(record.type, record.schema, record.payload);
+  if (id && event && Ticket::change_in<Ticket::TakenDown>(*event)) hide_listing(*id);
+}
+
+bool load_takedowns(const Journal& journal) {
+  RowQuery query;
+  query.view = static_cast<std::uint8_t>(View::tickets_taken_down);
+  const auto scanned = journal.scan_rows(query, [](const Row& row, const Journal::SnapshotAt&) {
+    if (const auto id = key_of<Ticket>(row.value)) hide_listing(*id);
+    return true;
+  });
+  return scanned.has_value();
+}
+
+}  // namespace usher

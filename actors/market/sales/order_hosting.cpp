@@ -1,0 +1,73 @@
+// What an order's events mean for other aggregates: mail, and the reminder of a resold ticket.
+#include <algorithm>
+
+#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/hosting.hpp"
+#include "actors/market/outbox/mail_batch.hpp"
+
+namespace usher {
+namespace {
+
+bool is_on_its_way(const Refund* refund) {
+  return refund &&
+         (refund->status == Refund::Status::pending || refund->status == Refund::Status::succeeded);
+}
+
+// Refunds keep their positions. A resale and a cancelled show have mails of their own.
+std::optional<Money> newly_refunded(const Order::State& before, const Order::State& after) {
+  std::optional<Money> sum;
+  for (const Order::Payment& payment : after.payments) {
+    const Order::Payment* earlier = before.find_payment(payment.id);
+    for (std::size_t i = 0; i < payment.refunds.size(); ++i) {
+      const Refund& refund = payment.refunds[i];
+      const Refund* old = earlier && i < earlier->refunds.size() ? &earlier->refunds[i] : nullptr;
+      const bool is_announced = refund.origin == Refund::Origin::resale ||
+                                (after.is_called_off && refund.amount == Money{});
+      if (is_on_its_way(&refund) && !is_on_its_way(old) && !is_announced)
+        sum = Money{sum.value_or(Money{}).minor + refund.amount.minor};
+    }
+  }
+  return sum;
+}
+
+bool keeps_a_ticket(const Order::State& order) {
+  const auto items = order.items();
+  return std::any_of(items.begin(), items.end(), [&](const LineItem& item) {
+    return !order.find_return(item.ticket) && !order.find_resale(item.ticket);
+  });
+}
+
+}  // namespace
+
+std::optional<ReminderKey> Hosted<Order>::clears_reminder(const Order::Event& event) {
+  const auto* resold = std::get_if<Order::TicketResold>(&event);
+  if (!resold) return std::nullopt;
+  return ReminderKey{resold->resale.at, stream_of(resold->resale.ticket),
+                     static_cast<std::uint8_t>(ReminderName::pay_reseller)};
+}
+
+void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
+                           const Order::State* before, const std::vector<Order::Event>& events,
+                           const Order::State& order, Derived& out) {
+  MailBatch mail{context, out};
+  const std::uint64_t quantity = order.show ? order.show->seats.size() : 1;
+  const std::string& title = order.ticket.title;
+  if (!before) {
+    if (order.show && order.show->is_offer)
+      mail.add({MailKind::waiting_list_offer, order.buyer, id.hex(), title, order.total(), quantity,
+                order.deadline});
+    return;
+  }
+  for (const Order::Event& event : events) {
+    if (std::holds_alternative<Order::Paid>(event) && !order.is_called_off)
+      mail.add({MailKind::confirmation, order.buyer, id.hex(), title, order.total(), quantity});
+    if (std::holds_alternative<Order::Paid>(event) && order.resale)
+      mail.add({MailKind::sale, order.resale->reseller, id.hex(), title, order.total()});
+    if (std::holds_alternative<Order::CalledOff>(event) && order.show && keeps_a_ticket(*before))
+      mail.add({MailKind::show_cancelled, order.buyer, order.show->id.hex(), title});
+  }
+  if (const auto amount = newly_refunded(*before, order))
+    mail.add({MailKind::refund, order.buyer, id.hex(), title, *amount});
+}
+
+}  // namespace usher

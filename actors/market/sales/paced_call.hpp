@@ -1,0 +1,32 @@
+// Runs a GatewayAdmin call on the gateway's workers, within the rate limit.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <utility>
+
+#include "actors/market/sales/payment_service.hpp"
+#include "actors/market/payments/gateway_admin.hpp"
+
+namespace usher {
+
+// `work` may outlive the caller, so it must own its arguments.
+template <class T>
+void call_paced(PaymentService& service, GatewayEndpoint endpoint,
+                std::function<AdminResult<T>()> work, TimeMs deadline,
+                std::function<void(AdminResult<T>)> done) {
+  const auto result = std::make_shared<AdminResult<T>>();
+  service.run_paced(
+      endpoint,
+      [result, work = std::move(work)] {
+        *result = work();
+        return result->has_value() || result->error().kind != AdminFailure::Kind::throttled;
+      },
+      deadline,
+      [result, done = std::move(done)](Answered<std::monostate> ran) {
+        if (ran) return done(std::move(*result));
+        done(tl::unexpected{AdminFailure{"the gateway call did not finish in time"}});
+      });
+}
+
+}  // namespace usher

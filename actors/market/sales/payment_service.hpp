@@ -1,0 +1,67 @@
+// The market's payment operations other than Market::pay. Callbacks behave as in market.hpp.
+// While a cluster still has nodes of an older version, writes fail with Failure::unavailable.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "actors/market/domain/sales/seller.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+struct RefundRequest {
+  RefundId id;                    // a repeat with the same id never makes a second refund
+  std::optional<UserId> seller;   // who asks; nullopt: the operator
+  std::vector<TicketId> tickets;  // empty: all that are not refunded yet
+  bool relist = false;
+};
+
+enum class SyncTopic : std::uint8_t { payment, refunds, disputes };
+
+struct PaymentLocation {
+  OrderId order;
+  PaymentId payment;
+};
+
+class PaymentService {
+ public:
+  virtual ~PaymentService() = default;
+
+  // Answers when the gateway has, or shortly after the deadline with the refund still `requested`.
+  // If the tickets are refunded already it succeeds, and the order has no refund with this id.
+  // Rejections: not_found, not_owner, order_not_paid, ticket_not_in_order, payment_disputed,
+  // too_many_refunds.
+  virtual void refund(OrderId order, RefundRequest request, TimeMs deadline,
+                      Callback<Seen<Order>> done) = 0;
+
+  // Reads the current state from the gateway and answers when its effect is durable. Makes no call
+  // if nothing can change. Rejections: not_found; payment_mismatch if the reply is an anomaly.
+  virtual void sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline,
+                    Callback<Seen<Order>> done) = 0;
+
+  // By intent id, charge id or payment id (hex); otherwise not_found. Finds only payments with
+  // recorded terms.
+  virtual void locate(std::string reference, TimeMs deadline, Callback<PaymentLocation> done) = 0;
+
+  // A seller's paid orders, refunded ones included, newest ticket first. `page.limit` counts the
+  // tickets examined, so a page may have any number of rows.
+  virtual void sales_of(UserId seller, PageRequest page, Callback<Page<OrderRow>> done) = 0;
+  virtual void all_orders(PageRequest page, Callback<Page<OrderRow>> done) = 0;
+
+  // For the gateway's current mode; not_found if there is none.
+  virtual void payout_account(UserId seller, TimeMs deadline, Callback<PayoutAccount> done) = 0;
+  // Answers with the account that is kept, which is the first one recorded.
+  virtual void record_payout_account(UserId seller, std::string account, bool ready,
+                                     TimeMs deadline, Callback<PayoutAccount> done) = 0;
+
+  // Runs a blocking gateway call on a worker when the rate limit allows. `work` returns false if it
+  // was throttled, and is then run again. It is not started after the deadline. It must own what
+  // it uses.
+  virtual void run_paced(GatewayEndpoint endpoint, std::function<bool()> work, TimeMs deadline,
+                         Callback<std::monostate> done) = 0;
+};
+
+}  // namespace usher

@@ -1,0 +1,298 @@
+#include "actors/market/shows/allocation/allocation_batch.hpp"
+
+#include <algorithm>
+
+#include "actors/market/core/hosting.hpp"
+
+namespace usher {
+
+std::size_t AllocationBatch::tickets_in(const Allocator::Command& command) {
+  if (const auto* settle = std::get_if<Allocator::Settle>(&command))
+    return settle->outcome.tickets.size();
+  std::size_t count = 0;
+  if (const auto* hold = std::get_if<Allocator::Hold>(&command))
+    for (const WantedItem& item : hold->items) count += item.quantity;
+  return std::clamp<std::size_t>(count, 1, Order::tickets_max);
+}
+
+void AllocationBatch::run(Transaction::Done done) {
+  if (!stock_) {
+    for (Request& request : requests_) request.answer.emplace(refused_for(Rejection::not_found));
+    return transaction_.commit(std::move(done));
+  }
+  done_ = std::move(done);
+  for (const Request& request : requests_) {
+    if (const auto* hold = std::get_if<Allocator::Hold>(&request.ask.command))
+      transaction_.include<Order>(hold->order);
+    const auto* settle = std::get_if<Allocator::Settle>(&request.ask.command);
+    if (!settle || is_settled(*settle)) continue;
+    // The order and the request that ended it both send one.
+    if (!settles_.empty() && settles_.back()->order == settle->order &&
+        settles_.back()->outcome == settle->outcome)
+      continue;
+    settles_.push_back(settle);
+    for (const auto& tell : settle->outcome.tickets) transaction_.include<Ticket>(tell.ticket);
+  }
+  include_cancelled_tickets();
+  acquire_then(&AllocationBatch::settle_and_plan);
+}
+
+void AllocationBatch::acquire_then(void (AllocationBatch::*step)()) {
+  transaction_.acquire([this, step](std::optional<Failure> failure) {
+    if (!failure) return (this->*step)();
+    transaction_.abort();
+    std::exchange(done_, {})(failure);
+  });
+}
+
+// Every read of an order that has just ended repeats its Settle, which must therefore be cheap.
+bool AllocationBatch::is_settled(const Allocator::Settle& settle) const {
+  const auto& tickets = settle.outcome.tickets;
+  const bool has_returns = !tickets.empty() && (tickets.back().relist || tickets.back().voids);
+  return !has_returns && !settle.outcome.is_resale && !stock_->inventory.held_until(settle.order);
+}
+
+// A rejection means that a repeat has come after the ticket moved on.
+void AllocationBatch::stage_ticket(const TicketId& id, const Ticket::Command& command) {
+  const Version before = transaction_.seen<Ticket>(id).version;
+  if (!transaction_.stage<Ticket>(id, command, now_)) return;
+  const auto after = transaction_.seen<Ticket>(id);
+  if (after.version != before)
+    stock_->inventory.observe(after.state->seat.index, after.state.get());
+}
+
+void AllocationBatch::settle_and_plan() {
+  now_ = clock_.now_ms();
+  for (const Allocator::Settle* settle : settles_)
+    for (const auto& tell : settle->outcome.tickets)
+      stage_ticket(tell.ticket, ticket_command(settle->order, tell));
+  call_off_tickets();
+  plan_offers();
+  for (Request& request : requests_) {
+    if (!request.ask.done) continue;
+    const Allocator::Command& command = request.ask.command;
+    if (now_ > request.ask.options.deadline &&
+        !std::holds_alternative<Allocator::Settle>(command)) {
+      request.answer.emplace(failed_with(Failure::timed_out));
+    } else if (const auto* hold = std::get_if<Allocator::Hold>(&command)) {
+      plan_hold(request, *hold);
+    } else if (const auto* join = std::get_if<Allocator::JoinList>(&command)) {
+      if (owes_offers_) continue;
+      request.answer.emplace(plan_join(*join).map([&] { return answer_from_stock(command); }));
+    } else {
+      if (const auto* leave = std::get_if<Allocator::LeaveList>(&command)) plan_leave(leave->buyer);
+      request.answer.emplace(answer_from_stock(command));
+    }
+  }
+  acquire_then(&AllocationBatch::stage_and_commit);
+}
+
+void AllocationBatch::stage_and_commit() {
+  for (const OrderId& order : cancelled_orders_)
+    static_cast<void>(transaction_.stage<Order>(order, Order::CallOff{}, now_));
+  for (const Placement& placement : placements_) {
+    const bool is_placed = stage_order(placement);
+    if (placement.request) {
+      if (is_placed) placement.request->answer.emplace(answer_with_order(placement.order));
+    } else if (is_placed) {
+      list_changes_.emplace_back(placement.waiter->id, Waiter::End{Waiter::Status::offered});
+    } else {
+      stock_->waiting.add(*placement.waiter);
+      has_more_ = true;
+    }
+  }
+  for (const auto& [waiter, command] : list_changes_)
+    static_cast<void>(transaction_.stage<Waiter>(waiter, command, now_));
+  transaction_.commit(std::exchange(done_, {}));
+}
+
+// ---- a cancelled show
+
+void AllocationBatch::include_cancelled_tickets() {
+  const Inventory& inventory = stock_->inventory;
+  const Show::State& show = inventory.show();
+  if (show.stage != Show::Stage::cancelled || show.cancellation_finished) return;
+  std::uint64_t& place = stock_->called_off;
+  for (; place < inventory.places() && cancelled_tickets_.size() < tickets_max; ++place)
+    if (inventory.has_ticket(place))
+      transaction_.include<Ticket>(
+          cancelled_tickets_.emplace_back(ticket_at(inventory.id(), place)));
+  has_more_ = place < inventory.places();
+}
+
+// The ticket is locked, so no resale can add an order to those found here.
+void AllocationBatch::call_off_tickets() {
+  for (const TicketId& id : cancelled_tickets_) {
+    const auto ticket = transaction_.seen<Ticket>(id).state;
+    if (!ticket) continue;
+    if (ticket->hold) cancelled_orders_.push_back(ticket->hold->order);
+    if (ticket->resale) cancelled_orders_.push_back(ticket->resale->sale.order);
+    for (const Ticket::Resold& resold : ticket->resales) cancelled_orders_.push_back(resold.from);
+    stage_ticket(id, Ticket::CallOff{});
+  }
+  for (const OrderId& order : cancelled_orders_) transaction_.include<Order>(order);
+}
+
+// ---- the waiting list
+
+void AllocationBatch::plan_offers() {
+  Inventory& inventory = stock_->inventory;
+  const Show::State& show = inventory.show();
+  if (show.status(now_) != Show::Status::on_sale) return;
+  const DurationMs hold_ms = std::min(show.details.offer_ms, show.sale_closes_at() - now_);
+  std::size_t offered = 0;
+  while (const auto* next = stock_->waiting.next_to_serve(inventory)) {
+    if (offered >= tickets_max) {
+      has_more_ = owes_offers_ = true;
+      return;
+    }
+    const WaitingList::Entry waiter = *next;
+    const Waiter::Wish& wish = waiter.wish;
+    offered += wish.quantity;
+    const std::size_t category = *WaitingList::category_for(wish, inventory);
+    const WantedItem item{show.categories[category].name, wish.quantity, /*together=*/false};
+    const OrderId order{waiter.id.bytes()};
+    auto picks = inventory.claim({order, wish.buyer, {item}, hold_ms}, now_);
+    if (!picks) {  // the buyer has reached the limit since joining
+      plan_leave(wish.buyer);
+      continue;
+    }
+    stock_->waiting.remove(wish.buyer);
+    stock_->waiting.note_offer(waiter);
+    transaction_.include<Waiter>(waiter.id);
+    transaction_.include<Order>(order, /*is_new=*/true);
+    plan({order, wish.buyer, now_ + hold_ms, *std::move(picks), nullptr, waiter});
+  }
+}
+
+Answered<void> AllocationBatch::plan_join(const Allocator::JoinList& join) {
+  const Inventory& inventory = stock_->inventory;
+  WaitingList& list = stock_->waiting;
+  if (auto open = inventory.check_on_sale(now_); !open) return open;
+  if (list.place_for(join.buyer, inventory).offer) return {};
+  if (auto within = inventory.check_limit(join.buyer, join.quantity); !within) return within;
+  Waiter::Wish wish{inventory.id(), join.buyer, std::nullopt, join.quantity, list.next_rank()};
+  if (!join.category.empty()) {
+    const auto category = inventory.category_named(join.category);
+    if (!category) return tl::unexpected(category.error());
+    wish.category = *category;
+  }
+  const auto* known = list.find(join.buyer);
+  if (known && known->wish.category == wish.category && known->wish.quantity == wish.quantity)
+    return {};
+  if (WaitingList::category_for(wish, inventory)) return refused_for(Rejection::not_sold_out);
+  if (!list.has_room_for(join.buyer))
+    return refused_for(Rejection::sold_out, "The waiting list is full");
+  plan_leave(join.buyer);
+  transaction_.include<Waiter>(join.id, /*is_new=*/true);
+  list_changes_.emplace_back(join.id, Waiter::Join{wish});
+  list.add({join.id, std::move(wish)});
+  return {};
+}
+
+void AllocationBatch::plan_leave(const UserId& buyer) {
+  const auto* entry = stock_->waiting.find(buyer);
+  if (!entry) return;
+  transaction_.include<Waiter>(entry->id);
+  list_changes_.emplace_back(entry->id, Waiter::End{Waiter::Status::left});
+  stock_->waiting.remove(buyer);
+}
+
+// ---- new orders
+
+void AllocationBatch::plan_hold(Request& request, const Allocator::Hold& hold) {
+  if (const auto existing = transaction_.seen<Order>(hold.order).state) {
+    if (existing->buyer == hold.buyer)
+      request.answer.emplace(answer_with_order(hold.order));
+    else
+      request.answer.emplace(refused_for(Rejection::already_exists));
+    return;
+  }
+  const bool repeats_one_of_this_batch = stock_->inventory.held_until(hold.order).has_value();
+  if (owes_offers_ || repeats_one_of_this_batch) return;
+  auto picks = stock_->inventory.claim(hold, now_);
+  if (picks)
+    return plan({hold.order, hold.buyer, now_ + hold.hold_ms, *std::move(picks), &request});
+  request.answer.emplace(tl::unexpected(std::move(picks.error())));
+}
+
+void AllocationBatch::plan(Placement placement) {
+  const Inventory& inventory = stock_->inventory;
+  for (const Inventory::Pick& pick : placement.picks)
+    transaction_.include<Ticket>(ticket_at(inventory.id(), pick.place),
+                                 !inventory.has_ticket(pick.place));
+  placements_.push_back(std::move(placement));
+}
+
+// The tickets decide. If one is not free, as after a takedown, the inventory is corrected.
+bool AllocationBatch::stage_order(const Placement& placement) {
+  Inventory& inventory = stock_->inventory;
+  const Show::State& show = inventory.show();
+  const std::string& title = show.details.title;
+  OrderedShow ordered{
+      inventory.id(), show.seller, {}, show.details.limit_per_buyer, placement.waiter.has_value()};
+  std::vector<Ticket::Command> holds;
+  bool are_free = true;
+  for (const Inventory::Pick& pick : placement.picks) {
+    const OrderedSeat& seat = ordered.seats.emplace_back(inventory.describe(pick));
+    holds.emplace_back(
+        Ticket::HoldSeat{{show.seller, title, seat.price, inventory.id()},
+                         {pick.place, pick.category, seat.section, seat.row, seat.number},
+                         placement.order,
+                         placement.buyer,
+                         placement.deadline});
+    const auto ticket = transaction_.seen<Ticket>(seat.ticket).state;
+    are_free = are_free && (!ticket || Ticket::decide(ticket.get(), holds.back(), now_));
+  }
+  if (!are_free) {
+    for (std::size_t i = 0; i < holds.size(); ++i)
+      inventory.observe(placement.picks[i].place,
+                        transaction_.seen<Ticket>(ordered.seats[i].ticket).state.get());
+    return false;
+  }
+
+  const OrderedSeat& first = ordered.seats.front();
+  const Version version = std::max<Version>(transaction_.seen<Ticket>(first.ticket).version, 1);
+  Order::Bought bought{first.ticket, title, first.price, version};
+  bool is_accepted = true;
+  for (std::size_t i = 0; i < holds.size(); ++i) {
+    is_accepted &= transaction_.stage<Ticket>(ordered.seats[i].ticket, holds[i], now_).has_value();
+    inventory.note_ticket(placement.picks[i].place);
+  }
+  const OrderId& id = placement.order;
+  Order::Place place{std::move(bought), placement.buyer, placement.deadline, std::move(ordered)};
+  is_accepted &= transaction_.stage<Order>(id, std::move(place), now_).has_value();
+  INVARIANT(is_accepted);
+
+  if (placement.waiter || !transaction_.seen<Order>(id).state->is_free()) return true;
+  if (transaction_.stage<Order>(id, Order::StartPayment{PaymentId{id.bytes()}, placement.buyer, {}},
+                                now_))
+    for (const Inventory::Pick& pick : placement.picks)
+      stage_ticket(ticket_at(inventory.id(), pick.place), Ticket::Sell{id, now_});
+  return true;
+}
+
+// ---- answers
+
+Seen<Allocator> AllocationBatch::answer_with_order(const OrderId& id) const {
+  const auto order = transaction_.seen<Order>(id);
+  auto answer = std::make_shared<Allocator::State>();
+  answer->order = *order.state;
+  return {order.version, std::move(answer)};
+}
+
+Seen<Allocator> AllocationBatch::answer_from_stock(const Allocator::Command& command) const {
+  auto answer = std::make_shared<Allocator::State>();
+  const auto* read = std::get_if<Allocator::ReadAvailability>(&command);
+  if (read || std::holds_alternative<Allocator::ReadSales>(command)) {
+    answer->availability = stock_->inventory.availability(read && read->with_seats);
+    answer->availability.waiting = stock_->waiting.size();
+  }
+  if (const auto* join = std::get_if<Allocator::JoinList>(&command))
+    answer->place = stock_->waiting.place_for(join->buyer, stock_->inventory);
+  if (const auto* look = std::get_if<Allocator::ReadPlace>(&command))
+    answer->place = stock_->waiting.place_for(look->buyer, stock_->inventory);
+  return {1, std::move(answer)};
+}
+
+}  // namespace usher

@@ -1,0 +1,85 @@
+// The commands that an allocator decides together, in one transaction with two rounds of locks:
+//   1. Orders that have ended sell or release their tickets.
+//   2. Free places go to the waiting list, and then to new orders.
+// So a returned ticket is offered in the same append that frees it.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "actors/market/shows/allocation/allocator_hosting.hpp"
+#include "actors/market/shows/allocation/stock.hpp"
+#include "actors/runtime/entities/transaction.hpp"
+
+namespace usher {
+
+class AllocationBatch {
+ public:
+  // Bounds each of a batch's commands, offers and cancellations, but for the last order.
+  static constexpr std::size_t tickets_max = 384;
+
+  struct Request {
+    Ask<Allocator> ask;
+    // Valid once the batch has committed. nullopt: it must go into the next batch.
+    std::optional<Answered<Seen<Allocator>>> answer = {};
+  };
+
+  // Changes the stock ahead of the commit, so the stock is unusable after a failure. It is null
+  // if the show does not exist. Stock and requests must outlive the batch.
+  AllocationBatch(Transaction::Site site, Stock* stock, std::vector<Request>& requests)
+      : clock_(site.runtime->clock),
+        transaction_(std::move(site)),
+        stock_(stock),
+        requests_(requests) {}
+
+  // `done` may destroy the batch.
+  void run(Transaction::Done done);
+  // Offers or cancellations remain for another batch.
+  [[nodiscard]] bool has_more() const { return has_more_; }
+  [[nodiscard]] static std::size_t tickets_in(const Allocator::Command& command);
+
+ private:
+  struct Placement {
+    OrderId order;
+    UserId buyer;
+    TimeMs deadline = 0;
+    std::vector<Inventory::Pick> picks;
+    Request* request = nullptr;                     // or else:
+    std::optional<WaitingList::Entry> waiter = {};  // to whom it is offered
+  };
+
+  void acquire_then(void (AllocationBatch::*step)());
+  void settle_and_plan();
+  void stage_and_commit();
+
+  [[nodiscard]] bool is_settled(const Allocator::Settle& settle) const;
+  void stage_ticket(const TicketId& id, const Ticket::Command& command);
+  void include_cancelled_tickets();
+  void call_off_tickets();
+  void plan_offers();
+  void plan_hold(Request& request, const Allocator::Hold& hold);
+  Answered<void> plan_join(const Allocator::JoinList& join);
+  void plan_leave(const UserId& buyer);
+  void plan(Placement placement);
+  [[nodiscard]] bool stage_order(const Placement& placement);
+  [[nodiscard]] Seen<Allocator> answer_with_order(const OrderId& id) const;
+  [[nodiscard]] Seen<Allocator> answer_from_stock(const Allocator::Command& command) const;
+
+  const Clock& clock_;
+  Transaction transaction_;
+  Stock* stock_;
+  std::vector<Request>& requests_;
+  Transaction::Done done_;
+  TimeMs now_ = 0;
+  std::vector<const Allocator::Settle*> settles_;
+  std::vector<Placement> placements_;
+  std::vector<std::pair<WaiterId, Waiter::Command>> list_changes_;
+  std::vector<TicketId> cancelled_tickets_;
+  std::vector<OrderId> cancelled_orders_;
+  bool has_more_ = false;
+  bool owes_offers_ = false;
+};
+
+}  // namespace usher

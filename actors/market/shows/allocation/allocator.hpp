@@ -1,0 +1,126 @@
+// The protocol of a show's allocator: the actor through which every hold, sale and release of the
+// show's tickets passes. It has no events of its own. It is asked like an aggregate, and `State` is
+// its answer. Every command is rejected as not_found if the show does not exist.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/shows/waiter.hpp"
+
+namespace usher {
+
+struct AllocatorId {
+  ShowId show;
+  bool operator==(const AllocatorId&) const = default;
+};
+
+// Either one chosen seat, or a quantity of a category.
+struct WantedItem {
+  std::string category;  // may be empty for a chosen seat, which then has its own price
+  std::uint64_t quantity = 1;
+  bool together = true;  // items of one quota that say so get one run of neighbouring seats
+  std::optional<TicketId> ticket = {};
+};
+
+struct QuotaCounts {
+  std::uint64_t free = 0;
+  std::uint64_t held = 0;
+  std::uint64_t sold = 0;
+  bool operator==(const QuotaCounts&) const = default;
+};
+
+struct Availability {
+  QuotaCounts total;                    // counts a shared quota once
+  std::vector<QuotaCounts> categories;  // `free` is the quota's; the others are the category's own
+  std::string free_seats;     // seat i is bit i % 8 of byte i / 8, least significant first
+  std::uint64_t waiting = 0;  // buyers on the waiting list
+};
+
+struct SalesBucket {
+  TimeMs from = 0;
+  std::uint64_t tickets = 0;
+  Money takings;
+};
+
+struct ShowSales {
+  static constexpr std::int64_t buckets_max = 120;
+  std::uint64_t orders = 0;  // paid
+  std::uint64_t checked_in = 0;
+  Money takings;  // paid, less refunds and lost disputes
+  Money refunded;
+  DurationMs bucket_ms = 0;
+  std::vector<SalesBucket> buckets;  // by time of payment, without gaps; returns are left out
+};
+
+struct WaitingPlace {
+  std::uint64_t position = 0;  // from 1; 0: not waiting
+  std::string category;        // empty: any
+  std::uint64_t quantity = 0;
+  std::optional<OrderId> offer;  // while it is open
+  TimeMs offer_until = 0;
+};
+
+struct Allocator {
+  using Key = AllocatorId;
+
+  static constexpr std::size_t waiters_max = 100'000;
+
+  // Places an order for all items or none. A repeat is answered with the existing order.
+  struct Hold {
+    OrderId order;  // in the show's slot
+    UserId buyer;
+    std::vector<WantedItem> items;
+    DurationMs hold_ms = 0;
+    std::uint64_t live_orders_max = 0;  // of the buyer in this show; 0: any number
+  };
+  // Records in its tickets how an order ended.
+  struct Settle {
+    OrderId order;
+    Order::TellSeats outcome;
+  };
+  // The show has changed, or its cancellation is unfinished.
+  struct Refresh {};
+  struct ReadAvailability {
+    bool with_seats = false;
+  };
+  // Also gives the availability. Reads all the show's orders on a worker.
+  struct ReadSales {};
+  // A buyer who already waits keeps the place, unless the wish differs.
+  struct JoinList {
+    WaiterId id;  // in the show's slot
+    UserId buyer;
+    std::string category;  // empty: any
+    std::uint64_t quantity = 1;
+  };
+  struct LeaveList {
+    UserId buyer;
+  };
+  struct ReadPlace {
+    UserId buyer;
+  };
+  using Command = std::variant<Hold, Settle, Refresh, ReadAvailability, ReadSales, JoinList,
+                               LeaveList, ReadPlace>;
+
+  struct State {
+    std::optional<Order::State> order;  // to Hold; Seen::version is then the order's
+    Availability availability;
+    ShowSales sales;
+    WaitingPlace place;
+  };
+};
+
+}  // namespace usher
+
+template <>
+struct std::hash<usher::AllocatorId> {
+  std::size_t operator()(const usher::AllocatorId& id) const noexcept {
+    return std::hash<usher::ShowId>{}(id.show);
+  }
+};

@@ -1,0 +1,286 @@
+#include "actors/market/shows/allocation/inventory.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "actors/market/shows/local_time.hpp"
+#include "base/invariant.hpp"
+
+namespace usher {
+namespace {
+
+std::string tickets_text(std::uint64_t count) {
+  return std::to_string(count) + (count == 1 ? " ticket" : " tickets");
+}
+
+tl::unexpected<Refusal> too_few_left(const std::string& category, std::uint64_t left) {
+  if (left == 0) return refused_for(Rejection::sold_out, category + " is sold out");
+  return refused_for(Rejection::sold_out, category + " has only " + tickets_text(left) + " left");
+}
+
+}  // namespace
+
+tl::unexpected<Refusal> refused_for(Rejection why, std::string message) {
+  return tl::unexpected(Refusal{why, 0, std::move(message)});
+}
+
+Inventory::Inventory(ShowId id, Show::State show, SeatPlan plan)
+    : id_(id), plan_(std::move(plan)), picker_(plan_), places_(plan_.seats.size()) {
+  for (std::size_t seat = 0; seat < places_.size(); ++seat)
+    places_[seat].quota = static_cast<std::uint16_t>(plan_.seats[seat].category);
+  const std::uint64_t seats = show.plan.seats();
+  free_seats_.assign(seats / 8, '\xff');
+  if (seats % 8 != 0) free_seats_.push_back(static_cast<char>((1U << (seats % 8)) - 1));
+  update(std::move(show));
+}
+
+void Inventory::update(Show::State show) {
+  show_ = std::move(show);
+  categories_.resize(show_.categories.size());
+  for (std::size_t i = 0; i < categories_.size(); ++i) {
+    categories_[i].quota = show_.quota_of(i);
+    categories_[i].capacity = categories_[i].quota == i ? show_.capacity_of(i) : 0;
+  }
+  if (show_.stage == Show::Stage::draft) return;
+  const std::uint64_t known = places_.size();
+  places_.resize(show_.places());
+  for (const Show::StandingRange& range : show_.standing) {
+    for (auto index = range.first + range.count; index-- > std::max(range.first, known);) {
+      places_[index].quota = static_cast<std::uint16_t>(range.category);
+      places_[index].is_spare = true;
+      categories_[range.category].spare.push_back(static_cast<std::uint32_t>(index));
+    }
+  }
+}
+
+void Inventory::mark_seat(std::uint64_t seat, bool is_free) {
+  const auto index = static_cast<SeatIndex>(seat);
+  is_free ? picker_.release(index) : picker_.take(index);
+  const unsigned bit = 1U << (seat % 8);
+  const unsigned byte = static_cast<unsigned char>(free_seats_[seat / 8]);
+  free_seats_[seat / 8] = static_cast<char>(is_free ? byte | bit : byte & ~bit);
+}
+
+void Inventory::occupy(const Pick& pick, Use use, const Taker& taker) {
+  Place& place = places_[pick.place];
+  INVARIANT(place.use == Use::free);
+  place.use = use;
+  place.category = static_cast<std::uint16_t>(pick.category);
+  place.order = taker.order;
+  ++categories_[place.quota].taken;
+  if (pick.place < plan_.seats.size()) mark_seat(pick.place, false);
+  if (use == Use::blocked) return;
+  place.buyer = &*buyers_.try_emplace(taker.buyer.text).first;
+  ++place.buyer->second.tickets;
+  ++(use == Use::held ? categories_[pick.category].held : categories_[pick.category].sold);
+  if (use != Use::held) return;
+  LiveOrder& order = live_orders_[taker.order];
+  order.deadline = taker.deadline;
+  if (order.tickets++ == 0) ++place.buyer->second.live_orders;
+}
+
+void Inventory::vacate(std::uint64_t index) {
+  Place& place = places_[index];
+  const Use use = std::exchange(place.use, Use::free);
+  if (use == Use::free) return;
+  --categories_[place.quota].taken;
+  if (index < plan_.seats.size())
+    mark_seat(index, true);
+  else if (!std::exchange(place.is_spare, true))
+    categories_[place.quota].spare.push_back(static_cast<std::uint32_t>(index));
+  if (use == Use::blocked) return;
+  --(use == Use::held ? categories_[place.category].held : categories_[place.category].sold);
+  auto* buyer = std::exchange(place.buyer, nullptr);
+  if (use == Use::held && --live_orders_.at(place.order).tickets == 0) {
+    live_orders_.erase(place.order);
+    --buyer->second.live_orders;
+  }
+  if (--buyer->second.tickets == 0) buyers_.erase(buyers_.find(buyer->first));
+}
+
+void Inventory::observe(std::uint64_t place, const Ticket::State* ticket) {
+  if (place >= places_.size()) return;
+  Place& known = places_[place];
+  const Ticket::Hold* sale = ticket ? ticket->sale() : nullptr;
+  if (known.use == Use::held && sale && sale->order == known.order && !sale->voided) {
+    known.use = Use::sold;  // the usual case, which need not touch the picker
+    --categories_[known.category].held;
+    ++categories_[known.category].sold;
+    if (--live_orders_.at(known.order).tickets > 0) return;
+    live_orders_.erase(known.order);
+    --known.buyer->second.live_orders;
+    return;
+  }
+  vacate(place);
+  places_[place].has_ticket = ticket != nullptr;
+  if (!ticket || (ticket->is_unsold() && ticket->listing.show == id_)) return;
+  const Pick pick{place, ticket->seat.category};
+  if (ticket->hold && !sale)
+    return occupy(pick, Use::held, {ticket->buyer, ticket->hold->order, ticket->hold->deadline});
+  occupy(pick, sale && !sale->voided ? Use::sold : Use::blocked, {ticket->buyer, {}, 0});
+}
+
+Answered<void> Inventory::check_on_sale(TimeMs now) const {
+  const Show::Details& details = show_.details;
+  switch (show_.status(now)) {
+    case Show::Status::on_sale:
+      return {};
+    case Show::Status::draft:
+      return refused_for(Rejection::not_found);
+    case Show::Status::scheduled:
+      return refused_for(
+          Rejection::not_on_sale,
+          "The sale opens on " + readable_time(*details.sale_opens_at, details.time_zone));
+    case Show::Status::stopped:
+      return refused_for(Rejection::not_on_sale, "The seller has stopped the sale");
+    case Show::Status::cancelled:
+      return refused_for(Rejection::not_on_sale, "The show is cancelled");
+    case Show::Status::ended:
+      break;
+  }
+  return refused_for(
+      Rejection::not_on_sale,
+      "The sale ended on " + readable_time(show_.sale_closes_at(), details.time_zone));
+}
+
+Answered<void> Inventory::check_limit(const UserId& buyer, std::uint64_t more) const {
+  if (more == 0 || more > Order::tickets_max)
+    return refused_for(Rejection::invalid_order,
+                       "An order must have 1 to " + tickets_text(Order::tickets_max));
+  const std::uint64_t limit = show_.details.limit_per_buyer;
+  if (limit == 0) return {};
+  const auto found = buyers_.find(buyer.text);
+  const std::uint64_t has = found == buyers_.end() ? 0 : found->second.tickets;
+  if (has + more <= limit) return {};
+  std::string message = "This show allows " + tickets_text(limit) + " per buyer";
+  if (has > 0) message += ", and you have " + std::to_string(has);
+  return refused_for(Rejection::buyer_limit, std::move(message));
+}
+
+Answered<std::size_t> Inventory::category_named(const std::string& name) const {
+  if (name.empty() && categories_.size() == 1) return std::size_t{0};
+  if (name.empty()) return refused_for(Rejection::invalid_order, "Each item must name a category");
+  if (const auto found = show_.find_category(name)) return *found;
+  return refused_for(Rejection::invalid_order, "The show has no category \"" + name + '"');
+}
+
+Answered<std::vector<Inventory::Pick>> Inventory::claim(const Allocator::Hold& hold, TimeMs now) {
+  if (auto open = check_on_sale(now); !open) return tl::unexpected(std::move(open.error()));
+  std::uint64_t count = 0;
+  for (const WantedItem& item : hold.items)
+    count += item.ticket ? 1 : std::min<std::uint64_t>(item.quantity, Order::tickets_max + 1);
+  if (auto within = check_limit(hold.buyer, count); !within)
+    return tl::unexpected(std::move(within.error()));
+  const auto buyer = buyers_.find(hold.buyer.text);
+  if (hold.live_orders_max != 0 && buyer != buyers_.end() &&
+      buyer->second.live_orders >= hold.live_orders_max)
+    return refused_for(Rejection::too_many_reservations);
+
+  std::vector<Pick> picks;
+  auto taken = take_items(hold.items, {hold.buyer, hold.order, now + hold.hold_ms}, picks);
+  if (taken) return picks;
+  for (const Pick& pick : picks) vacate(pick.place);
+  return tl::unexpected(std::move(taken.error()));
+}
+
+// Chosen seats come first and parties that may be split last, so that neither is in the way.
+Answered<void> Inventory::take_items(const std::vector<WantedItem>& items, const Taker& taker,
+                                     std::vector<Pick>& picks) {
+  using PartyKey = std::pair<bool, std::size_t>;         // may be split, quota
+  std::map<PartyKey, std::vector<std::size_t>> parties;  // each member's category
+  for (const WantedItem& item : items) {
+    if (item.ticket) {
+      const auto pick = chosen(item);
+      if (!pick) return tl::unexpected(pick.error());
+      occupy(picks.emplace_back(*pick), Use::held, taker);
+    } else if (item.quantity > 0) {
+      const auto category = category_named(item.category);
+      if (!category) return tl::unexpected(category.error());
+      auto& party = parties[{!item.together, categories_[*category].quota}];
+      party.insert(party.end(), item.quantity, *category);
+    }
+  }
+  for (const auto& [key, party] : parties) {
+    const std::size_t quota = key.second;
+    const std::string& name = show_.categories[party.front()].name;
+    if (free_in(quota) < party.size()) return too_few_left(name, free_in(quota));
+    const auto found = best(quota, party.size(), !key.first);
+    if (found.empty())
+      return refused_for(Rejection::no_seats_together,
+                         name + " has no " + std::to_string(party.size()) + " free seats together");
+    for (std::size_t i = 0; i < found.size(); ++i)
+      occupy(picks.emplace_back(Pick{found[i], party[i]}), Use::held, taker);
+  }
+  return {};
+}
+
+Answered<Inventory::Pick> Inventory::chosen(const WantedItem& item) const {
+  const auto index = place_of(id_, *item.ticket);
+  if (!index || *index >= places_.size()) return refused_for(Rejection::not_found);
+  const Place& place = places_[*index];
+  Pick pick{*index, place.quota};
+  if (!item.category.empty()) {
+    const auto category = category_named(item.category);
+    if (!category) return tl::unexpected(category.error());
+    if (categories_[*category].quota != place.quota)
+      return refused_for(Rejection::invalid_order,
+                         "Not sold as " + item.category + ": " + seat_text(describe(pick)));
+    pick.category = *category;
+  }
+  if (place.use != Use::free)
+    return refused_for(Rejection::ticket_reserved, "Already taken: " + seat_text(describe(pick)));
+  if (free_in(place.quota) == 0) return too_few_left(show_.categories[pick.category].name, 0);
+  return pick;
+}
+
+std::vector<std::uint32_t> Inventory::best(std::size_t quota, std::size_t count, bool together) {
+  if (!show_.categories[quota].capacity)
+    return together ? picker_.take_together(quota, count) : picker_.take_any(quota, count);
+  std::vector<std::uint32_t> found;
+  for (auto& spare = categories_[quota].spare; found.size() < count; spare.pop_back()) {
+    INVARIANT(!spare.empty());  // a quota has at least as many places as its capacity
+    Place& place = places_[spare.back()];
+    place.is_spare = false;
+    if (place.use == Use::free) found.push_back(spare.back());
+  }
+  return found;
+}
+
+std::uint64_t Inventory::free_in(std::size_t category) const {
+  if (show_.stage == Show::Stage::cancelled) return 0;
+  const Category& quota = categories_[categories_[category].quota];
+  return quota.capacity - std::min(quota.capacity, quota.taken);
+}
+
+std::optional<TimeMs> Inventory::held_until(const OrderId& order) const {
+  const auto found = live_orders_.find(order);
+  return found == live_orders_.end() ? std::nullopt : std::optional{found->second.deadline};
+}
+
+OrderedSeat Inventory::describe(const Pick& pick) const {
+  const Show::Category& category = show_.categories[pick.category];
+  OrderedSeat seat{ticket_at(id_, pick.place), category.price, category.name};
+  seat.capacity = categories_[places_[pick.place].quota].capacity;
+  if (pick.place >= plan_.seats.size()) return seat;
+  const auto index = static_cast<SeatIndex>(pick.place);
+  seat.section = plan_.section_of(index);
+  seat.row = plan_.row_of(index).label;
+  seat.number = plan_.seats[index].label;
+  return seat;
+}
+
+Availability Inventory::availability(bool with_seats) const {
+  Availability counts;
+  for (std::size_t i = 0; i < categories_.size(); ++i) {
+    const Category& category = categories_[i];
+    counts.categories.push_back({free_in(i), category.held, category.sold});
+    if (category.quota == i) counts.total.free += free_in(i);
+    counts.total.held += category.held;
+    counts.total.sold += category.sold;
+  }
+  if (with_seats) counts.free_seats = free_seats_;
+  return counts;
+}
+
+}  // namespace usher

@@ -1,0 +1,109 @@
+// Which places of a show are taken, and by whom. It enforces quotas and buyer limits, and no
+// operation on one order depends on the size of the show. Pure.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "actors/market/shows/allocation/allocator.hpp"
+#include "actors/market/domain/shows/show.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
+#include "actors/market/shows/seating/seat_picker.hpp"
+#include "actors/runtime/answers.hpp"
+
+namespace usher {
+
+// `message` is shown to the buyer.
+[[nodiscard]] tl::unexpected<Refusal> refused_for(Rejection why, std::string message = {});
+
+class Inventory {
+ public:
+  struct Pick {
+    std::uint64_t place = 0;
+    std::size_t category = 0;
+  };
+
+  // All places are free. The plan of a draft may be left empty.
+  Inventory(ShowId id, Show::State show, SeatPlan plan);
+  Inventory(const Inventory&) = delete;
+  Inventory& operator=(const Inventory&) = delete;
+
+  // After an edit of a published show.
+  void update(Show::State show);
+  // Adopts the state of a place's ticket; null if it does not exist.
+  void observe(std::uint64_t place, const Ticket::State* ticket);
+  void note_ticket(std::uint64_t place) { places_[place].has_ticket = true; }
+  // Marks places for all items as held by the order, or changes nothing.
+  [[nodiscard]] Answered<std::vector<Pick>> claim(const Allocator::Hold& hold, TimeMs now);
+
+  [[nodiscard]] Answered<void> check_on_sale(TimeMs now) const;
+  [[nodiscard]] Answered<void> check_limit(const UserId& buyer, std::uint64_t more) const;
+  [[nodiscard]] Answered<std::size_t> category_named(const std::string& name) const;
+
+  [[nodiscard]] const ShowId& id() const { return id_; }
+  [[nodiscard]] const Show::State& show() const { return show_; }
+  [[nodiscard]] std::uint64_t places() const { return places_.size(); }
+  [[nodiscard]] bool has_ticket(std::uint64_t place) const { return places_[place].has_ticket; }
+  [[nodiscard]] std::uint64_t free_in(std::size_t category) const;
+  // Its deadline, until its tickets have recorded its end.
+  [[nodiscard]] std::optional<TimeMs> held_until(const OrderId& order) const;
+  [[nodiscard]] OrderedSeat describe(const Pick& pick) const;
+  [[nodiscard]] Availability availability(bool with_seats) const;
+
+ private:
+  enum class Use : std::uint8_t { free, held, sold, blocked };  // blocked: void or taken down
+  struct Buyer {
+    std::uint32_t tickets = 0;
+    std::uint32_t live_orders = 0;
+  };
+  using Buyers = std::unordered_map<std::string, Buyer>;
+  struct Place {
+    Buyers::value_type* buyer = nullptr;  // if held or sold
+    OrderId order;                        // if held
+    std::uint16_t quota = 0;
+    std::uint16_t category = 0;
+    Use use = Use::free;
+    bool has_ticket = false;
+    bool is_spare = false;  // it is in Category::spare
+  };
+  struct Category {
+    std::size_t quota = 0;
+    std::uint64_t held = 0;
+    std::uint64_t sold = 0;
+    // The rest is set only in the category that owns the quota.
+    std::uint64_t capacity = 0;
+    std::uint64_t taken = 0;
+    std::vector<std::uint32_t> spare;  // general admission: all free places, and maybe others
+  };
+  struct LiveOrder {
+    std::uint32_t tickets = 0;
+    TimeMs deadline = 0;
+  };
+  struct Taker {
+    const UserId& buyer;
+    OrderId order;
+    TimeMs deadline;
+  };
+
+  void occupy(const Pick& pick, Use use, const Taker& taker);
+  void vacate(std::uint64_t index);
+  void mark_seat(std::uint64_t seat, bool is_free);
+  Answered<void> take_items(const std::vector<WantedItem>& items, const Taker& taker,
+                            std::vector<Pick>& picks);
+  [[nodiscard]] Answered<Pick> chosen(const WantedItem& item) const;
+  std::vector<std::uint32_t> best(std::size_t quota, std::size_t count, bool together);
+
+  ShowId id_;
+  Show::State show_;
+  SeatPlan plan_;
+  SeatPicker picker_;
+  std::vector<Place> places_;
+  std::vector<Category> categories_;
+  std::string free_seats_;  // see Availability
+  Buyers buyers_;
+  std::unordered_map<OrderId, LiveOrder> live_orders_;
+};
+
+}  // namespace usher

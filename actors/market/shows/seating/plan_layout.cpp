@@ -1,0 +1,159 @@
+#include "actors/market/shows/seating/plan_layout.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <numeric>
+#include <set>
+#include <utility>
+
+namespace usher {
+namespace plan_layout {
+namespace {
+
+using Seats = std::vector<PlanDraft::Seat>;
+
+// In seat distances.
+constexpr double row_distance = 1.2;
+constexpr double section_distance = 5;
+constexpr double extent_max = 10'000'000;
+constexpr double hall_width_min = 40;
+
+struct Box {
+  double left = std::numeric_limits<double>::max(), right = -left, top = left, bottom = -left;
+  void cover(const Seats& seats) {
+    for (const auto& seat : seats) {
+      left = std::min(left, seat.x);
+      right = std::max(right, seat.x);
+      top = std::min(top, seat.y);
+      bottom = std::max(bottom, seat.y);
+    }
+  }
+  [[nodiscard]] double width() const { return right - left; }
+  [[nodiscard]] double height() const { return bottom - top; }
+};
+
+std::vector<double> gaps_of(const Seats& seats) {
+  std::vector<double> gaps;
+  for (std::size_t i = 1; i < seats.size(); ++i)
+    gaps.push_back(std::hypot(seats[i].x - seats[i - 1].x, seats[i].y - seats[i - 1].y));
+  return gaps;
+}
+
+double length_of(const Seats& seats) {
+  const auto gaps = gaps_of(seats);
+  return std::accumulate(gaps.begin(), gaps.end(), 0.0);
+}
+
+// The lower median.
+double typical_gap(std::vector<double> gaps) {
+  std::erase_if(gaps, [](double gap) { return gap < 1e-6; });
+  if (gaps.empty()) return 1;
+  const auto middle = gaps.begin() + static_cast<std::ptrdiff_t>((gaps.size() - 1) / 2);
+  std::nth_element(gaps.begin(), middle, gaps.end());
+  return *middle;
+}
+
+// Sorts along the row's longer side, unless the file's order is the shorter walk, as it is around
+// a table or a horseshoe.
+void put_in_order(Seats& seats) {
+  Box box;
+  box.cover(seats);
+  const auto precedes = [is_wide = box.width() >= box.height()](const auto& a, const auto& b) {
+    return is_wide ? a.x < b.x : a.y < b.y;
+  };
+  if (std::is_sorted(seats.begin(), seats.end(), precedes)) return;
+  Seats sorted = seats;
+  std::sort(sorted.begin(), sorted.end(), precedes);
+  if (length_of(sorted) <= length_of(seats) * 1.001) seats = std::move(sorted);
+}
+
+// Makes the typical distance between neighbours 1.
+void normalize(PlanDraft& draft) {
+  std::vector<double> gaps;
+  for (auto& row : draft.rows) {
+    put_in_order(row.seats);
+    for (const double gap : gaps_of(row.seats)) gaps.push_back(gap);
+  }
+  const double unit = draft.counts_seats ? 1 : typical_gap(std::move(gaps));
+  std::vector<double> next_y(draft.sections.size());
+  for (auto& row : draft.rows) {
+    for (auto& seat : row.seats) {
+      seat.x /= unit;
+      seat.y = draft.has_y ? seat.y / unit : next_y[row.section];
+    }
+    next_y[row.section] += row_distance;
+  }
+}
+
+// Sections that each count from their own corner are arranged in a roughly square hall.
+void separate_sections(PlanDraft& draft) {
+  std::vector<Box> boxes(draft.sections.size());
+  for (const auto& row : draft.rows) boxes[row.section].cover(row.seats);
+  std::set<std::pair<double, double>> corners;
+  double area = 0;
+  for (const Box& box : boxes) {
+    corners.emplace(box.left, box.top);
+    area += (box.width() + section_distance) * (box.height() + section_distance);
+  }
+  if (draft.has_y && corners.size() == boxes.size()) return;
+
+  const double width = std::max(hall_width_min, 1.2 * std::sqrt(area));
+  std::vector<std::pair<double, double>> shifts;
+  double x = 0, y = 0, bottom = 0;
+  for (const Box& box : boxes) {
+    if (x > 0 && x + box.width() > width) {
+      x = 0;
+      y = bottom + section_distance;
+    }
+    shifts.emplace_back(x - box.left, y - box.top);
+    x += box.width() + section_distance;
+    bottom = std::max(bottom, y + box.height());
+  }
+  for (auto& row : draft.rows)
+    for (auto& seat : row.seats) {
+      seat.x += shifts[row.section].first;
+      seat.y += shifts[row.section].second;
+    }
+}
+
+// A row of wider seats has its own typical distance, unless it is too short to show one or has
+// neighbours at the hall's.
+double aisle_width(const PlanDraft& draft, const std::vector<double>& gaps) {
+  if (draft.counts_seats || gaps.size() < 2) return PlanDraft::aisle_ratio;
+  const double narrowest = *std::min_element(gaps.begin(), gaps.end());
+  return PlanDraft::aisle_ratio * std::min(typical_gap(gaps), std::max(narrowest, 1.0));
+}
+
+std::int32_t coordinate(double seats) {
+  return static_cast<std::int32_t>(std::lround(std::min(seats, extent_max) * SeatPlan::pitch));
+}
+
+}  // namespace
+}  // namespace plan_layout
+
+SeatPlan lay_out(PlanDraft draft) {
+  plan_layout::normalize(draft);
+  plan_layout::separate_sections(draft);
+  plan_layout::Box hall;
+  for (const auto& row : draft.rows) hall.cover(row.seats);
+
+  SeatPlan plan{draft.categories, draft.sections, {}, {}};
+  for (auto& row : draft.rows) {
+    const auto number = static_cast<std::uint32_t>(plan.rows.size());
+    plan.rows.push_back({row.section, row.label, static_cast<SeatIndex>(plan.seats.size()),
+                         static_cast<std::uint32_t>(row.seats.size())});
+    const auto gaps = plan_layout::gaps_of(row.seats);
+    const double aisle = plan_layout::aisle_width(draft, gaps);
+    for (std::size_t i = 0; i < row.seats.size(); ++i) {
+      auto& seat = row.seats[i];
+      plan.seats.push_back({std::move(seat.label), number, seat.category,
+                            plan_layout::coordinate(seat.x - hall.left),
+                            plan_layout::coordinate(seat.y - hall.top),
+                            i > 0 && gaps[i - 1] < aisle});
+    }
+  }
+  return plan;
+}
+
+}  // namespace usher

@@ -1,0 +1,80 @@
+#include "actors/market/wiring/restored_shop.hpp"
+
+#include <algorithm>
+
+#include "actors/market/events/subscription_codec.hpp"
+#include "actors/market/events/subscription_lists.hpp"
+#include "actors/market/events/subscription_log.hpp"
+#include "actors/market/events/subscription_rows.hpp"
+#include "actors/market/wiring/ticket_shop.hpp"
+#include "actors/runtime/projections/offline.hpp"
+#include "actors/runtime/shard_map.hpp"
+#include "persistence/journal/after_restore.hpp"
+
+namespace usher {
+namespace {
+
+// Its dead letters whose events are lost are settled: others will stand in their places.
+std::optional<Append> settling_lost_letters(const Journal& journal, const SubscriptionRow& row) {
+  Subscription::State state = row.state;
+  StreamAppend settled{stream_of(row.id), row.version, {}};
+  for (const auto& letter : row.state.letters) {
+    if (letter.place < 2 * journal.shard_end(static_cast<ShardNumber>(letter.shard))) continue;
+    const Subscription::Event event = Subscription::Settled{letter.shard, letter.place};
+    settled.records.push_back(encode(event));
+    state = Subscription::evolve(&state, event);
+  }
+  if (settled.records.empty()) return std::nullopt;
+  Append append;
+  append.shard = ShardMap{journal.shard_count()}.shard_of(slot_of(row.id));
+  append.epoch = journal.log_end(append.shard).term;
+  settled.state = encode_state(state);
+  append.streams.push_back(std::move(settled));
+  return append;
+}
+
+}  // namespace
+
+Position within(Position position, const Journal& journal) {
+  const auto end_of = [&](std::uint64_t shard) {
+    return 2 * journal.shard_end(static_cast<ShardNumber>(shard));
+  };
+  for (std::size_t shard = 0; shard < position.marks.size(); ++shard)
+    position.marks[shard] = std::min(position.marks[shard], end_of(shard));
+  const auto is_lost = [&](const Unsettled& each) { return each.place >= end_of(each.shard); };
+  std::erase_if(position.unsettled, is_lost);
+  std::erase_if(position.resent, is_lost);
+  return position;
+}
+
+tl::expected<void, std::string> begin_restored_shop(Store& store) {
+  const auto halves = note_half_copies(store);
+  if (!halves) return tl::unexpected(halves.error());
+  const auto opened = open_journal_of<TicketShop>(store);
+  if (!opened) return tl::unexpected(opened.error());
+  if (!*opened) return {};  // nothing was ever written
+  Journal& journal = **opened;
+  if (!begin_after_restore(journal)) return tl::unexpected<std::string>("a write failed");
+  for (const ShardNumber shard : *halves)
+    if (auto dropped = drop_half_copy<TicketShop>(store, journal, shard); !dropped) return dropped;
+  const tl::unexpected<std::string> unreadable{"how far subscriptions got can't be read"};
+  const auto subscriptions = list_subscriptions(journal, {});
+  if (!subscriptions) return unreadable;
+  WriteBatch batch;
+  std::vector<Append> appends;
+  for (const SubscriptionRow& row : *subscriptions) {
+    if (auto append = settling_lost_letters(journal, row)) appends.push_back(*std::move(append));
+    const auto last = read_position(journal, row.id);
+    if (!last) return unreadable;
+    const Position position = position_of(row.state, *last, journal.shard_count());
+    if (const Position left = within(position, journal); left != position)
+      put_position(batch, row.id, left, journal.shard_count());
+  }
+  if (!batch.puts.empty() && !store.write(batch))
+    return tl::unexpected<std::string>("a write failed");
+  for (const auto& written : journal.write(appends))
+    if (!written) return tl::unexpected<std::string>("a write failed");
+  return {};
+}
+
+}  // namespace usher

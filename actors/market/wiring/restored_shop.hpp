@@ -1,0 +1,22 @@
+// What a restored backup of the shop needs before a node serves it. Offline.
+#pragma once
+
+#include <string>
+#include <tl/expected.hpp>
+
+#include "actors/market/events/subscriptions/position.hpp"
+#include "persistence/journal.hpp"
+
+namespace usher {
+
+// Each shard has a log of its own. So a node that lagged behind its cluster may have heard how far
+// a subscription got before it had all that this is about. What it lacked is lost, and something
+// else will stand in its place. This is what is left of such a position.
+[[nodiscard]] Position within(Position position, const Journal& journal);
+
+// begin_after_restore() of any store (persistence/journal/after_restore.hpp); and no subscription
+// passes over what happens from now on, or has a dead letter that is lost. Changes nothing when it
+// is called again.
+[[nodiscard]] tl::expected<void, std::string> begin_restored_shop(Store& store);
+
+}  // namespace usher

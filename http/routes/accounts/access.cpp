@@ -1,0 +1,130 @@
+#include "http/routes/accounts/access.hpp"
+
+#include <array>
+#include <utility>
+
+#include "http/front/errors.hpp"
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/routes/accounts/users.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace {
+
+asio::awaitable<Response> without_customer_parts() {
+  co_return problem(failed_with(Failure::unavailable).value());
+}
+
+}  // namespace
+
+Route with_customers(Route route) {
+  return [route = std::move(route)](Context& context, const Request& request) {
+    if (!context.services.customers) return without_customer_parts();
+    return route(context, request);
+  };
+}
+
+asio::awaitable<Answered<AccountRow>> account_by_address(Context& context, std::string address,
+                                                         std::optional<UserId> user) {
+  std::vector<Email> names;  // in the order in which signing in tries them
+  names.push_back(former_account_name(address));
+  if (auto name = account_name(address); name != names.front()) names.push_back(std::move(name));
+  for (const Email& name : names) {
+    auto looking = get<Account>(context.market, name, context.deadline());
+    const auto account = co_await std::move(looking);
+    if (!account && !is(account.error(), Rejection::not_found))
+      co_return tl::unexpected{account.error()};
+    if (!account || account->state->closed || (user && *user != account->state->user)) continue;
+    AccountRow row{name, account->version, *account->state};
+    co_return row;
+  }
+  const Refusal unknown{Rejection::not_found, 0, {}};
+  co_return tl::unexpected{unknown};
+}
+
+asio::awaitable<Answered<AccountRow>> account_by_id(Context& context, UserId user) {
+  return call_service<AccountRow>(customers(context), &CustomerService::account_of,
+                                  std::move(user));
+}
+
+asio::awaitable<tl::expected<AccountRow, Response>> own_account(Context& context,
+                                                                const Request& request) {
+  auto asking = signed_in(context, request);
+  const auto session = co_await std::move(asking);
+  if (!session) co_return tl::unexpected{session.error()};
+  if (!session->email || !is_email(*session->email)) co_return tl::unexpected{not_authorized()};
+  auto looking = account_by_address(context, *session->email, session->user);
+  auto account = co_await std::move(looking);
+  if (!account && !is(account.error(), Rejection::not_found))
+    co_return tl::unexpected{problem(account.error())};
+  if (!account || session->version < account->state.session_version)
+    co_return tl::unexpected{not_authorized()};
+  co_return *std::move(account);
+}
+
+asio::awaitable<Answered<Seen<Account>>> update_account(Context& context, AccountRow account,
+                                                        Account::Change change,
+                                                        std::string new_hash) {
+  Account::Command command =
+      Account::Update{account.state.user, change, account.state.password_hash, std::move(new_hash)};
+  const TimeMs began = context.steady_now();
+  auto asking =
+      ask<Account>(customers(context), account.id, std::move(command), context.ask_options());
+  auto updated = co_await std::move(asking);
+  if (updated && context.session_versions->is_on())
+    context.session_versions->learn(account.state.user, updated->state->session_version, began);
+  co_return updated;
+}
+
+JsonBody as_credentials(const JsonBody& body, std::string_view field) {
+  JsonBody credentials;
+  credentials.fields.emplace_back("email",
+                                  JsonField{JsonField::Kind::string, "unused@example.com"});
+  if (const JsonField* password = body.find(field))
+    credentials.fields.emplace_back("password", *password);
+  return credentials;
+}
+
+asio::awaitable<std::optional<Response>> require_password(Context& context, const Request& request,
+                                                          const JsonBody& body, std::string field,
+                                                          AccountRow account) {
+  if (const auto wait_s = context.sign_ins.refuse(request.client, context.market.now()))
+    co_return too_many_requests(*wait_s);
+  const auto typed = validate_sign_in(as_credentials(body, field));
+  if (!typed)
+    co_return field_error(typed.error().front().code, typed.error().front().message, field);
+  auto checking = refuse_wrong_password(context, request, account.id, account.state.password_hash,
+                                        *typed, field);
+  co_return co_await std::move(checking);
+}
+
+tl::expected<JsonBody, BodyError> customer_body(const Context& context, const Request& request) {
+  static constexpr std::array<std::string_view, 6> names = {"email", "password", "currentPassword",
+                                                            "token", "reason",   "query"};
+  BodyRules rules = context.options.body;
+  rules.names = names;
+  return parse_body(request, rules);
+}
+
+Response field_error(ErrorCode code, std::string message, std::string field) {
+  return problem(Complaints{Complaint{code, std::move(message), std::move(field)}});
+}
+
+void write_account_fields(JsonWriter& json, const Account::State& account) {
+  json.field("id", account.user.text);
+  if (!account.closed) json.field("email", account.email);
+  json.field("confirmed", account.confirmed).field("blocked", account.blocked);
+  json.field("closed", account.closed).field("createdAt", iso_time(account.created_at));
+}
+
+void add_customer_routes(Routes& routes) {
+  add_password_routes(routes);
+  add_own_account_routes(routes);
+  add_moderation_routes(routes);
+  add_pdf_routes(routes);
+  add_waiting_room_routes(routes);
+}
+
+}  // namespace usher::http

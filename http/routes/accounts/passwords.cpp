@@ -1,0 +1,156 @@
+// Changing and resetting a password, and confirming an address.
+#include <utility>
+
+#include "actors/market/accounts/customer_codec.hpp"
+#include "actors/market/accounts/sealed_tokens.hpp"
+#include "base/text.hpp"
+#include "http/front/errors.hpp"
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/routes/accounts/access.hpp"
+#include "http/routes/accounts/users.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace password_routes {
+namespace {
+
+Response mail_is_off() {
+  return error_response(409, code::mail_disabled, "This shop sends no mail. Contact its operator");
+}
+
+Response link_is_invalid() {
+  return field_error(code::invalid_link,
+                     "This link is incomplete, has expired or was already used. Request a new one",
+                     "token");
+}
+
+asio::awaitable<tl::expected<AccountRow, Response>> linked_account(Context& context,
+                                                                   const JsonBody& body,
+                                                                   MailKind purpose) {
+  const auto link = read_link_token(context.options.auth.key, purpose,
+                                    body.text("token").value_or(""), context.market.now());
+  if (!link) co_return tl::unexpected{link_is_invalid()};
+  auto looking = account_by_id(context, link->user);
+  auto account = co_await std::move(looking);
+  if (!account && !is(account.error(), Rejection::not_found))
+    co_return tl::unexpected{problem(account.error())};
+  if (!account || account->state.closed ||
+      (purpose == MailKind::reset_password && *link != link_for(account->state)))
+    co_return tl::unexpected{link_is_invalid()};
+  if (account->state.blocked) co_return tl::unexpected{account_blocked()};
+  co_return *std::move(account);
+}
+
+// Ends all sessions and starts a new one. `overtaken` is the answer if another change came first.
+asio::awaitable<Response> set_password(Context& context, const Request& request,
+                                       const JsonBody& body, AccountRow account,
+                                       Response overtaken) {
+  const auto chosen =
+      validate_sign_up(as_credentials(body, "password"), context.options.validation);
+  if (!chosen) co_return problem(chosen.error());
+  auto hashing = hash_password(context.market, client_key(request.client), chosen->password);
+  const auto hash = co_await std::move(hashing);
+  if (!hash) co_return problem(hash.error());
+  auto updating = update_account(context, account, Account::Change::set_password, *hash);
+  const auto updated = co_await std::move(updating);
+  if (!updated && std::holds_alternative<Rejection>(updated.error().why)) co_return overtaken;
+  if (!updated) co_return problem(updated.error());
+  context.sign_in_guard->succeeded(account.id.text, request.client);
+  co_return begin_session(context, 200, *updated->state);
+}
+
+// POST /api/users/password {currentPassword, password}  ->  200 | 400 | 401 | 429
+asio::awaitable<Response> change(Context& context, const Request& request) {
+  const auto body = customer_body(context, request);
+  if (!body) co_return problem(body.error());
+  auto looking = own_account(context, request);
+  const auto account = co_await std::move(looking);
+  if (!account) co_return account.error();
+  auto checking = require_password(context, request, *body, "currentPassword", *account);
+  const auto refusal = co_await std::move(checking);
+  if (refusal) co_return *refusal;
+  auto setting = set_password(context, request, *body, *account, not_authorized());
+  co_return co_await std::move(setting);
+}
+
+// GET /api/users/password-reset  ->  200
+asio::awaitable<Response> offers_reset(Context& context, const Request&) {
+  const bool available = context.services.customers && context.services.customers->sends_mail() &&
+                         all_nodes_read_customer_records();
+  auto text = json_of(
+      [&](JsonWriter& json) { json.begin_object().field("available", available).end_object(); });
+  co_return json_response(200, std::move(text));
+}
+
+// POST /api/users/password-reset {email}  ->  202 | 400 | 409 | 429
+// The answer does not tell whether the account exists or has reached its limit.
+asio::awaitable<Response> request_reset(Context& context, const Request& request) {
+  if (const auto wait_s = context.sign_ins.refuse(request.client, context.market.now()))
+    co_return too_many_requests(*wait_s);
+  const auto body = customer_body(context, request);
+  if (!body) co_return problem(body.error());
+  if (!context.services.customers->sends_mail()) co_return mail_is_off();
+  if (!all_nodes_read_customer_records())
+    co_return problem(failed_with(Failure::unavailable).value());
+  const std::string address{trimmed(body->text("email").value_or(""))};
+  if (!is_email(address))
+    co_return field_error(code::invalid_email, "Email must be valid", "email");
+  auto looking = account_by_address(context, address);
+  const auto account = co_await std::move(looking);
+  if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
+  if (account) {
+    auto updating = update_account(context, *account, Account::Change::request_reset);
+    const auto updated = co_await std::move(updating);
+    if (!updated && !is(updated.error(), Rejection::not_found)) co_return problem(updated.error());
+  }
+  co_return json_response(202, "{}");
+}
+
+// POST /api/users/password-reset/complete {token, password}  ->  200 | 400 | 403 | 429
+// POST /api/users/confirmation/complete {token}  ->  the same
+// Either link proves that the user reads the address's mail.
+asio::awaitable<Response> follow_link(MailKind purpose, Context& context, const Request& request) {
+  if (const auto wait_s = context.sign_ins.refuse(request.client, context.market.now()))
+    co_return too_many_requests(*wait_s);
+  const auto body = customer_body(context, request);
+  if (!body) co_return problem(body.error());
+  auto looking = linked_account(context, *body, purpose);
+  const auto account = co_await std::move(looking);
+  if (!account) co_return account.error();
+  auto confirming = update_account(context, *account, Account::Change::confirm_address);
+  const auto confirmed = co_await std::move(confirming);
+  if (!confirmed) co_return problem(confirmed.error());
+  if (purpose == MailKind::confirm_address) co_return json_response(200, "{}");
+  auto setting = set_password(context, request, *body, *account, link_is_invalid());
+  co_return co_await std::move(setting);
+}
+
+// POST /api/users/confirmation  ->  202 | 401 | 409
+asio::awaitable<Response> request_confirmation(Context& context, const Request& request) {
+  auto looking = own_account(context, request);
+  const auto account = co_await std::move(looking);
+  if (!account) co_return account.error();
+  if (!context.services.customers->sends_mail()) co_return mail_is_off();
+  auto updating = update_account(context, *account, Account::Change::request_confirmation);
+  const auto updated = co_await std::move(updating);
+  if (!updated) co_return problem(updated.error());
+  co_return json_response(202, "{}");
+}
+
+}  // namespace
+}  // namespace password_routes
+
+void add_password_routes(Routes& routes) {
+  const auto link = [](MailKind purpose) {
+    return with_customers(std::bind_front(password_routes::follow_link, purpose));
+  };
+  routes.on("POST", "/api/users/password", with_customers(password_routes::change))
+      .on("GET", "/api/users/password-reset", password_routes::offers_reset)
+      .on("POST", "/api/users/password-reset", with_customers(password_routes::request_reset))
+      .on("POST", "/api/users/password-reset/complete", link(MailKind::reset_password))
+      .on("POST", "/api/users/confirmation", with_customers(password_routes::request_confirmation))
+      .on("POST", "/api/users/confirmation/complete", link(MailKind::confirm_address));
+}
+
+}  // namespace usher::http

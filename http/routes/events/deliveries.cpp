@@ -1,0 +1,359 @@
+// What the members of a subscription ask for: its events, what becomes of them, and dead letters.
+// /api/subscriptions/:id/*
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "actors/market/domain/events/subject.hpp"
+#include "actors/market/events/subscription_log.hpp"
+#include "http/front/end_turn.hpp"
+#include "http/front/errors.hpp"
+#include "http/front/json.hpp"
+#include "http/front/public_event.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/requests/subscription_codes.hpp"
+#include "http/requests/subscriptions.hpp"
+#include "http/routes/listing.hpp"
+#include "http/routes/events/meant_subscription.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/views/delivery_view.hpp"
+#include "http/views/feed_view.hpp"
+
+namespace usher::http {
+namespace {
+
+std::size_t shards_of(const Context& context) { return door_of(context)->shards(); }
+
+void write_lease(JsonWriter& json, const Lease& lease, const Currency& currency,
+                 std::size_t shards) {
+  const auto event = public_event(lease.event, currency);
+  json.begin_object().field("lease", text_of(lease.id)).field("id", event_id(shards, lease.event));
+  json.field("subject", event.subject).key("data").raw(event.data);
+  json.field("delivery", lease.id.delivery);
+  json.field("at", iso_time(lease.event.record->time / 1'000));
+  json.end_object();
+}
+
+// ---- events
+
+AskOptions options_for(const Context& context, DurationMs wait_ms) {
+  auto options = context.ask_options();
+  options.deadline += wait_ms;
+  return options;
+}
+
+// Its client never got them: they go to somebody else at once.
+std::function<void()> taking_back(SubscriptionDoor& door, const SubscriptionId& id,
+                                  const Seen<Delivery>& batch, AskOptions options) {
+  auto back = Delivery::taking_back(*batch.state);
+  if (!back) return {};
+  return [&door, id, back = *std::move(back), options] {
+    door.ask(id, back, options, [](const Answered<Seen<Delivery>>&) {});
+  };
+}
+
+// False: a newer node has handed out what this one can't show.
+bool can_show(const Seen<Delivery>& batch) {
+  return std::all_of(batch.state->leases.begin(), batch.state->leases.end(),
+                     [](const Lease& lease) { return is_known(*lease.event.record); });
+}
+
+// Why its member may not have the batch after all: its token has ended while it waited, or somebody
+// with a wider one has changed what the subscription asks for.
+std::optional<Response> refuse_after_wait(const Context& context, const Caller& caller,
+                                          const Seen<Delivery>& batch) {
+  const auto has_ended = end_of_token(context, caller);
+  if (has_ended && (has_ended() || context.market.now() >= caller.grant.expires_at))
+    return not_authorized();
+  if (!can_show(batch)) return problem(Refusal{Failure::unavailable, 0, {}});
+  const auto& leases = batch.state->leases;
+  const bool is_within_reach = std::all_of(leases.begin(), leases.end(), [&](const Lease& lease) {
+    return covers(caller.grant.subjects,
+                  subjects_of(*lease.event.record).at(lease.event.place % 2));
+  });
+  return is_within_reach ? std::nullopt : std::optional{beyond_reach()};
+}
+
+// POST /api/subscriptions/:id/next {limit?, waitMs?}  ->  200 | 400 | 401 | 403 | 404 | 503
+asio::awaitable<Response> post_next(Context& context, const Request& request) {
+  auto asking = told_by(context, request, {"limit", "waitMs"});
+  const auto meant = co_await std::move(asking);
+  if (!meant) co_return meant.error();
+  const auto next = read_next(meant->body, door_of(context)->limits());
+  if (!next) co_return problem(next.error());
+  auto& door = *door_of(context);
+  const auto options = options_for(context, next->wait_ms);
+  end_turn(request);
+  auto waiting = ask<Delivery>(door, meant->id, Delivery::Command{*next}, options);
+  const auto batch = co_await std::move(waiting);
+  if (!batch) co_return problem(batch.error());
+  auto undelivered = taking_back(door, meant->id, *batch, options_for(context, 0));
+  if (auto refusal = refuse_after_wait(context, meant->caller, *batch)) {
+    if (undelivered) undelivered();
+    co_return *std::move(refusal);
+  }
+  const std::size_t shards = shards_of(context);
+  auto response = private_json(
+      200, json_of([&](JsonWriter& json) {
+        json.begin_object();
+        json.field("ackWaitMs", batch->state->ack_wait_ms);
+        json.key("events").array(batch->state->leases, [&](JsonWriter& each, const Lease& lease) {
+          write_lease(each, lease, context.options.currency(), shards);
+        });
+        json.end_object();
+      }));
+  response.undelivered = std::move(undelivered);
+  co_return response;
+}
+
+std::string as_stream(const Lease& lease, const Currency& currency) {
+  const auto event = public_event(lease.event, currency);
+  std::string bytes = "id: " + text_of(lease.id) + "\nevent: ";
+  return bytes.append(event.subject).append("\ndata: ").append(event.data).append("\n\n");
+}
+
+// What the reader of a stream has from now on.
+void note_given(Delivery::Next& next, const Delivery::State& answer) {
+  auto& given = next.given;
+  for (auto ended = answer.refused.rbegin(); ended != answer.refused.rend(); ++ended)
+    if (*ended < given.size()) given.erase(given.begin() + static_cast<std::ptrdiff_t>(*ended));
+  for (const auto& lease : answer.leases) given.push_back(lease.id);
+  // A node of the release before does not say what has ended.
+  const auto surplus = given.size() - std::min(given.size(), next.limit);
+  given.erase(given.begin(), given.begin() + static_cast<std::ptrdiff_t>(surplus));
+}
+
+// What a stream of `next` is told next, for as long as anybody reads it. The connection takes
+// whatever there is, long before its reader has dealt with it: so he gets no more than he wants at
+// a time, or leases would end before he has come to their events, until these are dead letters.
+NextPiece pieces_of(Context& context, Meant member, Delivery::Next wanted) {
+  return [&context, member = std::make_shared<const Meant>(std::move(member)),
+          next = std::make_shared<Delivery::Next>(std::move(wanted))](
+             std::function<void(std::optional<StreamPiece>)> done) {
+    auto& door = *door_of(context);
+    door.ask(member->id, Delivery::Command{*next}, options_for(context, next->wait_ms),
+             [&context, &door, member, next,
+              done = std::move(done)](const Answered<Seen<Delivery>>& batch) {
+               if (!batch) return done(std::nullopt);
+               note_given(*next, *batch->state);
+               StreamPiece piece;
+               piece.undelivered = taking_back(door, member->id, *batch, options_for(context, 0));
+               if (refuse_after_wait(context, member->caller, *batch)) {
+                 if (piece.undelivered) piece.undelivered();
+                 return done(std::nullopt);
+               }
+               for (const auto& lease : batch->state->leases)
+                 piece.bytes += as_stream(lease, context.options.currency());
+               done(std::move(piece));
+             });
+  };
+}
+
+// GET /api/subscriptions/:id/next?limit  ->  a stream | 400 | 401 | 403 | 404 | 503
+// The same as server-sent events: the id of each is its lease.
+asio::awaitable<Response> stream_next(Context& context, const Request& request) {
+  if (const auto why = context.not_ready_because()) co_return not_ready(*why);
+  auto asking = meant_by(context, request, "limit");
+  auto meant = co_await std::move(asking);
+  if (!meant) co_return meant.error();
+  const auto& limits = door_of(context)->limits();
+  const auto limit = read_number(request, "limit", 1, limits.events_max, 1);
+  if (!limit) co_return problem(limit.error());
+  auto looking = look_once(context, *meant);
+  auto refusal = co_await std::move(looking);
+  if (refusal) co_return *std::move(refusal);
+  if (!*meant->known) co_return not_found();
+
+  OpenStream stream;
+  stream.next = pieces_of(context, *meant,
+                          {static_cast<std::size_t>(*limit),
+                           limits.wait_ms_max,
+                           limits.members_max,
+                           {},
+                           context.market.now()});
+  if (meant->caller.token)
+    stream.ends_in_ms = meant->caller.grant.expires_at - context.market.now();
+  stream.has_ended = end_of_token(context, meant->caller);
+  end_when_not_ready(context, stream);
+  Response response;
+  response.header("Content-Type", "text/event-stream; charset=utf-8");
+  response.stream = std::move(stream);
+  co_return response;
+}
+
+// What a member says of its leases: 200 when all were heard, else 409 with one entry for each that
+// has ended; the others were heard all the same.
+template <class Make>
+asio::awaitable<Response> say(Context& context, const Request& request,
+                              std::vector<std::string_view> fields, Make make) {
+  auto asking = told_by(context, request, std::move(fields));
+  const auto meant = co_await std::move(asking);
+  if (!meant) co_return meant.error();
+  auto leases = read_leases(meant->body, door_of(context)->limits());
+  if (!leases) co_return problem(leases.error());
+  Validated<Delivery::Command> command = make(meant->body, *std::move(leases));
+  if (!command) co_return problem(command.error());
+  auto saying =
+      ask<Delivery>(*door_of(context), meant->id, *std::move(command), context.ask_options());
+  const auto heard = co_await std::move(saying);
+  if (!heard) co_return problem(heard.error());
+  Complaints ended;
+  for (const auto index : heard->state->refused)
+    ended.push_back(
+        {code::lease_ended, "The lease has ended", "leases[" + std::to_string(index) + "]"});
+  if (!ended.empty()) co_return error_response(409, std::move(ended));
+  co_return private_json(200, json_of([&](JsonWriter& json) {
+                           json.begin_object();
+                           json.field("ackWaitMs", heard->state->ack_wait_ms).end_object();
+                         }));
+}
+
+// POST /api/subscriptions/:id/ack {leases}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
+asio::awaitable<Response> post_ack(Context& context, const Request& request) {
+  return say(context, request, {"leases"}, [](const nlohmann::json&, std::vector<LeaseId> leases) {
+    return Validated<Delivery::Command>{Delivery::Acknowledge{std::move(leases)}};
+  });
+}
+
+// POST /api/subscriptions/:id/nack {leases, pauseMs?}  ->  likewise
+asio::awaitable<Response> post_nack(Context& context, const Request& request) {
+  return say(context, request, {"leases", "pauseMs"},
+             [&context](const nlohmann::json& body,
+                        std::vector<LeaseId> leases) -> Validated<Delivery::Command> {
+               const auto most = door_of(context)->limits().lease_ms_max;
+               const auto pause_ms = read_number(body, "pauseMs", 0, most, 0);
+               if (!pause_ms) return tl::unexpected{pause_ms.error()};
+               return Delivery::Refuse{std::move(leases), *pause_ms};
+             });
+}
+
+// POST /api/subscriptions/:id/extend {leases}  ->  likewise
+asio::awaitable<Response> post_extend(Context& context, const Request& request) {
+  return say(context, request, {"leases"},
+             [&context](const nlohmann::json&, std::vector<LeaseId> leases) {
+               const auto most = door_of(context)->limits().lease_ms_max;
+               return Validated<Delivery::Command>{Delivery::Extend{std::move(leases), most}};
+             });
+}
+
+// ---- dead letters
+
+auto letters_of(Context& context, const SubscriptionId& id) {
+  return answer_of<std::vector<DeadLetter>>([&context, id](Callback<std::vector<DeadLetter>> done) {
+    door_of(context)->letters(id, std::move(done));
+  });
+}
+
+// By the whole id of its event: after a restore another one may stand in its place.
+asio::awaitable<tl::expected<Subscription::Letter, Response>> letter_named(Context& context,
+                                                                           const Told& meant) {
+  const std::size_t shards = shards_of(context);
+  const auto id = read_event_id(meant.body, shards);
+  if (!id) co_return tl::unexpected(problem(id.error()));
+  auto reading = letters_of(context, meant.id);
+  const auto letters = co_await std::move(reading);
+  if (!letters) co_return tl::unexpected(problem(letters.error()));
+  for (const DeadLetter& each : *letters)
+    if (event_id(shards, each.event) == *id) co_return each.letter;
+  co_return tl::unexpected(not_found());
+}
+
+// GET /api/subscriptions/:id/letters  ->  200 | 401 | 403 | 404 | 503
+asio::awaitable<Response> list_letters(Context& context, const Request& request) {
+  auto asking = meant_by(context, request);
+  const auto meant = co_await std::move(asking);
+  if (!meant) co_return meant.error();
+  auto reading = letters_of(context, meant->id);
+  const auto letters = co_await std::move(reading);
+  if (!letters) co_return problem(letters.error());
+  const std::size_t shards = shards_of(context);
+  co_return private_json(
+      200, json_of([&](JsonWriter& json) {
+        json.array(*letters, [&](JsonWriter& each, const DeadLetter& letter) {
+          const auto events = public_events(letter.entry, context.options.currency());
+          const auto part = letter.letter.place % 2;
+          each.begin_object();
+          each.field("id", event_id(shards, letter.event));
+          if (part < events.size())  // else a newer program wrote it
+            each.field("subject", events[part].subject).key("data").raw(events[part].data);
+          each.field("deliveries", letter.letter.deliveries);
+          each.field("at", iso_time(letter.letter.at));
+          each.end_object();
+        });
+      }));
+}
+
+// POST /api/subscriptions/:id/letters/settle {event}  ->  204 | 400 | 401 | 403 | 404 | 503
+// Somebody has dealt with it, or gives it up.
+asio::awaitable<Response> settle_letter(Context& context, const Request& request) {
+  auto asking = told_by(context, request, {"event"});
+  const auto meant = co_await std::move(asking);
+  if (!meant) co_return meant.error();
+  auto looking = letter_named(context, *meant);
+  const auto letter = co_await std::move(looking);
+  if (!letter) co_return letter.error();
+  auto telling =
+      tell<Subscription>(context, meant->id, Subscription::Settle{letter->shard, letter->place});
+  co_return co_await std::move(telling);
+}
+
+// POST /api/subscriptions/:id/letters/resend {event}  ->  204 | 400 | 401 | 403 | 404 | 503
+asio::awaitable<Response> resend_letter(Context& context, const Request& request) {
+  auto asking = told_by(context, request, {"event"});
+  const auto meant = co_await std::move(asking);
+  if (!meant) co_return meant.error();
+  auto looking = letter_named(context, *meant);
+  const auto letter = co_await std::move(looking);
+  if (!letter) co_return letter.error();
+  auto telling =
+      tell<Delivery>(context, meant->id, Delivery::SendAgain{letter->shard, letter->place});
+  co_return co_await std::move(telling);
+}
+
+// GET /api/subscriptions/:id/attempts  ->  200 | 401 | 403 | 404 | 503
+// The last ones of a webhook, since the node has it. What was answered is nobody's business.
+asio::awaitable<Response> list_attempts(Context& context, const Request& request) {
+  auto asking = meant_by(context, request);
+  const auto meant = co_await std::move(asking);
+  if (!meant) co_return meant.error();
+  auto looking = ask<Delivery>(*door_of(context), meant->id,
+                               Delivery::Command{Delivery::Attempts{}}, context.ask_options());
+  const auto known = co_await std::move(looking);
+  if (!known) co_return problem(known.error());
+  const std::size_t shards = shards_of(context);
+  co_return private_json(
+      200, json_of([&](JsonWriter& json) {
+        std::size_t next = 0;
+        json.array(known->state->attempts, [&](JsonWriter& each, const Delivery::Attempt& attempt) {
+          // A node of the release before does not say what they were about.
+          LoggedEvent event{attempt.shard, attempt.place, nullptr};
+          if (const auto& leases = known->state->leases; next < leases.size())
+            event = leases[next].event;
+          each.begin_object().field("event", event_id(shards, event));
+          each.field("at", iso_time(attempt.at)).field("tookMs", attempt.took_ms);
+          each.field("delivery", attempt.delivery).field("status", attempt.status);
+          const auto& errors = known->state->attempt_errors;
+          if (next < errors.size() && !errors[next].empty()) each.field("error", errors[next]);
+          ++next;
+          each.end_object();
+        });
+      }));
+}
+
+}  // namespace
+
+void add_delivery_routes(Routes& routes) {
+  routes.on("POST", "/api/subscriptions/:id/next", post_next)
+      .on("GET", "/api/subscriptions/:id/next", stream_next)
+      .on("POST", "/api/subscriptions/:id/ack", post_ack)
+      .on("POST", "/api/subscriptions/:id/nack", post_nack)
+      .on("POST", "/api/subscriptions/:id/extend", post_extend)
+      .on("GET", "/api/subscriptions/:id/attempts", list_attempts)
+      .on("GET", "/api/subscriptions/:id/letters", list_letters)
+      .on("POST", "/api/subscriptions/:id/letters/resend", resend_letter)
+      .on("POST", "/api/subscriptions/:id/letters/settle", settle_letter);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,320 @@
+// Durable subscriptions, as the operator and services make and change them. /api/subscriptions
+#include "http/requests/subscriptions.hpp"
+
+#include <algorithm>
+#include <list>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "actors/market/events/subscription_log.hpp"
+#include "actors/market/core/sealing.hpp"
+#include "http/front/errors.hpp"
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/requests/subscription_codes.hpp"
+#include "http/routes/listing.hpp"
+#include "http/routes/events/meant_subscription.hpp"
+#include "http/views/delivery_view.hpp"
+#include "service/cluster/feed_names.hpp"
+
+namespace usher::http {
+namespace {
+
+void write_subscription(JsonWriter& json, const SubscriptionRow& row,
+                        std::string_view secret = {}) {
+  const auto& definition = row.state.definition;
+  json.begin_object().field("name", row.id.name).field("service", row.id.service);
+  json.key("subjects").array(definition.subjects, [](JsonWriter& each, const std::string& subject) {
+    each.text(subject);
+  });
+  json.field("from", row.state.start.from).field("ackWaitMs", definition.ack_wait_ms);
+  json.field("inFlightMax", definition.in_flight_max);
+  json.field("deliveriesMax", definition.deliveries_max);
+  json.field("behindLetters", definition.waits_behind_letters ? "wait" : "pass");
+  json.field("createdAt", iso_time(row.state.made_at));
+  json.field("unsettled", row.unsettled).field("behind", row.behind);
+  json.key("oldestAt");
+  row.oldest_at == 0 ? json.null() : json.text(iso_time(row.oldest_at));
+  json.field("letters", row.state.letters.size());
+  if (!definition.url.empty()) json.field("url", definition.url);
+  if (!row.state.stopped.empty()) json.field("stopped", row.state.stopped);
+  if (!secret.empty()) json.field("secret", secret);
+  json.end_object();
+}
+
+asio::awaitable<Answered<std::vector<SubscriptionRow>>> rows_of(
+    Context& context, std::optional<std::string> service) {
+  auto start = [&context,
+                service = std::move(service)](Callback<std::vector<SubscriptionRow>> done) {
+    door_of(context)->subscriptions(service, std::move(done));
+  };
+  return answer_of<std::vector<SubscriptionRow>>(std::move(start));
+}
+
+// GET /api/subscriptions?service  ->  200 | 400 | 401 | 403 | 503
+asio::awaitable<Response> list_subscriptions(Context& context, const Request& request) {
+  auto asking = caller_of(context, request, Scope::subscriptions);
+  const auto caller = co_await std::move(asking);
+  if (!caller) co_return caller.error();
+  auto unknown = caller->is_operator ? unknown_parameters(request, {"service"})
+                                     : unknown_parameters(request, {});
+  if (!unknown.empty()) co_return problem(std::move(unknown));
+  std::optional<std::string> service{caller->grant.service};
+  if (caller->is_operator) service = request.query_param("service");
+  auto reading = rows_of(context, std::move(service));
+  auto rows = co_await std::move(reading);
+  if (!rows) co_return problem(rows.error());
+  // The address of a webhook may be as good as a password.
+  std::erase_if(*rows, [&](const SubscriptionRow& row) {
+    return !reaches(caller->grant.subjects, row.state);
+  });
+  co_return private_json(200, json_of([&](JsonWriter& json) {
+                           json.array(*rows, [](JsonWriter& each, const SubscriptionRow& row) {
+                             write_subscription(each, row);
+                           });
+                         }));
+}
+
+asio::awaitable<Response> answer_subscription(Context& context, SubscriptionId id, int status,
+                                              std::string secret = {}) {
+  auto reading = rows_of(context, id.service);
+  const auto rows = co_await std::move(reading);
+  if (!rows) co_return problem(rows.error());
+  const auto found = std::find_if(rows->begin(), rows->end(),
+                                  [&](const SubscriptionRow& row) { return row.id == id; });
+  if (found == rows->end()) co_return not_found();
+  co_return private_json(
+      status, json_of([&](JsonWriter& json) { write_subscription(json, *found, secret); }));
+}
+
+// GET /api/subscriptions/:id  ->  200 | 401 | 403 | 404 | 503
+asio::awaitable<Response> get_subscription(Context& context, const Request& request) {
+  auto asking = meant_by(context, request);
+  auto meant = co_await std::move(asking);
+  if (!meant) co_return std::move(meant.error());
+  auto answering = answer_subscription(context, std::move(meant->id), 200);
+  co_return co_await std::move(answering);
+}
+
+asio::awaitable<tl::expected<Subscription::Start, Response>> find_start(Context& context,
+                                                                        BeginAt begin) {
+  const auto gone = [] {
+    return tl::unexpected{error_response(
+        410, code::history_gone,
+        "The position belongs to a different event history: use another position, or start")};
+  };
+  if (begin.from.find('.') != std::string::npos) {
+    const auto& names = context.services.feed_names;
+    const auto seen = names ? names->places_in(begin.from) : std::nullopt;
+    if (!seen) co_return gone();
+    auto looking = answer_of<Places>(
+        [&](Callback<Places> done) { door_of(context)->end_of_log(std::move(done)); });
+    const auto ends = co_await std::move(looking);
+    if (!ends) co_return tl::unexpected{problem(ends.error())};
+    const auto exists = [](Offset records, Place end) { return records <= end / 2; };
+    if (!std::equal(seen->begin(), seen->end(), ends->begin(), ends->end(), exists))
+      co_return gone();
+    Subscription::Start named{begin.from, {}};
+    for (const auto records : *seen) named.places.push_back(2 * records);
+    co_return named;
+  }
+  auto start = [&context, begin = std::move(begin)](Callback<Subscription::Start> done) {
+    door_of(context)->find_start(begin, std::move(done));
+  };
+  auto finding = answer_of<Subscription::Start>(std::move(start));
+  auto found = co_await std::move(finding);
+  if (!found && is(found.error(), Rejection::not_found)) co_return gone();
+  if (!found) co_return tl::unexpected{problem(found.error())};
+  co_return *std::move(found);
+}
+
+// A new secret for a webhook; shown once.
+asio::awaitable<tl::expected<std::string, Response>> rotate(
+    Context& context, SubscriptionId id, DurationMs overlap_ms,
+    std::optional<Version> if_version = std::nullopt) {
+  auto secret = draw_secret("whsec_");
+  auto sealed = seal(door_of(context)->webhooks().key, secret);
+  if (secret.empty() || sealed.empty()) co_return tl::unexpected{internal_error()};
+  Subscription::Command command = Subscription::Rotate{std::move(sealed), overlap_ms};
+  const AskOptions options{.deadline = context.deadline(), .if_version = if_version};
+  auto asking = ask<Subscription>(*door_of(context), std::move(id), std::move(command), options);
+  const auto rotated = co_await std::move(asking);
+  if (!rotated && is(rotated.error(), Rejection::already_exists))
+    co_return tl::unexpected{problem(Complaints{
+        {code::invalid_parameter,
+         "OverlapMs must be 0 for now: too many former secrets are still valid", "overlapMs"}})};
+  if (!rotated) co_return tl::unexpected{problem(rotated.error())};
+  co_return secret;
+}
+
+// One that this node is about to make: no list shows it yet, so many at once would pass the limit.
+class Making {
+ public:
+  Making(BeingMade& all, const SubscriptionId& id) : all_(all) {
+    const std::lock_guard lock{all_.mutex};
+    earlier_ = {all_.ids.begin(), all_.ids.end()};
+    place_ = all_.ids.insert(all_.ids.end(), id);
+  }
+  ~Making() {
+    const std::lock_guard lock{all_.mutex};
+    all_.ids.erase(place_);
+  }
+  Making(const Making&) = delete;
+  Making& operator=(const Making&) = delete;
+
+  // With those whose making began earlier. `rows`: read since then.
+  [[nodiscard]] std::size_t count_others(const std::vector<SubscriptionRow>& rows) const {
+    std::set<SubscriptionId> others = earlier_;
+    for (const auto& row : rows) others.insert(row.id);
+    others.erase(*place_);
+    return others.size();
+  }
+
+ private:
+  BeingMade& all_;
+  std::set<SubscriptionId> earlier_;
+  std::list<SubscriptionId>::iterator place_;
+};
+
+bool needs_secret(const Subscription::State& subscription) {
+  return !subscription.definition.url.empty() && subscription.secret.empty();
+}
+
+// Of a webhook that has none; empty: it needs none, or has one. Copies of a service may make it at
+// the same moment: one of them draws the secret, and it is the one that counts.
+asio::awaitable<tl::expected<std::string, Response>> draw_first_secret(Context& context,
+                                                                       SubscriptionId id,
+                                                                       Seen<Subscription> now) {
+  while (needs_secret(*now.state)) {
+    auto rotating = rotate(context, id, 0, now.version);
+    auto secret = co_await std::move(rotating);
+    if (secret || secret.error().status != 412) co_return secret;
+    auto looking_again = get<Subscription>(*door_of(context), id, context.deadline());
+    auto seen = co_await std::move(looking_again);
+    if (!seen) co_return tl::unexpected{problem(seen.error())};
+    now = *std::move(seen);
+  }
+  co_return std::string{};
+}
+
+// An answer: there are as many as there may be, with those that are being made.
+asio::awaitable<std::optional<Response>> refuse_one_more(Context& context, const Making& making) {
+  auto counting = rows_of(context, std::nullopt);
+  const auto rows = co_await std::move(counting);
+  if (!rows) co_return problem(rows.error());
+  if (making.count_others(*rows) < door_of(context)->limits().subscriptions_max)
+    co_return std::nullopt;
+  co_return error_response(409, code::too_many_subscriptions,
+                           "The subscription limit is reached: delete one first");
+}
+
+// PUT /api/subscriptions/:id {subjects, url?, from?, ackWaitMs?, inFlightMax?, deliveriesMax?,
+// behindLetters?}  ->  201 | 200 | 400 | 401 | 403 | 409 | 410 | 503
+asio::awaitable<Response> put_subscription(Context& context, const Request& request) {
+  auto asking = told_by(
+      context, request,
+      {"subjects", "url", "from", "ackWaitMs", "inFlightMax", "deliveriesMax", "behindLetters"});
+  auto meant = co_await std::move(asking);
+  if (!meant) co_return meant.error();
+  const auto& limits = door_of(context)->limits();
+  auto definition = read_definition(meant->body, limits, door_of(context)->webhooks(),
+                                    meant->caller.grant.subjects);
+  if (!definition) co_return problem(definition.error());
+  auto begin = read_start(meant->body);
+  if (!begin) co_return problem(begin.error());
+  auto& door = *door_of(context);
+  auto looking = look_once(context, *meant);
+  auto refusal = co_await std::move(looking);
+  if (refusal) co_return *std::move(refusal);
+  const Known& known = *meant->known;
+  // Who does not say where it began does not want it elsewhere. With its places: should it be
+  // deleted meanwhile this one begins there, too, and not at the beginning of all.
+  const bool says_where = !meant->body.value("from", nlohmann::json{}).is_null();
+  const bool goes_on = known && (!says_where || known->state->may_begin(begin->from));
+  Subscription::Start start = goes_on ? known->state->start : Subscription::Start{};
+  std::optional<Making> making;
+  if (!known) {
+    making.emplace(door.being_made(), meant->id);
+    auto counting = refuse_one_more(context, *making);
+    refusal = co_await std::move(counting);
+    if (refusal) co_return *std::move(refusal);
+  }
+  if (!goes_on) {
+    auto finding = find_start(context, *std::move(begin));
+    auto found = co_await std::move(finding);
+    if (!found) co_return std::move(found.error());
+    start = *std::move(found);
+  }
+  auto ending =
+      answer_of<Places>([&door](Callback<Places> done) { door.end_of_log(std::move(done)); });
+  auto end = co_await std::move(ending);
+  if (!end) co_return problem(end.error());
+  Subscription::Command command =
+      Subscription::Put{*std::move(definition), std::move(start), *std::move(end)};
+  auto putting = ask<Subscription>(door, meant->id, std::move(command), context.ask_options());
+  const auto put = co_await std::move(putting);
+  if (!put && is(put.error(), Rejection::already_exists))
+    co_return error_response(409, code::subscription_differs,
+                             "The subscription already exists with a different start position, or "
+                             "its subjects were changed too often: delete it first, or replay it");
+  if (!put) co_return problem(put.error());
+  auto drawing = draw_first_secret(context, meant->id, *put);
+  auto secret = co_await std::move(drawing);
+  if (!secret) co_return std::move(secret.error());
+  auto answering = answer_subscription(context, meant->id, known ? 200 : 201, *std::move(secret));
+  co_return co_await std::move(answering);
+}
+
+// POST /api/subscriptions/:id/rotate {overlapMs?}  ->  200 {secret} | 400 | 401 | 403 | 404 | 503
+asio::awaitable<Response> post_rotate(Context& context, const Request& request) {
+  auto asking = told_by(context, request, {"overlapMs"});
+  const auto meant = co_await std::move(asking);
+  if (!meant) co_return meant.error();
+  constexpr DurationMs day = 86'400'000;
+  const auto overlap_ms = read_number(meant->body, "overlapMs", 0, 7 * day, day);
+  if (!overlap_ms) co_return problem(overlap_ms.error());
+  auto rotating = rotate(context, meant->id, *overlap_ms);
+  const auto secret = co_await std::move(rotating);
+  if (!secret) co_return secret.error();
+  co_return private_json(200, json_of([&](JsonWriter& json) {
+                           json.begin_object().field("secret", *secret).end_object();
+                         }));
+}
+// DELETE /api/subscriptions/:id  ->  204 | 401 | 403 | 404 | 503
+asio::awaitable<Response> delete_subscription(Context& context, const Request& request) {
+  auto asking = meant_by(context, request);
+  const auto meant = co_await std::move(asking);
+  if (!meant) co_return meant.error();
+  auto telling = tell<Subscription>(context, meant->id, Subscription::Delete{});
+  co_return co_await std::move(telling);
+}
+
+// POST /api/subscriptions/:id/replay {from?}  ->  204 | 400 | 401 | 403 | 404 | 410 | 503
+asio::awaitable<Response> post_replay(Context& context, const Request& request) {
+  auto asking = told_by(context, request, {"from"});
+  const auto meant = co_await std::move(asking);
+  if (!meant) co_return meant.error();
+  auto begin = read_start(meant->body);
+  if (!begin) co_return problem(begin.error());
+  auto finding = find_start(context, *std::move(begin));
+  auto start = co_await std::move(finding);
+  if (!start) co_return std::move(start.error());
+  auto telling = tell<Subscription>(context, meant->id, Subscription::Replay{*std::move(start)});
+  co_return co_await std::move(telling);
+}
+
+}  // namespace
+
+void add_subscription_routes(Routes& routes) {
+  routes.on("GET", "/api/subscriptions", list_subscriptions)
+      .on("GET", "/api/subscriptions/:id", get_subscription)
+      .on("PUT", "/api/subscriptions/:id", put_subscription)
+      .on("DELETE", "/api/subscriptions/:id", delete_subscription)
+      .on("POST", "/api/subscriptions/:id/replay", post_replay)
+      .on("POST", "/api/subscriptions/:id/rotate", post_rotate);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,367 @@
+// What is for sale: /api/tickets.
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <utility>
+#include <variant>
+
+#include "base/shared_calls.hpp"
+#include "http/front/errors.hpp"
+#include "http/front/json.hpp"
+#include "http/front/json_body.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/requests/idempotency.hpp"
+#include "http/requests/validation.hpp"
+#include "http/routes/admission/access.hpp"
+#include "http/routes/context.hpp"
+#include "http/routes/listing.hpp"
+#include "http/routes/preconditions.hpp"
+#include "http/routes/queries.hpp"
+#include "http/routes/sales/seller_account.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/views/conditional.hpp"
+#include "http/views/json_views.hpp"
+#include "http/views/problem.hpp"
+#include "service/ask.hpp"
+
+namespace usher::http {
+namespace {
+
+Response ticket_response(const Context& context, int status, const TicketId& id, Version version,
+                         const Ticket::State& ticket) {
+  auto response =
+      json_response(status, json_of([&](JsonWriter& json) {
+                      write_ticket(json, id, version, ticket, context.options.currency());
+                    }));
+  response.header("ETag", version_etag(version));
+  return response;
+}
+
+asio::awaitable<Answered<Offered>> offer(Market& market, Ticket::Listing listing, MadeOnce once) {
+  auto start = [&market, listing = std::move(listing),
+                once = std::move(once)](Callback<Offered> done) mutable {
+    market.offer(std::move(listing), std::move(once), std::move(done));
+  };
+  return answer_of<Offered>(std::move(start));
+}
+
+Response ticket_list(const Currency& currency, const Page<TicketRow>& page) {
+  auto response = json_response(200, json_array(page.rows, currency));
+  response.header("ETag", list_etag(page));
+  return response;
+}
+
+// Of an answer to ?consistency=stale, in whole seconds: nullopt where that was not asked for.
+using Age = std::optional<std::int64_t>;
+
+tl::expected<Age, Response> age_for(const Context& context, const Request& request) {
+  constexpr DurationMs second = 1'000;
+  const auto wanted = request.query_param("consistency").value_or("linearizable");
+  if (wanted == "linearizable") return Age{};
+  if (wanted != "stale")
+    return tl::unexpected{problem(Complaints{
+        {code::invalid_parameter, "Consistency must be linearizable or stale", "consistency"}})};
+  const auto lag_ms = context.market.lag_ms();
+  if (!lag_ms) return tl::unexpected{problem(Refusal{Failure::unavailable, 0, {}})};
+  return (*lag_ms + second - 1) / second;
+}
+
+Response of_age(Age age, Response response) {
+  if (age) response.header("Age", std::to_string(*age));
+  return response;
+}
+
+constexpr std::size_t shared_rows_max = 50;  // bounds the number of distinct shared reads
+
+struct RenderedPage {
+  Response response;
+  std::optional<std::string> next;
+};
+using FirstPages = SharedCalls<Answered<RenderedPage>>;
+
+// In a rush everybody opens the first page, so concurrent requests for it share one read and one
+// encoding. Shared reads queue as a client of their own: nobody waits behind another's backlog.
+asio::awaitable<Answered<RenderedPage>> page_for_sale(Context& context, FirstPages& first_pages,
+                                                      TicketSearch search) {
+  std::string key;
+  if (search.text.empty() && !search.page.after && !search.may_be_stale &&
+      search.page.limit <= shared_rows_max) {
+    key = std::to_string(static_cast<int>(search.sort)) + ':' + std::to_string(search.page.limit);
+    search.page.client = "first pages";
+  }
+  auto read = [&market = context.market, currency = context.options.currency(),
+               search = std::move(search)](Callback<RenderedPage> done) {
+    market.tickets_for_sale(search,
+                            [currency, done = std::move(done)](Answered<Page<TicketRow>> page) {
+                              if (!page) return done(tl::unexpected{std::move(page.error())});
+                              done(RenderedPage{ticket_list(currency, *page), page->next});
+                            });
+  };
+  auto start = [&first_pages, key = std::move(key),
+                read = std::move(read)](Callback<RenderedPage> done) {
+    key.empty() ? read(std::move(done)) : first_pages.call(key, read, std::move(done));
+  };
+  return answer_of<RenderedPage>(std::move(start));
+}
+
+// GET /api/tickets?limit&after&q&sort&consistency  ->  200 | 400 | 410 | 503
+asio::awaitable<Response> list_tickets(FirstPages& first_pages, Context& context,
+                                       const Request& request) {
+  const auto& limits = context.options.pages;
+  const auto scope = scope_of(context.history(), request, "/api/tickets");
+  auto search = read_search(request, limits, scope);
+  if (!search) co_return list_problem(search.error());
+  const auto age = age_for(context, request);
+  if (!age) co_return age.error();
+  search->may_be_stale = age->has_value();
+  auto reading = page_for_sale(context, first_pages, std::move(*search));
+  auto page = co_await std::move(reading);
+  if (!page) co_return list_problem(page.error());
+  auto response = std::move(page->response);
+  add_next_link(response, request, "/api/tickets", scope, page->next, limits);
+  co_return of_age(*age, std::move(response));
+}
+
+// GET /api/tickets/mine?limit&after  ->  200 | 400 | 401 | 410 | 503
+asio::awaitable<Response> list_my_tickets(Context& context, const Request& request) {
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const auto& limits = context.options.pages;
+  const auto scope = scope_of(context.history(), request, "/api/tickets/mine", session->user.text);
+  auto page_request = read_page(request, limits, scope);
+  if (!page_request) co_return list_problem(page_request.error());
+  auto reading = tickets_of(context.market, session->user, std::move(*page_request));
+  const auto page = co_await std::move(reading);
+  if (!page) co_return list_problem(page.error());
+  auto response = ticket_list(context.options.currency(), *page);
+  response.header("Cache-Control", "private, no-cache");
+  add_next_link(response, request, "/api/tickets/mine", scope, page->next, limits);
+  co_return response;
+}
+
+// GET /api/tickets/:id?consistency  ->  200 | 400 | 404 | 503
+asio::awaitable<Response> get_ticket(Context& context, const Request& request) {
+  const auto id = TicketId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  const auto age = age_for(context, request);
+  if (!age) co_return age.error();
+  Answered<Seen<Ticket>> ticket;
+  if (auto known = context.market.peek(*id)) {
+    ticket = *std::move(known);
+  } else {
+    auto asking = *age ? get_stale(context.market, *id, context.deadline())
+                       : get<Ticket>(context.market, *id, context.deadline());
+    ticket = co_await std::move(asking);
+  }
+  if (!ticket) co_return of_age(*age, problem(ticket.error()));
+  if (ticket->state->withdrawn && !ticket->state->hold) co_return of_age(*age, not_found());
+  co_return of_age(*age, ticket_response(context, 200, *id, ticket->version, *ticket->state));
+}
+
+// GET /api/tickets/:id/history?limit&after  ->  200 | 400 | 404 | 503
+asio::awaitable<Response> get_ticket_history(Context& context, const Request& request) {
+  const auto id = TicketId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  const auto page = read_history_page(request, context.options.pages);
+  if (!page) co_return problem(page.error());
+  auto reading = history<Ticket>(context.market, *id,
+                                 Piece{page->after, page->limit, client_key(request.client)});
+  auto entries = co_await std::move(reading);
+  if (!entries) co_return problem(entries.error());
+  // Events after a takedown have no title to hide, so only a later one needs to be looked for.
+  bool is_hidden = !entries->empty() && entries->back().state.taken_down;
+  if (entries->empty() || entries->size() == page->limit) {
+    auto asking = get<Ticket>(context.market, *id, context.deadline());
+    const auto ticket = co_await std::move(asking);
+    if (!ticket) co_return problem(ticket.error());
+    is_hidden = ticket->state->taken_down;
+  }
+  if (is_hidden)
+    for (auto& entry : *entries) entry.state.listing.title = Ticket::removed_title;
+  const auto write_one = [&](JsonWriter& json, const HistoryEntry<Ticket>& entry) {
+    write_entry(json, *id, entry, context.options.currency());
+  };
+  auto response =
+      json_response(200, json_of([&](JsonWriter& json) { json.array(*entries, write_one); }));
+  if (entries->size() == page->limit)
+    response.header("Link",
+                    next_link("/api/tickets/" + id->hex() + "/history",
+                              {{"limit", std::to_string(page->limit)},
+                               {"after", std::to_string(outside(entries->back().version))}}));
+  co_return response;
+}
+
+// POST /api/tickets {title, price}  ->  201 | 400 | 401 | 422 | 503
+asio::awaitable<Response> post_ticket(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const auto offered = validate_offer(*body, context.options.validation, OfferRule::create);
+  if (!offered) co_return problem(offered.error());
+  if (context.options.connect) {
+    auto checking = refuse_unready_seller(context, session->user);
+    const auto refusal = co_await std::move(checking);
+    if (refusal) co_return *refusal;
+  }
+  auto key = key_of(request, context.options.idempotency_key_length_max);
+  if (!key) co_return problem(Complaints{key.error()});
+
+  const std::string price = to_decimal(offered->price, context.options.currency());
+  auto once = once_of(*key, request, session->user.text, "POST /api/tickets",
+                      {offered->title, price}, context.deadline());
+  auto offering =
+      offer(context.market, {session->user, offered->title, offered->price}, std::move(once));
+  const auto ticket = co_await std::move(offering);
+  if (!ticket) co_return problem(ticket.error());
+  auto response = ticket_response(context, 201, ticket->id, 1, ticket->state);
+  response.header("Location", "/api/tickets/" + ticket->id.hex());
+  co_return response;
+}
+
+// ---- edits under an Idempotency-Key
+
+constexpr int races_max = 10;  // that one edit may lose
+
+// What a key remembers of an edit: the version that it is made on. What was drawn stays behind
+// that: a repeat may come to the same version, and must not be taken for the first.
+RequestKey::AnyId bytes_of(Version version, RequestKey::AnyId drawn) {
+  for (std::size_t i = 0; i < sizeof version; ++i)
+    drawn[i] = static_cast<std::uint8_t>(version >> (8 * i));
+  return drawn;
+}
+Version version_in(const RequestKey::AnyId& bytes) {
+  Version version = 0;
+  for (std::size_t i = 0; i < sizeof version; ++i) version |= Version{bytes[i]} << (8 * i);
+  return version;
+}
+
+// Makes it on that version or not at all. Then the event behind that version says whether an
+// earlier request has made it, however far the ticket has moved on. When it is somebody else's, the
+// next try is made on the newest version, and remembered by itself; so is one that names another
+// version than a request before it, which was refused.
+asio::awaitable<Answered<Seen<Ticket>>> edit_once(Context& context, const Request& request,
+                                                  std::string key, TicketId id, Ticket::Edit edit,
+                                                  std::optional<Version> if_version) {
+  Market& market = context.market;
+  const Ticket::Listing wanted{edit.editor, edit.title, edit.price};
+  const Parts parts{id.hex(), edit.title, to_decimal(edit.price, context.options.currency())};
+  for (int race = 0;; ++race) {
+    Version newest = if_version.value_or(0);
+    if (!if_version) {
+      auto looking = get<Ticket>(market, id, context.deadline());
+      const auto ticket = co_await std::move(looking);
+      if (!ticket) co_return tl::unexpected{ticket.error()};
+      newest = ticket->version;
+    }
+    const auto once =
+        once_of(key, request, edit.editor.text, "PUT /api/tickets/:id " + std::to_string(race),
+                parts, context.deadline());
+    auto claiming = claimed(market, once, bytes_of(newest, market.new_ticket_id().bytes()));
+    const auto claim = co_await std::move(claiming);
+    if (!claim) co_return tl::unexpected{claim.error()};
+    const Version version = version_in(claim->id);
+
+    // Not on the version that an earlier request has named, when this one names another.
+    const bool may_make_it = !if_version || version == newest;
+    const AskOptions options{.deadline = context.deadline(),
+                             .if_version = may_make_it ? version : never};
+    auto asking = ask<Ticket>(market, id, Ticket::Command{edit}, options);
+    auto answer = co_await std::move(asking);
+    if (answer || std::holds_alternative<Failure>(answer.error().why)) co_return answer;
+
+    // Also for the first to claim: its twin may have come to the ticket before it.
+    bool has_moved_on = false;
+    if (claim->is_repeat || !if_version) {
+      auto reading = history<Ticket>(market, id, Piece{version, 1, client_key(request.client)});
+      const auto behind = co_await std::move(reading);
+      if (!behind) co_return tl::unexpected{behind.error()};
+      const auto* made =
+          behind->empty() ? nullptr : std::get_if<Ticket::Edited>(&behind->front().event);
+      if (made && made->listing == wanted)
+        co_return Seen<Ticket>{behind->front().version,
+                               std::make_shared<const Ticket::State>(behind->front().state)};
+      has_moved_on = !behind->empty();
+    }
+    const bool was_for_another = claim->is_repeat && (!may_make_it || newest == never);
+    const bool is_stale = is(answer.error(), Rejection::stale_version);
+    // Whatever is said of the ticket now, the first request may have made it in a later try.
+    const bool may_go_on =
+        if_version ? is_stale && was_for_another : is_stale || (claim->is_repeat && has_moved_on);
+    if (!may_go_on || race == races_max) co_return answer;
+  }
+}
+
+// PUT /api/tickets/:id {title, price}  ->  200 | 400 | 401 | 404 | 412 | 422 | 503
+asio::awaitable<Response> put_ticket(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const auto offer = validate_offer(*body, context.options.validation, OfferRule::update);
+  if (!offer) co_return problem(offer.error());
+  const auto conditions = conditions_of(request, context.history());
+  if (!conditions) co_return problem(Complaints{conditions.error()});
+  auto key = key_where(context.options.keys_on_every_write, request,
+                       context.options.idempotency_key_length_max);
+  if (!key) co_return problem(Complaints{key.error()});
+  const auto id = TicketId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  auto judging = version_to_write<Ticket>(context, *id, *conditions);
+  const auto version = co_await std::move(judging);
+  // A repeat is not to be judged by what the first request has made of the ticket.
+  const bool may_be_repeat = !version && *key && version.error().status == 412;
+  if (!version && !may_be_repeat) co_return version.error();
+
+  Ticket::Edit edit{session->user, offer->title, offer->price};
+  const AskOptions options{.deadline = context.deadline(),
+                           .if_version = version ? *version : std::optional{never}};
+  auto editing = *key ? edit_once(context, request, **key, *id, std::move(edit), options.if_version)
+                      : ask<Ticket>(context.market, *id, std::move(edit), options);
+  const auto ticket = co_await std::move(editing);
+  if (!ticket && may_be_repeat && is(ticket.error(), Rejection::stale_version))
+    co_return version.error();
+  if (!ticket) co_return problem(ticket.error());
+  co_return ticket_response(context, 200, *id, ticket->version, *ticket->state);
+}
+
+// DELETE /api/tickets/:id  ->  204 | 400 | 401 | 404 | 409 | 412 | 503
+asio::awaitable<Response> delete_ticket(Context& context, const Request& request) {
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const auto conditions = conditions_of(request, context.history());
+  if (!conditions) co_return problem(Complaints{conditions.error()});
+  const auto id = TicketId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  auto judging = version_to_write<Ticket>(context, *id, *conditions);
+  const auto version = co_await std::move(judging);
+  if (!version) co_return version.error();
+  auto asking = amend_ticket(context, *id, Ticket::Withdraw{session->user}, *version);
+  const auto ticket = co_await std::move(asking);
+  if (!ticket && is(ticket.error(), Rejection::ticket_reserved))
+    co_return error_response(400, code::ticket_reserved,
+                             "Cannot withdraw a reserved or sold ticket");
+  if (!ticket) co_return problem(ticket.error());
+  Response done;
+  done.status = 204;
+  co_return done;
+}
+
+}  // namespace
+
+void add_ticket_routes(Routes& routes) {
+  routes.on("GET", "/api/tickets", std::bind_front(list_tickets, FirstPages{}))
+      .on("POST", "/api/tickets", post_ticket)
+      .on("GET", "/api/tickets/mine", list_my_tickets)
+      .on("GET", "/api/tickets/:id", get_ticket)
+      .on("PUT", "/api/tickets/:id", put_ticket, Conditions::judged)
+      .on("DELETE", "/api/tickets/:id", delete_ticket, Conditions::judged)
+      .on("GET", "/api/tickets/:id/history", get_ticket_history);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,69 @@
+// Events from Stripe: /api/payments/webhook.
+#include <utility>
+
+#include "actors/market/sales/reconciler.hpp"
+#include "actors/market/payments/stripe_webhook.hpp"
+#include "http/front/end_turn.hpp"
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/routes/sales/payment_access.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace {
+
+Response event_received(Context& context) {
+  ++context.payment_counters.webhooks;
+  return json_response(200, R"({"received":true})");
+}
+
+Response event_rejected(Context& context, ErrorCode why, const std::string& message) {
+  ++context.payment_counters.webhooks_rejected;
+  return error_response(400, why, message);
+}
+
+// An object that is not ours needs nothing. In every other case Stripe must send the event again.
+Response event_not_applied(Context& context, const Refusal& refusal) {
+  return is(refusal, Rejection::not_found) ? event_received(context) : problem(refusal);
+}
+
+// POST /api/payments/webhook  ->  200 | 400 | 404 | 409 | 503
+asio::awaitable<Response> post_stripe_event(Context& context, const Request& request) {
+  const RouteOptions& options = context.options;
+  if (options.webhook_secrets.empty())
+    co_return error_response(404, "Webhooks are off: STRIPE_WEBHOOK_SECRET is not set");
+  const auto verified = stripe::verify_signature(
+      request.headers.find("Stripe-Signature").value_or(""), request.body, options.webhook_secrets,
+      context.market.now(), options.webhook_tolerance_ms);
+  if (!verified) co_return event_rejected(context, code::invalid_signature, verified.error());
+  const auto hint = stripe::parse_event(request.body);
+  if (!hint) co_return event_rejected(context, code::invalid_event, hint.error());
+  if (hint->reference.empty()) co_return event_received(context);
+
+  auto locating = ask_payments<PaymentLocation>(context, &PaymentService::locate, hint->reference,
+                                                context.deadline());
+  const auto payment = co_await std::move(locating);
+  // Charges made by earlier releases have no intent and no index entry. Reconciliation finds them.
+  if (!payment && is(payment.error(), Rejection::not_found) && hint->topic != SyncTopic::payment &&
+      !hint->reference.starts_with("pi_") && context.services.reconciler)
+    context.services.reconciler->request_early_run(context.market.now());
+  if (!payment) co_return event_not_applied(context, payment.error());
+  end_turn(request);
+  // A refund's or a dispute's event can arrive before the payment is settled.
+  auto settling = sync_payment(context, *payment, SyncTopic::payment);
+  auto order = co_await std::move(settling);
+  if (order && hint->topic != SyncTopic::payment) {
+    auto syncing = sync_payment(context, *payment, hint->topic);
+    order = co_await std::move(syncing);
+  }
+  if (!order) co_return event_not_applied(context, order.error());
+  co_return event_received(context);
+}
+
+}  // namespace
+
+void add_payment_webhook_routes(Routes& routes) {
+  routes.on("POST", "/api/payments/webhook", post_stripe_event);
+}
+
+}  // namespace usher::http

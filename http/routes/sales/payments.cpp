@@ -1,0 +1,190 @@
+// Paying: /api/payments, and the state of an order's payment.
+#include <utility>
+
+#include "actors/market/payments/payment_gateway.hpp"
+#include "http/front/end_turn.hpp"
+#include "http/front/errors.hpp"
+#include "http/front/json.hpp"
+#include "http/front/json_body.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/requests/idempotency.hpp"
+#include "http/requests/validation.hpp"
+#include "http/routes/context.hpp"
+#include "http/routes/sales/payment_access.hpp"
+#include "http/routes/queries.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/views/problem.hpp"
+#include "service/ask.hpp"
+
+namespace usher::http {
+namespace {
+
+asio::awaitable<Answered<Seen<Order>>> pay(Market& market, OrderId id, Order::StartPayment payment,
+                                           AskOptions options) {
+  auto start = [&market, id, payment = std::move(payment),
+                options](Callback<Seen<Order>> done) mutable {
+    market.pay(id, std::move(payment), options, std::move(done));
+  };
+  return answer_of<Seen<Order>>(std::move(start));
+}
+
+SandboxControls* sandbox_of(const Context& context) {
+  return context.services.gateway ? context.services.gateway->sandbox() : nullptr;
+}
+
+DeclineGuard::Outcome attempt_outcome(const Answered<Seen<Order>>& order, const PaymentId& id) {
+  using Outcome = DeclineGuard::Outcome;
+  if (!order)
+    return std::holds_alternative<Failure>(order.error().why) ? Outcome::unknown : Outcome::settled;
+  const Order::Payment* payment = order->state->find_payment(id);
+  return payment && payment->is_challenged() ? Outcome::challenged : Outcome::settled;
+}
+
+// Market::pay within the decline limits.
+asio::awaitable<tl::expected<Seen<Order>, Response>> pay_unless_limited(Context& context,
+                                                                        const Request& request,
+                                                                        OrderId id,
+                                                                        Order::StartPayment start) {
+  Market& market = context.market;
+  const auto wait_s = context.declines.begin_attempt(start.payment, start.payer,
+                                                     client_key(request.client), market.now());
+  if (wait_s) {
+    // The repeat of a known payment tries no new card, and gets its first outcome.
+    auto reading = get<Order>(market, id, context.deadline());
+    const auto known = co_await std::move(reading);
+    if (!known) co_return tl::unexpected{problem(known.error())};
+    if (!known->state->find_payment(start.payment)) {
+      ++context.payment_counters.limited;
+      auto response = error_response(429, code::too_many_declines,
+                                     "Too many payments were declined, try again later");
+      response.header("Retry-After", std::to_string(*wait_s));
+      co_return tl::unexpected{std::move(response)};
+    }
+  }
+  const AskOptions options{.deadline = gateway_deadline(context), .if_version = std::nullopt};
+  end_turn(request);
+  auto paying = pay(market, id, start, options);
+  const auto order = co_await std::move(paying);
+  if (!wait_s) {
+    if (!order)
+      context.declines.count(start.payment, start.payer, order.error().code, market.now());
+    context.declines.end_attempt(start.payment, attempt_outcome(order, start.payment),
+                                 market.now());
+  }
+  if (!order) co_return tl::unexpected{problem(order.error())};
+  co_return *order;
+}
+
+Response payment_response(const Order::State& order, const PaymentId& id) {
+  const Order::Payment* payment = order.find_payment(id);
+  const bool is_challenged = payment && payment->is_challenged();
+  auto body = json_of([&](JsonWriter& json) {
+    json.begin_object().field("id", id.hex());
+    if (is_challenged)
+      json.field("status", "requires_action").field("clientSecret", payment->intent.client_secret);
+    json.end_object();
+  });
+  return json_response(is_challenged ? 202 : 201, std::move(body));
+}
+
+// POST /api/payments {paymentMethod | token, orderId}
+//   ->  201 | 202 | 400 | 401 | 402 | 404 | 422 | 429 | 503
+// The payment's id is the charge's idempotency key at the gateway, so a repeat under the same
+// Idempotency-Key waits for, or meets, the outcome of the first.
+asio::awaitable<Response> post_payment(Context& context, const Request& request) {
+  Market& market = context.market;
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const auto payment = validate_payment(*body, context.options.validation);
+  if (!payment) co_return problem(payment.error());
+  auto key = key_of(request, context.options.idempotency_key_length_max);
+  if (!key) co_return problem(Complaints{key.error()});
+
+  const auto once = once_of(*key, request, session->user.text, "POST /api/payments",
+                            {payment->order.hex(), payment->token}, context.deadline());
+  // What an earlier request under the key has claimed, or a new one.
+  auto claiming = claimed(market, once, market.new_payment_id(payment->order.slot()).bytes());
+  const auto claim = co_await std::move(claiming);
+  if (!claim) co_return problem(claim.error());
+  const PaymentId id{claim->id};
+
+  Order::StartPayment start{id, session->user, payment->token};
+  auto paying = pay_unless_limited(context, request, payment->order, std::move(start));
+  const auto order = co_await std::move(paying);
+  if (!order) co_return order.error();
+  // The sandbox sends no webhooks.
+  if (const auto* sandbox = sandbox_of(context);
+      sandbox && sandbox->causes_dispute(payment->token)) {
+    auto syncing = sync_payment(context, {payment->order, id}, SyncTopic::disputes);
+    co_await std::move(syncing);
+  }
+  co_return payment_response(*order->state, id);
+}
+
+Response sale_response(const Context& context, const SaleAccess& sale) {
+  return private_json(200, json_of([&](JsonWriter& json) {
+                        write_sale(json, sale.id, *sale.order.state, sale.viewer,
+                                   context.options.currency());
+                      }));
+}
+
+// GET /api/orders/:id/payment  ->  200 | 401 | 404 | 503
+asio::awaitable<Response> get_sale(Context& context, const Request& request) {
+  auto accessing = access_sale(context, request);
+  const auto sale = co_await std::move(accessing);
+  if (!sale) co_return sale.error();
+  co_return sale_response(context, *sale);
+}
+
+std::vector<SyncTopic> topics_to_sync(const SaleAccess& sale) {
+  if (sale.order.state->payments.empty()) return {};
+  if (!sale.order.state->captured_payment()) return {SyncTopic::payment};
+  if (!sale.viewer.is_seller) return {};
+  return {SyncTopic::refunds, SyncTopic::disputes};
+}
+
+// POST /api/orders/:id/payment/sync {challenge?}  ->  200 | 400 | 401 | 404 | 409 | 429 | 503
+asio::awaitable<Response> post_sale_sync(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto accessing = access_sale(context, request);
+  auto sale = co_await std::move(accessing);
+  if (!sale) co_return sale.error();
+  if (sale->user) {
+    const auto wait_s = context.gateway_requests.refuse(sale->user->text, context.market.now());
+    if (wait_s) co_return too_many_requests(*wait_s);
+  }
+  const auto state = sale->order.state;
+  if (auto* sandbox = sandbox_of(context); sandbox && body->find("challenge")) {
+    const auto result = body->text("challenge");
+    if (result != "pass" && result != "fail")
+      co_return error_response(400, "Challenge must be pass or fail");
+    if (!sale->viewer.is_buyer) co_return not_authorized();
+    if (const auto* open = state->challenged_payment())
+      sandbox->answer_challenge(open->id, result == "pass");
+  }
+  end_turn(request);
+  const auto topics = topics_to_sync(*sale);
+  for (const SyncTopic topic : topics) {
+    const auto* captured = state->captured_payment();
+    const PaymentId payment = captured ? captured->id : state->payments.back().id;
+    auto syncing = sync_payment(context, {sale->id, payment}, topic);
+    const auto order = co_await std::move(syncing);
+    if (!order) co_return problem(order.error());
+    sale->order = *order;
+  }
+  co_return sale_response(context, *sale);
+}
+
+}  // namespace
+
+void add_payment_routes(Routes& routes) {
+  routes.on("POST", "/api/payments", post_payment)
+      .on("GET", "/api/orders/:id/payment", get_sale)
+      .on("POST", "/api/orders/:id/payment/sync", post_sale_sync);
+}
+
+}  // namespace usher::http

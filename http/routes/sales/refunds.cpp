@@ -1,0 +1,81 @@
+// Refunds of a sale: /api/orders/:id/refunds.
+#include <utility>
+
+#include "http/front/end_turn.hpp"
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/requests/idempotency.hpp"
+#include "http/requests/refund_request.hpp"
+#include "http/routes/sales/payment_access.hpp"
+#include "http/routes/queries.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace {
+
+MadeOnce refund_once(const Context& context, const Request& request,
+                     const std::optional<std::string>& key, const OrderId& order,
+                     const RefundRequest& refund) {
+  Parts parts{order.hex(), refund.relist ? "relist" : "void"};
+  for (const TicketId& ticket : refund.tickets) parts.push_back(ticket.hex());
+  const std::string user = refund.seller ? "seller " + refund.seller->text : "operator";
+  return once_of(key, request, user, "POST /api/orders/:id/refunds", parts, context.deadline());
+}
+
+Response refund_response(const Context& context, const Order::State& order, const RefundId& id) {
+  const Order::Payment* payment = order.captured_payment();
+  const Refund* refund = payment ? payment->find_refund(id) : nullptr;
+  if (!refund)
+    return error_response(400, code::already_refunded, "The tickets are already refunded");
+  return json_response(201, json_of([&](JsonWriter& json) {
+                         write_refund(json, *refund, context.options.currency());
+                       }));
+}
+
+// POST /api/orders/:id/refunds {ticketIds?, relist?}  ->  201 | 400 | 401 | 404 | 422 | 503
+asio::awaitable<Response> post_refund(Context& context, const Request& request) {
+  auto accessing = access_sale(context, request);
+  const auto sale = co_await std::move(accessing);
+  if (!sale) co_return sale.error();
+  if (!sale->viewer.is_seller) co_return not_authorized();
+  const Order::State& sold = *sale->order.state;
+  // Otherwise a reseller could take the ticket away from the second-hand buyer.
+  if (sold.resale && sold.resale->by_payout && !sale->viewer.is_operator)
+    co_return not_authorized();
+  auto refund = read_refund_request(request, /*relists_by_default=*/sold.show.has_value());
+  if (!refund) co_return problem(refund.error());
+  refund->seller = sale->user;
+  const auto key = key_of(request, context.options.idempotency_key_length_max);
+  if (!key) co_return problem(Complaints{key.error()});
+
+  auto claiming = claimed(context.market, refund_once(context, request, *key, sale->id, *refund),
+                          context.market.new_payment_id(sale->id.slot()).bytes());
+  const auto claim = co_await std::move(claiming);
+  if (!claim) co_return problem(claim.error());
+  refund->id = RefundId{claim->id};
+  end_turn(request);
+  auto refunding = ask_payments<Seen<Order>>(context, &PaymentService::refund, sale->id, *refund,
+                                             context.deadline());
+  const auto order = co_await std::move(refunding);
+  if (!order) co_return problem(order.error());
+  co_return refund_response(context, *order->state, refund->id);
+}
+
+// GET /api/orders/:id/refunds  ->  200 | 401 | 404 | 503
+asio::awaitable<Response> list_refunds(Context& context, const Request& request) {
+  auto accessing = access_sale(context, request);
+  const auto sale = co_await std::move(accessing);
+  if (!sale) co_return sale.error();
+  co_return private_json(200, json_of([&](JsonWriter& json) {
+                           write_refunds(json, *sale->order.state, context.options.currency());
+                         }));
+}
+
+}  // namespace
+
+void add_refund_routes(Routes& routes) {
+  routes.on("POST", "/api/orders/:id/refunds", post_refund)
+      .on("GET", "/api/orders/:id/refunds", list_refunds);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,166 @@
+#include "http/routes/sales/seller_account.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "actors/market/sales/paced_call.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
+#include "base/log/log.hpp"
+#include "base/text.hpp"
+#include "http/front/ascii.hpp"
+#include "http/front/errors.hpp"
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/routes/sales/payment_access.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace {
+
+constexpr std::size_t return_url_bytes_max = 2'000;
+
+// Awaits a method of the gateway's GatewayAdmin.
+template <class T, class Method, class... Arguments>
+asio::awaitable<AdminResult<T>> ask_gateway(Context& context, Method method,
+                                            Arguments... arguments) {
+  auto work = [admin = context.services.gateway->admin(), method, arguments...] {
+    auto result = (admin->*method)(arguments...);
+    if (!result) log::warn("a call for a payout account failed", {{"why", result.error().why}});
+    return result;
+  };
+  auto start = [&context, work](std::function<void(AdminResult<T>)> done) {
+    call_paced<T>(*context.market.payments(), GatewayEndpoint::accounts, work,
+                  gateway_deadline(context), std::move(done));
+  };
+  return awaited<AdminResult<T>>(std::move(start));
+}
+
+asio::awaitable<Answered<PayoutAccount>> stored_payout_account(Context& context,
+                                                               const UserId& seller) {
+  return ask_payments<PayoutAccount>(context, &PaymentService::payout_account, seller,
+                                     context.deadline());
+}
+
+asio::awaitable<Answered<PayoutAccount>> store_payout_account(Context& context,
+                                                              const UserId& seller,
+                                                              const std::string& id, bool ready) {
+  return ask_payments<PayoutAccount>(context, &PaymentService::record_payout_account, seller, id,
+                                     ready, context.deadline());
+}
+
+enum class AccountRefresh { always, unless_ready };
+
+// Gives the stored state if the gateway does not answer, or the seller asks too often.
+asio::awaitable<Answered<PayoutAccount>> current_payout_account(Context& context, UserId seller,
+                                                                AccountRefresh refresh) {
+  auto reading = stored_payout_account(context, seller);
+  const auto account = co_await std::move(reading);
+  if (!account || (account->ready && refresh == AccountRefresh::unless_ready)) co_return account;
+  if (context.gateway_requests.refuse(seller.text, context.market.now())) co_return account;
+  auto asking = ask_gateway<bool>(context, &GatewayAdmin::is_account_ready, account->id);
+  const auto ready = co_await std::move(asking);
+  if (!ready || *ready == account->ready) co_return account;
+  auto storing = store_payout_account(context, seller, account->id, *ready);
+  co_return co_await std::move(storing);
+}
+
+Response one_field_response(int status, std::string_view name, std::string_view value) {
+  return private_json(status, json_of([&](JsonWriter& json) {
+                        json.begin_object().field(name, value).end_object();
+                      }));
+}
+
+// GET /api/seller/account  ->  200 | 401 | 503
+asio::awaitable<Response> get_payout_account(Context& context, const Request& request) {
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  if (!context.options.connect) co_return one_field_response(200, "status", "disabled");
+  auto reading = current_payout_account(context, session->user, AccountRefresh::always);
+  const auto account = co_await std::move(reading);
+  if (account) co_return one_field_response(200, "status", account->ready ? "active" : "pending");
+  if (!is(account.error(), Rejection::not_found)) co_return problem(account.error());
+  co_return one_field_response(200, "status", "none");
+}
+
+struct Onboarding {
+  NewSeller seller;
+  std::string return_url;
+};
+
+Validated<Onboarding> read_onboarding(const Context& context, const Request& request,
+                                      const JsonBody& body, const Session& session) {
+  Complaints complaints;
+  auto url = body.text("returnUrl").value_or("");
+  if (url.size() > return_url_bytes_max || !std::all_of(url.begin(), url.end(), is_visible) ||
+      !is_own_url(context.options.origins, request, url))
+    complaints.push_back(
+        {code::invalid_onboarding, "ReturnUrl must be an absolute URL of this site", "returnUrl"});
+  auto country =
+      body.find("country") ? body.text("country").value_or("") : context.options.connect_country;
+  std::transform(country.begin(), country.end(), country.begin(), lower_ascii);
+  if (country.size() != 2 || !std::all_of(country.begin(), country.end(), is_alpha))
+    complaints.push_back(
+        {code::invalid_onboarding, "Country must be a two-letter code, such as US", "country"});
+  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  return Onboarding{{session.user, session.email.value_or(""), std::move(country)}, std::move(url)};
+}
+
+Response onboarding_problem(const AdminFailure& failure) {
+  if (failure.kind != AdminFailure::Kind::rejected)
+    return problem(Refusal{Failure::unavailable, 0, {}});
+  return error_response(400, code::invalid_onboarding,
+                        "The payment service refused to set up payouts. Check the country, or "
+                        "contact the shop's operator");
+}
+
+// POST /api/seller/onboarding {returnUrl, country?}  ->  201 | 400 | 401 | 429 | 503
+asio::awaitable<Response> post_onboarding(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  if (!context.options.connect)
+    co_return error_response(400, code::connect_disabled,
+                             "This shop does not pay sellers through payout accounts");
+  const auto onboarding = read_onboarding(context, request, *body, *session);
+  if (!onboarding) co_return problem(onboarding.error());
+  const auto wait_s = context.gateway_requests.refuse(session->user.text, context.market.now());
+  if (wait_s) co_return too_many_requests(*wait_s);
+
+  auto reading = stored_payout_account(context, session->user);
+  auto account = co_await std::move(reading);
+  if (!account && is(account.error(), Rejection::not_found)) {
+    auto creating =
+        ask_gateway<std::string>(context, &GatewayAdmin::create_account, onboarding->seller);
+    const auto id = co_await std::move(creating);
+    if (!id) co_return onboarding_problem(id.error());
+    auto storing = store_payout_account(context, session->user, *id, /*ready=*/false);
+    account = co_await std::move(storing);
+  }
+  if (!account) co_return problem(account.error());
+  auto linking = ask_gateway<std::string>(context, &GatewayAdmin::onboarding_link, account->id,
+                                          onboarding->return_url);
+  const auto url = co_await std::move(linking);
+  if (!url) co_return onboarding_problem(url.error());
+  co_return one_field_response(201, "url", *url);
+}
+
+}  // namespace
+
+asio::awaitable<std::optional<Response>> refuse_unready_seller(Context& context, UserId seller) {
+  auto reading = current_payout_account(context, std::move(seller), AccountRefresh::unless_ready);
+  const auto account = co_await std::move(reading);
+  if (account && account->ready) co_return std::nullopt;
+  if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
+  co_return error_response(400, code::seller_not_ready, "Set up payouts before you list a ticket");
+}
+
+void add_seller_account_routes(Routes& routes) {
+  routes.on("GET", "/api/seller/account", get_payout_account)
+      .on("POST", "/api/seller/onboarding", post_onboarding);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,70 @@
+// What the signed-in seller has sold: /api/seller/sales and /api/seller/totals.
+#include <utility>
+
+#include "http/front/json.hpp"
+#include "http/routes/listing.hpp"
+#include "http/routes/sales/payment_access.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace {
+
+constexpr std::string_view seller_sales_path = "/api/seller/sales";
+
+std::string sales_json(const std::vector<OrderRow>& rows, const Currency& currency) {
+  return json_of([&](JsonWriter& json) {
+    json.array(rows, [&](JsonWriter& out, const OrderRow& row) {
+      write_sale(out, row.id, row.state, {.is_seller = true}, currency);
+    });
+  });
+}
+
+// GET /api/seller/sales?limit&after  ->  200 | 400 | 401 | 503
+asio::awaitable<Response> list_seller_sales(Context& context, const Request& request) {
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const auto scope = scope_of(context.history(), request, seller_sales_path, session->user.text);
+  auto wanted = read_page(request, context.options.pages, scope);
+  if (!wanted) co_return list_problem(wanted.error());
+  while (true) {
+    auto reading =
+        ask_payments<Page<OrderRow>>(context, &PaymentService::sales_of, session->user, *wanted);
+    const auto page = co_await std::move(reading);
+    if (!page) co_return list_problem(page.error());
+    wanted->after = page->next;
+    if (page->rows.empty() && page->next) continue;  // only unsold tickets so far
+    auto response = private_json(200, sales_json(page->rows, context.options.currency()));
+    add_next_link(response, request, seller_sales_path, scope, page->next, context.options.pages);
+    co_return response;
+  }
+}
+
+// GET /api/seller/totals  ->  200 | 401 | 503
+// Reads a page at a time, so other clients get their turns with the readers.
+asio::awaitable<Response> get_seller_totals(Context& context, const Request& request) {
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  SellerTotals totals;
+  PageRequest wanted{context.options.pages.rows_max, std::nullopt, client_key(request.client)};
+  do {
+    auto reading =
+        ask_payments<Page<OrderRow>>(context, &PaymentService::sales_of, session->user, wanted);
+    const auto page = co_await std::move(reading);
+    if (!page) co_return problem(page.error());
+    for (const OrderRow& row : page->rows) totals.add(row.state);
+    wanted.after = page->next;
+  } while (wanted.after);
+  co_return private_json(200, totals_json(totals, context.options.currency()));
+}
+
+}  // namespace
+
+void add_seller_sales_routes(Routes& routes) {
+  routes.on("GET", seller_sales_path, list_seller_sales)
+      .on("GET", "/api/seller/totals", get_seller_totals);
+}
+
+}  // namespace usher::http
