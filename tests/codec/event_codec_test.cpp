@@ -1,10 +1,12 @@
-// Round trips, and what is not a value (actors/market/core/event_codec.hpp).
-#include "actors/market/core/event_codec.hpp"
-
+// Round trips, and what is not a value (actors/market/core/codec.hpp).
 #include <doctest/doctest.h>
 
 #include <initializer_list>
 
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/accounts/account.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "tests/codec/random_values.hpp"
 
 namespace event_codec_test {

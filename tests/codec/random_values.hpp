@@ -5,7 +5,10 @@
 #include <limits>
 #include <type_traits>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/accounts/account.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "tests/support/dice.hpp"
 
 namespace usher::test {

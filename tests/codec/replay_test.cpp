@@ -1,6 +1,8 @@
 // Replay equals live: whatever an aggregate lived through, its written events give the same state
 // again, and so does its snapshot.
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "tests/domain/random_walk.hpp"
 
 namespace replay_test {

@@ -9,7 +9,11 @@
 #include <variant>
 #include <vector>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/accounts/account.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/sales/seller.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 
 namespace usher::test {
 

@@ -1,7 +1,9 @@
 // Golden files of orders for shows and of waiting lists.
 #include <doctest/doctest.h>
 
-#include "actors/market/shows/allocation/waiter_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/shows/waiter.hpp"
 #include "tests/codec/samples.hpp"
 #include "tests/support/golden.hpp"
 #include "tests/support/source_folder.hpp"

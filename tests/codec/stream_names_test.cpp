@@ -1,7 +1,10 @@
 // Names of streams and the slots that decide their shards. They are on the disk: never change them.
 #include <doctest/doctest.h>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/accounts/account.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "tests/codec/random_values.hpp"
 
 namespace stream_names_test {

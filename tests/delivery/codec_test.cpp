@@ -1,4 +1,6 @@
 // What members ask and are told goes to the node that leads the subscription's shard, and back.
+#include "actors/market/core/codec.hpp"
+
 #include <doctest/doctest.h>
 
 #include <limits>
@@ -6,7 +8,8 @@
 #include <variant>
 #include <vector>
 
-#include "actors/market/events/delivery/delivery_codec.hpp"
+#include "actors/market/domain/events/subscription.hpp"
+#include "actors/market/events/delivery/delivery.hpp"
 #include "actors/runtime/codec/forms.hpp"
 #include "base/bytes.hpp"
 

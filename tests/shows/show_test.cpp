@@ -1,7 +1,9 @@
+#include "actors/market/domain/shows/show.hpp"
+
 #include <doctest/doctest.h>
 
+#include "actors/market/core/codec.hpp"
 #include "actors/market/shows/allocation/waiting_list.hpp"
-#include "actors/market/shows/show_codec.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
 #include "actors/market/shows/shared_reads.hpp"
 #include "tests/support/golden.hpp"

@@ -1,6 +1,9 @@
 // What was ever written of subscriptions and service tokens can be read for ever
 // (tests/support/golden.hpp). The examples and their files are written once and then never changed.
-#include "actors/market/events/subscription_codec.hpp"
+#include "actors/market/core/codec.hpp"
+
+#include "actors/market/domain/events/service_token.hpp"
+#include "actors/market/domain/events/subscription.hpp"
 #include "tests/support/golden.hpp"
 #include "tests/support/source_folder.hpp"
 

@@ -4,6 +4,7 @@
 #include <compare>
 #include <string>
 
+#include "actors/runtime/model/added_field.hpp"  // for every struct of the domain
 #include "base/ids.hpp"
 
 namespace usher {

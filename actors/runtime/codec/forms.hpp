@@ -4,6 +4,8 @@
 //
 //   static auto fields(As<Ticket::Hold> auto& x) { return std::tie(x.order, x.deadline, x.sold); }
 //
+// members.hpp derives the list from the struct, and versioned.hpp lets it gain optional fields.
+//
 // A value has one form only: what decodes, encodes to the same bytes again.
 //
 // The second schema of an event or a state: what it was goes on as a struct with the old fields in
@@ -117,7 +119,7 @@ void put(ByteWriter& out, const T& value) {
 }
 template <Composite T>
 void get(ByteReader& in, T& value) {
-  std::apply([&](auto&... field) { (get(in, field), ...); }, fields(value));
+  std::apply([&](auto&&... field) { (get(in, field), ...); }, fields(value));
 }
 
 template <class T>

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdlib>
 #include <initializer_list>
 #include <tuple>
 #include <type_traits>
@@ -25,7 +26,9 @@ namespace detail {
 template <class Owner>
 struct AnythingBut {
   template <class T>
-  requires(!std::same_as<T, Owner>) operator T() const;
+  requires(!std::same_as<T, Owner>) operator T() const {
+    std::abort();  // never called, but Clang needs a body if T is in an anonymous namespace
+  }
 };
 
 // As many as its braces take.

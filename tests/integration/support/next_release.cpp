@@ -4,7 +4,8 @@
 #include <tuple>
 
 #include "actors/cluster/membership/greeting.hpp"
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/runtime/codec/forms.hpp"
 
 namespace usher {

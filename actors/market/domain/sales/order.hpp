@@ -30,10 +30,10 @@
 
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/money.hpp"
-#include "actors/market/domain/sales/order_parts.hpp"
-#include "actors/market/domain/sales/payment.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/market/domain/reminder_name.hpp"
+#include "actors/market/domain/sales/order_parts.hpp"
+#include "actors/market/domain/sales/payment.hpp"
 #include "actors/runtime/model/decision.hpp"
 
 namespace usher {
@@ -165,8 +165,8 @@ struct Order {
     bool operator==(const CallOff&) const = default;
   };
   using Command =
-      std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, LetGo, Cancel,
-                   Remind, Observe, RequestRefund, ChargeNotFound, Place, NoteResale, CallOff>;
+      std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, Cancel, Remind,
+                   LetGo, Observe, RequestRefund, ChargeNotFound, Place, NoteResale, CallOff>;
 
   // ---- events: each names the buyer, so that the feed can be filtered by one record
   struct Placed {

@@ -174,4 +174,14 @@ struct SaleAmounts {
 // `basis_points` of the total, rounded down to a multiple of `step`.
 [[nodiscard]] Money platform_fee(Money total, std::int64_t basis_points, std::int64_t step);
 
+constexpr PaymentMode last_of(PaymentMode) { return PaymentMode::live; }
+constexpr Intent::Phase last_of(Intent::Phase) { return Intent::Phase::closed; }
+constexpr Refund::Origin last_of(Refund::Origin) { return Refund::Origin::show_cancelled; }
+constexpr Refund::Status last_of(Refund::Status) { return Refund::Status::failed; }
+constexpr Dispute::Status last_of(Dispute::Status) { return Dispute::Status::won; }
+constexpr GatewayEndpoint last_of(GatewayEndpoint) { return GatewayEndpoint::reports; }
+constexpr IntentReport::Status last_of(IntentReport::Status) {
+  return IntentReport::Status::cancelled;
+}
+
 }  // namespace usher

@@ -39,7 +39,8 @@ struct Ticket {
   // What everybody may see of a ticket. Every event carries the listing after it, so that the
   // public event feed is a function of one record (event-carried state transfer).
   struct Listing {
-    UserId owner;  // the original seller, also during a resale
+    using HasOwnFormat = void;  // see ticket_codec.cpp
+    UserId owner;               // the original seller, also during a resale
     std::string title;
     Money price;
     std::optional<ShowId> show = {};
@@ -287,6 +288,7 @@ struct Ticket {
 
   // ---- state
   struct Hold {
+    using HasOwnFormat = void;  // see ticket_codec.cpp
     OrderId order;
     TimeMs deadline;
     bool sold = false;

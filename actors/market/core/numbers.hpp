@@ -1,0 +1,116 @@
+// The numbers and letters that the shop stores and sends. Never change or reuse one.
+#pragma once
+
+#include <cstdint>
+
+#include "actors/market/core/stream_table.hpp"
+#include "actors/market/domain/ids.hpp"
+
+namespace usher {
+
+enum class RecordType : std::uint16_t {
+  ticket_created = 1,
+  ticket_edited = 2,
+  ticket_reserved = 3,
+  ticket_released = 4,
+  ticket_sold = 5,
+  ticket_seat_held = 6,
+  ticket_resale_reserved = 7,
+  ticket_amended = 8,
+  ticket_key_added = 12,
+  ticket_key_revoked = 13,
+  staff_link_granted = 14,
+  staff_link_revoked = 15,
+  order_placed = 16,
+  order_payment_started = 17,
+  order_payment_declined = 18,
+  order_paid = 19,
+  order_cancelled = 20,
+  order_refund_due = 21,
+  order_refunded = 22,
+  order_refund_refused = 23,
+  order_operator_settled = 24,
+  order_intent_changed = 25,
+  order_refund_changed = 26,
+  order_dispute_changed = 27,
+  order_transfer_reversed = 28,
+  order_ticket_returned = 29,
+  order_recheck_scheduled = 30,
+  account_signed_up = 32,
+  account_signed_out = 33,
+  account_updated = 34,
+  mail_queued = 35,
+  mail_deferred = 36,
+  mail_finished = 37,
+  audit_recorded = 38,
+  seller_account_recorded = 40,
+  subscription_made = 64,
+  subscription_changed = 65,
+  subscription_deleted = 66,
+  subscription_replayed = 67,
+  subscription_buried = 68,
+  subscription_settled = 69,
+  subscription_rotated = 70,
+  subscription_stopped = 71,
+  token_issued = 80,
+  token_revoked = 81,
+  show_created = 100,
+  show_edited = 101,
+  show_plan_piece_stored = 102,
+  show_plan_adopted = 103,
+  show_moved = 104,
+  show_cancellation_finished = 105,
+  order_ticket_resold = 200,
+  order_called_off = 201,
+  waiter_joined = 205,
+  waiter_ended = 206,
+};
+
+// Each row has an aggregate, its key, the first letter of its streams, and its record types in the
+// order of its Event variant.
+using ShopStreams = StreamTable<
+    StreamRow<struct Ticket, TicketId, 't', RecordType::ticket_created, RecordType::ticket_edited,
+              RecordType::ticket_reserved, RecordType::ticket_released, RecordType::ticket_sold,
+              RecordType::ticket_seat_held, RecordType::ticket_resale_reserved,
+              RecordType::ticket_amended>,
+    StreamRow<struct TicketKeys, Id<struct TicketKeysTag>, 'K', RecordType::ticket_key_added,
+              RecordType::ticket_key_revoked>,
+    StreamRow<struct DoorStaff, Id<struct DoorStaffTag>, 'D', RecordType::staff_link_granted,
+              RecordType::staff_link_revoked>,
+    StreamRow<struct Order, OrderId, 'o', RecordType::order_placed,
+              RecordType::order_payment_started, RecordType::order_payment_declined,
+              RecordType::order_paid, RecordType::order_cancelled, RecordType::order_refund_due,
+              RecordType::order_refunded, RecordType::order_refund_refused,
+              RecordType::order_operator_settled, RecordType::order_intent_changed,
+              RecordType::order_refund_changed, RecordType::order_dispute_changed,
+              RecordType::order_transfer_reversed, RecordType::order_ticket_returned,
+              RecordType::order_recheck_scheduled, RecordType::order_ticket_resold,
+              RecordType::order_called_off>,
+    StreamRow<struct Account, struct Email, 'a', RecordType::account_signed_up,
+              RecordType::account_signed_out, RecordType::account_updated>,
+    StreamRow<struct Mail, Id<struct MailTag>, 'm', RecordType::mail_queued,
+              RecordType::mail_deferred, RecordType::mail_finished>,
+    StreamRow<struct AuditEntry, Id<struct AuditTag>, 'u', RecordType::audit_recorded>,
+    StreamRow<struct Seller, struct SellerId, 'p', RecordType::seller_account_recorded>,
+    StreamRow<struct Subscription, struct SubscriptionId, 's', RecordType::subscription_made,
+              RecordType::subscription_changed, RecordType::subscription_deleted,
+              RecordType::subscription_replayed, RecordType::subscription_buried,
+              RecordType::subscription_settled, RecordType::subscription_rotated,
+              RecordType::subscription_stopped>,
+    StreamRow<struct ServiceToken, struct TokenId, 'v', RecordType::token_issued,
+              RecordType::token_revoked>,
+    StreamRow<struct Show, ShowId, 'h', RecordType::show_created, RecordType::show_edited,
+              RecordType::show_plan_piece_stored, RecordType::show_plan_adopted,
+              RecordType::show_moved, RecordType::show_cancellation_finished>,
+    StreamRow<struct Waiter, Id<struct WaiterTag>, 'n', RecordType::waiter_joined,
+              RecordType::waiter_ended>,
+    // These store nothing. Their letters only address commands.
+    StreamRow<struct Allocator, struct AllocatorId, 'l'>,
+    StreamRow<struct WaitingRoom, Id<struct RoomTag>, 'q'>,
+    StreamRow<struct Delivery, struct DeliveryId, 'd'>>;
+
+static_assert(ShopStreams::has_unique_letters(), "a stream letter is taken; 'k' is the runtime's");
+static_assert(ShopStreams::has_unique_record_types(),
+              "a record type is taken; 48 and those from 60,000 are the runtime's");
+
+}  // namespace usher

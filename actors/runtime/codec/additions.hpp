@@ -1,0 +1,137 @@
+// The additions of a value: the contents of its AddedFields, at any depth, addressed by position.
+// docs/journal_format.md specifies the bytes.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "actors/runtime/codec/members.hpp"
+
+namespace usher {
+
+template <class T>
+inline constexpr bool has_added_fields = is_added_field<T>;
+template <class... Ts>
+constexpr bool any_has_added_fields(detail::MemberTypes<Ts...>) {
+  return (has_added_fields<Ts> || ...);
+}
+template <PlainStruct T>
+inline constexpr bool has_added_fields<T> = any_has_added_fields(MemberTypesOf<T>{});
+template <class T>
+inline constexpr bool has_added_fields<std::optional<T>> = has_added_fields<T>;
+template <class T>
+inline constexpr bool has_added_fields<std::vector<T>> = has_added_fields<T>;
+template <class... Ts>
+inline constexpr bool has_added_fields<std::variant<Ts...>> = (has_added_fields<Ts> || ...);
+
+class AdditionsWriter {
+ public:
+  // Leaves out the fields that are newer than `version`.
+  explicit AdditionsWriter(std::uint16_t version) : version_(version) {}
+
+  // Empty if no added field is set.
+  template <class T>
+  [[nodiscard]] std::string bytes_of(const T& value) const {
+    ByteWriter out;
+    if constexpr (has_added_fields<T>) write(out, value);
+    return out.take();
+  }
+
+ private:
+  template <class T, std::uint16_t Since>
+  void write(ByteWriter& out, const AddedField<T, Since>& field) const {
+    if (field && Since <= version_) put(out.text(bytes_of(*field)), *field);
+  }
+  template <class T>
+  void write(ByteWriter& out, const std::optional<T>& value) const {
+    if (value) write(out, *value);
+  }
+  template <class... Ts>
+  void write(ByteWriter& out, const std::variant<Ts...>& value) const {
+    std::visit([&](const auto& each) { out.raw(bytes_of(each)); }, value);
+  }
+  template <class T>
+  void write(ByteWriter& out, const std::vector<T>& values) const {
+    for (std::size_t i = 0; i < values.size(); ++i) write_entry(out, i, bytes_of(values[i]));
+  }
+  template <PlainStruct T>
+  void write(ByteWriter& out, const T& value) const {
+    std::size_t i = 0;
+    visit_members(value,
+                  [&](const auto&... each) { (write_entry(out, i++, bytes_of(each)), ...); });
+  }
+  static void write_entry(ByteWriter& out, std::size_t position, std::string_view bytes) {
+    if (!bytes.empty()) out.varint(position).text(bytes);
+  }
+
+  std::uint16_t version_;
+};
+
+class AdditionsReader {
+ public:
+  using Error = std::optional<CodecError>;
+
+  // Sets the added fields of a value whose other members have been read.
+  template <class T>
+  [[nodiscard]] Error apply(std::string_view bytes, T& value) {
+    if (bytes.empty()) return CodecError::malformed;
+    if constexpr (has_added_fields<T>) return read(bytes, value);
+    return CodecError::unknown_schema;
+  }
+  [[nodiscard]] std::uint16_t newest_version() const { return newest_version_; }
+
+ private:
+  template <class T, std::uint16_t Since>
+  Error read(std::string_view bytes, AddedField<T, Since>& field) {
+    newest_version_ = std::max(newest_version_, Since);
+    ByteReader in{bytes};
+    const std::string_view nested = in.text();
+    get(in, field.emplace(T{}));
+    if (!in.done()) return CodecError::malformed;
+    return nested.empty() ? Error{} : apply(nested, *field);
+  }
+  template <class T>
+  Error read(std::string_view bytes, std::optional<T>& value) {
+    return value ? apply(bytes, *value) : CodecError::malformed;
+  }
+  template <class... Ts>
+  Error read(std::string_view bytes, std::variant<Ts...>& value) {
+    return std::visit([&](auto& each) { return apply(bytes, each); }, value);
+  }
+  template <class T>
+  Error read(std::string_view bytes, std::vector<T>& values) {
+    return read_entries(bytes, [&](std::uint64_t position, std::string_view entry) {
+      return position < values.size() ? apply(entry, values[position]) : CodecError::malformed;
+    });
+  }
+  template <PlainStruct T>
+  Error read(std::string_view bytes, T& value) {
+    return read_entries(bytes, [&](std::uint64_t position, std::string_view entry) {
+      Error error = CodecError::unknown_schema;
+      visit_members(value, [&](auto&... each) {
+        static_cast<void>(((position-- == 0 && (error = apply(entry, each), true)) || ...));
+      });
+      return error;
+    });
+  }
+  static Error read_entries(std::string_view bytes, const auto& read_entry) {
+    std::uint64_t position_min = 0;
+    for (ByteReader in{bytes}; !in.done();) {
+      const std::uint64_t position = in.varint();
+      const std::string_view entry = in.text();
+      if (!in.ok() || position < position_min) return CodecError::malformed;
+      if (const Error error = read_entry(position, entry)) return error;
+      position_min = position + 1;
+    }
+    return std::nullopt;
+  }
+
+  std::uint16_t newest_version_ = 0;
+};
+
+}  // namespace usher

@@ -1,0 +1,182 @@
+// Events, states and commands whose fields are derived (members.hpp), with their schema number and
+// their added fields. Without an added field, the bytes are those of forms.hpp.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+
+#include "actors/runtime/codec/additions.hpp"
+
+namespace usher {
+
+// ---- schemas, as Earlier<T> declares them
+
+// Returns the schema that it wrote.
+template <class T>
+std::uint8_t put_declared_schema(ByteWriter& out, const T& value) {
+  const std::uint8_t schema = written_schema<T>();
+  put_as(schema, out, value);
+  return schema;
+}
+
+namespace detail {
+
+template <class Form, class T>
+bool get_lifted(ByteReader& in, T& value) {
+  Form old{};
+  get(in, old);
+  value = lift<T>(std::move(old));
+  return true;
+}
+template <class T, class... Forms>
+bool get_one_of(EarlierForms<Forms...>, int schema, ByteReader& in, T& value) {
+  if (schema != newest_schema<T>) return ((--schema == 0 && get_lifted<Forms>(in, value)) || ...);
+  get(in, value);
+  return true;
+}
+
+}  // namespace detail
+
+// Returns false for an unknown schema.
+template <class T>
+bool get_declared_schema(int schema, ByteReader& in, T& value) {
+  static_assert(!Earlier<T>::forgets, "to forget a schema, overload get_schema()");
+  return detail::get_one_of(Earlier<T>{}, schema, in, value);
+}
+
+// A codec overloads these two for a type whose content selects the schema.
+template <class T>
+std::uint8_t put_schema(ByteWriter& out, const T& value) {
+  return put_declared_schema(out, value);
+}
+template <class T>
+bool get_schema(int schema, ByteReader& in, T& value) {
+  return get_declared_schema(schema, in, value);
+}
+
+// ---- added fields
+
+inline constexpr std::uint8_t additions_flag = 128;  // in the schema number
+
+void needs_versioned_encoding(const auto&) {}  // see members.hpp
+
+// The version of the newest added field that this process has decoded. Its writer knew that all
+// nodes read it. This node may hear of the upgrade later, and must not drop the field meanwhile.
+inline std::atomic<std::uint16_t> newest_decoded_addition{0};
+
+template <class T>
+std::string writable_additions(const T& value) {
+  const auto version = std::max(cluster_version.load(), newest_decoded_addition.load());
+  return AdditionsWriter{version}.bytes_of(value);
+}
+
+// False if encoding would leave out an added field, because some node cannot read it yet.
+template <class T>
+bool is_written_whole(const T& value) {
+  return !has_added_fields<T> ||
+         writable_additions(value) == AdditionsWriter{version_of_one_alone}.bytes_of(value);
+}
+
+template <class T>
+std::uint8_t put_versioned(ByteWriter& out, const T& value) {
+  if constexpr (has_added_fields<T>)
+    if (const std::string additions = writable_additions(value); !additions.empty())
+      return put_schema(out.text(additions), value) | additions_flag;
+  return put_schema(out, value);
+}
+
+template <class T>
+std::optional<CodecError> get_versioned(int schema, std::string_view payload, T& value) {
+  ByteReader in{payload};
+  const int flag = has_added_fields<T> ? schema & additions_flag : 0;
+  [[maybe_unused]] const std::string_view additions = flag ? in.text() : std::string_view{};
+  if (!get_schema(schema - flag, in, value)) return CodecError::unknown_schema;
+  if (!in.done()) return CodecError::malformed;
+  if constexpr (has_added_fields<T>) {
+    if (!flag) return std::nullopt;
+    AdditionsReader reader;
+    if (const auto error = reader.apply(additions, value)) return error;
+    for (auto known = newest_decoded_addition.load(); known < reader.newest_version();)
+      newest_decoded_addition.compare_exchange_weak(known, reader.newest_version());
+  }
+  return std::nullopt;
+}
+
+// ---- events and commands
+
+template <class... Ts>
+NewRecord write_alternative(std::uint16_t type, const std::variant<Ts...>& value) {
+  ByteWriter out;
+  out.reserve(usual_encoded_bytes);
+  std::uint8_t schema = 0;
+  ((schema =
+        std::holds_alternative<Ts>(value) ? put_versioned(out, *std::get_if<Ts>(&value)) : schema),
+   ...);
+  return {type, schema, out.take()};
+}
+
+namespace detail {
+
+template <class Variant, class T>
+tl::expected<Variant, CodecError> read_into_variant(int schema, std::string_view payload) {
+  T value{};
+  if (const auto error = get_versioned(schema, payload, value)) return tl::unexpected{*error};
+  return tl::expected<Variant, CodecError>{tl::in_place, std::in_place_type<T>, std::move(value)};
+}
+template <class... Ts>
+constexpr auto readers_of(std::type_identity<std::variant<Ts...>>) {
+  return std::array{&read_into_variant<std::variant<Ts...>, Ts>...};
+}
+
+}  // namespace detail
+
+template <class Variant>
+tl::expected<Variant, CodecError> read_alternative(std::size_t index, int schema,
+                                                   std::string_view payload) {
+  static constexpr auto readers = detail::readers_of(std::type_identity<Variant>{});
+  if (index >= readers.size()) return tl::unexpected{CodecError::unknown_type};
+  return readers[index](schema, payload);
+}
+
+// A command's number is its position in the variant, from 1.
+template <class Command>
+std::string write_versioned_command(const Command& command) {
+  const auto record = write_alternative(static_cast<std::uint16_t>(command.index() + 1), command);
+  return ByteWriter{}.u16(record.type).u16(record.schema).raw(record.payload).take();
+}
+template <class Command>
+tl::expected<Command, CodecError> read_versioned_command(std::string_view bytes) {
+  ByteReader in{bytes};
+  const std::uint16_t number = in.u16(), schema = in.u16();
+  if (!in.ok()) return tl::unexpected{CodecError::malformed};
+  return read_alternative<Command>(number - 1U, schema, in.rest());
+}
+
+// ---- states
+
+template <class State>
+std::string write_versioned_state(const State& state) {
+  ByteWriter out;
+  const std::uint8_t schema = put_versioned(out.reserve(usual_encoded_bytes).u8(0), state);
+  std::string bytes = out.take();
+  bytes.front() = static_cast<char>(schema);
+  return bytes;
+}
+template <class State>
+tl::expected<State, CodecError> read_versioned_state(std::string_view bytes) {
+  if (bytes.empty()) return tl::unexpected{CodecError::malformed};
+  State state{};
+  const auto schema = static_cast<std::uint8_t>(bytes.front());
+  if (const auto error = get_versioned(schema, bytes.substr(1), state))
+    return tl::unexpected{*error};
+  return state;
+}
+
+}  // namespace usher

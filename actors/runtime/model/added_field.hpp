@@ -1,0 +1,57 @@
+// An optional member that was appended to a struct after the struct was first stored or sent:
+//
+//   AddedField<std::string, 13> subtitle = {};
+//
+// `Since` is the link_version of the first release that has it. It is used like a std::optional,
+// and needs no new schema in a codec that is built on codec/versioned.hpp.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+namespace usher {
+
+template <class T, std::uint16_t Since>
+struct AddedField : std::optional<T> {
+  static_assert(Since > 12, "nodes of link version 12 and below read no added fields");
+
+  using std::optional<T>::optional;
+  AddedField() = default;
+  AddedField(std::optional<T> other) : std::optional<T>{std::move(other)} {}
+
+  [[nodiscard]] const std::optional<T>& as_optional() const { return *this; }
+};
+
+// Without these, std::optional takes an AddedField for a value, and two empty ones differ.
+template <class T, std::uint16_t Since>
+bool operator==(const AddedField<T, Since>& a, const AddedField<T, Since>& b) {
+  return a.as_optional() == b.as_optional();
+}
+template <class T, std::uint16_t Since>
+bool operator==(const AddedField<T, Since>& a, const std::optional<T>& b) {
+  return a.as_optional() == b;
+}
+template <class T, std::uint16_t Since>
+bool operator==(const std::optional<T>& a, const AddedField<T, Since>& b) {
+  return a == b.as_optional();
+}
+template <class T, std::uint16_t Since>
+bool operator!=(const AddedField<T, Since>& a, const AddedField<T, Since>& b) {
+  return a.as_optional() != b.as_optional();
+}
+template <class T, std::uint16_t Since>
+bool operator!=(const AddedField<T, Since>& a, const std::optional<T>& b) {
+  return a.as_optional() != b;
+}
+template <class T, std::uint16_t Since>
+bool operator!=(const std::optional<T>& a, const AddedField<T, Since>& b) {
+  return a != b.as_optional();
+}
+
+template <class T>
+inline constexpr bool is_added_field = false;
+template <class T, std::uint16_t Since>
+inline constexpr bool is_added_field<AddedField<T, Since>> = true;
+
+}  // namespace usher

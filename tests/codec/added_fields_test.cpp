@@ -1,0 +1,184 @@
+// One struct as three releases declare it, nested in every way that the codec supports.
+#include <doctest/doctest.h>
+
+#include "actors/runtime/codec/versioned.hpp"
+#include "base/hex.hpp"
+#include "tests/support/dice.hpp"
+
+namespace added_fields_test {
+
+using namespace usher;
+using test::Dice;
+
+namespace v12 {
+struct Part {
+  std::string name;
+  bool operator==(const Part&) const = default;
+};
+}  // namespace v12
+
+namespace v13 {
+struct Image {
+  std::string url;
+  bool operator==(const Image&) const = default;
+};
+struct Part {
+  std::string name;
+  AddedField<Image, 13> image = {};
+  bool operator==(const Part&) const = default;
+};
+}  // namespace v13
+
+namespace v14 {
+struct Image {
+  std::string url;
+  AddedField<bool, 14> is_wide = {};
+  bool operator==(const Image&) const = default;
+};
+struct Part {
+  std::string name;
+  AddedField<Image, 13> image = {};
+  AddedField<std::uint64_t, 14> age = {};
+  bool operator==(const Part&) const = default;
+};
+}  // namespace v14
+
+template <class Part>
+struct Whole {
+  Part first;
+  std::vector<Part> list;
+  std::optional<Part> maybe;
+  std::variant<bool, Part> either;
+  bool operator==(const Whole&) const = default;
+};
+using Newest = Whole<v14::Part>;
+
+// A node that has just started in a cluster of this version.
+struct NodeAt {
+  explicit NodeAt(std::uint16_t version) : before(cluster_version.exchange(version)) {
+    newest_decoded_addition = 0;
+  }
+  ~NodeAt() {
+    cluster_version = before;
+    newest_decoded_addition = 0;
+  }
+  std::uint16_t before;
+};
+
+// A seed gives the same value in every release, apart from the fields after `Version`.
+template <class Part, int Version>
+Whole<Part> drawn(test::Seed seed) {
+  Dice dice{seed};
+  const auto draw_part = [&] {
+    Part part{dice.bytes(3)};
+    [[maybe_unused]] const std::uint64_t bits = dice.bits();
+    if constexpr (Version >= 13)
+      if (bits & 1) part.image.emplace().url.assign(bits % 3, 'u');
+    if constexpr (Version >= 14) {
+      if (part.image && (bits & 2)) part.image->is_wide = (bits & 4) != 0;
+      if (bits & 8) part.age = bits % 300;
+    }
+    return part;
+  };
+  Whole<Part> whole{draw_part(), {}, {}, {}};
+  while (dice.one_in(2)) whole.list.push_back(draw_part());
+  if (dice.one_in(2)) whole.maybe = draw_part();
+  if (dice.one_in(2)) whole.either = draw_part();
+  return whole;
+}
+
+constexpr test::Seed seeds = 1'000;
+
+template <class T>
+std::optional<CodecError> error_of(const std::string& bytes) {
+  const auto read = read_versioned_state<T>(bytes);
+  return read ? std::nullopt : std::optional{read.error()};
+}
+
+template <class OldPart, int Version>
+void check_against_release() {
+  for (test::Seed seed = 0; seed < seeds; ++seed) {
+    CAPTURE(seed);
+    const Newest full = drawn<v14::Part, 14>(seed), reduced = drawn<v14::Part, Version>(seed);
+    const std::string old_bytes = write_versioned_state(drawn<OldPart, Version>(seed));
+    CHECK((read_versioned_state<Newest>(old_bytes) == reduced));
+    CHECK(write_versioned_state(reduced) == old_bytes);
+    if (full != reduced)
+      CHECK((error_of<Whole<OldPart>>(write_versioned_state(full)) == CodecError::unknown_schema));
+
+    const NodeAt upgrading{Version};
+    CHECK(write_versioned_state(full) == old_bytes);
+    CHECK(is_written_whole(full) == (full == reduced));
+  }
+}
+
+TEST_CASE("a release with added fields reads and writes the bytes of earlier releases") {
+  check_against_release<v12::Part, 12>();
+  check_against_release<v13::Part, 13>();
+}
+
+TEST_CASE("added fields survive in states and commands") {
+  using Command = std::variant<v12::Part, Newest>;
+  for (test::Seed seed = 0; seed < seeds; ++seed) {
+    CAPTURE(seed);
+    const Newest value = drawn<v14::Part, 14>(seed);
+    CHECK((read_versioned_state<Newest>(write_versioned_state(value)) == value));
+    const Command command = value;
+    CHECK((read_versioned_command<Command>(write_versioned_command(command)) == command));
+  }
+}
+
+TEST_CASE("damaged additions are refused, or are the only encoding of another value") {
+  int read = 0, refused = 0;
+  for (test::Seed seed = 0; seed < 20 * seeds; ++seed) {
+    CAPTURE(seed);
+    Dice dice{~seed};
+    std::string bytes = write_versioned_state(drawn<v14::Part, 14>(seed));
+    const std::size_t at = dice.below(bytes.size());
+    CHECK(error_of<Newest>(bytes.substr(0, at)).has_value());
+    bytes[at] = static_cast<char>(dice.below(6));
+    const auto value = read_versioned_state<Newest>(bytes);
+    if (value) CHECK(write_versioned_state(*value) == bytes);
+    ++(value ? read : refused);
+  }
+  CHECK(read > 1'000);
+  CHECK(refused > 1'000);
+}
+
+TEST_CASE("additions have the bytes of docs/journal_format.md, and no others") {
+  CHECK(to_hex(write_versioned_state(v14::Part{"A"})) == "010141");
+  CHECK(to_hex(write_versioned_state(v14::Part{"A", {}, 18U})) == "8104020200120141");
+  for (const std::string_view hex : {
+           "81000141",                  // no entry
+           "810202000141",              // an empty entry
+           "810802020012020200120141",  // a position twice
+           "810802020012010200000141",  // descending positions
+           "810502030012000141",        // a byte after the value
+       }) {
+    CAPTURE(hex);
+    CHECK((error_of<v14::Part>(from_hex(hex).value()) == CodecError::malformed));
+  }
+}
+
+TEST_CASE("a node that hears late of an upgrade keeps a field that another node has written") {
+  const std::string sent = write_versioned_state(v14::Part{"A", v14::Image{"u"}});
+  const NodeAt late{12};
+  auto received = read_versioned_state<v14::Part>(sent).value();
+  CHECK(write_versioned_state(received) == sent);
+  received.age = 18U;  // nothing has shown that all nodes read version 14
+  CHECK(write_versioned_state(received) == sent);
+}
+
+TEST_CASE("an added field is assigned and compared like an optional") {
+  const std::optional<std::string> text = "a";
+  AddedField<std::string, 13> field;
+  const std::optional<std::string> none;
+  CHECK((field == none && none == field));
+  CHECK_FALSE((field != none || none != field || field != decltype(field){}));
+  field = text;
+  CHECK((field == text && text == field && field == "a"));
+  field = std::nullopt;
+  CHECK((field == std::nullopt));
+}
+
+}  // namespace added_fields_test
