@@ -31,6 +31,7 @@ include(cmake/dependencies.cmake)
 include(cmake/shop_dependencies.cmake)
 include(cmake/raft.cmake)
 include(cmake/unity.cmake)
+include(cmake/layers.cmake)
 
 add_library(usher_flags INTERFACE)
 target_include_directories(usher_flags INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
@@ -59,29 +60,6 @@ if(USHER_TSAN)
   target_link_options(usher_flags INTERFACE -fsanitize=thread)
 endif()
 
-# usher_layer(NAME [FOLDERS folders...] [FILES patterns...] [EXCEPT regex] LINK libraries...)
-# FOLDERS takes the .cpp files directly in each folder, and FILES also searches subfolders. A file
-# belongs to the first layer that names it.
-function(usher_layer name)
-  cmake_parse_arguments(arg "" "EXCEPT" "FOLDERS;FILES;LINK" ${ARGN})
-  set(sources)
-  foreach(folder IN LISTS arg_FOLDERS)
-    file(GLOB found CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.cpp)
-    list(APPEND sources ${found})
-  endforeach()
-  foreach(pattern IN LISTS arg_FILES)
-    file(GLOB_RECURSE found CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${pattern})
-    list(APPEND sources ${found})
-  endforeach()
-  if(arg_EXCEPT)
-    list(FILTER sources EXCLUDE REGEX ${arg_EXCEPT})
-  endif()
-  list(REMOVE_ITEM sources ${usher_taken_sources})
-  set(usher_taken_sources ${usher_taken_sources} ${sources} PARENT_SCOPE)
-  add_library(${name} STATIC ${sources})
-  target_link_libraries(${name} PUBLIC usher_flags ${arg_LINK})
-endfunction()
-
 usher_layer(usher_base FOLDERS base LINK dep_expected dep_icu)
 usher_layer(usher_log FOLDERS base/log LINK usher_base dep_log)
 usher_layer(usher_model FOLDERS actors/runtime/model LINK usher_base)
@@ -104,12 +82,13 @@ usher_layer(usher_links FOLDERS actors/cluster/membership actors/cluster/transpo
             LINK usher_runtime usher_persistence dep_caf_io dep_ssl)
 # The stored formats need no actors, so their tests link them alone.
 usher_layer(usher_codec
-            FILES actors/market/*_codec.cpp actors/market/core/stream_names.cpp
-            EXCEPT delivery_codec LINK usher_domain usher_runtime_codec)
+            FILES actors/market/*_codec.cpp actors/market/core/codec.cpp
+            LINK usher_domain usher_runtime_codec)
 # Who has which event of a subscription: pure.
 usher_layer(usher_subscriptions FOLDERS actors/market/events/subscriptions LINK usher_codec)
 # Separate, so that only the server loads Pango and cairo.
-usher_layer(usher_printing FOLDERS actors/market/mail/printing LINK usher_base dep_printing)
+usher_layer(usher_mailer FOLDERS actors/market/mail/printing FILES actors/market/mail/mailer.cpp
+            LINK usher_actors dep_asio dep_printing)
 usher_layer(usher_actors FILES actors/market/*.cpp
             LINK usher_runtime usher_subscriptions dep_crypto dep_cctz dep_csv dep_curl dep_json)
 usher_layer(usher_config FOLDERS config LINK usher_base dep_expected dep_toml)
@@ -122,11 +101,19 @@ usher_layer(usher_service FOLDERS service service/cluster service/process
 usher_layer(usher_http FILES http/*.cpp
             LINK usher_service usher_actors dep_asio dep_crypto dep_json dep_ssl dep_prometheus
                  dep_yaml)
-foreach(layer IN ITEMS base consensus persistence runtime actors front service http)
-  usher_unity(usher_${layer})
+foreach(layer IN ITEMS base log consensus persistence runtime subscriptions mailer front service)
+  usher_units(usher_${layer} "all=.")
 endforeach()
-usher_unity(usher_codec APART actors/market/listings/ticket_codec.cpp)  # tests link another in its place
-usher_unity(usher_links APART actors/cluster/membership/link_version.cpp)  # tests link another in its place
+# Tests link other files in the place of those that are compiled apart.
+usher_units(usher_links "apart=link_version" "all=.")
+usher_units(usher_codec "apart=ticket_codec|show_codec" "others=.")
+usher_units(usher_config "sizes=sizing|units" "settings=.")
+usher_units(usher_domain "apart=/show.cpp|/subscription.cpp" "orders=/sales/" "tickets=/tickets/"
+            "others=.")
+usher_units(usher_actors "shows=/shows/" "events=/events/" "payments=/(payments|outbound)/"
+            "wiring=/wiring/" "sales=.")
+usher_units(usher_http "shows=/shows/" "routes=/routes/" "views=.")
+usher_cold(usher_config usher_service usher_mailer)
 # The node serves its own description.
 file(READ ${PROJECT_SOURCE_DIR}/docs/openapi.yaml OPENAPI_YAML)
 configure_file(cmake/openapi_yaml.cpp.in ${PROJECT_BINARY_DIR}/openapi_yaml.cpp @ONLY)
@@ -134,13 +121,13 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS docs/openapi.yaml
 target_sources(usher_http PRIVATE ${PROJECT_BINARY_DIR}/openapi_yaml.cpp)
 
 file(GLOB cli_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/cli/*.cpp
-     ${PROJECT_SOURCE_DIR}/cli/cluster/*.cpp ${PROJECT_SOURCE_DIR}/server/*.cpp
-     ${PROJECT_SOURCE_DIR}/server/mail/*.cpp)
+     ${PROJECT_SOURCE_DIR}/cli/cluster/*.cpp ${PROJECT_SOURCE_DIR}/server/*.cpp)
 if(EXISTS ${PROJECT_SOURCE_DIR}/main.cpp)
   add_executable(usher main.cpp ${cli_sources})
   target_link_libraries(usher PRIVATE usher_http usher_actors usher_links usher_config usher_log dep_cli
-                                      dep_httplib usher_printing)
-  usher_unity(usher)
+                                      dep_httplib usher_mailer)
+  usher_units(usher "server=^server/" "cli=.")
+  usher_cold(usher)
   target_compile_definitions(usher PRIVATE USHER_VERSION="${PROJECT_VERSION}")
   if(TARGET usher_raft)
     add_dependencies(usher usher_raft)  # lies beside it, and only a node with peers loads it

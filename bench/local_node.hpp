@@ -10,8 +10,8 @@
 #include <stdexcept>
 #include <string>
 
+#include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/node.hpp"
-#include "actors/market/wiring/ticket_shop.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 
 namespace usher::bench {

@@ -14,6 +14,7 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
+#include "actors/market/listings/ticket_service.hpp"
 #include "bench/load/histogram.hpp"
 #include "bench/load/report.hpp"
 #include "bench/local_node.hpp"
@@ -88,13 +89,14 @@ std::vector<TicketId> make_tickets(Market& market, const Plan& plan) {
     if (Steady::now() >= end) return false;
     const std::size_t i = taken.fetch_add(1);
     if (i >= tickets.size()) return false;
-    tickets[i] = market.new_ticket_id();
+    tickets[i] = market.ids.new_ticket_id();
     const Ticket::Listing listing{{"5f0c5a2b1d3e4f5a6b7c8d9e"},
                                   "Concert at the harbour, row 42 seat " + std::to_string(i),
                                   Money{12'345}};
-    market.ask(tickets[i], Ticket::Create{listing},
-               {.deadline = market.now() + ask_ms_max, .if_version = {}},
-               [asked](const Answered<Seen<Ticket>>& answer) { asked(answer.has_value()); });
+    market.tickets.ask(
+        tickets[i], Ticket::Create{listing},
+        {.deadline = market.now() + ask_ms_max, .if_version = {}},
+        [asked](const Answered<Seen<Ticket>>& answer) { asked(answer.has_value()); });
     return true;
   });
   if (loop.run(plan.clients) > 0) throw std::runtime_error("a ticket could not be made");
@@ -124,19 +126,20 @@ nlohmann::json reserve(Market& market, const std::vector<TicketId>& tickets, con
     const auto now = Steady::now();
     const std::size_t i = now < end ? taken.fetch_add(1) : tickets.size();
     if (i >= tickets.size()) return false;
-    const OrderId order = market.new_order_id(tickets[i].slot());
+    const OrderId order = market.ids.new_order_id(tickets[i].slot());
     const Ticket::Reserve command{order, {"5f0c5a2b1d3e4f5a6b7c8d9f"}, hold_ms};
-    market.ask(tickets[i], command, {.deadline = market.now() + ask_ms_max, .if_version = {}},
-               [&, asked, order, now](const Answered<Seen<Ticket>>& answer) {
-                 const auto answered = Steady::now();
-                 if (answered >= start && answered < end) {
-                   const std::lock_guard lock(mutex);
-                   if (!std::exchange(is_measuring, true)) cpu_before = cpu_seconds();
-                   latency.record(static_cast<std::uint64_t>((answered - now).count()));
-                   last = answered;
-                 }
-                 asked(answer && answer->state->hold && answer->state->hold->order == order);
-               });
+    market.tickets.ask(
+        tickets[i], command, {.deadline = market.now() + ask_ms_max, .if_version = {}},
+        [&, asked, order, now](const Answered<Seen<Ticket>>& answer) {
+          const auto answered = Steady::now();
+          if (answered >= start && answered < end) {
+            const std::lock_guard lock(mutex);
+            if (!std::exchange(is_measuring, true)) cpu_before = cpu_seconds();
+            latency.record(static_cast<std::uint64_t>((answered - now).count()));
+            last = answered;
+          }
+          asked(answer && answer->state->hold && answer->state->hold->order == order);
+        });
     return true;
   });
   const std::size_t wrong = loop.run(plan.clients);

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "actors/market/core/hosting.hpp"
-#include "actors/market/wiring/ticket_shop.hpp"
+#include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 #include "actors/runtime/shard_map.hpp"
 #include "base/clock.hpp"

@@ -4,30 +4,14 @@
 #include <optional>
 #include <utility>
 
+#include "actors/market/mail/mailer.hpp"
 #include "actors/market/wiring/node.hpp"
 #include "base/host_port.hpp"
 #include "base/log/log.hpp"
-#include "server/mail/mailer.hpp"
+#include "server/settings.hpp"
 
 namespace usher::cli {
 namespace {
-
-WaitingRoom::Rules room_rules_of(const Config& config, GatewayRates gateway) {
-  constexpr std::uint64_t gateway_calls_per_order = 2;  // create and confirm
-  WaitingRoom::Rules rules;
-  rules.per_second = config.waiting_room.admissions_per_second;
-  for (const auto limit : {static_cast<std::uint64_t>(gateway.per_endpoint),
-                           static_cast<std::uint64_t>(gateway.total + 1) / gateway_calls_per_order})
-    if (limit > 0) rules.per_second = std::min(rules.per_second, limit);
-  rules.grace_ms = config.waiting_room.grace_ms;
-  rules.admission_ms = config.waiting_room.admission_time_ms;
-  return rules;
-}
-
-std::string_view mail_transport_of(const Config& config) {
-  if (!config.mail.is_on()) return "off";
-  return config.mail.smtp_url.empty() ? "folder" : "smtp";
-}
 
 bool is_local_mail_server(const std::string& smtp_url) {
   const auto url =
@@ -51,12 +35,26 @@ MailerOptions mailer_options(const Config& config, const Secrets& secrets,
   options.from = config.mail.from;
   options.public_url =
       completed_url(config.server.public_url.empty() ? address : config.server.public_url);
+  options.currency = currency_of(config);
+  options.step_ms = config.actors.ask_deadline_ms;
   options.workers = config.mail.workers;
   options.per_address_max = config.mail.per_address_max;
   return options;
 }
 
 }  // namespace
+
+WaitingRoom::Rules room_rules_of(const Config& config, GatewayRates gateway) {
+  constexpr std::uint64_t gateway_calls_per_order = 2;  // create and confirm
+  WaitingRoom::Rules rules;
+  rules.per_second = config.waiting_room.admissions_per_second;
+  for (const auto limit : {static_cast<std::uint64_t>(gateway.per_endpoint),
+                           static_cast<std::uint64_t>(gateway.total + 1) / gateway_calls_per_order})
+    if (limit > 0) rules.per_second = std::min(rules.per_second, limit);
+  rules.grace_ms = config.waiting_room.grace_ms;
+  rules.admission_ms = config.waiting_room.admission_time_ms;
+  return rules;
+}
 
 void settle_mail_settings(Config& config, bool production) {
   if (production) config.mail.folder.clear();
@@ -69,13 +67,11 @@ void settle_mail_settings(Config& config, bool production) {
 }
 
 struct Customers::Impl {
-  Impl(const Config& settings, const Secrets& keys, Node& node, const PaymentGateway& gateway)
+  Impl(const Config& settings, const Secrets& keys, Node& node)
       : config(settings),
         secrets(keys),
         runtime(node.runtime()),
-        service(node.queries()),
-        parts{service, mail_transport_of(config), room_rules_of(config, gateway.rates()),
-              std::bind_front(&Impl::print, this)},
+        market(node.market()),
         printers(config.pdf.workers) {}
 
   void print(std::vector<PrintedTicket> tickets, Callback<std::string> done) {
@@ -94,8 +90,7 @@ struct Customers::Impl {
   const Config& config;
   const Secrets& secrets;
   const Runtime& runtime;
-  CustomerService service;
-  http::CustomerParts parts;
+  Market& market;
   std::atomic<std::size_t> printing{0};
   std::atomic<bool> is_stopping{false};
   asio::thread_pool printers;
@@ -103,22 +98,24 @@ struct Customers::Impl {
   std::optional<Mailer> mailer;
 };
 
-Customers::Customers(const Config& config, const Secrets& secrets, Node& node,
-                     const PaymentGateway& gateway)
-    : impl_(std::make_unique<Impl>(config, secrets, node, gateway)) {}
+Customers::Customers(const Config& config, const Secrets& secrets, Node& node)
+    : impl_(std::make_unique<Impl>(config, secrets, node)) {}
 Customers::~Customers() = default;
 
-http::CustomerParts& Customers::parts() { return impl_->parts; }
+void Customers::print(std::vector<PrintedTicket> tickets, Callback<std::string> done) {
+  impl_->print(std::move(tickets), std::move(done));
+}
 
-void Customers::start_mail(http::Context& context, const std::string& address) {
+void Customers::start_mail(const std::string& key, const std::string& address) {
   const Config& config = impl_->config;
   if (!config.mail.is_on()) return;
   if (config.mail.smtp_url.empty())
     log::info("no mail server is set: writing mail as .eml files",
               {{"folder", config.mail.folder}});
   MailerOptions options = mailer_options(config, impl_->secrets, address);
+  options.link_key = key;
   options.is_leader = [&runtime = impl_->runtime] { return runtime.epochs.front().load() != 0; };
-  impl_->mailer.emplace(context, std::move(options), impl_->gauges);
+  impl_->mailer.emplace(impl_->market, std::move(options), impl_->gauges);
 }
 
 void Customers::stop() {

@@ -1,12 +1,16 @@
-// Wires mail, PDF workers, account management and waiting rooms into a node.
+// Wires mail, PDF workers and waiting rooms into a node.
 #pragma once
 
 #include <memory>
 #include <string>
 #include <vector>
 
+#include "actors/market/core/answers.hpp"
+#include "actors/market/domain/shows/waiting_room.hpp"
+#include "actors/market/mail/printing/ticket_pdf.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
 #include "config/config.hpp"
-#include "http/routes/routes.hpp"
+#include "http/front/metrics.hpp"
 
 namespace usher {
 class Node;
@@ -17,16 +21,17 @@ namespace usher::cli {
 // Disables the development folder in production, and warns there if no mail is sent.
 void settle_mail_settings(Config& config, bool production);
 
+[[nodiscard]] WaitingRoom::Rules room_rules_of(const Config& config, GatewayRates gateway);
+
 class Customers {
  public:
   // Before the node starts. The arguments must outlive this object.
-  Customers(const Config& config, const Secrets& secrets, Node& node,
-            const PaymentGateway& gateway);
+  Customers(const Config& config, const Secrets& secrets, Node& node);
   ~Customers();
 
-  [[nodiscard]] http::CustomerParts& parts();
+  void print(std::vector<PrintedTicket> tickets, Callback<std::string> done);
   // `address` is used in links if server.public_url is empty.
-  void start_mail(http::Context& context, const std::string& address);
+  void start_mail(const std::string& key, const std::string& address);
   // Before the node stops.
   void stop();
   void add_figures(std::vector<http::Figure>& figures) const;

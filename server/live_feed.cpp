@@ -14,14 +14,15 @@ http::ReadAfter replay_from(Market& market, const Currency& currency, FeedNames*
   return [&market, &currency, names](http::FeedCursor after, std::size_t limit,
                                      const std::string& client, auto done) {
     // One more: the first is what proves the cursor.
-    market.feed({http::feed_after(after), limit + 1, client},
-                [after, done, &currency, names](Answered<std::vector<FeedEntry>> entries) {
-                  if (!entries) return done(std::nullopt);
-                  auto page = http::replay_page(after, *entries, currency);
-                  if (names)
-                    http::name_events(page.events, [&](auto places) { return names->of(places); });
-                  done(std::move(page));
-                });
+    market.feed.read({http::feed_after(after), limit + 1, client},
+                     [after, done, &currency, names](Answered<std::vector<FeedEntry>> entries) {
+                       if (!entries) return done(std::nullopt);
+                       auto page = http::replay_page(after, *entries, currency);
+                       if (names)
+                         http::name_events(page.events,
+                                           [&](auto places) { return names->of(places); });
+                       done(std::move(page));
+                     });
   };
 }
 

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "actors/cluster/transport/links.hpp"
-#include "actors/market/events/delivery/subscription_door.hpp"
 #include "actors/market/core/options.hpp"
+#include "actors/market/events/delivery/subscription_door.hpp"
 #include "http/front/front.hpp"
 #include "http/front/metrics.hpp"
 #include "server/sales.hpp"

@@ -23,7 +23,7 @@ void add_payment_figures(std::vector<http::Figure>& figures, PaymentMode mode,
   counter("usher_payment_webhooks_rejected_total", "Events with an invalid signature or body",
           routes.webhooks_rejected);
   counter("usher_payments_limited_total", "Payments refused after too many declines",
-          routes.limited);
+          market.payments_limited);
   gauge("usher_reconcile_differences",
         "Differences that this node's last reconciliation could not repair",
         reconciliation.differences.load());

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/subscription_door.hpp"
 #include "actors/runtime/queries/log_pages.hpp"
 #include "actors/runtime/routing/forwarding.hpp"

@@ -1,6 +1,7 @@
 #include "server/sales.hpp"
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/order.hpp"
 
 namespace usher::cli {
 namespace {

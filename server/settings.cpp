@@ -9,7 +9,7 @@
 #include "actors/market/payments/stripe_amounts.hpp"
 #include "base/host_port.hpp"
 #include "base/hundredths.hpp"
-#include "http/requests/shows/seat_import.hpp"
+#include "http/requests/shows/seat_file.hpp"
 
 namespace usher::cli {
 
@@ -243,8 +243,8 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   options.connect = config.payments.connect;
   options.connect_country = config.payments.connect_country;
   options.platform_fee_basis_points = config.payments.platform_fee_basis_points;
-  options.declines = {config.payments.declines_per_buyer_max,
-                      config.payments.declines_per_address_max, config.payments.decline_window_ms};
+  if (config.mail.is_on())
+    options.mail_transport = config.mail.smtp_url.empty() ? "folder" : "smtp";
   if (config.payments.uses_stripe() && !config.payments.stripe_publishable_key.empty())
     options.stripe_publishable_key = config.payments.stripe_publishable_key;
   return options;

@@ -7,8 +7,8 @@
 #include <string>
 #include <tl/expected.hpp>
 
-#include "actors/market/events/delivery/subscription_door.hpp"
 #include "actors/market/core/options.hpp"
+#include "actors/market/events/delivery/subscription_door.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "config/config.hpp"
 #include "config/sizing.hpp"

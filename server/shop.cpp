@@ -6,13 +6,14 @@
 
 #include "actors/cluster/membership/small_file.hpp"
 #include "actors/market/admission/admission_service.hpp"
-#include "actors/market/listings/hidden_listings.hpp"
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
+#include "actors/market/listings/hidden_listings.hpp"
+#include "actors/market/sales/decline_limit.hpp"
 #include "base/log/log.hpp"
 #include "http/routes/context.hpp"
-#include "http/routes/page.hpp"
 #include "http/routes/events/services.hpp"
+#include "http/routes/page.hpp"
 #include "http/views/delivery_view.hpp"
 #include "server/certificate.hpp"
 #include "server/cluster_routes.hpp"
@@ -54,19 +55,6 @@ void log_request(const http::RequestSeen& seen) {
                         {"us", seen.duration_us},
                         {"in", seen.bytes_in},
                         {"out", seen.bytes_out}});
-}
-
-// Covers outcomes on other nodes, and those that come after their request was answered.
-void note_payment_outcome(http::DeclineGuard& guard, const Record& record) {
-  const auto type = static_cast<RecordType>(record.type);
-  if (type != RecordType::order_payment_declined && type != RecordType::order_paid) return;
-  const auto event = decode_event<Order>(record.type, record.schema, record.payload);
-  if (!event) return;
-  if (const auto* paid = std::get_if<Order::Paid>(&*event)) guard.settle(paid->payment);
-  if (const auto* declined = std::get_if<Order::PaymentDeclined>(&*event)) {
-    guard.count(declined->payment, declined->buyer, declined->code, record.time / 1'000);
-    guard.settle(declined->payment);
-  }
 }
 
 }  // namespace
@@ -119,7 +107,10 @@ NodeParts Shop::node_parts() {
           .log = [](const std::string& text) { log::warn(text); },
           .on_news = [this](const std::string& news) { hear(news); },
           .core = parts_.place.core(),
-          .cluster = parts_.place.members()};
+          .cluster = parts_.place.members(),
+          .declines = {config.payments.declines_per_buyer_max,
+                       config.payments.declines_per_address_max, config.payments.decline_window_ms},
+          .waiting_rooms = {parts_.key, room_rules_of(config, parts_.gateway.rates())}};
 }
 
 void Shop::take_committed(const std::vector<FeedRecord>& records) {
@@ -134,6 +125,7 @@ void Shop::take_committed(const std::vector<FeedRecord>& records) {
 
 void Shop::hear(const std::string& news) {
   const auto relayed = RecordRelay::records_in(news);
+  for (const FeedRecord& each : relayed) node_.market().declines.see(each.record);
   relayed.empty() ? http::hear_of_guess(*context_, news) : tell_routes(relayed);
 }
 
@@ -142,7 +134,6 @@ void Shop::tell_routes(const std::vector<FeedRecord>& records) {
   for (const auto& record : records) {
     if (const auto sign_out = sign_out_in(record)) http::hear_of_sign_out(*context_, *sign_out);
     if (const auto token = revocation_in(record)) http::hear_of_revocation(*context_, *token);
-    note_payment_outcome(context_->declines, record.record);
     note_takedown(record.record);
   }
   streams_->set_revision(hidden_listing_count());
@@ -157,7 +148,7 @@ http::RouteServices Shop::route_services() {
   services.cluster_feed = feed_;
   services.gateway = &parts_.gateway;
   services.reconciler = &reconciler_;
-  services.customers = &customers_.parts();
+  services.print = std::bind_front(&Customers::print, &customers_);
   services.history = [this, own = parts_.store.identity()] {
     if (!was_restored(node_.runtime())) return http::History{0};
     return cluster_ ? cluster_->history() : own;  // alike on all nodes
@@ -208,7 +199,7 @@ tl::expected<void, std::string> Shop::start() {
     log::error("cannot read the takedowns, so event replays may show removed titles");
   start_if_it_can(parts_.place, node_);  // everything that it may call is there
   auto started = front_->start();
-  if (started) customers_.start_mail(*context_, address());
+  if (started) customers_.start_mail(parts_.key, address());
   return started;
 }
 
@@ -224,7 +215,7 @@ int Shop::wait_until_over() {
 
 void Shop::look_around() {
   if (looks_ % looks_per_takedowns == 0)
-    node_.market().admission()->refresh_takedowns([](const Answered<std::monostate>&) {});
+    node_.market().admission.refresh_takedowns([](const Answered<std::monostate>&) {});
   streams_->set_revision(hidden_listing_count());
   if (looks_ % looks_per_subscriptions == 0)
     subscriptions_seen_.look(node_.runtime(), node_.market());

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "actors/market/events/delivery/webhooks.hpp"
-#include "actors/market/wiring/node.hpp"
 #include "actors/market/sales/reconciler.hpp"
+#include "actors/market/wiring/node.hpp"
 #include "config/config.hpp"
 #include "http/front/front.hpp"
 #include "http/front/static_files.hpp"
@@ -97,7 +97,7 @@ class Shop {
   Webhooks webhooks_;
   LiveBackups backups_;
   Reconciler reconciler_;
-  Customers customers_{parts_.config, parts_.secrets, node_, parts_.gateway};
+  Customers customers_{parts_.config, parts_.secrets, node_};
   int looks_ = 0;
   std::unique_ptr<http::Front> front_;
 };

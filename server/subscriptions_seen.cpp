@@ -3,10 +3,10 @@
 #include <optional>
 #include <utility>
 
-#include "actors/market/events/subscription_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/remote_log.hpp"
-#include "actors/market/events/subscription_lists.hpp"
+#include "actors/market/events/delivery/subscription_lists.hpp"
 #include "actors/runtime/runtime.hpp"
 
 namespace usher::cli {
@@ -15,9 +15,9 @@ namespace {
 constexpr DurationMs look_ms_max = 1'000;
 
 void keep_awake(Market& market, const SubscriptionId& id) {
-  dynamic_cast<SubscriptionDoor&>(market).ask(
-      id, Delivery::Look{}, {.deadline = market.now() + look_ms_max, .if_version = {}},
-      [](const Answered<Seen<Delivery>>&) {});
+  market.subscriptions.ask(id, Delivery::Look{},
+                           {.deadline = market.now() + look_ms_max, .if_version = {}},
+                           [](const Answered<Seen<Delivery>>&) {});
 }
 
 }  // namespace

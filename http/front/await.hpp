@@ -41,34 +41,31 @@ class WaitingFor final : public Wait {
   std::optional<Handler> resume_;
 };
 
+namespace await_detail {
+
+// The part of awaited() that does not depend on the answer's type, so that it is compiled once.
+using AnyAnswer = std::shared_ptr<void>;
+using Resume = std::function<void(AnyAnswer)>;
+asio::awaitable<std::optional<AnyAnswer>> suspended(std::function<void(Resume)> start);
+
+}  // namespace await_detail
+
 // `start` gets the callback to hand on; it is called once, before this suspends.
 // (In GCC 12, arguments of a co_await expression that are temporaries have had bugs: everything
 // below is named first.)
 template <class T, class Start>
 asio::awaitable<T> awaited(Start start) {
   const Trace& trace = current_trace();
-  auto initiate = [&start](auto handler) {
-    using Waiting = WaitingFor<T, decltype(handler)>;
-    // Tracked: the io_context keeps running while the only thing under way is this answer.
-    auto executor = asio::prefer(asio::get_associated_executor(handler),
-                                 asio::execution::outstanding_work.tracked);
-    // std::function is copyable, the handler only movable.
-    auto waiting = std::make_shared<Waiting>(std::move(handler));
-    std::function<void(T)> done = [waiting, executor](T answer) {
-      asio::post(executor, [waiting, answer = std::move(answer)]() mutable {
-        waiting->go_on(std::move(answer));
-      });
-    };
-    start(std::move(done));
-    set_current_trace(no_trace);
+  auto begin = [&start](await_detail::Resume resume) {
+    start(std::function<void(T)>{[resume = std::move(resume)](T answer) {
+      resume(std::make_shared<T>(std::move(answer)));
+    }});
   };
-  const auto token = asio::use_awaitable;
-  auto answer =
-      co_await asio::async_initiate<const asio::use_awaitable_t<>, void(std::optional<T>)>(initiate,
-                                                                                           token);
+  auto waiting = await_detail::suspended(begin);
+  const auto answer = co_await std::move(waiting);
   set_current_trace(trace);
   if (!answer) throw GivenUp{};
-  co_return *std::move(answer);
+  co_return std::move(*static_cast<T*>(answer->get()));
 }
 
 }  // namespace usher::http

@@ -9,6 +9,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
+#include "actors/market/core/once.hpp"
 #include "actors/market/market.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/message.hpp"

@@ -10,7 +10,6 @@
 #include "http/front/json_body.hpp"
 #include "http/front/rate_limit.hpp"
 #include "http/requests/auth.hpp"
-#include "http/requests/decline_guard.hpp"
 #include "http/requests/origin.hpp"
 #include "http/requests/sign_in_guard.hpp"
 #include "http/requests/validation.hpp"
@@ -66,9 +65,11 @@ struct RouteOptions {
   bool connect = false;  // sellers are paid through payout accounts
   std::string connect_country = "us";
   std::int64_t platform_fee_basis_points = 0;
-  DeclineLimits declines;
+
   // With the sandbox every payment is a test, and orders keep the course's shape.
   [[nodiscard]] bool marks_test_orders() const { return gateway != "sandbox"; }
+  std::string_view mail_transport = "off";  // or smtp, or folder
+  [[nodiscard]] bool sends_mail() const { return mail_transport != "off"; }
   bool metrics_are_public = true;  // false: /metrics needs the operator token
 };
 

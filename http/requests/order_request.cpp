@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "actors/market/domain/shows/show.hpp"
+#include "actors/market/domain/shows/show_ids.hpp"
 #include "http/requests/error_codes.hpp"
 
 namespace usher::http {

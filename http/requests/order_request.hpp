@@ -5,15 +5,11 @@
 #include <string_view>
 #include <vector>
 
+#include "actors/market/sales/checkout.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
 #include "http/front/errors.hpp"
 
 namespace usher::http {
-
-struct OrderRequest {
-  std::optional<ShowId> show;
-  std::vector<WantedItem> items;  // 1 to Order::tickets_max tickets; all chosen if there is no show
-};
 
 // The body must have passed parse_body.
 // {showId?, ticketIds?, items?: [{category, quantity, together?} | {ticketIds, category?}]}

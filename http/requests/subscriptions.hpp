@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/events/delivery/subscription_door.hpp"
 #include "actors/market/domain/events/service_token.hpp"
 #include "actors/market/domain/events/subscription.hpp"
+#include "actors/market/events/delivery/subscription_door.hpp"
 #include "actors/market/events/subscriptions/event_id.hpp"
 #include "http/front/json_body.hpp"
 #include "http/requests/subscription_codes.hpp"

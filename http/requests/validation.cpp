@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/market/domain/price_text.hpp"
 #include "base/text.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/fields.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/error_codes.hpp"
-#include "http/requests/price_text.hpp"
 
 namespace usher::http {
 namespace {

@@ -10,6 +10,7 @@
 #include <string>
 #include <string_view>
 
+#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
 #include "http/front/message.hpp"
 #include "http/front/metrics.hpp"
@@ -22,13 +23,13 @@
 #include "http/requests/token_cache.hpp"
 #include "http/routes/routes.hpp"
 #include "http/views/conditional.hpp"
+#include "service/ask.hpp"
 
 namespace usher::http {
 
 struct PaymentCounters {
   std::atomic<std::uint64_t> webhooks{0};
   std::atomic<std::uint64_t> webhooks_rejected{0};
-  std::atomic<std::uint64_t> limited{0};  // by the decline limits
 };
 
 // Per user, for syncs and payout accounts. Their gateway calls share queues with everyone else's.
@@ -48,14 +49,17 @@ struct Context {
   RateLimiter sign_ins;
   RateLimiter sign_ups;
   const std::shared_ptr<SignInGuard> sign_in_guard;  // password workers outlive their request
-  const std::shared_ptr<SessionVersions> session_versions;  // so do event streams
-  DeclineGuard declines{options.declines, services.tell_of_guess};
+  const std::shared_ptr<SessionVersions> session_versions;        // so do event streams
+  RateLimiter downloads{{.per_second = 1, .burst = 30}, 65'536};  // PDFs and exports, per user
   RateLimiter gateway_requests{gateway_requests_per_user, options.rate_limit_clients_max};
   PaymentCounters payment_counters;
 
   // By its signature alone: http/routes/sessions.hpp asks whether it has ended.
   [[nodiscard]] std::optional<Session> claimed_session(const Request& request) const {
     return session_of(options.auth, request, market.now(), &tokens_);
+  }
+  [[nodiscard]] Invocation call_by(Principal caller) const {
+    return {market, std::move(caller), options.ask_deadline_ms};
   }
   [[nodiscard]] TimeMs steady_now() const { return services.steady_now_ms(); }
   [[nodiscard]] TimeMs deadline() const { return market.now() + options.ask_deadline_ms; }
@@ -94,7 +98,12 @@ class Routes {
 
 // One per file.
 void add_user_routes(Routes& routes);
-void add_customer_routes(Routes& routes);
+void add_password_routes(Routes& routes);
+void add_own_account_routes(Routes& routes);
+void add_moderation_routes(Routes& routes);
+void add_pdf_routes(Routes& routes);
+void add_waiting_room_routes(Routes& routes);
+void add_waiting_list_routes(Routes& routes);
 void add_ticket_routes(Routes& routes);
 void add_show_routes(Routes& routes);
 void add_order_routes(Routes& routes);
@@ -110,9 +119,14 @@ void add_operation_routes(Routes& routes);
 void add_docs_routes(Routes& routes);
 void add_settlement_routes(Routes& routes);
 
-[[nodiscard]] inline bool is(const Refusal& refusal, Rejection rejection) {
-  const auto* why = std::get_if<Rejection>(&refusal.why);
-  return why && *why == rejection;
+// Awaits a use case, or one call of a service's method, and continues on the request's thread.
+template <class T>
+asio::awaitable<Answered<T>> result_of(Task<T> task) {
+  return answer_of<T>(std::move(task));
+}
+template <class Service, class Method, class... Arguments>
+auto result_of(Service& service, Method method, Arguments&&... arguments) {
+  return result_of(task_of(service, method, std::forward<Arguments>(arguments)...));
 }
 
 }  // namespace usher::http

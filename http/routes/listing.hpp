@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "actors/market/market.hpp"
+#include "actors/market/search/ticket_search.hpp"
 #include "http/front/message.hpp"
 #include "http/front/next_link.hpp"
 #include "http/requests/options.hpp"

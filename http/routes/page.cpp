@@ -5,13 +5,13 @@
 #include <utility>
 #include <vector>
 
+#include "actors/market/listings/ticket_service.hpp"
 #include "base/json_writer.hpp"
 #include "http/front/json.hpp"
 #include "http/front/rate_limit.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/page_head.hpp"
-#include "http/routes/queries.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/page_view.hpp"
@@ -94,7 +94,8 @@ asio::awaitable<std::string> page_state(Context& context, const Request& request
   search.page.client = client_key(request.client);
   Request asked;  // what the page goes on with
   asked.query = {{"sort", "-created"}};
-  auto reading = tickets_for_sale(context.market, std::move(search));
+  auto reading =
+      result_of(context.market.tickets, &TicketService::tickets_for_sale, std::move(search));
   const auto page = co_await std::move(reading);
 
   // When nobody knows who asks, the page says nothing of it, and finds out with its first request.

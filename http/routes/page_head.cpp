@@ -4,10 +4,11 @@
 #include <optional>
 #include <utility>
 
+#include "actors/market/domain/price_text.hpp"
+#include "actors/market/listings/ticket_service.hpp"
 #include "base/hex.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/text.hpp"
-#include "http/requests/price_text.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/shows/show_head.hpp"
 #include "service/ask.hpp"
@@ -100,7 +101,7 @@ asio::awaitable<std::string> page_head(Context& context, const Request& request)
   }
   About about{std::string{shop_title}, std::string{shop_description}};
   if (const auto id = ticket_of(request.path)) {
-    auto asking = get<Ticket>(context.market, *id, context.deadline());
+    auto asking = get<Ticket>(context.market.tickets, *id, context.deadline());
     const auto ticket = co_await std::move(asking);
     if (ticket) {
       const Ticket::State& state = *ticket->state;

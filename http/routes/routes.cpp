@@ -197,10 +197,15 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   context->refused_metrics = &context->metrics.route("*", pattern_of_refusals);
   Routes routes{router, context};
   add_user_routes(routes);
-  add_customer_routes(routes);
+  add_password_routes(routes);
+  add_own_account_routes(routes);
+  add_moderation_routes(routes);
+  add_pdf_routes(routes);
+  add_waiting_room_routes(routes);
   add_ticket_routes(routes);
   add_show_routes(routes);
   add_order_routes(routes);
+  add_waiting_list_routes(routes);
   add_payment_routes(routes);
   add_payment_webhook_routes(routes);
   add_refund_routes(routes);
@@ -225,7 +230,6 @@ void finish_refusal(const Context& context, const Request& request, Response& re
 
 void hear_of_guess(Context& context, std::string_view news) {
   context.sign_in_guard->hear(news, context.steady_now());
-  context.declines.hear(news, context.market.now());
 }
 
 std::optional<std::string> sign_ins_to_keep(Context& context) {

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "actors/market/mail/printing/ticket_pdf.hpp"
 #include "actors/market/market.hpp"
 #include "http/front/metrics.hpp"
 #include "http/front/router.hpp"
@@ -24,8 +25,6 @@ class Reconciler;
 }  // namespace usher
 
 namespace usher::http {
-
-struct CustomerParts;
 
 struct BackupTaken {
   std::string folder;
@@ -53,8 +52,8 @@ struct RouteServices {
   // The market's gateway. May be null unless RouteOptions::connect is set.
   PaymentGateway* gateway = nullptr;
   Reconciler* reconciler = nullptr;  // null: this node cannot reconcile
-  // Null: no mail, PDFs, account management or waiting rooms.
-  CustomerParts* customers = nullptr;
+  // Makes a PDF on a worker. Null: this node cannot print.
+  std::function<void(std::vector<PrintedTicket>, Callback<std::string>)> print = {};
 };
 
 // Of a request: the user whom the client acts for, percent-encoded. 401 when the session is

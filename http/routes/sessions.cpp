@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/market/accounts/account_service.hpp"
 #include "http/front/errors.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/validation.hpp"
@@ -29,11 +30,8 @@ DurationMs lag_ms_max(const SessionVersions& versions) {
 }
 
 asio::awaitable<Answered<Seen<Account>>> recent_account(Context& context, Email name) {
-  auto start = [&context, name = std::move(name)](Callback<Seen<Account>> done) mutable {
-    context.market.get_recent(std::move(name), lag_ms_max(*context.session_versions),
-                              context.deadline(), std::move(done));
-  };
-  return answer_of<Seen<Account>>(std::move(start));
+  return result_of(context.market.accounts, &AccountService::get_recent, std::move(name),
+                   lag_ms_max(*context.session_versions), context.deadline());
 }
 
 // 0 for an id that never had an account.
@@ -86,7 +84,8 @@ asio::awaitable<Answered<std::monostate>> end_sessions(Context& context, Session
   for (const auto& name : accounts_of(session)) {
     Account::Command command = Account::SignOut{session.user, session.version};
     const TimeMs began = context.steady_now();
-    auto asking = ask<Account>(context.market, name, std::move(command), context.ask_options());
+    auto asking =
+        ask<Account>(context.market.accounts, name, std::move(command), context.ask_options());
     const auto account = co_await std::move(asking);
     if (account) {
       context.session_versions->learn(session.user, account->state->session_version, began);
@@ -105,7 +104,7 @@ std::function<bool()> end_of_session(const Context& context, const Session& sess
     const auto& known = context.session_versions;
     const DurationMs lag_ms = lag_ms_max(*known);
     for (const Email& name : accounts_of(session))
-      context.market.get_recent(
+      context.market.accounts.get_recent(
           name, lag_ms, context.deadline(),
           [known, as_of = context.steady_now() - lag_ms](const Answered<Seen<Account>>& account) {
             if (account) known->learn(account->state->user, account->state->session_version, as_of);

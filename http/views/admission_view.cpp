@@ -55,26 +55,26 @@ void write_listing_extras(JsonWriter& json, const Ticket::State& ticket, const C
   if (!ticket.taken_down) write_ticket_seat(json, ticket);
 }
 
-void write_pass(JsonWriter& json, const Pass& pass, const Show::State* show, bool by_payout,
-                const Currency& currency) {
+void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSummary>& show,
+                bool by_payout, const Currency& currency) {
   const Ticket::State& ticket = pass.ticket;
   json.begin_object().field("id", pass.id.hex());
   if (!pass.code.empty()) json.field("code", pass.code);
   json.field("status", pass_status_name(pass.status)).field("orderId", pass.order.hex());
-  json.field("title", show ? show->details.title : ticket.listing.title);
+  json.field("title", show ? show->title : ticket.listing.title);
   json.key("price").raw(to_decimal(ticket.listing.price, currency));
   write_ticket_seat(json, ticket);
   if (show) {
-    json.field("venue", show->details.venue);
-    json.field("when", readable_time(show->details.starts_at, show->details.time_zone));
+    json.field("venue", show->venue);
+    json.field("when", readable_time(show->starts_at, show->time_zone));
     if (ticket.seat.category < show->categories.size())
-      json.field("category", show->categories[ticket.seat.category].name);
+      json.field("category", show->categories[ticket.seat.category]);
   }
   if (ticket.admission) json.field("admittedAt", iso_time(ticket.admission->at));
   if (!pass.code.empty()) {
     json.field("received", ticket.sale()->transferred);
     json.field("resalePaidBy", std::string_view{by_payout ? "payout" : "refund"});
-    const auto percent = show ? show->details.resale_cap_percent : std::nullopt;
+    const auto percent = show ? show->resale_cap_percent : std::nullopt;
     if (const auto limit = ticket.resale_limit(by_payout, percent))
       json.key("resaleLimit").raw(to_decimal(*limit, currency));
   }

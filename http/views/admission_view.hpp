@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/market/admission/admission_service.hpp"
-#include "actors/market/domain/shows/show.hpp"
+#include "actors/market/shows/show_summary.hpp"
 #include "base/json_writer.hpp"
 
 namespace usher::http {
@@ -11,9 +11,9 @@ namespace usher::http {
 void write_listing_extras(JsonWriter& json, const Ticket::State& ticket, const Currency& currency);
 // The status that the change gives a public ticket. Empty if it is private or gives none.
 [[nodiscard]] std::string_view public_status(const Ticket::Change& change);
-// `show` is null for a standalone ticket.
-void write_pass(JsonWriter& json, const Pass& pass, const Show::State* show, bool by_payout,
-                const Currency& currency);
+// `show` is empty for a standalone ticket.
+void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSummary>& show,
+                bool by_payout, const Currency& currency);
 // Fields only. They never include the code or the holder.
 void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket);
 

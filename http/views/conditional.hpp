@@ -8,6 +8,8 @@
 #include <tl/expected.hpp>
 #include <vector>
 
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/market.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/etag.hpp"

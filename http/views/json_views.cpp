@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/market/sales/checkout.hpp"
 #include "base/hex.hpp"
 #include "http/front/json.hpp"
 #include "http/views/admission_view.hpp"

@@ -10,6 +10,10 @@
 #include "base/json_writer.hpp"
 #include "http/front/json.hpp"
 
+namespace usher {
+struct Reservation;
+}
+
 namespace usher::http {
 
 // Inside, a version counts events; outside, the first event makes version 0.

@@ -1,6 +1,6 @@
 #include "http/views/page_view.hpp"
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "base/json_writer.hpp"
 
 namespace usher::http {

@@ -98,6 +98,15 @@ ErrorAnswer answer_to(Rejection rejection) {
     case Rejection::payment_mismatch:
       return {409, code::payment_mismatch,
               "The payment service's reply does not match this payment"};
+    case Rejection::waiting_room:
+      return {403, code::waiting_room, "This show has a waiting room"};
+    case Rejection::too_many_declines:
+      return {429, code::too_many_declines, "Too many payments were declined, try again later"};
+    case Rejection::account_in_use:
+      return {409, code::account_in_use, "The account is still in use"};
+    case Rejection::resale_closed:
+      return {400, code::ticket_withdrawn,
+              "The show has begun or is cancelled, so its tickets cannot be resold"};
   }
   return answer_to_runtimes(rejection, name_of(rejection));
 }
@@ -117,7 +126,9 @@ Response problem(const Refusal& refusal) {
   const bool is_of_allocator =
       *rejection == Rejection::ticket_reserved ||
       (*rejection >= Rejection::invalid_order && *rejection <= Rejection::buyer_limit);
-  if (is_of_allocator && !refusal.detail.empty()) answer.message = refusal.detail;
+  const bool is_of_use_case = *rejection >= Rejection::waiting_room;
+  if ((is_of_allocator || is_of_use_case) && !refusal.detail.empty())
+    answer.message = refusal.detail;
   if (*rejection == Rejection::payment_declined) {
     // The gateway's words are meant for the buyer; other details are for the log.
     if (!refusal.detail.empty()) answer.message = refusal.detail;

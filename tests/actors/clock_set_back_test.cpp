@@ -50,12 +50,12 @@ TEST_CASE("a payment whose outcome is unknown is asked again after its pause, no
   const auto clock = std::make_shared<ShiftedClock>();
   TestNode node{options, std::make_shared<MemoryDisk>(), clock, 0,
                 std::make_unique<BooksGateway>(books)};
-  const auto ticket = node.market().new_ticket_id();
+  const auto ticket = node.market().ids.new_ticket_id();
   REQUIRE(node.ask(ticket, Ticket::Create{{seller, "T", Money{2000}}}));
-  const auto order = node.market().new_order_id(ticket.slot());
+  const auto order = node.market().ids.new_order_id(ticket.slot());
   REQUIRE(node.ask(ticket, Ticket::Reserve{order, bob, 2 * hour_ms}));
-  REQUIRE(
-      node.ask(order, Order::StartPayment{node.market().new_payment_id(order.slot()), bob, "tok"}));
+  REQUIRE(node.ask(
+      order, Order::StartPayment{node.market().ids.new_payment_id(order.slot()), bob, "tok"}));
   REQUIRE(node.eventually([&] { return books.charges > 0; }));
   clock->advance_ms(-hour_ms);
   books.answers = true;
@@ -69,7 +69,7 @@ TEST_CASE("what is made under a key has no more time for its second step than fo
   test::FakeMarket market;
   const TimeMs began = market.clock;
   market.meanwhile = [&] { market.clock = began - hour_ms; };
-  market.offer({seller, "T", Money{2000}}, {OnceKey{}, began + 5'000}, [](const auto&) {});
+  offer_ticket(market, {seller, "T", Money{2000}}, {OnceKey{}, began + 5'000}, [](const auto&) {});
   CHECK(market.deadlines == std::vector{began + 5'000, began - hour_ms + 5'000});
 }
 
@@ -88,12 +88,12 @@ TEST_CASE("a clock that was set back before a start keeps nobody waiting for its
     MarketOptions options;
     options.look_up_after_ms = 0;
     const auto offer = [&](TestNode& node) {
-      const auto ticket = node.market().new_ticket_id();
+      const auto ticket = node.market().ids.new_ticket_id();
       REQUIRE(node.ask(ticket, Ticket::Create{{seller, "T", Money{2000}}}));
       return ticket;
     };
     const auto reserve = [&](TestNode& node, const TicketId& ticket, DurationMs hold_ms) {
-      const auto order = node.market().new_order_id(ticket.slot());
+      const auto order = node.market().ids.new_order_id(ticket.slot());
       REQUIRE(node.ask(ticket, Ticket::Reserve{order, bob, hold_ms}));
       return order;
     };
@@ -102,15 +102,15 @@ TEST_CASE("a clock that was set back before a start keeps nobody waiting for its
       TestNode node{options, disk, clock, 0, std::make_unique<BooksGateway>(books)};
       paid = reserve(node, offer(node), 2 * hour_ms);
       held = reserve(node, offer(node), 2 * hour_ms);
-      REQUIRE(node.ask(paid,
-                       Order::StartPayment{node.market().new_payment_id(paid.slot()), bob, "tok"}));
+      REQUIRE(node.ask(
+          paid, Order::StartPayment{node.market().ids.new_payment_id(paid.slot()), bob, "tok"}));
       REQUIRE(node.stop());
     }
     clock->advance_ms(-back_ms);
     TestNode node{options, disk, clock, 0, std::make_unique<BooksGateway>(books)};
     // The operator sees it all the while.
     const auto unsettled = node.wait<Page<UnsettledRow>>([&](auto done) {
-      node.market().unsettled({10, {}}, done);
+      node.market().orders.unsettled({10, {}}, done);
     });
     REQUIRE(unsettled);
     CHECK(unsettled->rows.size() == 1);

@@ -7,9 +7,9 @@
 #include <tuple>
 #include <vector>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/restored_shop.hpp"
-#include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/projections/audit.hpp"
 #include "actors/runtime/projections/copied.hpp"
 #include "actors/runtime/projections/offline.hpp"
@@ -40,12 +40,12 @@ Shown shown_by(TestNode& node) {
   page.limit = 100;
   TicketSearch search;
   search.page = page;
-  const auto sale =
-      node.wait<Page<TicketRow>>([&](auto done) { node.market().tickets_for_sale(search, done); });
-  const auto owned =
-      node.wait<Page<TicketRow>>([&](auto done) { node.market().tickets_of(seller, page, done); });
-  const auto bought =
-      node.wait<Page<OrderRow>>([&](auto done) { node.market().orders_of(bob, page, done); });
+  const auto sale = node.wait<Page<TicketRow>>(
+      [&](auto done) { node.market().tickets.tickets_for_sale(search, done); });
+  const auto owned = node.wait<Page<TicketRow>>(
+      [&](auto done) { node.market().tickets.tickets_of(seller, page, done); });
+  const auto bought = node.wait<Page<OrderRow>>(
+      [&](auto done) { node.market().orders.orders_of(bob, page, done); });
   REQUIRE((sale && owned && bought));
   for (const auto& row : sale->rows)
     shown.for_sale.emplace_back(row.state.listing.price.minor, row.version);
@@ -59,12 +59,12 @@ Shown shown_by(TestNode& node) {
 std::vector<TicketId> use(TestNode& node) {
   std::vector<TicketId> tickets;
   for (std::int64_t price = 1; price <= 12; ++price) {
-    tickets.push_back(node.market().new_ticket_id());
+    tickets.push_back(node.market().ids.new_ticket_id());
     REQUIRE(node.ask(tickets.back(), Ticket::Create{{seller, "Concert", Money{price}}}));
     if (price % 3 == 0)
       REQUIRE(node.ask(tickets.back(), Ticket::Edit{seller, "Opera", Money{100 + price}}));
     if (price % 4 == 0) {
-      const auto order = node.market().new_order_id(tickets.back().slot());
+      const auto order = node.market().ids.new_order_id(tickets.back().slot());
       REQUIRE(node.ask(tickets.back(), Ticket::Reserve{order, bob, quarter_hour_ms}));
     }
   }
@@ -156,10 +156,11 @@ std::optional<std::string> of_another_form(std::string_view value) {
 void offer_at_once(TestNode& node, int tickets) {
   std::atomic<int> offered{0};
   for (int i = 0; i < tickets; ++i)
-    node.market().ask(node.market().new_ticket_id(),
-                      Ticket::Command{Ticket::Create{{seller, "Concert", Money{1}}}},
-                      AskOptions{node.market().now() + patience_ms, {}},
-                      [&](const Answered<Seen<Ticket>>& answer) { offered += answer ? 1 : 0; });
+    node.market().tickets.ask(
+        node.market().ids.new_ticket_id(),
+        Ticket::Command{Ticket::Create{{seller, "Concert", Money{1}}}},
+        AskOptions{node.market().now() + patience_ms, {}},
+        [&](const Answered<Seen<Ticket>>& answer) { offered += answer ? 1 : 0; });
   REQUIRE(node.eventually([&] { return offered == tickets; }));
 }
 
@@ -347,7 +348,7 @@ TEST_CASE("given snapshots that are ahead of their shards, then a copy derives a
   const auto disk = leaders->copy();
   {
     TestNode node{{}, leaders};
-    const auto order = node.market().new_order_id(tickets[0].slot());
+    const auto order = node.market().ids.new_order_id(tickets[0].slot());
     REQUIRE(node.ask(tickets[0], Ticket::Reserve{order, bob, quarter_hour_ms}));
     REQUIRE(node.ask(order, Order::Cancel{bob}));
     REQUIRE(node.eventually([&] { return !node.get(tickets[0])->state->hold; }));
@@ -403,7 +404,7 @@ TEST_CASE("a node that runs finds rows and snapshots that do not follow from its
       TestNode node{{}, disk};
       row = Hosted<Ticket>::rows(tickets[0], *node.get(tickets[0])->state).front();
       shard = node.runtime().shards.shard_of(tickets[0].slot());
-      const auto order = node.market().new_order_id(tickets[0].slot());
+      const auto order = node.market().ids.new_order_id(tickets[0].slot());
       REQUIRE(node.ask(tickets[0], Ticket::Reserve{order, bob, quarter_hour_ms}));
     }
     WriteBatch batch;
@@ -438,12 +439,13 @@ TEST_CASE("titles that take long to compare end a page of a search sooner") {
     std::string title;
     for (int i = 0; i < 200; ++i) title += letter;
     for (int i = 0; i < 10; ++i)
-      REQUIRE(node.ask(node.market().new_ticket_id(), Ticket::Create{{seller, title, Money{1}}}));
+      REQUIRE(
+          node.ask(node.market().ids.new_ticket_id(), Ticket::Create{{seller, title, Money{1}}}));
     TicketSearch search;
     search.text = "opera";
     search.page.limit = 20;
     const auto page = node.wait<Page<TicketRow>>(
-        [&](auto done) { node.market().tickets_for_sale(search, done); });
+        [&](auto done) { node.market().tickets.tickets_for_sale(search, done); });
     CHECK(page.value().next.has_value() == (letter != "a"));
   }
 }
@@ -628,7 +630,7 @@ TEST_CASE(
   REQUIRE_FALSE(node.get(reserved)->state->is_for_sale());
   clock->advance_ms(quarter_hour_ms);
   CHECK(node.eventually([&] { return node.get(reserved)->state->is_for_sale(); }));
-  const auto order = node.market().new_order_id(reserved.slot());
+  const auto order = node.market().ids.new_order_id(reserved.slot());
   CHECK(node.ask(reserved, Ticket::Reserve{order, bob, quarter_hour_ms}));
 }
 

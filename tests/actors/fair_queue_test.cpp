@@ -13,6 +13,7 @@
 #include <thread>
 #include <vector>
 
+#include "actors/market/accounts/password_service.hpp"
 #include "actors/runtime/scheduling/fair_line.hpp"
 #include "actors/runtime/scheduling/worker_pool.hpp"
 #include "tests/support/test_node.hpp"
@@ -96,11 +97,11 @@ TEST_CASE("a crowd that asks for lists holds up neither expiry nor anybody's com
   const UserId seller{"seller"}, bob{"bob"};
   std::vector<TicketId> tickets;
   for (int i = 0; i < 20; ++i) {
-    tickets.push_back(node.market().new_ticket_id());
+    tickets.push_back(node.market().ids.new_ticket_id());
     REQUIRE(node.ask(tickets.back(), Ticket::Create{{seller, "T", Money{2000}}}));
-    REQUIRE(
-        node.ask(tickets.back(),
-                 Ticket::Reserve{node.market().new_order_id(tickets.back().slot()), bob, 60'000}));
+    REQUIRE(node.ask(
+        tickets.back(),
+        Ticket::Reserve{node.market().ids.new_order_id(tickets.back().slot()), bob, 60'000}));
   }
   std::promise<void> go_on;
   const auto gone_on = go_on.get_future().share();
@@ -109,7 +110,7 @@ TEST_CASE("a crowd that asks for lists holds up neither expiry nor anybody's com
   TicketSearch search;
   search.page.client = "crowd";
   for (int i = 0; i < crowd; ++i)
-    node.market().tickets_for_sale(search, [&, gone_on](Answered<Page<TicketRow>> page) {
+    node.market().tickets.tickets_for_sale(search, [&, gone_on](Answered<Page<TicketRow>> page) {
       if (!page) ++refused;
       if (page) gone_on.wait();
       ++answered;
@@ -140,7 +141,7 @@ TEST_CASE("whoever asks more waits for himself: another client's list is next") 
   const auto ask = [&](const std::string& client) {
     TicketSearch search;
     search.page.client = client;
-    node.market().tickets_for_sale(search, [&, client, gone_on](Answered<Page<TicketRow>>) {
+    node.market().tickets.tickets_for_sale(search, [&, client, gone_on](Answered<Page<TicketRow>>) {
       gone_on.wait();
       const std::lock_guard lock{mutex};
       order.push_back(client);
@@ -171,11 +172,13 @@ TEST_CASE("nobody waits for a list for longer than anybody would wait for a page
   TicketSearch search;
   search.page.client = "office";
   for (int i = 0; i < 3; ++i)
-    node.market().tickets_for_sale(search, [&, gone_on](const Answered<Page<TicketRow>>& page) {
-      gone_on.wait();
-      if (!page && page.error().retry_after_ms > 120) is_told_to_wait_longer = true;
-      ++(page ? shown : refused);
-    });
+    node.market().tickets.tickets_for_sale(search,
+                                           [&, gone_on](const Answered<Page<TicketRow>>& page) {
+                                             gone_on.wait();
+                                             if (!page && page.error().retry_after_ms > 120)
+                                               is_told_to_wait_longer = true;
+                                             ++(page ? shown : refused);
+                                           });
   CHECK(node.eventually([&] { return node.gauges().reader_queue == 3; }));
   std::this_thread::sleep_for(std::chrono::milliseconds{150});  // the first one takes so long
   go_on.set_value();
@@ -195,11 +198,12 @@ TEST_CASE("whoever has many passwords hashed waits for himself, too") {
   std::mutex mutex;
   Names order;
   const auto sign_up = [&](const std::string& client) {
-    node.market().hash_password(client, "secret", [&, client, gone_on](Answered<std::string>) {
-      gone_on.wait();
-      const std::lock_guard lock{mutex};
-      order.push_back(client);
-    });
+    node.market().passwords.hash_password(client, "secret",
+                                          [&, client, gone_on](Answered<std::string>) {
+                                            gone_on.wait();
+                                            const std::lock_guard lock{mutex};
+                                            order.push_back(client);
+                                          });
   };
   for (int i = 0; i < 50; ++i) sign_up("crowd");
   sign_up("visitor");
@@ -222,10 +226,11 @@ TEST_CASE("whoever was let in by a wrong estimate is refused when he has waited 
   const auto gone_on = go_on.get_future().share();
   std::atomic<int> made{0}, refused{0};
   const auto sign_up = [&] {
-    node.market().hash_password("crowd", "secret", [&, gone_on](const Answered<std::string>& hash) {
-      gone_on.wait();
-      ++(hash ? made : refused);
-    });
+    node.market().passwords.hash_password("crowd", "secret",
+                                          [&, gone_on](const Answered<std::string>& hash) {
+                                            gone_on.wait();
+                                            ++(hash ? made : refused);
+                                          });
   };
   for (int i = 0; i < 3; ++i) sign_up();
   CHECK(node.eventually([&] { return node.gauges().password_queue == 3; }));

@@ -8,11 +8,16 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/wiring/node.hpp"
+#include "actors/market/accounts/account_service.hpp"
 #include "actors/market/listings/listings.hpp"
-#include "actors/market/wiring/ticket_shop.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/sales/checkout.hpp"
+#include "actors/market/sales/order_service.hpp"
+#include "actors/market/wiring/all_aggregates.hpp"
+#include "actors/market/wiring/node.hpp"
 #include "persistence/memory_store.hpp"
 #include "tests/support/led_by_hand.hpp"
+#include "tests/support/market_services.hpp"
 #include "tests/support/memory_links.hpp"
 #include "tests/support/turn_by_turn.hpp"
 
@@ -112,27 +117,30 @@ struct Shops {
   template <class A>
   Answered<Seen<A>> ask(std::size_t door, typename A::Key id, typename A::Command command) {
     return answer<Seen<A>>([&](auto done) {
-      market(door).ask(id, std::move(command), AskOptions{deadline(), {}}, std::move(done));
+      service_for(market(door), id)
+          .ask(id, std::move(command), AskOptions{deadline(), {}}, std::move(done));
     });
   }
   template <class A>
   Answered<Seen<A>> get(std::size_t door, typename A::Key id) {
-    return answer<Seen<A>>([&](auto done) { market(door).get(id, deadline(), std::move(done)); });
+    return answer<Seen<A>>(
+        [&](auto done) { service_for(market(door), id).get(id, deadline(), std::move(done)); });
   }
   TicketId offer(std::size_t door) {
-    const auto ticket = market(door).new_ticket_id();
+    const auto ticket = market(door).ids.new_ticket_id();
     REQUIRE(ask<Ticket>(door, ticket, Ticket::Create{{seller, "Concert", Money{2'000}}}));
     return ticket;
   }
   Answered<Reservation> reserve(std::size_t door, TicketId ticket) {
     return answer<Reservation>([&](auto done) {
-      market(door).reserve(ticket, bob, quarter_hour_ms, {{}, deadline()}, std::move(done));
+      reserve_ticket(market(door), ticket, bob, quarter_hour_ms, {{}, deadline()}, std::move(done));
     });
   }
   auto pay(std::size_t door, OrderId order) {
     return hear<Seen<Order>>([&](auto done) {
-      const auto payment = market(door).new_payment_id(order.slot());
-      market(door).pay(order, {payment, bob, "tok"}, AskOptions{deadline(), {}}, std::move(done));
+      const auto payment = market(door).ids.new_payment_id(order.slot());
+      market(door).orders.pay(order, {payment, bob, "tok"}, AskOptions{deadline(), {}},
+                              std::move(done));
     });
   }
   std::size_t live_orders() const {
@@ -221,12 +229,12 @@ TEST_CASE("200 orders of one buyer through three nodes at once never exceed the 
     std::size_t reserved = 0, too_many = 0;
     for (std::size_t i = 0; i < tickets.size(); ++i) {
       Market& market = shops.market(i);
-      const auto id = market.new_order_id(tickets[i].slot());
-      market.ask(tickets[i], Ticket::Reserve{id, bob, quarter_hour_ms},
-                 AskOptions{shops.deadline(), {}}, [&](Answered<Seen<Ticket>> answer) {
-                   if (answer) ++reserved;
-                   if (is_rejected(answer, Rejection::too_many_reservations)) ++too_many;
-                 });
+      const auto id = market.ids.new_order_id(tickets[i].slot());
+      market.tickets.ask(tickets[i], Ticket::Reserve{id, bob, quarter_hour_ms},
+                         AskOptions{shops.deadline(), {}}, [&](Answered<Seen<Ticket>> answer) {
+                           if (answer) ++reserved;
+                           if (is_rejected(answer, Rejection::too_many_reservations)) ++too_many;
+                         });
     }
     shops.turns.run();
     CHECK(reserved == (storm == 0 ? live_max : 0));
@@ -263,7 +271,7 @@ TEST_CASE("whoever cancels is told so when the node that counts his orders has h
     return parcel.to == 1 ? MemoryLinks::Fate::waits : MemoryLinks::Fate::arrives;
   });
   const auto cancelled = shops.hear<Seen<Order>>([&](auto done) {
-    shops.market(1).ask(order, Order::Cancel{bob}, AskOptions{shops.deadline(), {}}, done);
+    shops.market(1).orders.ask(order, Order::Cancel{bob}, AskOptions{shops.deadline(), {}}, done);
   });
   CHECK(cancelled->empty());
   shops.links.weather({});
@@ -323,7 +331,7 @@ TEST_CASE("new buyers share a round, but not while the leader before may still h
     rounds = 0;
     for (int i = 0; i < crowd; ++i) {
       const auto ticket = shops.offer(0);
-      const auto order = shops.market(0).new_order_id(ticket.slot());
+      const auto order = shops.market(0).ids.new_order_id(ticket.slot());
       const UserId buyer{std::to_string(++buyers)};
       REQUIRE(shops.ask<Ticket>(0, ticket, Ticket::Reserve{order, buyer, quarter_hour_ms}));
     }
@@ -347,8 +355,9 @@ TEST_CASE("an account is read at any node while that is known to lag little, els
   REQUIRE(shops.ask<Account>(0, name, Account::SignUp{bob, name.text, "hash"}));
   constexpr DurationMs lag_ms = 200;
   const auto recent = [&] {
-    return shops.answer<Seen<Account>>(
-        [&](auto done) { shops.market(1).get_recent(name, lag_ms, shops.deadline(), done); });
+    return shops.answer<Seen<Account>>([&](auto done) {
+      shops.market(1).accounts.get_recent(name, lag_ms, shops.deadline(), done);
+    });
   };
   CHECK(is_rejected(recent(), Rejection::not_found));  // here no journal has what another leads
   hears_others = false;

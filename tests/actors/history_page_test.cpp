@@ -54,12 +54,12 @@ bool same(const HistoryEntry<Ticket>& a, const HistoryEntry<Ticket>& b) {
 TEST_CASE("every page of a ticket's history is a piece of the whole, and costs the same") {
   TestNode node;
   const UserId seller{"seller"}, bob{"bob"};
-  const auto id = node.market().new_ticket_id();
+  const auto id = node.market().ids.new_ticket_id();
   REQUIRE(node.ask(id, Ticket::Create{{seller, "first", Money{100}}}));
   for (int i = 0; i < 60; ++i) {
     if (i % 3 != 0)
       REQUIRE(node.ask(id, Ticket::Edit{seller, "title " + std::to_string(i), Money{100 + i}}));
-    const auto order = node.market().new_order_id(id.slot());
+    const auto order = node.market().ids.new_order_id(id.slot());
     REQUIRE(node.ask(id, Ticket::Reserve{order, bob, 60'000}));
     if (i == 59) {
       REQUIRE(node.pay(order, "bob", "tok_visa"));
@@ -93,7 +93,7 @@ TEST_CASE("every page of a ticket's history is a piece of the whole, and costs t
     for (std::size_t i = 0; i < expected; ++i) CHECK(same((*page)[i], (*whole)[after + i]));
   }
   const auto unknown =
-      read_history<Ticket>(**journal, shard, node.market().new_ticket_id(), 1'000, limit);
+      read_history<Ticket>(**journal, shard, node.market().ids.new_ticket_id(), 1'000, limit);
   CHECK(rejection_of(unknown) == Rejection::not_found);
 }
 

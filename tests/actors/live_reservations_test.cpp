@@ -27,7 +27,7 @@ const UserId bob{"bob"};
 OrderId order(std::uint64_t number) { return OrderId::draw(1'700'000'000'000'000, 0, number); }
 
 TicketId offer(TestNode& node) {
-  const auto ticket = node.market().new_ticket_id();
+  const auto ticket = node.market().ids.new_ticket_id();
   REQUIRE(node.ask(ticket, Ticket::Create{{UserId{"seller"}, "T", Money{2000}}}));
   return ticket;
 }
@@ -212,7 +212,7 @@ TEST_CASE("the repeat of a request whose order has ended takes no place") {
   TestNode node{{}, std::make_shared<MemoryDisk>(), std::make_shared<ShiftedClock>(), 1};
   for (int i = 0; i < 3; ++i) {
     const auto ticket = offer(node);
-    const auto id = node.market().new_order_id(ticket.slot());
+    const auto id = node.market().ids.new_order_id(ticket.slot());
     REQUIRE(node.ask(ticket, Ticket::Reserve{id, bob, 60'000}));
     REQUIRE(node.pay(id, "bob", "tok_visa"));
     CHECK(node.ask(ticket, Ticket::Reserve{id, bob, 60'000}).has_value());
@@ -307,8 +307,8 @@ TEST_CASE("a buyer's orders are read beyond the first page, but not by who must 
   constexpr std::size_t orders = 70;
   for (std::size_t count = 1; count <= orders; ++count) {
     const auto ticket = offer(node);
-    REQUIRE(
-        node.ask(ticket, Ticket::Reserve{node.market().new_order_id(ticket.slot()), bob, 60'000}));
+    REQUIRE(node.ask(ticket,
+                     Ticket::Reserve{node.market().ids.new_order_id(ticket.slot()), bob, 60'000}));
     REQUIRE(live_orders_of(node.journal(), bob)->size() == count);
   }
   CHECK_FALSE(live_orders_of(node.journal(), bob, Reach::memory));
@@ -320,12 +320,12 @@ TEST_CASE("an order is read as live until it has ended, also while it is being p
   TestNode node;
   const auto reserve = [&] {
     const auto ticket = offer(node);
-    const auto id = node.market().new_order_id(ticket.slot());
+    const auto id = node.market().ids.new_order_id(ticket.slot());
     REQUIRE(node.ask(ticket, Ticket::Reserve{id, bob, 60'000}));
     return id;
   };
   const auto reserved = reserve(), in_payment = reserve(), paid = reserve(), cancelled = reserve();
-  const auto payment = node.market().new_payment_id(in_payment.slot());
+  const auto payment = node.market().ids.new_payment_id(in_payment.slot());
   REQUIRE(node.ask(in_payment, Order::StartPayment{payment, bob, "tok_hang"}));
   REQUIRE(node.pay(paid, "bob", "tok_visa"));
   REQUIRE(node.ask(cancelled, Order::Cancel{bob}));
@@ -343,18 +343,18 @@ TEST_CASE(
     std::atomic<int> granted{0}, too_many{0}, others{0};
     std::atomic<int> left{static_cast<int>(tickets.size())};
     for (const auto& ticket : tickets) {
-      const auto id = node.market().new_order_id(ticket.slot());
-      node.market().ask(ticket, Ticket::Reserve{id, bob, 60'000},
-                        AskOptions{node.market().now() + patience_ms, {}},
-                        [&](Answered<Seen<Ticket>> answer) {
-                          if (answer)
-                            ++granted;
-                          else if (rejection_of(answer) == Rejection::too_many_reservations)
-                            ++too_many;
-                          else
-                            ++others;
-                          --left;
-                        });
+      const auto id = node.market().ids.new_order_id(ticket.slot());
+      node.market().tickets.ask(ticket, Ticket::Reserve{id, bob, 60'000},
+                                AskOptions{node.market().now() + patience_ms, {}},
+                                [&](Answered<Seen<Ticket>> answer) {
+                                  if (answer)
+                                    ++granted;
+                                  else if (rejection_of(answer) == Rejection::too_many_reservations)
+                                    ++too_many;
+                                  else
+                                    ++others;
+                                  --left;
+                                });
     }
     REQUIRE(node.eventually([&] { return left == 0; }));
     CHECK(live_now(node) == live_max);
@@ -375,7 +375,7 @@ TEST_CASE("whoever is answered that an order has ended may reserve again at once
   TestNode node{{}, std::make_shared<MemoryDisk>(), std::make_shared<ShiftedClock>(), 1};
   const auto ticket = offer(node);
   const auto reserve = [&](const TicketId& wanted) {
-    const auto id = node.market().new_order_id(wanted.slot());
+    const auto id = node.market().ids.new_order_id(wanted.slot());
     return std::pair{id, node.ask(wanted, Ticket::Reserve{id, bob, 60'000})};
   };
   for (int i = 0; i < 300; ++i) {
@@ -393,7 +393,8 @@ TEST_CASE("an order that expires gives its place back") {
   const auto clock = std::make_shared<ShiftedClock>();
   TestNode node{{}, std::make_shared<MemoryDisk>(), clock, 1};
   const auto reserve = [&](const TicketId& ticket) {
-    return node.ask(ticket, Ticket::Reserve{node.market().new_order_id(ticket.slot()), bob, 50});
+    return node.ask(ticket,
+                    Ticket::Reserve{node.market().ids.new_order_id(ticket.slot()), bob, 50});
   };
   REQUIRE(reserve(offer(node)).has_value());
   const auto next = offer(node);
@@ -414,7 +415,7 @@ TEST_CASE("whoever reads that an order has run out may reserve at once, however 
   };
   const auto reserve = [&](DurationMs hold_ms) {
     const auto ticket = offer(node);
-    const auto id = node.market().new_order_id(ticket.slot());
+    const auto id = node.market().ids.new_order_id(ticket.slot());
     return std::pair{id, node.ask(ticket, Ticket::Reserve{id, bob, hold_ms})};
   };
   const auto first = reserve(50);

@@ -5,6 +5,7 @@
 #include <thread>
 #include <vector>
 
+#include "actors/market/accounts/password_service.hpp"
 #include "actors/runtime/entities/aggregate_actor.hpp"
 #include "tests/support/test_node.hpp"
 
@@ -19,13 +20,13 @@ const UserId seller{"seller"}, bob{"bob"}, eve{"eve"};
 constexpr DurationMs quarter_hour_ms = 15 * 60'000;
 
 TicketId sell(TestNode& node, std::int64_t price = 2'000) {
-  const auto id = node.market().new_ticket_id();
+  const auto id = node.market().ids.new_ticket_id();
   REQUIRE(node.ask(id, Ticket::Create{{seller, "Concert", Money{price}}}));
   return id;
 }
 
 OrderId reserve(TestNode& node, TicketId ticket, const UserId& buyer = bob) {
-  const auto order = node.market().new_order_id(ticket.slot());
+  const auto order = node.market().ids.new_order_id(ticket.slot());
   REQUIRE(node.ask(ticket, Ticket::Reserve{order, buyer, quarter_hour_ms}));
   return order;
 }
@@ -47,8 +48,8 @@ TEST_CASE("a ticket is created, edited and read back, and its version counts its
 TEST_CASE("what does not exist is not found, and is found as soon as it exists") {
   TestNode node;
   const auto ticket = sell(node);
-  const auto order = node.market().new_order_id(ticket.slot());
-  CHECK(rejection_of(node.get(node.market().new_ticket_id())) == Rejection::not_found);
+  const auto order = node.market().ids.new_order_id(ticket.slot());
+  CHECK(rejection_of(node.get(node.market().ids.new_ticket_id())) == Rejection::not_found);
   CHECK(rejection_of(node.get(order)) == Rejection::not_found);
   REQUIRE(node.ask(ticket, Ticket::Reserve{order, bob, quarter_hour_ms}));
   const auto seen = node.get(order);
@@ -107,7 +108,7 @@ TEST_CASE("a cancelled order frees its ticket for the next buyer") {
   TestNode node;
   const auto ticket = sell(node);
   const auto order = reserve(node, ticket);
-  CHECK(rejection_of(node.ask(ticket, Ticket::Reserve{node.market().new_order_id(ticket.slot()),
+  CHECK(rejection_of(node.ask(ticket, Ticket::Reserve{node.market().ids.new_order_id(ticket.slot()),
                                                       eve, quarter_hour_ms})) ==
         Rejection::ticket_reserved);
   REQUIRE(node.ask(order, Order::Cancel{bob}));
@@ -122,15 +123,15 @@ TEST_CASE("whoever is answered that an order is off finds its ticket for sale") 
   constexpr int rounds = 100;
   for (int round = 0; round < rounds; ++round) {
     const auto order = reserve(node, ticket);
-    const auto next = node.market().new_order_id(ticket.slot());
+    const auto next = node.market().ids.new_order_id(ticket.slot());
     const auto reserved = node.wait<Seen<Ticket>>([&](auto done) {
       // From within the answer: nothing can be sooner.
-      node.market().ask(
+      node.market().orders.ask(
           order, Order::Cancel{bob}, AskOptions{node.market().now() + patience_ms, {}},
           [&node, ticket, next, done](Answered<Seen<Order>> cancelled) {
             REQUIRE(cancelled);
-            node.market().ask(ticket, Ticket::Reserve{next, eve, quarter_hour_ms},
-                              AskOptions{node.market().now() + patience_ms, {}}, done);
+            node.market().tickets.ask(ticket, Ticket::Reserve{next, eve, quarter_hour_ms},
+                                      AskOptions{node.market().now() + patience_ms, {}}, done);
           });
     });
     REQUIRE(reserved);
@@ -181,12 +182,12 @@ TEST_CASE("two hundred buyers at once: one gets the ticket") {
   std::atomic<int> won{0}, lost{0};
   constexpr int buyers = 200;
   for (int i = 0; i < buyers; ++i) {
-    node.market().ask(ticket,
-                      Ticket::Reserve{node.market().new_order_id(ticket.slot()),
-                                      {"buyer" + std::to_string(i)},
-                                      quarter_hour_ms},
-                      AskOptions{node.market().now() + patience_ms, {}},
-                      [&](Answered<Seen<Ticket>> answer) { ++(answer ? won : lost); });
+    node.market().tickets.ask(ticket,
+                              Ticket::Reserve{node.market().ids.new_order_id(ticket.slot()),
+                                              {"buyer" + std::to_string(i)},
+                                              quarter_hour_ms},
+                              AskOptions{node.market().now() + patience_ms, {}},
+                              [&](Answered<Seen<Ticket>> answer) { ++(answer ? won : lost); });
   }
   REQUIRE(node.eventually([&] { return won + lost == buyers; }));
   CHECK(won == 1);
@@ -198,12 +199,12 @@ TEST_CASE("commands that wait for one ticket are decided in order and appended t
   constexpr int edits = 2'000;
   std::atomic<int> done{0};
   for (int i = 0; i < edits; ++i)
-    node.market().ask(ticket, Ticket::Edit{seller, "Concert", Money{i + 1}},
-                      AskOptions{node.market().now() + patience_ms, {}},
-                      [&](Answered<Seen<Ticket>> answer) {
-                        CHECK(answer.has_value());
-                        ++done;
-                      });
+    node.market().tickets.ask(ticket, Ticket::Edit{seller, "Concert", Money{i + 1}},
+                              AskOptions{node.market().now() + patience_ms, {}},
+                              [&](Answered<Seen<Ticket>> answer) {
+                                CHECK(answer.has_value());
+                                ++done;
+                              });
   REQUIRE(node.eventually([&] { return done == edits; }));
   const auto seen = node.get(ticket);
   CHECK(seen->version == edits + 1);
@@ -242,22 +243,22 @@ TEST_CASE("the limit of aggregates in memory holds on a slow disk, and so does t
     constexpr int wanted = 300;
     std::atomic<int> done{0};
     std::vector<TicketId> tickets;
-    for (int i = 0; i < wanted; ++i) tickets.push_back(node.market().new_ticket_id());
+    for (int i = 0; i < wanted; ++i) tickets.push_back(node.market().ids.new_ticket_id());
     for (const auto& ticket : tickets)
-      node.market().ask(ticket, Ticket::Create{{seller, "Concert", Money{1}}},
-                        AskOptions{node.market().now() + patience_ms, {}},
-                        [&](Answered<Seen<Ticket>> answer) {
-                          CHECK(answer.has_value());
-                          ++done;
-                        });
+      node.market().tickets.ask(ticket, Ticket::Create{{seller, "Concert", Money{1}}},
+                                AskOptions{node.market().now() + patience_ms, {}},
+                                [&](Answered<Seen<Ticket>> answer) {
+                                  CHECK(answer.has_value());
+                                  ++done;
+                                });
     REQUIRE(node.eventually([&] { return done == wanted; }));
     CHECK(most > 32);
     CHECK(most <= 64);
     // While some of them are on their way out.
     for (const auto& ticket : tickets)
-      node.market().ask(ticket, Ticket::Edit{seller, "Opera", Money{2}},
-                        AskOptions{node.market().now() + patience_ms, {}},
-                        [&](Answered<Seen<Ticket>>) { ++done; });
+      node.market().tickets.ask(ticket, Ticket::Edit{seller, "Opera", Money{2}},
+                                AskOptions{node.market().now() + patience_ms, {}},
+                                [&](Answered<Seen<Ticket>>) { ++done; });
     CHECK(node.stop());
     CHECK(done == 2 * wanted);
     CHECK(most <= 64);
@@ -273,20 +274,20 @@ TEST_CASE("a buyer who waits hears the outcome though the order is told to leave
   const auto order = reserve(node, sell(node));
   std::atomic<bool> is_answered{false};
   Answered<Seen<Order>> paid = tl::unexpected(Refusal{Failure::unknown, 0, {}});
-  node.market().pay(order, {node.market().new_payment_id(order.slot()), bob, "tok_slow"},
-                    AskOptions{node.market().now() + patience_ms, {}},
-                    [&](Answered<Seen<Order>> answer) {
-                      paid = std::move(answer);
-                      is_answered = true;
-                    });
+  node.market().orders.pay(order, {node.market().ids.new_payment_id(order.slot()), bob, "tok_slow"},
+                           AskOptions{node.market().now() + patience_ms, {}},
+                           [&](Answered<Seen<Order>> answer) {
+                             paid = std::move(answer);
+                             is_answered = true;
+                           });
   std::atomic<int> crowd{0};
   for (int i = 0; i < 100; ++i)
-    node.market().ask(node.market().new_ticket_id(), Ticket::Create{{seller, "Concert", Money{1}}},
-                      AskOptions{node.market().now() + patience_ms, {}},
-                      [&](Answered<Seen<Ticket>> answer) {
-                        CHECK(answer.has_value());
-                        ++crowd;
-                      });
+    node.market().tickets.ask(
+        node.market().ids.new_ticket_id(), Ticket::Create{{seller, "Concert", Money{1}}},
+        AskOptions{node.market().now() + patience_ms, {}}, [&](Answered<Seen<Ticket>> answer) {
+          CHECK(answer.has_value());
+          ++crowd;
+        });
   REQUIRE(node.eventually([&] { return is_answered.load() && crowd == 100; }));
   REQUIRE(paid);
   CHECK(paid->state->status == Order::Status::complete);
@@ -296,8 +297,8 @@ TEST_CASE("a command whose deadline has passed is not executed") {
   TestNode node;
   const auto ticket = sell(node);
   const auto late = node.wait<Seen<Ticket>>([&](auto done) {
-    node.market().ask(ticket, Ticket::Edit{seller, "Late", Money{1}},
-                      AskOptions{node.market().now() - 1, {}}, done);
+    node.market().tickets.ask(ticket, Ticket::Edit{seller, "Late", Money{1}},
+                              AskOptions{node.market().now() - 1, {}}, done);
   });
   REQUIRE_FALSE(late);
   CHECK(std::get<Failure>(late.error().why) == Failure::timed_out);
@@ -337,7 +338,7 @@ TEST_CASE("lists show what was answered: for sale, mine, my orders, by time and 
   }
   auto prices = [&](TicketSearch search) {
     auto page = node.wait<Page<TicketRow>>(
-        [&](auto done) { node.market().tickets_for_sale(search, done); });
+        [&](auto done) { node.market().tickets.tickets_for_sale(search, done); });
     REQUIRE(page);
     std::vector<std::int64_t> out;
     for (const auto& row : page->rows) out.push_back(row.state.listing.price.minor);
@@ -352,15 +353,15 @@ TEST_CASE("lists show what was answered: for sale, mine, my orders, by time and 
 
   const auto order = reserve(node, tickets[1]);
   CHECK(prices({}) == Prices{300, 200});
-  const auto mine =
-      node.wait<Page<TicketRow>>([&](auto done) { node.market().tickets_of(seller, {}, done); });
+  const auto mine = node.wait<Page<TicketRow>>(
+      [&](auto done) { node.market().tickets.tickets_of(seller, {}, done); });
   CHECK(mine->rows.size() == 3);
   const auto orders =
-      node.wait<Page<OrderRow>>([&](auto done) { node.market().orders_of(bob, {}, done); });
+      node.wait<Page<OrderRow>>([&](auto done) { node.market().orders.orders_of(bob, {}, done); });
   REQUIRE(orders->rows.size() == 1);
   CHECK(orders->rows[0].id == order);
   const auto history = node.wait<std::vector<HistoryEntry<Ticket>>>([&](auto done) {
-    node.market().history(tickets[1], {0, 10}, done);
+    node.market().tickets.history(tickets[1], {0, 10}, done);
   });
   CHECK(history->size() == 2);
 }
@@ -375,10 +376,10 @@ TEST_CASE("what is made one after the other is listed in this order, also within
   for (int i = 0; i < 20; ++i) tickets.push_back(sell(node));
   for (const auto& ticket : tickets) orders.push_back(reserve(node, ticket));
   const PageRequest all{.limit = 100, .after = {}};
-  const auto sold =
-      node.wait<Page<TicketRow>>([&](auto done) { node.market().tickets_of(seller, all, done); });
+  const auto sold = node.wait<Page<TicketRow>>(
+      [&](auto done) { node.market().tickets.tickets_of(seller, all, done); });
   const auto bought =
-      node.wait<Page<OrderRow>>([&](auto done) { node.market().orders_of(bob, all, done); });
+      node.wait<Page<OrderRow>>([&](auto done) { node.market().orders.orders_of(bob, all, done); });
   REQUIRE(sold->rows.size() == tickets.size());
   REQUIRE(bought->rows.size() == orders.size());
   for (std::size_t i = 0; i < tickets.size(); ++i) {
@@ -397,7 +398,7 @@ TEST_CASE("pages follow each other by cursor without a gap or a repeat") {
   int pages = 0;
   do {
     auto page = node.wait<Page<TicketRow>>(
-        [&](auto done) { node.market().tickets_for_sale(search, done); });
+        [&](auto done) { node.market().tickets.tickets_for_sale(search, done); });
     REQUIRE(page);
     for (const auto& row : page->rows) CHECK(seen.insert(row.id).second);
     search.page.after = page->next;
@@ -411,22 +412,22 @@ TEST_CASE("an e-mail signs up once, also when it does so at once") {
   TestNode node;
   std::atomic<int> won{0}, lost{0};
   for (int i = 0; i < 20; ++i)
-    node.market().ask(Email{"a@b.co"},
-                      Account::SignUp{{"u" + std::to_string(i)}, "a@b.co", "scrypt$..."},
-                      AskOptions{node.market().now() + patience_ms, {}},
-                      [&](Answered<Seen<Account>> answer) { ++(answer ? won : lost); });
+    node.market().accounts.ask(Email{"a@b.co"},
+                               Account::SignUp{{"u" + std::to_string(i)}, "a@b.co", "scrypt$..."},
+                               AskOptions{node.market().now() + patience_ms, {}},
+                               [&](Answered<Seen<Account>> answer) { ++(answer ? won : lost); });
   REQUIRE(node.eventually([&] { return won + lost == 20; }));
   CHECK(won == 1);
 }
 
 TEST_CASE("passwords are verified against their hash, and an empty hash never matches") {
   TestNode node;
-  const auto hash =
-      node.wait<std::string>([&](auto done) { node.market().hash_password("", "secret", done); });
+  const auto hash = node.wait<std::string>(
+      [&](auto done) { node.market().passwords.hash_password("", "secret", done); });
   REQUIRE(hash);
   auto matches = [&](std::string password, std::string against) {
     return *node.wait<bool>([&](auto done) {
-      node.market().verify_password(
+      node.market().passwords.verify_password(
           "", password, against, [] { return true; }, done);
     });
   };

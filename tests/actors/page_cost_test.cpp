@@ -9,9 +9,10 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/listings/listings.hpp"
+#include "actors/market/search/ticket_search.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 #include "actors/runtime/projections/history.hpp"
 #include "actors/runtime/shard_map.hpp"

@@ -86,15 +86,15 @@ struct Shop {
              /*live_per_buyer_max=*/0, std::make_unique<ScriptedGateway>(script)) {}
 
   OrderId reserve() {
-    ticket = node.market().new_ticket_id();
+    ticket = node.market().ids.new_ticket_id();
     REQUIRE(node.ask(ticket, Ticket::Create{{seller, "Concert", Money{2'000}}}));
-    const auto order = node.market().new_order_id(ticket.slot());
+    const auto order = node.market().ids.new_order_id(ticket.slot());
     REQUIRE(node.ask(ticket, Ticket::Reserve{order, bob, quarter_hour_ms}));
     return order;
   }
   // Starts a payment and waits for nobody.
   PaymentId start(OrderId order, std::string token = "tok") {
-    const auto payment = node.market().new_payment_id(order.slot());
+    const auto payment = node.market().ids.new_payment_id(order.slot());
     REQUIRE(node.ask(order, Order::StartPayment{payment, bob, std::move(token)}));
     return payment;
   }
@@ -237,7 +237,7 @@ TEST_CASE("the code of a refusal is kept: a repeat of the payment meets it again
   };
   Shop shop{script};
   const auto order = shop.reserve();
-  const auto payment = shop.node.market().new_payment_id(order.slot());
+  const auto payment = shop.node.market().ids.new_payment_id(order.slot());
   for (int i = 0; i < 2; ++i) {
     const auto refused = shop.node.pay(order, bob.text, "tok", payment);
     CHECK(rejection_of(refused) == Rejection::payment_declined);
@@ -418,7 +418,7 @@ TEST_CASE("a gateway that answers and never says what it did holds no ticket: mo
   options.let_go_after_ms = 100;
   Shop shop{script, options};
   const auto order = shop.reserve();
-  const auto payment = shop.node.market().new_payment_id(order.slot());
+  const auto payment = shop.node.market().ids.new_payment_id(order.slot());
   const auto answer = shop.node.pay(order, bob.text, "tok", payment);
   REQUIRE(rejection_of(answer) == Rejection::payment_declined);
   CHECK(answer.error().code == decline::payment_unclear);
@@ -588,7 +588,7 @@ TEST_CASE(
   auto waiting = std::async([&] { return shop.node.pay(first, bob.text, "tok"); });
   CHECK(shop.node.eventually([&] { return script.charges == 1; }));
 
-  const auto payment = shop.node.market().new_payment_id(second.slot());
+  const auto payment = shop.node.market().ids.new_payment_id(second.slot());
   const auto told = shop.node.pay(second, bob.text, "tok", payment);
   release.set_value();
   REQUIRE_FALSE(told);
@@ -681,7 +681,7 @@ TEST_CASE("unsettled payments are listed, the oldest first, page by page") {
   }
   const auto page_of = [&](PageRequest request) {
     return shop.node.wait<Page<UnsettledRow>>(
-        [&](auto done) { shop.node.market().unsettled(std::move(request), done); });
+        [&](auto done) { shop.node.market().orders.unsettled(std::move(request), done); });
   };
   std::vector<OrderId> listed;
   PageRequest request{2, std::nullopt};
@@ -702,8 +702,8 @@ TEST_CASE("a callback that throws ends no actor") {
   Script script;
   Shop shop{script};
   shop.reserve();
-  shop.node.market().get(shop.ticket, shop.node.market().now() + patience_ms,
-                         [](const Answered<Seen<Ticket>>&) { throw std::bad_alloc{}; });
+  shop.node.market().tickets.get(shop.ticket, shop.node.market().now() + patience_ms,
+                                 [](const Answered<Seen<Ticket>>&) { throw std::bad_alloc{}; });
   REQUIRE(shop.node.eventually([&] { return shop.node.gauges().failures == 1; }));
   CHECK(shop.node.get(shop.ticket).has_value());
   CHECK(shop.node.gauges().asks_in_flight == 0);

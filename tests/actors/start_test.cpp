@@ -34,9 +34,9 @@ std::vector<TicketId> leave_overdue_orders(const std::shared_ptr<MemoryDisk>& di
   TestNode node{{}, disk, clock};
   std::vector<TicketId> tickets;
   for (int i = 0; i < 160; ++i) {
-    tickets.push_back(node.market().new_ticket_id());
+    tickets.push_back(node.market().ids.new_ticket_id());
     REQUIRE(node.ask(tickets.back(), Ticket::Create{{{"seller"}, "Concert", Money{1}}}));
-    const auto order = node.market().new_order_id(tickets.back().slot());
+    const auto order = node.market().ids.new_order_id(tickets.back().slot());
     REQUIRE(node.ask(tickets.back(), Ticket::Reserve{order, {"bob"}, hold_ms}));
   }
   REQUIRE(node.stop());
@@ -89,10 +89,11 @@ TEST_CASE("a node that is wired and not started does nothing, refuses asks, and 
   turns.pass(60'000);
   CHECK(disk->batches_written() == written);
   std::optional<Failure> refused;
-  node.market().get(tickets[0], node.market().now() + 1'000, [&](Answered<Seen<Ticket>> answer) {
-    REQUIRE_FALSE(answer);
-    refused = std::get<Failure>(answer.error().why);
-  });
+  node.market().tickets.get(tickets[0], node.market().now() + 1'000,
+                            [&](Answered<Seen<Ticket>> answer) {
+                              REQUIRE_FALSE(answer);
+                              refused = std::get<Failure>(answer.error().why);
+                            });
   turns.run();
   CHECK(refused == Failure::unavailable);
 

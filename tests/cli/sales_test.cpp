@@ -5,7 +5,7 @@
 
 #include <map>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "tests/support/test_node.hpp"
 
 namespace sales_test {
@@ -17,9 +17,9 @@ TEST_CASE("sales, expiries, refusals: as many as the journal's events come to") 
   TestNode node;
   const UserId seller{"seller"};
   const auto reserve = [&](DurationMs hold_ms) {
-    const auto ticket = node.market().new_ticket_id();
+    const auto ticket = node.market().ids.new_ticket_id();
     REQUIRE(node.ask(ticket, Ticket::Create{{seller, "T", Money{2'000}}}));
-    const auto order = node.market().new_order_id(ticket.slot());
+    const auto order = node.market().ids.new_order_id(ticket.slot());
     REQUIRE(node.ask(ticket, Ticket::Reserve{order, {"bob"}, hold_ms}));
     return order;
   };

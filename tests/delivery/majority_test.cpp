@@ -7,11 +7,12 @@
 #include <utility>
 #include <vector>
 
+#include "actors/market/core/sealing.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/subscription_door.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/node.hpp"
-#include "actors/market/wiring/ticket_shop.hpp"
-#include "actors/market/core/sealing.hpp"
 #include "actors/runtime/messages.hpp"
 #include "persistence/memory_store.hpp"
 #include "tests/support/fickle_core.hpp"
@@ -65,7 +66,7 @@ struct LeadingShop {
   AskOptions soon(DurationMs within_ms = 60'000) const {
     return {turns.clock().now_ms() + within_ms, {}};
   }
-  SubscriptionDoor& door() const { return dynamic_cast<SubscriptionDoor&>(node->market()); }
+  SubscriptionDoor& door() const { return node->market().subscriptions; }
 
   // What is heard within a second.
   template <class T, class Start>
@@ -88,8 +89,8 @@ struct LeadingShop {
   // Makes the subscription, and an event that it wants.
   void subscribe(std::uint64_t deliveries_max = 10, const std::string& url = "") {
     const auto made = hear<Seen<Ticket>>([&](auto done) {
-      node->market().ask(node->market().new_ticket_id(),
-                         Ticket::Create{{seller, "Concert", Money{100}}}, soon(), done);
+      node->market().tickets.ask(node->market().ids.new_ticket_id(),
+                                 Ticket::Create{{seller, "Concert", Money{100}}}, soon(), done);
     });
     REQUIRE(made->size() == 1);
     Subscription::Definition definition;

@@ -10,12 +10,12 @@
 #include <set>
 #include <thread>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
-#include "actors/market/wiring/restored_shop.hpp"
-#include "actors/market/events/subscription_lists.hpp"
+#include "actors/market/events/delivery/subscription_lists.hpp"
 #include "actors/market/events/subscription_log.hpp"
 #include "actors/market/events/subscriptions/event_id.hpp"
+#include "actors/market/wiring/restored_shop.hpp"
 #include "actors/runtime/messages.hpp"
 #include "tests/support/other_shards.hpp"
 #include "tests/support/test_node.hpp"
@@ -30,11 +30,11 @@ namespace {
 const UserId seller{"seller"};
 const SubscriptionId id{"mailer", "new"};
 
-SubscriptionDoor& door(TestNode& node) { return dynamic_cast<SubscriptionDoor&>(node.market()); }
+SubscriptionDoor& door(TestNode& node) { return node.market().subscriptions; }
 AskOptions soon(TestNode& node) { return {node.market().now() + patience_ms, {}}; }
 
 TicketId offer(TestNode& node, const std::string& title = "a") {
-  const auto ticket = node.market().new_ticket_id();
+  const auto ticket = node.market().ids.new_ticket_id();
   REQUIRE(node.ask(ticket, Ticket::Create{{seller, title, Money{100}}}));
   return ticket;
 }
@@ -301,7 +301,7 @@ TEST_CASE("an expiry is two events, one after the other") {
   TestNode node;
   subscribe(node, wanting({"expiration:complete", "order:cancelled"}));
   const auto ticket = offer(node);
-  const auto order = node.market().new_order_id(ticket.slot());
+  const auto order = node.market().ids.new_order_id(ticket.slot());
   REQUIRE(node.ask(ticket, Ticket::Reserve{order, {"bob"}, 50}));
   for (const Place part : {0, 1}) {
     const auto leases = next(node, 10);
@@ -369,11 +369,12 @@ TEST_CASE("whoever is answered that a subscription wants more gets all that happ
     CHECK(node.eventually([&] { return node.gauges().asks_in_flight.load() > 0; }));
     const Places end =
         *node.wait<Places>([&](auto done) { door(node).end_of_log(std::move(done)); });
-    const auto ticket = node.market().new_ticket_id();
+    const auto ticket = node.market().ids.new_ticket_id();
     const auto offered = node.wait<Seen<Ticket>>([&](auto done) {
       const auto offer_at_once = [&, done](const Answered<Seen<Subscription>>& changed) {
         CHECK(changed);
-        node.market().ask(ticket, Ticket::Create{{seller, "a", Money{100}}}, soon(node), done);
+        node.market().tickets.ask(ticket, Ticket::Create{{seller, "a", Money{100}}}, soon(node),
+                                  done);
       };
       door(node).ask(id, Subscription::Put{wanting({"ticket:created"}), {"start", {}}, end},
                      soon(node), offer_at_once);

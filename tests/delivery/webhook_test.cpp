@@ -17,10 +17,10 @@
 #include <mutex>
 #include <thread>
 
+#include "actors/market/core/sealing.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/webhooks.hpp"
 #include "actors/market/outbound/public_address.hpp"
-#include "actors/market/core/sealing.hpp"
 #include "base/hex.hpp"
 #include "tests/support/test_node.hpp"
 
@@ -434,7 +434,7 @@ struct Shop {
       : webhooks{threads.system(), node.runtime(), options,
                  [](const LoggedEvent& event) { return std::to_string(event.place); }} {}
 
-  SubscriptionDoor& door() { return dynamic_cast<SubscriptionDoor&>(node.market()); }
+  SubscriptionDoor& door() { return node.market().subscriptions; }
   AskOptions soon() { return {node.market().now() + patience_ms, {}}; }
   void tell(Subscription::Command command, const SubscriptionId& whom = hook) {
     REQUIRE(node.wait<Seen<Subscription>>(
@@ -452,7 +452,7 @@ struct Shop {
     tell(Subscription::Rotate{seal(key, "whsec_a"), 0}, whom);
   }
   TicketId offer() {
-    const auto ticket = node.market().new_ticket_id();
+    const auto ticket = node.market().ids.new_ticket_id();
     REQUIRE(node.ask(ticket, Ticket::Create{{{"ada"}, "a", Money{100}}}));
     return ticket;
   }

@@ -4,9 +4,10 @@
 #include <cstdlib>
 #include <string>
 
-#include "actors/market/core/event_codec.hpp"
-#include "actors/market/listings/question_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
+#include "actors/market/domain/accounts/account.hpp"
+#include "actors/market/listings/question_codec.hpp"
 #include "actors/runtime/routing/ask_frames.hpp"
 
 namespace {

@@ -4,7 +4,8 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/accounts/account.hpp"
 #include "base/bytes.hpp"
 
 namespace {

@@ -1,8 +1,8 @@
 // No input passes as a link or place token, and no text changes the structure of a mail.
 #include <cstdlib>
 
-#include "actors/market/accounts/customer_codec.hpp"
 #include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/mail/mime.hpp"
 
 namespace {

@@ -4,7 +4,9 @@
 #include <cstdlib>
 #include <string>
 
-#include "actors/market/core/list_codec.hpp"
+#include "actors/market/core/list_query.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
+#include "actors/market/sales/order_service.hpp"
 #include "actors/runtime/queries/log_pages.hpp"
 #include "actors/runtime/queries/query_frames.hpp"
 

@@ -3,8 +3,8 @@
 #include <cstdlib>
 #include <string>
 
-#include "actors/market/shows/seating/seat_picker.hpp"
 #include "actors/market/shows/local_time.hpp"
+#include "actors/market/shows/seating/seat_picker.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/shows/seat_import.hpp"
 #include "http/requests/shows/show_form.hpp"

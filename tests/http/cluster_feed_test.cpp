@@ -25,8 +25,8 @@ struct NodeAmongOthers {
   // An order that was cancelled: one event of its own for its beginning and its end each, and three
   // of its ticket.
   void cancel_one(const std::string& buyer) {
-    const auto ticket = node.market().new_ticket_id();
-    const auto order = node.market().new_order_id(ticket.slot());
+    const auto ticket = node.market().ids.new_ticket_id();
+    const auto order = node.market().ids.new_order_id(ticket.slot());
     REQUIRE(node.ask(ticket, Ticket::Create{{{"ada"}, "Concert", Money{1'999}}}));
     REQUIRE(node.ask(ticket, Ticket::Reserve{order, {buyer}, 60'000}));
     REQUIRE(node.ask(order, Order::Cancel{{buyer}}));

@@ -1,5 +1,6 @@
 // Access and validation of the payment, refund and seller routes. The fake market has no payment
 // service, so a request that passes gets 503; web/e2e/payments follows such requests to their end.
+#include "actors/market/sales/decline_limit.hpp"
 #include "actors/runtime/codec/forms.hpp"
 #include "http/views/export_view.hpp"
 #include "http/views/page_view.hpp"
@@ -61,13 +62,12 @@ TEST_CASE("a payment method is accepted in place of a token, and a card number i
 }
 
 TEST_CASE("past the decline limit a new card gets 429, and a repeat gets its first outcome") {
-  auto options = strict_options();
-  options.declines.per_buyer_max = 1;
-  ApiClient api{options};
+  ApiClient api{strict_options(), {}, {.per_buyer_max = 1}};
   const Json first{{"orderId", api.reserve("bob", api.offer("ada"))}, {"token", "tok_visa"}};
   const HeaderList keyed{api.as("bob"), {"Idempotency-Key", "k"}};
   REQUIRE(api.post("/api/payments", first, keyed).status == 201);
-  api.context->declines.count({}, {"bob"}, "card_declined", api.market.now());
+  const Refusal declined{Rejection::payment_declined, 0, {}, 0, "card_declined"};
+  api.context->market.declines.end_attempt({}, {"bob"}, tl::unexpected{declined}, api.market.now());
   const auto limited = api.pay("bob", api.reserve("bob", api.offer("ada")));
   CHECK(limited.status == 429);
   CHECK(limited.header("Retry-After") == "3600");

@@ -8,7 +8,7 @@
 #include <thread>
 #include <tuple>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "http/front/public_event.hpp"
 #include "persistence/wal/redo.hpp"
@@ -71,8 +71,8 @@ struct Shop {
     return answer.json().at("token");
   }
   void offer(const std::string& title) {
-    REQUIRE(
-        node.ask(node.market().new_ticket_id(), Ticket::Create{{{"ada"}, title, Money{1'999}}}));
+    REQUIRE(node.ask(node.market().ids.new_ticket_id(),
+                     Ticket::Create{{{"ada"}, title, Money{1'999}}}));
   }
 
   usher::testing::TestNode node;
@@ -249,9 +249,9 @@ TEST_CASE("a member that waits gets nothing beyond its token, whoever changes th
   REQUIRE(shop.node.eventually([&] { return shop.node.gauges().asks_in_flight.load() > 0; }));
   REQUIRE(shop.call("PUT", path, {{"subjects", {"order:*"}}}, all).status == 200);
 
-  const auto ticket = shop.node.market().new_ticket_id();
+  const auto ticket = shop.node.market().ids.new_ticket_id();
   REQUIRE(shop.node.ask(ticket, Ticket::Create{{{"ada"}, "Concert", Money{1'999}}}));
-  const auto order = shop.node.market().new_order_id(ticket.slot());
+  const auto order = shop.node.market().ids.new_order_id(ticket.slot());
   REQUIRE(shop.node.ask(ticket, Ticket::Reserve{order, {"bob"}, 60'000}));
   CHECK(waiting.get() == 403);
   std::promise<std::optional<http::StreamPiece>> told;

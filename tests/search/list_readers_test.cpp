@@ -14,12 +14,13 @@ using namespace usher;
 using namespace usher::testing;
 
 void create(TestNode& node, const std::string& title) {
-  REQUIRE(node.ask(node.market().new_ticket_id(), Ticket::Create{{{"seller"}, title, Money{1}}}));
+  REQUIRE(
+      node.ask(node.market().ids.new_ticket_id(), Ticket::Create{{{"seller"}, title, Money{1}}}));
 }
 
 std::size_t count_rows(TestNode& node, const std::string& text) {
   const auto page = node.wait<Page<TicketRow>>([&](auto done) {
-    node.market().tickets_for_sale({TicketSort::oldest, text, {}}, done);
+    node.market().tickets.tickets_for_sale({TicketSort::oldest, text, {}}, done);
   });
   return page.value().rows.size();
 }
@@ -32,12 +33,13 @@ TEST_CASE("a plain list is answered while costly reads occupy all their readers"
   std::promise<void> release;
   const auto block = [released = release.get_future().share()](const auto&) { released.wait(); };
   const PageRequest bulk{ListReaders::ordinary_rows_max + 1, {}};
-  node.market().tickets_for_sale({TicketSort::oldest, "yak", {}}, block);
-  node.market().tickets_for_sale({TicketSort::oldest, "", bulk}, block);
-  node.market().tickets_of({"seller"}, bulk, block);
-  node.market().orders_of({"buyer"}, bulk, block);
-  node.market().tickets_for_sale({TicketSort::oldest, "", {ListReaders::ordinary_rows_max, {}}},
-                                 [&](const auto& page) { is_listed = page.has_value(); });
+  node.market().tickets.tickets_for_sale({TicketSort::oldest, "yak", {}}, block);
+  node.market().tickets.tickets_for_sale({TicketSort::oldest, "", bulk}, block);
+  node.market().tickets.tickets_of({"seller"}, bulk, block);
+  node.market().orders.orders_of({"buyer"}, bulk, block);
+  node.market().tickets.tickets_for_sale(
+      {TicketSort::oldest, "", {ListReaders::ordinary_rows_max, {}}},
+      [&](const auto& page) { is_listed = page.has_value(); });
   CHECK(node.eventually([&] { return is_listed.load(); }));
   release.set_value();
 }

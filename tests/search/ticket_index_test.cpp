@@ -7,7 +7,7 @@
 #include <sstream>
 #include <tuple>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/listings/listings.hpp"
 #include "actors/market/search/search_page.hpp"

@@ -2,8 +2,13 @@
 
 #include <algorithm>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/accounts/account_service.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/sales/checkout.hpp"
+#include "actors/market/sales/order_service.hpp"
 #include "tests/sim/describe.hpp"
+#include "tests/support/market_services.hpp"
 
 namespace usher::sim {
 namespace {
@@ -180,12 +185,13 @@ void Clients::create(Market& market) {
   const Ticket::Listing listing{seller(), name, Money{100 + dice_.between(0, 9'900)}};
   const auto how = options(market);
   oracle_.intend(name, how.deadline);
-  market.ask(id, Ticket::Create{listing}, how,
-             ask<Seen<Ticket>>("create " + brief(id) + " as " + name,
-                               judge<Ticket>(id, name, [=, this](const Seen<Ticket>& seen) {
-                                 if (!(seen.state->listing == listing))
-                                   report("P2", brief(id) + " was created as something else");
-                               })));
+  market.tickets.ask(id, Ticket::Create{listing}, how,
+                     ask<Seen<Ticket>>("create " + brief(id) + " as " + name,
+                                       judge<Ticket>(id, name, [=, this](const Seen<Ticket>& seen) {
+                                         if (!(seen.state->listing == listing))
+                                           report("P2",
+                                                  brief(id) + " was created as something else");
+                                       })));
 }
 
 void Clients::edit(Market& market) {
@@ -203,12 +209,13 @@ void Clients::edit(Market& market) {
   oracle_.intend_edit(name, how.deadline, if_version);
   const auto text = "edit " + brief(id) + " to " + name +
                     (if_version ? " if version " + std::to_string(*if_version) : "");
-  market.ask(id, Ticket::Edit{editor, name, Money{100 + dice_.between(0, 9'900)}}, how,
-             ask<Seen<Ticket>>(text, judge<Ticket>(id, name, [=, this](const Seen<Ticket>& seen) {
-                                 if (seen.state->listing.title != name)
-                                   report("P5", brief(id) + " was answered as edited to " + name +
-                                                    ", but is " + seen.state->listing.title);
-                               })));
+  market.tickets.ask(
+      id, Ticket::Edit{editor, name, Money{100 + dice_.between(0, 9'900)}}, how,
+      ask<Seen<Ticket>>(text, judge<Ticket>(id, name, [=, this](const Seen<Ticket>& seen) {
+                          if (seen.state->listing.title != name)
+                            report("P5", brief(id) + " was answered as edited to " + name +
+                                             ", but is " + seen.state->listing.title);
+                        })));
 }
 
 void Clients::reserve(Market& market) {
@@ -216,7 +223,7 @@ void Clients::reserve(Market& market) {
   const std::size_t crowd = dice_.one_in(5) ? 2 + dice_.below(5) : 1;
   auto ticket = some_ticket();
   for (std::size_t i = 0; i < crowd; ++i) {
-    OrderId order = market.new_order_id(ticket.slot());
+    OrderId order = market.ids.new_order_id(ticket.slot());
     if (!orders_.empty() && dice_.one_in(8)) {
       // The same request again, or (when it lands on another ticket) an id drawn twice.
       order = dice_.any_of(orders_);
@@ -231,18 +238,19 @@ void Clients::reserve(Market& market) {
     const auto hold_ms = std::min(dice_.any_of(holds), options_.hold_ms_max);
     const auto how = options(market);
     oracle_.intend(order.hex(), how.deadline);
-    market.ask(ticket, Ticket::Reserve{order, who, hold_ms}, how,
-               ask<Seen<Ticket>>(
-                   "reserve " + brief(ticket) + " as " + brief(order) + " for " + who.text,
-                   judge<Ticket>(ticket, order.hex(), [=, this](const Seen<Ticket>& seen) {
-                     if (!seen.state->hold || seen.state->hold->order != order)
-                       return report("P1", brief(ticket) +
-                                               " was answered as reserved, but is not held by " +
-                                               brief(order));
-                     if (oracle_.version<Order>(order) == 0)
-                       report("P1", brief(ticket) + " is held by " + brief(order) +
-                                        ", which is not there");
-                   })));
+    market.tickets.ask(
+        ticket, Ticket::Reserve{order, who, hold_ms}, how,
+        ask<Seen<Ticket>>("reserve " + brief(ticket) + " as " + brief(order) + " for " + who.text,
+                          judge<Ticket>(ticket, order.hex(), [=, this](const Seen<Ticket>& seen) {
+                            if (!seen.state->hold || seen.state->hold->order != order)
+                              return report("P1",
+                                            brief(ticket) +
+                                                " was answered as reserved, but is not held by " +
+                                                brief(order));
+                            if (oracle_.version<Order>(order) == 0)
+                              report("P1", brief(ticket) + " is held by " + brief(order) +
+                                               ", which is not there");
+                          })));
   }
 }
 
@@ -272,7 +280,7 @@ void Clients::reserve_once(Market& market) {
   };
   OnceKey key;
   key.id.bytes = {1, static_cast<std::uint8_t>(which / 256), static_cast<std::uint8_t>(which)};
-  market.reserve(ticket, who, std::min<DurationMs>(20'000, options_.hold_ms_max),
+  reserve_ticket(market, ticket, who, std::min<DurationMs>(20'000, options_.hold_ms_max),
                  {key, options(market).deadline},
                  ask<Reservation>("reserve " + brief(ticket) + " once for " + who.text, check));
 }
@@ -286,7 +294,7 @@ void Clients::pay(Market& market) {
     attempt.order = some_order();
     const auto* known = oracle_.newest<Order>(attempt.order);
     attempt.payer = known && !dice_.one_in(10) ? known->buyer : buyer();
-    attempt.payment = market.new_payment_id(attempt.order.slot());
+    attempt.payment = market.ids.new_payment_id(attempt.order.slot());
     attempts_.push_back(attempt);
   }
   static const std::vector<std::string> tokens = {"tok_visa", "tok_visa", "tok_visa", "tok_bad"};
@@ -294,18 +302,18 @@ void Clients::pay(Market& market) {
   const auto how = options(market);
   const auto token = dice_.any_of(tokens);
   oracle_.intend(payment.hex(), how.deadline);
-  market.pay(order, {payment, payer, token}, how,
-             ask<Seen<Order>>(
-                 "pay " + brief(order) + " by " + payer.text + " with " + brief(payment),
-                 judge<Order>(order, payment.hex(),
-                              [this, order = order, payment = payment](const Seen<Order>& seen) {
-                                const auto* found = seen.state->find_payment(payment);
-                                if (seen.state->status != Order::Status::complete || !found ||
-                                    found->status != Order::PaymentStatus::captured)
-                                  report("P3", brief(order) +
-                                                   " was answered as paid, but is not by " +
-                                                   brief(payment));
-                              })));
+  market.orders.pay(
+      order, {payment, payer, token}, how,
+      ask<Seen<Order>>(
+          "pay " + brief(order) + " by " + payer.text + " with " + brief(payment),
+          judge<Order>(order, payment.hex(),
+                       [this, order = order, payment = payment](const Seen<Order>& seen) {
+                         const auto* found = seen.state->find_payment(payment);
+                         if (seen.state->status != Order::Status::complete || !found ||
+                             found->status != Order::PaymentStatus::captured)
+                           report("P3", brief(order) + " was answered as paid, but is not by " +
+                                            brief(payment));
+                       })));
 }
 
 void Clients::cancel(Market& market) {
@@ -313,13 +321,13 @@ void Clients::cancel(Market& market) {
   const auto order = some_order();
   const auto* known = oracle_.newest<Order>(order);
   const auto who = known && !dice_.one_in(8) ? known->buyer : buyer();
-  market.ask(order, Order::Cancel{who}, options(market),
-             ask<Seen<Order>>("cancel " + brief(order) + " by " + who.text,
-                              judge<Order>(order, {}, [=, this](const Seen<Order>& seen) {
-                                if (seen.state->status != Order::Status::cancelled)
-                                  report("P5",
-                                         brief(order) + " was answered as cancelled, but is not");
-                              })));
+  market.orders.ask(
+      order, Order::Cancel{who}, options(market),
+      ask<Seen<Order>>("cancel " + brief(order) + " by " + who.text,
+                       judge<Order>(order, {}, [=, this](const Seen<Order>& seen) {
+                         if (seen.state->status != Order::Status::cancelled)
+                           report("P5", brief(order) + " was answered as cancelled, but is not");
+                       })));
 }
 
 void Clients::claim(Market& market) {
@@ -327,9 +335,9 @@ void Clients::claim(Market& market) {
   id.bytes.back() = static_cast<std::uint8_t>(dice_.below(8));
   RequestKey::Claim claim;
   claim.fingerprint.back() = static_cast<std::uint8_t>(dice_.below(2));
-  const auto proposed = market.new_order_id(0).bytes();
+  const auto proposed = market.ids.new_order_id(0).bytes();
   std::copy(proposed.begin(), proposed.end(), claim.proposed.begin());
-  market.ask(
+  market.tickets.ask(
       id, claim, options(market),
       ask<Seen<RequestKey>>("claim " + brief(id),
                             judge<RequestKey>(id, {}, [=, this](const Seen<RequestKey>& seen) {
@@ -341,12 +349,13 @@ void Clients::claim(Market& market) {
 void Clients::sign_up(Market& market) {
   const Email email{"e" + std::to_string(dice_.below(3))};
   const UserId user{title('U')};
-  market.ask(email, Account::SignUp{user, email.text, "hash"}, options(market),
-             ask<Seen<Account>>("sign up " + email.text,
-                                judge<Account>(email, {}, [=, this](const Seen<Account>& seen) {
-                                  if (seen.state->user != user)
-                                    report("P5", email.text + " belongs to somebody else");
-                                })));
+  market.accounts.ask(
+      email, Account::SignUp{user, email.text, "hash"}, options(market),
+      ask<Seen<Account>>("sign up " + email.text,
+                         judge<Account>(email, {}, [=, this](const Seen<Account>& seen) {
+                           if (seen.state->user != user)
+                             report("P5", email.text + " belongs to somebody else");
+                         })));
 }
 
 // ---- reads
@@ -354,19 +363,20 @@ void Clients::sign_up(Market& market) {
 template <class A>
 void Clients::read(Market& market, const typename A::Key& key) {
   const Version at_least = shown_[stream_of(key)];
-  market.get(key, options(market).deadline,
-             ask<Seen<A>>("get " + brief(key), [=, this](const Answered<Seen<A>>& answer) {
-               Version version = 0;
-               if (answer) {
-                 check_seen<A>(key, *answer);
-                 version = answer->version;
-               } else if (!std::holds_alternative<Rejection>(answer.error().why)) {
-                 return;
-               }
-               if (version < at_least)
-                 report("reads", brief(key) + " is read at version " + std::to_string(version) +
-                                     " after version " + std::to_string(at_least) + " was shown");
-             }));
+  service_for(market, key)
+      .get(key, options(market).deadline,
+           ask<Seen<A>>("get " + brief(key), [=, this](const Answered<Seen<A>>& answer) {
+             Version version = 0;
+             if (answer) {
+               check_seen<A>(key, *answer);
+               version = answer->version;
+             } else if (!std::holds_alternative<Rejection>(answer.error().why)) {
+               return;
+             }
+             if (version < at_least)
+               report("reads", brief(key) + " is read at version " + std::to_string(version) +
+                                   " after version " + std::to_string(at_least) + " was shown");
+           }));
 }
 
 template <class A>
@@ -392,8 +402,9 @@ void Clients::read_history(Market& market, const typename A::Key& key) {
         report("P6", "the history of " + brief(key) + " shows another state");
     }
   };
-  market.history(key, {after, 10'000},
-                 ask<std::vector<HistoryEntry<A>>>("history of " + brief(key), check));
+  service_for(market, key)
+      .history(key, {after, 10'000},
+               ask<std::vector<HistoryEntry<A>>>("history of " + brief(key), check));
 }
 
 void Clients::read_one(Market& market) {
@@ -450,13 +461,13 @@ void Clients::list(Market& market) {
       TicketSearch search;
       search.sort = static_cast<TicketSort>(dice_.below(4));
       search.page.limit = page_rows;
-      return market.tickets_for_sale(
+      return market.tickets.tickets_for_sale(
           search, tickets("tickets for sale",
                           [](const Ticket::State& ticket) { return ticket.is_for_sale(); }));
     }
     case 1: {
       const auto who = seller();
-      return market.tickets_of(
+      return market.tickets.tickets_of(
           who, {page_rows, {}},
           tickets("tickets of " + who.text,
                   [who](const Ticket::State& ticket) { return ticket.listing.owner == who; }));
@@ -470,7 +481,7 @@ void Clients::list(Market& market) {
             name, answer->rows, [&](const Order::State& order) { return order.buyer == who; },
             known);
       };
-      return market.orders_of(who, {page_rows, {}}, ask<Page<OrderRow>>(name, check));
+      return market.orders.orders_of(who, {page_rows, {}}, ask<Page<OrderRow>>(name, check));
     }
   }
 }
@@ -490,16 +501,16 @@ void Clients::reserve_as_many(Market& market, std::size_t live_max,
     const auto name = title('T');
     const auto how = patient();
     oracle_.intend(name, how.deadline);
-    market.ask(offered.back(), Ticket::Create{{seller(), name, Money{100}}}, how,
-               ask<Seen<Ticket>>("create " + brief(offered.back()),
-                                 judge<Ticket>(offered.back(), name, {})));
+    market.tickets.ask(offered.back(), Ticket::Create{{seller(), name, Money{100}}}, how,
+                       ask<Seen<Ticket>>("create " + brief(offered.back()),
+                                         judge<Ticket>(offered.back(), name, {})));
     finish();
   }
   for (std::size_t number = 0; number < options_.buyers; ++number) {
     const UserId who{"b" + std::to_string(number)};
     std::vector<OrderId> reserved;
     for (std::size_t i = 0; i < offered.size() && !oracle_.findings().any(); ++i) {
-      const auto order = market.new_order_id(offered[i].slot());
+      const auto order = market.ids.new_order_id(offered[i].slot());
       const bool is_one_too_many = i == live_max;
       const auto how = patient();
       oracle_.intend(order.hex(), how.deadline);
@@ -510,15 +521,16 @@ void Clients::reserve_as_many(Market& market, std::size_t live_max,
           report("P8", who.text + " has " + std::to_string(i) + " live orders and " +
                            (answer ? "may have one more" : describe(answer.error())));
       };
-      market.ask(offered[i], Ticket::Reserve{order, who, hold_ms}, how,
-                 ask<Seen<Ticket>>("reserve " + brief(offered[i]) + " for " + who.text, check));
+      market.tickets.ask(
+          offered[i], Ticket::Reserve{order, who, hold_ms}, how,
+          ask<Seen<Ticket>>("reserve " + brief(offered[i]) + " for " + who.text, check));
       finish();
       if (!is_one_too_many) reserved.push_back(order);
     }
     // Some by themselves, some when their time comes.
     for (const auto& order : reserved) {
-      market.ask(order, Order::Cancel{who}, patient(),
-                 ask<Seen<Order>>("cancel " + brief(order), judge<Order>(order, {}, {})));
+      market.orders.ask(order, Order::Cancel{who}, patient(),
+                        ask<Seen<Order>>("cancel " + brief(order), judge<Order>(order, {}, {})));
       finish();
     }
   }
@@ -539,13 +551,13 @@ void Clients::deliver(Market& market, LedgerGateway& gateway) {
   auto done = ask<Seen<Order>>("gateway tells " + brief(order) + ": " +
                                    describe(Order::SettlePayment{sent.payment, sent.outcome}),
                                judge<Order>(order, {}, {}));
-  market.ask(order, Order::SettlePayment{sent.payment, sent.outcome}, options(market),
-             [this, sent, &gateway, done = std::move(done)](Answered<Seen<Order>> answer) {
-               delivering_.erase(sent.payment);
-               // Not taken: said again, before anything newer about this payment.
-               if (!answer) gateway.outbox().push_front(sent);
-               done(std::move(answer));
-             });
+  market.orders.ask(order, Order::SettlePayment{sent.payment, sent.outcome}, options(market),
+                    [this, sent, &gateway, done = std::move(done)](Answered<Seen<Order>> answer) {
+                      delivering_.erase(sent.payment);
+                      // Not taken: said again, before anything newer about this payment.
+                      if (!answer) gateway.outbox().push_front(sent);
+                      done(std::move(answer));
+                    });
 }
 
 // ---- the operator
@@ -582,7 +594,8 @@ void Clients::say(Market& market, LedgerGateway& gateway, OrderId order,
   }
   const std::string text = "the operator settles " + brief(payment.id) + " of " + brief(order) +
                            " as " + std::to_string(static_cast<int>(word.verdict));
-  market.ask(order, word, options(market), ask<Seen<Order>>(text, judge<Order>(order, {}, {})));
+  market.orders.ask(order, word, options(market),
+                    ask<Seen<Order>>(text, judge<Order>(order, {}, {})));
 }
 
 void Clients::check_none_waits(const std::string& when) {

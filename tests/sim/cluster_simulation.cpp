@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "actors/market/listings/live_reservations.hpp"
-#include "actors/market/wiring/ticket_shop.hpp"
+#include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/runtime/replication/replicator.hpp"
 #include "consensus/factory.hpp"
 #include "tests/sim/clients.hpp"

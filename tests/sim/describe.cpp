@@ -4,7 +4,7 @@
 #include <string_view>
 #include <unordered_map>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/runtime/messages.hpp"
 

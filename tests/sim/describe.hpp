@@ -5,6 +5,9 @@
 #include <string>
 #include <variant>
 
+#include "actors/market/domain/accounts/account.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/market.hpp"
 #include "persistence/journal.hpp"
 #include "tests/sim/names.hpp"

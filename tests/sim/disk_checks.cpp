@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "actors/market/wiring/ticket_shop.hpp"
+#include "actors/market/wiring/all_aggregates.hpp"
 #include "persistence/journal/verify.hpp"
 #include "persistence/key_layout.hpp"
 

@@ -7,7 +7,7 @@
 #include <limits>
 #include <variant>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/payments/gateway_actor.hpp"
 #include "actors/runtime/messages.hpp"

@@ -10,7 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/accounts/account.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/market.hpp"
 #include "persistence/journal.hpp"
 #include "tests/sim/findings.hpp"

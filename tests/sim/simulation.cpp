@@ -4,8 +4,8 @@
 #include <memory>
 #include <optional>
 
+#include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/node.hpp"
-#include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/messages.hpp"
 #include "persistence/journal.hpp"
 #include "persistence/memory_store.hpp"

@@ -2,7 +2,7 @@
 
 #include <variant>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/runtime/messages.hpp"
 

@@ -1,5 +1,5 @@
-// Who gets which event, and when (actors/market/events/subscriptions/dispatcher.hpp). Time stands still
-// but where a test lets it pass; a row is durable when `sync` says so.
+// Who gets which event, and when (actors/market/events/subscriptions/dispatcher.hpp). Time stands
+// still but where a test lets it pass; a row is durable when `sync` says so.
 #include "actors/market/events/subscriptions/dispatcher.hpp"
 
 #include <doctest/doctest.h>

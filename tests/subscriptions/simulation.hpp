@@ -1,8 +1,8 @@
 // One subscription by seed: a log that grows, an owner that crashes, a disk that loses what was not
 // synced, members that are slow, die, say things twice or too late, and an operator who replays,
 // deletes and changes. What the dispatcher may rely on is done as its owner does it
-// (actors/market/events/delivery/delivery_host.cpp); a defect sits between the two, as the product has no
-// hook.
+// (actors/market/events/delivery/delivery_host.cpp); a defect sits between the two, as the product
+// has no hook.
 #pragma once
 
 #include <cstdint>

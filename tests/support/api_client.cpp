@@ -83,7 +83,9 @@ std::vector<std::string> Answer::codes() const {
   return out;
 }
 
-ApiClient::ApiClient(http::RouteOptions options, http::RouteServices services) {
+ApiClient::ApiClient(http::RouteOptions options, http::RouteServices services,
+                     const DeclineLimits& declines)
+    : market(declines) {
   context = http::add_routes(router, market, std::move(options), std::move(services));
   router.otherwise(http::api_or(context, nullptr));
 }

@@ -50,7 +50,7 @@ using Errors = std::vector<std::string>;
 class ApiClient {
  public:
   explicit ApiClient(http::RouteOptions options = course_options(),
-                     http::RouteServices services = {});
+                     http::RouteServices services = {}, const DeclineLimits& declines = {});
   ~ApiClient();
 
   FakeMarket market;

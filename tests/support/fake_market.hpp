@@ -1,6 +1,7 @@
 // A market in memory that answers at once: the real aggregates (decide, evolve) and the real codec
 // without actors, journal or threads. Whole purchases run through it, so route tests need no
-// sockets and no sleeping. The clock and the gateway are the test's.
+// sockets and no sleeping. The clock and the gateway are the test's. The services that are not
+// faked, such as shows, come from an empty real node.
 #pragma once
 
 #include <algorithm>
@@ -13,15 +14,29 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/accounts/password_service.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/purchase.hpp"
+#include "actors/market/events/feed.hpp"
 #include "actors/market/market.hpp"
 #include "persistence/journal.hpp"
+#include "tests/support/test_node.hpp"
 
 namespace usher::test {
 
-class FakeMarket final : public Market {
+class FakeMarket final : public IdSource,
+                         public RequestKeys,
+                         public AccountService,
+                         public PasswordService,
+                         public TicketService,
+                         public OrderService,
+                         public FeedService {
  public:
+  explicit FakeMarket(const DeclineLimits& declines = {})
+      : empty_node_({}, std::make_shared<MemoryDisk>(), early_clock(), 0, nullptr, declines) {}
+
+  operator Market&() { return market_; }
+
   // ---- what a test sets
   TimeMs clock = 1'705'111'746'123;  // 2024-01-13T02:09:06.123Z
   // The next ask, get, list or password question gets this instead of an answer.
@@ -56,7 +71,7 @@ class FakeMarket final : public Market {
         decide_order(order, Order::SettlePayment{payment.id, Order::Captured{charge()}}, {});
   }
 
-  // ---- Market
+  // ---- the services
   [[nodiscard]] TimeMs now() const override { return clock; }
 
   TicketId new_ticket_id() override {
@@ -133,6 +148,21 @@ class FakeMarket final : public Market {
     look(accounts_, id, deadline, done);
   }
 
+  void get_recent(Email id, DurationMs, TimeMs deadline, Callback<Seen<Account>> done) override {
+    get(std::move(id), deadline, std::move(done));
+  }
+  void get_stale(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) override {
+    get(id, deadline, std::move(done));
+  }
+  std::optional<Seen<Ticket>> peek(const TicketId&) const override { return std::nullopt; }
+  std::optional<DurationMs> lag_ms() const override { return 0; }
+  void account_of(UserId user, Callback<AccountRow> done) override {
+    const auto rows = rows_of<AccountRow>(
+        accounts_, [&](const Account::State& account) { return account.user == user; });
+    if (rows.empty()) return done(rejected_as(Rejection::not_found));
+    done(rows.front());
+  }
+
   void tickets_for_sale(TicketSearch search, Callback<Page<TicketRow>> done) override {
     list_client = search.page.client;
     if (is_refused(0, done)) return;
@@ -180,7 +210,7 @@ class FakeMarket final : public Market {
     if (is_refused(0, done)) return;
     done(entries_of(orders_, id, piece.after, piece.limit));
   }
-  void feed(Piece piece, Callback<std::vector<FeedEntry>> done) override {
+  void read(Piece piece, Callback<std::vector<FeedEntry>> done) override {
     if (is_refused(0, done)) return;
     std::vector<FeedEntry> entries;
     for (const auto& record : feed_)
@@ -362,6 +392,31 @@ class FakeMarket final : public Market {
   std::size_t births_ = 0;
   std::size_t seen_before_ = 0;  // entries of the stream before the decision just made
   std::uint64_t drawn_ = 0;
+
+  // Long before `clock`, so that no deadline has passed for the empty node.
+  static std::shared_ptr<testing::ShiftedClock> early_clock() {
+    auto early = std::make_shared<testing::ShiftedClock>();
+    early->advance_ms(1'000'000'000'000 - early->now_ms());
+    return early;
+  }
+  testing::TestNode empty_node_;
+  Market& real_ = empty_node_.market();
+  Market market_{*this,
+                 *this,
+                 real_.outbox,
+                 *this,
+                 *this,
+                 real_.audit,
+                 *this,
+                 real_.shows,
+                 real_.allocation,
+                 real_.rooms,
+                 *this,
+                 real_.payments,
+                 real_.declines,
+                 real_.admission,
+                 *this,
+                 real_.subscriptions};
 };
 
 }  // namespace usher::test

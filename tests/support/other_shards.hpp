@@ -8,8 +8,8 @@
 #include <tl/expected.hpp>
 #include <utility>
 
+#include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/other_shards.hpp"
-#include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/projections/offline.hpp"
 #include "persistence/memory_store.hpp"
 

@@ -9,11 +9,13 @@
 #include <string>
 #include <thread>
 
+#include "actors/market/sales/order_service.hpp"
+#include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/node.hpp"
-#include "actors/market/wiring/ticket_shop.hpp"
 #include "persistence/journal.hpp"
 #include "persistence/memory_store.hpp"
 #include "tests/support/eventually.hpp"
+#include "tests/support/market_services.hpp"
 
 namespace usher::testing {
 
@@ -41,7 +43,8 @@ class TestNode {
                     std::shared_ptr<MemoryDisk> disk = std::make_shared<MemoryDisk>(),
                     std::shared_ptr<ShiftedClock> clock = std::make_shared<ShiftedClock>(),
                     std::size_t live_per_buyer_max = 0,
-                    std::unique_ptr<PaymentGateway> gateway = nullptr)
+                    std::unique_ptr<PaymentGateway> gateway = nullptr,
+                    const DeclineLimits& declines = {})
       : disk_(std::move(disk)), clock_(std::move(clock)), store_(disk_) {
     options.shard_count = 8;
     options.reminder_tick_ms = 20;
@@ -55,15 +58,20 @@ class TestNode {
     gateway_ =
         gateway ? std::move(gateway) : make_sandbox_gateway({.slow_ms = 200, .unknown_ms = 50});
     node_ = std::make_unique<Node>(
-        threads_.system(), NodeParts{.clock = *clock_,
-                                     .journal = *journal_,
-                                     .gateway = *gateway_,
-                                     .options = options,
-                                     .scrypt = {.n = 16, .r = 1, .p = 1},
-                                     .live_per_buyer_max = live_per_buyer_max,
-                                     .id_seed = static_cast<std::uint64_t>(clock_->now_us()),
-                                     .on_committed = {},
-                                     .log = [this](const std::string& line) { note(line); }});
+        threads_.system(),
+        NodeParts{.clock = *clock_,
+                  .journal = *journal_,
+                  .gateway = *gateway_,
+                  .options = options,
+                  .scrypt = {.n = 16, .r = 1, .p = 1},
+                  .live_per_buyer_max = live_per_buyer_max,
+                  .id_seed = static_cast<std::uint64_t>(clock_->now_us()),
+                  .on_committed = {},
+                  .log = [this](const std::string& line) { note(line); },
+                  .declines = declines,
+                  .waiting_rooms = {
+                      "a key for tests only",
+                      {.per_second = 100, .grace_ms = patience_ms, .admission_ms = patience_ms}}});
     node_->start();
   }
   ~TestNode() { stop(); }
@@ -89,21 +97,23 @@ class TestNode {
   auto ask(K id, C command, std::optional<Version> if_version = {}) {
     using A = AggregateOf<K>;
     return wait<Seen<A>>([&](auto done) {
-      market().ask(id, typename A::Command{std::move(command)},
-                   AskOptions{market().now() + patience_ms, if_version}, done);
+      service_for(market(), id)
+          .ask(id, typename A::Command{std::move(command)},
+               AskOptions{market().now() + patience_ms, if_version}, done);
     });
   }
   template <class K>
   auto get(K id) {
     using A = AggregateOf<K>;
-    return wait<Seen<A>>([&](auto done) { market().get(id, market().now() + patience_ms, done); });
+    return wait<Seen<A>>(
+        [&](auto done) { service_for(market(), id).get(id, market().now() + patience_ms, done); });
   }
   Answered<Seen<Order>> pay(OrderId id, std::string payer, std::string token,
                             std::optional<PaymentId> payment = {}) {
-    const auto key = payment.value_or(market().new_payment_id(id.slot()));
+    const auto key = payment.value_or(market().ids.new_payment_id(id.slot()));
     return wait<Seen<Order>>([&](auto done) {
-      market().pay(id, {key, {std::move(payer)}, std::move(token)},
-                   AskOptions{market().now() + patience_ms, {}}, done);
+      market().orders.pay(id, {key, {std::move(payer)}, std::move(token)},
+                          AskOptions{market().now() + patience_ms, {}}, done);
     });
   }
 

@@ -55,6 +55,45 @@ inline const std::vector<ModularLayer>& modular_layers() {
         {"scheduling", {"scheduling/"}, {}},
         {"projections", {"projections/"}, {}},
         {"core", {"model/", "codec/", ""}, {}}}},
+      {"actors/market",
+       {{"wiring",
+         {"wiring/"},
+         {"customers", "mail", "events", "delivery", "subscriptions", "admission", "sales",
+          "allocation", "waiting room", "shows", "listings", "accounts", "outbox", "payments",
+          "search"}},
+        {"customers",
+         {"customers/"},
+         {"admission", "sales", "shows/show_summary.hpp", "listings", "accounts"}},
+        {"printing", {"mail/printing/"}, {}},
+        {"mail",
+         {"mail/"},
+         {"printing", "admission", "shows/show_summary.hpp", "shows/local_time.hpp", "accounts",
+          "outbox"}},
+        {"delivery", {"events/delivery/"}, {"events", "subscriptions", "outbound"}},
+        {"subscriptions", {"events/subscriptions/"}, {}},
+        {"events", {"events/"}, {"subscriptions", "listings/hidden_listings.hpp"}},
+        {"admission", {"admission/"}, {"sales", "shows/show_summary.hpp", "listings", "search"}},
+        {"sales",
+         {"sales/"},
+         {"allocation", "waiting room", "listings", "outbox", "payments", "search"}},
+        {"allocation", {"shows/allocation/"}, {"shows", "seating"}},
+        {"waiting room", {"shows/waiting_room/"}, {"shows", "accounts/sealed_tokens.hpp"}},
+        {"seating", {"shows/seating/"}, {}},
+        {"shows", {"shows/"}, {"seating", "search"}},
+        {"listings", {"listings/"}, {"search"}},
+        {"accounts", {"accounts/"}, {"outbox"}},
+        {"outbox", {"outbox/"}, {}},
+        {"payments", {"payments/"}, {"outbound"}},
+        {"search", {"search/"}, {}},
+        {"outbound", {"outbound/"}, {}},
+        {"core", {"core/", "domain/", "market.hpp"}, {}}}},
+      {"actors/market/domain",
+       {{"sales", {"sales/"}, {"tickets"}},
+        {"shows", {"shows/"}, {}},
+        {"tickets", {"tickets/"}, {}},
+        {"accounts", {"accounts/"}, {}},
+        {"events", {"events/"}, {}},
+        {"core", {""}, {}}}},
       {"actors/cluster",
        {{"transport", {"transport/"}, {"membership"}}, {"membership", {"membership/"}, {}}}},
       {"persistence",
@@ -96,6 +135,29 @@ inline Offences wrong_module_directions(const File& file) {
                             std::string{from->name} + " may not include " + include.name));
     }
   }
+  return offences;
+}
+
+// The sources under `folders` that reach `header`, or any header with that prefix, through any
+// chain of includes. Each offence names the chain.
+inline Offences reaching(const std::vector<File>& files,
+                         const std::vector<std::string_view>& folders, std::string_view header) {
+  std::map<std::string, std::vector<std::string>> includers;
+  for (const File& file : files)
+    if (file.is_cpp() && !is_below(file.path, "tests") && !is_below(file.path, "bench"))
+      for (const Include& include : includes_of(file))
+        includers[include.name.starts_with(header) ? std::string{header} : include.name].push_back(
+            file.path);
+  std::vector<std::string> reached{std::string{header}};
+  std::map<std::string, std::string> chains{{reached.front(), reached.front()}};
+  Offences offences;
+  for (std::size_t i = 0; i < reached.size(); ++i)
+    for (const std::string& path : includers[reached[i]]) {
+      if (!chains.emplace(path, path + " -> " + chains[reached[i]]).second) continue;
+      reached.push_back(path);
+      for (const std::string_view folder : folders)
+        if (is_below(path, folder)) offences.push_back(chains[path]);
+    }
   return offences;
 }
 

@@ -36,6 +36,25 @@ TEST_CASE("permission for one header does not open its folder") {
   CHECK(including(path, "actors/runtime/replication/replicator.hpp").size() == 1);
 }
 
+TEST_CASE("a feature of the shop includes only the features below it") {
+  CHECK(
+      including("actors/market/sales/a.cpp", "actors/market/listings/ticket_service.hpp").empty());
+  CHECK(including("actors/market/listings/a.cpp", "actors/market/sales/order_service.hpp").size() ==
+        1);
+  CHECK(including("actors/market/core/a.cpp", "actors/market/wiring/node.hpp").size() == 1);
+  CHECK(including("actors/market/domain/tickets/a.cpp", "actors/market/domain/sales/order.hpp")
+            .size() == 1);
+  CHECK(including("actors/market/loose.cpp", "base/hex.hpp").size() == 1);
+}
+
+TEST_CASE("a header that is reached through others is reported with the chain") {
+  const std::vector<File> files{{"http/a.cpp", "#include \"actors/b.hpp\"\n"},
+                                {"http/c.cpp", "#include <string>\n"},
+                                {"actors/b.hpp", "#include <caf/actor.hpp>\n"}};
+  CHECK(reaching(files, {"http"}, "caf/") == Offences{"http/a.cpp -> actors/b.hpp -> caf/"});
+  CHECK(reaching(files, {"cli"}, "caf/").empty());
+}
+
 TEST_CASE("a new folder must be given its arrows") {
   CHECK(including("persistence/new/a.cpp", "base/hex.hpp").size() == 1);
 }

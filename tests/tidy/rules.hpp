@@ -53,7 +53,18 @@ struct Layer {
   std::vector<std::string_view> may_not_include;  // stronger than the above
 };
 
+// A feature's stored formats, which are compiled without the actors.
+inline bool is_shop_codec(std::string_view path) {
+  return is_below(path, "actors/market") &&
+         (path.ends_with("_codec.cpp") || path.ends_with("_codec.hpp"));
+}
+
 inline const Layer* layer_of(std::string_view path) {
+  static const Layer codec{
+      "a codec",
+      {"actors/market", "actors/runtime/codec", "actors/runtime/model", "persistence", "base"},
+      {"actors/market/market.hpp", "base/log"}};
+  if (is_shop_codec(path)) return &codec;
   // The first that fits: inner folders before outer ones.
   static const std::vector<Layer> layers = {
       {"base/log", {"base"}, {}},
@@ -68,14 +79,11 @@ inline const Layer* layer_of(std::string_view path) {
       {"actors/market/domain",
        {"actors/market/domain", "actors/runtime/model", "base"},
        {"base/log"}},
-      {"actors/market/codec",
-       {"actors/market/codec", "actors/market/domain", "actors/runtime/codec",
-        "actors/runtime/model", "persistence", "base"},
-       {"base/log"}},
       // Who has which event: decided without an actor, a disk or a clock.
-      {"actors/market/subscriptions",
-       {"actors/market/subscriptions", "actors/market/codec", "actors/market/domain",
-        "actors/runtime/codec", "actors/runtime/model", "persistence", "base"},
+      {"actors/market/events/subscriptions",
+       {"actors/market/events/subscriptions", "actors/market/core/codec.hpp",
+        "actors/market/domain", "actors/runtime/codec", "actors/runtime/model", "persistence",
+        "base"},
        {"base/log"}},
       {"actors/market", {"actors", "persistence", "base"}, {}},
       // A second application sees nothing of the first. It speaks HTTP itself.
@@ -190,17 +198,16 @@ inline Offences libraries_out_of_place(const File& file) {
   static const std::vector<LibraryRule> rules = {
       {"caf/", {"actors", "examples", "cli", "server", "main.cpp", "tests", "bench"}},
       {"rocksdb/", {"persistence", "tests", "bench"}, true, "persistence/rocksdb/rocksdb_"},
-      {"httplib.h",
-       {"actors/market/workers", "cli", "server", "examples/nats", "tests", "bench"},
-       true},
+      {"httplib.h", {"cli", "server", "examples/nats", "tests", "bench"}, true},
       {"toml++/", {"config"}, true},
       {"unicode/", {"base"}, true},
       {"jwt.h", {"tests"}, true},
       {"yaml-cpp/", {"http/views"}, true},
       {"nlohmann/json.hpp",
-       {"http", "actors/market/payments", "actors/market/workers", "examples", "cli", "server",
-        "tests", "bench"}},
-      {"asio", {"http", "service", "examples", "cli", "server", "main.cpp", "tests", "bench"}},
+       {"http", "actors/market/payments", "examples", "cli", "server", "tests", "bench"}},
+      {"asio",
+       {"actors/market/mail", "http", "service", "examples", "cli", "server", "main.cpp", "tests",
+        "bench"}},
       {"prometheus/", {"http", "cli", "server", "main.cpp", "tests"}},
       // Everybody else logs through base/log, where a line can't be anything but one.
       {"spdlog/", {"base/log"}, true},
@@ -219,8 +226,7 @@ inline Offences libraries_out_of_place(const File& file) {
                       [&](std::string_view folder) { return is_below(file.path, folder); }) &&
           // Inside actors, the pure parts see no library at all.
           !is_below(file.path, "actors/market/domain") &&
-          !is_below(file.path, "examples/blog/model") &&
-          !is_below(file.path, "actors/market/codec") &&
+          !is_below(file.path, "examples/blog/model") && !is_shop_codec(file.path) &&
           !is_below(file.path, "actors/runtime/model") &&
           !is_below(file.path, "actors/runtime/codec");
       const bool is_in_test_header = is_below(file.path, "tests") || is_below(file.path, "bench");

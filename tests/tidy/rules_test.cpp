@@ -33,7 +33,7 @@ TEST_CASE("standard output is written in one place, logs in another") {
 
 TEST_CASE("includes follow the arrows") {
   CHECK(directions("http/requests/auth.cpp", "actors/market/market.hpp").empty());
-  CHECK(directions("actors/market/codec/event_codec.cpp", "persistence/journal.hpp").empty());
+  CHECK(directions("actors/market/sales/order_codec.cpp", "persistence/journal.hpp").empty());
   CHECK(directions("main.cpp", "http/front/router.hpp").empty());
   CHECK(directions("tests/http/auth_test.cpp", "tests/support/fake_market.hpp").empty());
 }
@@ -91,10 +91,12 @@ TEST_CASE("an include against the arrows is named with its line") {
       directions("actors/runtime/entities/shard_actor.hpp", "actors/market/market.hpp").empty());
   CHECK_FALSE(
       directions("actors/runtime/entities/shard_actor.hpp", "examples/blog/post.hpp").empty());
-  CHECK_FALSE(directions("actors/market/domain/tickets/ticket.hpp", "actors/runtime/messages.hpp").empty());
-  CHECK(directions("actors/market/domain/tickets/ticket.hpp", "actors/runtime/model/decision.hpp").empty());
   CHECK_FALSE(
-      directions("actors/market/codec/event_codec.cpp", "actors/market/market.hpp").empty());
+      directions("actors/market/domain/tickets/ticket.hpp", "actors/runtime/messages.hpp").empty());
+  CHECK(directions("actors/market/domain/tickets/ticket.hpp", "actors/runtime/model/decision.hpp")
+            .empty());
+  CHECK_FALSE(
+      directions("actors/market/sales/order_codec.cpp", "actors/market/market.hpp").empty());
   CHECK_FALSE(directions("config/config.cpp", "actors/market/domain/ids.hpp").empty());
   CHECK_FALSE(directions("http/requests/auth.cpp", "actors/runtime/messages.hpp").empty());
   CHECK_FALSE(directions("http/requests/auth.cpp", "tests/support/fake_market.hpp").empty());

@@ -51,6 +51,10 @@ TEST_CASE("includes follow the arrows between the modules of a layer") {
   check_all(wrong_module_directions);
 }
 
+TEST_CASE("no route compiles CAF") {
+  for (const std::string& chain : reaching(repository(), {"http"}, "caf/")) FAIL_CHECK(chain);
+}
+
 TEST_CASE("all includes start at the root") {
   check_all(
       [paths = all_paths()](const File& file) { return includes_not_from_the_root(file, paths); });

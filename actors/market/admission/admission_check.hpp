@@ -3,7 +3,9 @@
 
 #include <string>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/runtime/projections/replay.hpp"
 
 namespace usher {

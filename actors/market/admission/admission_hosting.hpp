@@ -1,7 +1,9 @@
 // What the runtime needs to host keys and staff links.
 #pragma once
 
-#include "actors/market/admission/admission_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/tickets/door_staff.hpp"
+#include "actors/market/domain/tickets/ticket_keys.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {

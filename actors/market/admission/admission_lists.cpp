@@ -1,6 +1,6 @@
 #include "actors/market/admission/admission_lists.hpp"
 
-#include "actors/market/core/list_codec.hpp"
+#include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/search/list_readers.hpp"
 #include "actors/runtime/projections/view_page.hpp"
@@ -19,7 +19,7 @@ RowQuery newest_first(View view, std::string prefix) {
 }
 
 struct SoldTickets {
-  static constexpr QueryId id = 20;
+  static constexpr QueryId id = QueryNumber::sold_tickets;
   using Item = TicketRow;
   using Kind = TicketSelection::Kind;
   TicketSelection wanted;
@@ -68,12 +68,9 @@ struct SoldTickets {
     return found;
   }
 };
-auto fields(As<SoldTickets> auto& x) {
-  return std::tie(x.wanted.kind, x.wanted.user, x.wanted.show, x.page);
-}
 
 struct Takedowns {
-  static constexpr QueryId id = 21;
+  static constexpr QueryId id = QueryNumber::takedowns;
   using Item = TicketId;
   PageRequest page;
 
@@ -89,7 +86,6 @@ struct Takedowns {
     return ids;
   }
 };
-auto fields(As<Takedowns> auto& x) { return std::tie(x.page); }
 
 }  // namespace
 }  // namespace admission_query

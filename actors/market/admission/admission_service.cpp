@@ -6,8 +6,12 @@
 
 #include "actors/market/admission/admission_hosting.hpp"
 #include "actors/market/admission/admission_lists.hpp"
-#include "actors/market/listings/hidden_listings.hpp"
 #include "actors/market/admission/ticket_code.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/listings/hidden_listings.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/sales/order_service.hpp"
+#include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 
 namespace usher {
@@ -17,8 +21,6 @@ namespace {
 using Steady = std::chrono::steady_clock;
 constexpr std::chrono::milliseconds cache_life{AdmissionService::lag_ms_max};
 constexpr std::size_t takedowns_per_page = 5'000;
-
-tl::unexpected<Refusal> refused_as(Rejection why) { return tl::unexpected(Refusal{why, 0, {}}); }
 
 // A callback that passes a refusal on to `done`, and a value to `next`.
 template <class T, class Result, class Next>
@@ -41,7 +43,7 @@ struct OrderPasses {
   std::atomic<std::size_t> missing{0};
 
   [[nodiscard]] Answered<std::vector<Pass>> result() const {
-    const bool is_buyer = order.state->buyer == user;
+    const bool is_buyer = may(user, Action::view_order, order.state->buyer);
     const Ticket::Claimant claimant{user, is_buyer ? std::optional{id} : std::nullopt};
     std::vector<Pass> passes;
     for (std::size_t i = 0; i < items.size(); ++i) {
@@ -62,7 +64,7 @@ struct OrderPasses {
         passes.push_back({items[i].ticket, std::move(as_bought), {}, status, id});
       }
     }
-    if (passes.empty()) return refused_as(Rejection::not_owner);
+    if (passes.empty()) return rejected_as(Rejection::not_owner);
     return passes;
   }
 };
@@ -76,7 +78,8 @@ class Service final : public AdmissionService {
                  Callback<std::vector<Pass>> done) override {
     const auto with_order = [=, this](const Seen<Order>& order) {
       if (order.state->status != Order::Status::complete) {
-        if (order.state->buyer != user) return done(refused_as(Rejection::not_owner));
+        if (!may(user, Action::view_order, order.state->buyer))
+          return done(rejected_as(Rejection::not_owner));
         return done(std::vector<Pass>{});
       }
       const auto reading = std::make_shared<OrderPasses>();
@@ -90,25 +93,26 @@ class Service final : public AdmissionService {
              read_tickets(reading, deadline);
            }));
     };
-    market_.get(id, deadline, on_success<Seen<Order>>(done, with_order));
+    market_.orders.get(id, deadline, on_success<Seen<Order>>(done, with_order));
   }
 
   void pass_of(TicketId id, UserId user, TimeMs deadline, Callback<Pass> done) override {
     const auto with_ticket = [=, this](const Seen<Ticket>& ticket) {
       const Ticket::Hold* sale = ticket.state->sale();
-      if (!sale || (sale->holder && *sale->holder != user))
-        return done(refused_as(Rejection::not_owner));
+      if (!sale || (sale->holder && !may(user, Action::use_ticket, *sale->holder)))
+        return done(rejected_as(Rejection::not_owner));
       const auto sign = on_success<Seen<TicketKeys>>(done, [=](const Seen<TicketKeys>& ring) {
         done(holders_pass(id, *ticket.state, *ring.state));
       });
       if (sale->holder) return keys(/*may_be_cached=*/true, deadline, sign);
-      market_.get(sale->order, deadline,
-                  on_success<Seen<Order>>(done, [=, this](const Seen<Order>& order) {
-                    if (order.state->buyer != user) return done(refused_as(Rejection::not_owner));
-                    keys(/*may_be_cached=*/true, deadline, sign);
-                  }));
+      market_.orders.get(sale->order, deadline,
+                         on_success<Seen<Order>>(done, [=, this](const Seen<Order>& order) {
+                           if (!may(user, Action::view_order, order.state->buyer))
+                             return done(rejected_as(Rejection::not_owner));
+                           keys(/*may_be_cached=*/true, deadline, sign);
+                         }));
     };
-    market_.get(id, deadline, on_success<Seen<Ticket>>(done, with_ticket));
+    market_.tickets.get(id, deadline, on_success<Seen<Ticket>>(done, with_ticket));
   }
 
   void tickets(TicketSelection selection, PageRequest page,
@@ -147,13 +151,13 @@ class Service final : public AdmissionService {
 
   void staff_link(std::string token, TimeMs deadline, Callback<StaffLink> done) override {
     const auto id = door_staff_in(token);
-    if (!id || !all_nodes_read_payment_terms()) return done(refused_as(Rejection::not_found));
+    if (!id || !all_nodes_read_payment_terms()) return done(rejected_as(Rejection::not_found));
     const auto find = [digest = staff_token_digest(token)](
                           const Answered<Seen<DoorStaff>>& all) -> Answered<StaffLink> {
       if (!all) return tl::unexpected(all.error());
       for (const StaffLink& link : all->state->links)
         if (link.digest == digest) return link;
-      return refused_as(Rejection::not_found);
+      return rejected_as(Rejection::not_found);
     };
     auto then = [=, this](const Answered<Seen<DoorStaff>>& recent) {
       if (auto link = find(recent)) return done(std::move(link));
@@ -183,16 +187,17 @@ class Service final : public AdmissionService {
       const auto& hold = ticket.state->hold;
       if (!hold || hold->sold) return done(ticket);
       const auto cancel = [=, this, order = hold->order](const Seen<Order>& live) {
-        market_.ask(order, Order::Cancel{live.state->buyer}, {deadline, {}},
-                    [ticket, done](const Answered<Seen<Order>>& ended) {
-                      if (!ended && std::holds_alternative<Failure>(ended.error().why))
-                        return done(failed_with(Failure::unknown));
-                      done(ticket);
-                    });
+        market_.orders.ask(order, Order::Cancel{live.state->buyer}, {deadline, {}},
+                           [ticket, done](const Answered<Seen<Order>>& ended) {
+                             if (!ended && std::holds_alternative<Failure>(ended.error().why))
+                               return done(failed_with(Failure::unknown));
+                             done(ticket);
+                           });
       };
-      market_.get(hold->order, deadline, on_success<Seen<Order>>(done, cancel));
+      market_.orders.get(hold->order, deadline, on_success<Seen<Order>>(done, cancel));
     };
-    market_.ask(id, Ticket::TakeDown{}, {deadline, {}}, on_success<Seen<Ticket>>(done, then));
+    market_.tickets.ask(id, Ticket::TakeDown{}, {deadline, {}},
+                        on_success<Seen<Ticket>>(done, then));
   }
 
   void refresh_takedowns(Callback<std::monostate> done) override {
@@ -216,10 +221,11 @@ class Service final : public AdmissionService {
     reading->tickets.resize(reading->items.size());
     reading->missing = reading->items.size();
     for (std::size_t i = 0; i < reading->items.size(); ++i)
-      market_.get(reading->items[i].ticket, deadline, [reading, i](Answered<Seen<Ticket>> ticket) {
-        reading->tickets[i] = std::move(ticket);
-        if (--reading->missing == 0) reading->done(reading->result());
-      });
+      market_.tickets.get(reading->items[i].ticket, deadline,
+                          [reading, i](Answered<Seen<Ticket>> ticket) {
+                            reading->tickets[i] = std::move(ticket);
+                            if (--reading->missing == 0) reading->done(reading->result());
+                          });
   }
 
   void read_takedowns(std::optional<std::string> after, Steady::time_point asked_at) {
@@ -267,5 +273,8 @@ std::unique_ptr<AdmissionService> make_admission_service(Market& market, RemoteQ
                                                          const ListReaders& readers) {
   return std::make_unique<admission_detail::Service>(market, queries, readers);
 }
+
+template struct Compiled<TicketKeys>;
+template struct Compiled<DoorStaff>;
 
 }  // namespace usher

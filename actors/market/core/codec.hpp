@@ -11,6 +11,7 @@
 #include "actors/market/core/numbers.hpp"
 #include "actors/runtime/codec/codec.hpp"
 #include "actors/runtime/codec/stream_name.hpp"
+#include "actors/runtime/compiled.hpp"
 
 namespace usher {
 
@@ -130,5 +131,24 @@ std::optional<typename A::Key> key_of(std::string_view stream) {
   if (stream.starts_with(stream_kind<A>)) parse_stream_key(stream, key);
   return key;
 }
+
+// ---- each feature compiles the runtime's code for its aggregates once
+
+extern template struct Compiled<Account>;
+extern template struct Compiled<Allocator>;
+extern template struct Compiled<AuditEntry>;
+extern template struct Compiled<Delivery>;
+extern template struct Compiled<DoorStaff>;
+extern template struct Compiled<Mail>;
+extern template struct Compiled<Order>;
+extern template struct Compiled<RequestKey>;
+extern template struct Compiled<Seller>;
+extern template struct Compiled<ServiceToken>;
+extern template struct Compiled<Show>;
+extern template struct Compiled<Subscription>;
+extern template struct Compiled<Ticket>;
+extern template struct Compiled<TicketKeys>;
+extern template struct Compiled<Waiter>;
+extern template struct Compiled<WaitingRoom>;
 
 }  // namespace usher

@@ -1,11 +1,11 @@
-// What the runtime has to know of the shop's aggregates (actors/runtime/hosting.hpp): the lists
-// that they stand in, what an order is born by, what effects do.
+// How the runtime hosts tickets, orders and sellers (actors/runtime/hosting.hpp). Most features
+// send them commands, so they are declared here. The sales feature defines what their events set
+// off.
 #pragma once
 
 #include <optional>
 #include <vector>
 
-#include "actors/market/domain/accounts/account.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/sales/seller.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
@@ -65,16 +65,6 @@ struct Hosted<Order> : HostedPlainly<Order> {
 
 // Why a payment was declined: the gateway's words, for the buyer, and the code.
 void explain_decline(Refusal& refusal, const Order::Payment& payment);
-
-template <>
-struct Hosted<Account> : HostedPlainly<Account> {
-  // The second sign-up of an account is refused.
-  static bool is_repeatable(const Account::Command& command);
-  // Its mail (customers/customer_hosting.cpp).
-  static void attach(const AttachContext& context, const Email&, const Account::State*,
-                     const std::vector<Account::Event>& events, const Account::State& after,
-                     Derived& out);
-};
 
 template <>
 struct Hosted<Seller> : HostedPlainly<Seller> {};

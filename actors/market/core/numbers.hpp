@@ -113,4 +113,61 @@ static_assert(ShopStreams::has_unique_letters(), "a stream letter is taken; 'k' 
 static_assert(ShopStreams::has_unique_record_types(),
               "a record type is taken; 48 and those from 60,000 are the runtime's");
 
+// The lists that rows stand in, each with the parts of its key.
+enum class View : std::uint8_t {
+  for_sale_by_time = 1,       // created_at, ticket id (its slot last: Id::by_time)
+  for_sale_by_price = 2,      // price, created_at, ticket id
+  tickets_by_owner = 3,       // owner, created_at, ticket id
+  orders_by_buyer = 4,        // buyer, placed_at, order id
+  orders_by_reference = 8,    // one of references_of(), payment id
+  relisted_orders = 9,        // ticket id in hex, placed_at, order id
+  tickets_by_show = 10,       // show, seat index
+  tickets_by_recipient = 11,  // holder after a transfer, created_at, ticket id
+  tickets_taken_down = 12,    // created_at, ticket id
+  subscriptions = 16,         // service, name
+  service_tokens = 17,        // issued_at, id
+  shows_by_start = 20,        // start, show id; public shows only
+  shows_by_seller = 21,       // seller, show id by time
+  outbox = 40,                // lane, due time, mail id; only mail without an outcome
+  audit_log = 41,             // entry id by time
+  orders_by_show = 50,        // show id, order id; paid orders only
+  orders_by_payee = 51,       // payee, placed_at, order id; paid orders that name one
+  waiters_by_show = 52,       // show id, waiter id; except those who left
+  positions = 0xf0,           // service, name; kept by a rebuild, because no record gives it again
+};
+
+// The ids of remote queries, which are part of the peer protocol.
+struct QueryNumber {
+  enum : std::uint16_t {
+    for_sale = 1,
+    tickets_of = 2,
+    ticket_history = 3,
+    orders_of = 4,
+    order_history = 5,
+    unsettled_orders = 6,
+    sales_of = 7,
+    all_orders = 8,
+    order_by_reference = 9,
+    tokens = 10,
+    subscriptions = 11,
+    log_ends = 12,
+    sold_tickets = 20,
+    takedowns = 21,
+    show_search = 30,
+    shows_of_seller = 31,
+    show_tickets = 32,
+    plan_piece = 33,
+    account_of = 40,
+    outbox_lane = 41,
+    outbox_sizes = 42,
+    audit_entries = 43,
+    live_orders = 0x1000,
+    recent_account = 0x1001,
+    ended_orders = 0x1002,
+    listed_events = 0x1100,
+    after_marks = 0x1101,
+    next_in_streams = 0x1102,
+  };
+};
+
 }  // namespace usher

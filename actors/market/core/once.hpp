@@ -3,9 +3,32 @@
 // however far it has moved on since. Without a key an id that is taken is drawn again.
 #pragma once
 
+#include <optional>
+
+#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/model/request_key.hpp"
 
 namespace usher {
+
+class RequestKeys {
+ public:
+  virtual ~RequestKeys() = default;
+  virtual void ask(RequestKeyId id, RequestKey::Command command, AskOptions options,
+                   Callback<Seen<RequestKey>> done) = 0;
+};
+
+// A client's name for a request that it may repeat.
+struct OnceKey {
+  RequestKeyId id;
+  RequestKey::Fingerprint fingerprint{};  // of what the request asks for
+  // As an earlier release made it: a repeat may come after the upgrade.
+  std::optional<RequestKey::Fingerprint> older_fingerprint = {};
+};
+struct MadeOnce {
+  std::optional<OnceKey> key;
+  TimeMs deadline = 0;  // of each step: past it none is executed
+};
 
 struct Claim {
   RequestKey::AnyId id{};
@@ -15,5 +38,6 @@ struct Claim {
 
 // Durable before it answers. Without a key: just the proposed id.
 void claim(Market& market, const MadeOnce& once, RequestKey::AnyId proposed, Callback<Claim> done);
+Task<Claim> claim(Market& market, MadeOnce once, RequestKey::AnyId proposed);
 
 }  // namespace usher

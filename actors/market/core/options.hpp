@@ -14,8 +14,9 @@ struct MarketOptions : RuntimeOptions {
   std::size_t password_queue_max = 10'000;   // jobs: past it overloaded
   DurationMs password_wait_ms_max = 15'000;  // likewise, at once
   std::size_t gateway_workers = 32;
-  std::size_t gateway_queue_max = 100'000;   // of each line (gateway_line.hpp)
-  std::size_t payments_awaited_max = 2'048;  // by Market::pay; further ones are answered at once
+  std::size_t gateway_queue_max = 100'000;  // of each line (gateway_line.hpp)
+  std::size_t payments_awaited_max =
+      2'048;  // by OrderService::pay; further ones are answered at once
   // A payment without an outcome is asked for again under its key, which the gateway forgets; from
   // `look_up_after_ms` on it is looked up first, and after the key's life it is only looked up.
   DurationMs look_up_after_ms = 60'000;
@@ -41,6 +42,7 @@ struct MarketGauges : Gauges {
   std::atomic<std::uint64_t> gateway_throttled{0};      // calls refused by the rate limit
   std::atomic<std::uint64_t> gateway_anomalies{0};  // replies that are malformed or do not match
   std::atomic<std::int64_t> gateway_asking{0};      // payments that are being asked about now
+  std::atomic<std::uint64_t> payments_limited{0};   // refused by the decline limits
   std::atomic<std::int64_t> password_queue{0};
   std::atomic<std::uint64_t> search_index_bytes{0};
   std::atomic<std::uint64_t> search_scans{0};  // searches that the index could not answer

@@ -1,6 +1,5 @@
 #include "actors/market/core/rows.hpp"
 
-#include "actors/market/core/order_rows.hpp"
 #include "base/bytes.hpp"
 
 namespace usher {
@@ -81,13 +80,13 @@ std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state) {
     for (const auto& reference : references_of(payment))
       rows.push_back({View::orders_by_reference, reference_prefix(reference) + payment.id.hex()});
   if (state.status != Order::Status::complete) return rows;
-  if (state.show) rows.push_back({orders_by_show, raw_key(state.show->id) + raw_key(id)});
+  if (state.show) rows.push_back({View::orders_by_show, raw_key(state.show->id) + raw_key(id)});
   const TicketReturn* returned = state.find_return(state.ticket.id);
   if (const UserId* payee = state.payee()) {
     ByteWriter by_payee;
     by_payee.text(payee->text);
     write_creation(by_payee, state.placed_at, id);
-    rows.push_back({orders_by_payee, by_payee.take()});
+    rows.push_back({View::orders_by_payee, by_payee.take()});
   } else if ((returned && returned->relisted) || !state.resold.empty()) {
     ByteWriter by_ticket;
     by_ticket.text(state.ticket.id.hex());

@@ -7,24 +7,12 @@
 #include <string>
 #include <vector>
 
+#include "actors/market/core/numbers.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {
-
-// Persisted as one byte: never renumber.
-enum class View : std::uint8_t {
-  for_sale_by_time = 1,       // created_at, ticket id (its slot last: Id::by_time)
-  for_sale_by_price = 2,      // price, created_at, ticket id
-  tickets_by_owner = 3,       // owner, created_at, ticket id
-  orders_by_buyer = 4,        // buyer, placed_at, order id
-  orders_by_reference = 8,    // one of references_of(), payment id
-  relisted_orders = 9,        // ticket id in hex, placed_at, order id
-  tickets_by_show = 10,       // show, seat index
-  tickets_by_recipient = 11,  // holder after a transfer, created_at, ticket id
-  tickets_taken_down = 12,    // created_at, ticket id
-};
 
 [[nodiscard]] std::vector<ViewRow> rows_of(const TicketId& id, const Ticket::State& state);
 [[nodiscard]] std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state);
@@ -36,5 +24,10 @@ enum class View : std::uint8_t {
 // The ids by which a gateway names the payment. A payment without terms has none, so that the rows
 // of orders stored by earlier releases stay as they are.
 [[nodiscard]] std::vector<std::string> references_of(const Order::Payment& payment);
+
+template <class Tag>
+std::string raw_key(const Id<Tag>& id) {
+  return {id.bytes().begin(), id.bytes().end()};
+}
 
 }  // namespace usher

@@ -92,6 +92,14 @@ std::string_view name_of(Rejection rejection) {
       return "seller_not_ready";
     case Rejection::payment_mismatch:
       return "payment_mismatch";
+    case Rejection::waiting_room:
+      return "waiting_room";
+    case Rejection::too_many_declines:
+      return "too_many_declines";
+    case Rejection::account_in_use:
+      return "account_in_use";
+    case Rejection::resale_closed:
+      return "resale_closed";
   }
   return "unknown";
 }

@@ -57,7 +57,12 @@ enum class Rejection : std::uint16_t {
   too_many_refunds,     // Order::refunds_max were requested
   seller_not_ready,     // payouts are on and the seller cannot receive them yet
   payment_mismatch,     // the gateway's object does not match the payment
+  // use cases; Refusal::detail has the message, if there is one
+  waiting_room,
+  too_many_declines,
+  account_in_use,
+  resale_closed,
 };
-constexpr Rejection last_of(Rejection) { return Rejection::payment_mismatch; }
+constexpr Rejection last_of(Rejection) { return Rejection::resale_closed; }
 
 }  // namespace usher

@@ -3,13 +3,16 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <variant>
+#include <vector>
 
 #include "actors/market/domain/accounts/account.hpp"
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
+#include "actors/runtime/answers.hpp"
 
 namespace usher {
 
@@ -39,5 +42,15 @@ struct FeedEntry {
 
 // Told to no client: the front of every node hears it, to end sessions.
 [[nodiscard]] std::optional<Account::SignedOut> sign_out_in(const FeedRecord& record);
+
+class FeedService {
+ public:
+  virtual ~FeedService() = default;
+  // Every record after `piece.after`, also the private ones. Only the last piece is short.
+  virtual void read(Piece piece, Callback<std::vector<FeedEntry>> done) = 0;
+};
+
+class Door;
+[[nodiscard]] std::unique_ptr<FeedService> make_feed_service(Door& door);
 
 }  // namespace usher

@@ -6,8 +6,8 @@
 #include <type_traits>
 #include <utility>
 
-#include "actors/market/core/event_codec.hpp"
-#include "actors/market/events/subscription_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/events/subscription_rows.hpp"
 #include "actors/runtime/shard_map.hpp"
 #include "persistence/key_layout.hpp"
@@ -86,7 +86,7 @@ bool is_known(const Record& record) {
 tl::expected<std::optional<Position>, StorageError> read_position(const Journal& journal,
                                                                   const SubscriptionId& id) {
   RowQuery query;
-  query.view = static_cast<std::uint8_t>(views::positions);
+  query.view = static_cast<std::uint8_t>(View::positions);
   query.prefix = row_key_of(id);
   std::optional<Position> position;
   const auto scanned = journal.scan_rows(query, [&](const Row& row, const Journal::SnapshotAt&) {
@@ -100,7 +100,7 @@ tl::expected<std::optional<Position>, StorageError> read_position(const Journal&
 void put_position(WriteBatch& batch, const SubscriptionId& id, const Position& position,
                   ShardNumber shards) {
   batch.put(Family::views,
-            keys::row(static_cast<std::uint8_t>(views::positions), row_key_of(id),
+            keys::row(static_cast<std::uint8_t>(View::positions), row_key_of(id),
                       ShardMap{shards}.shard_of(slot_of(id))),
             encode(position));
 }

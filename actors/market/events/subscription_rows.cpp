@@ -12,13 +12,13 @@ std::string row_key_of(const SubscriptionId& id) {
 
 std::vector<ViewRow> rows_of(const SubscriptionId& id, const Subscription::State& state) {
   if (state.is_deleted) return {};
-  return {{views::subscriptions, row_key_of(id)}};
+  return {{View::subscriptions, row_key_of(id)}};
 }
 
 std::vector<ViewRow> rows_of(const TokenId& id, const ServiceToken::State& state) {
   if (state.is_revoked) return {};
   const std::string_view bytes{reinterpret_cast<const char*>(id.bytes.data()), id.bytes.size()};
-  return {{views::service_tokens, ByteWriter{}.sorted_i64(state.issued_at).raw(bytes).take()}};
+  return {{View::service_tokens, ByteWriter{}.sorted_i64(state.issued_at).raw(bytes).take()}};
 }
 
 }  // namespace usher

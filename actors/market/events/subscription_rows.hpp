@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/market/core/numbers.hpp"
 #include "actors/market/domain/events/service_token.hpp"
 #include "actors/market/domain/events/subscription.hpp"
 #include "actors/runtime/hosting.hpp"
@@ -11,13 +12,7 @@
 
 namespace usher {
 
-// Persisted as one byte, of the same numbers as the other views: never renumber.
-namespace views {
-inline constexpr View subscriptions{16};   // service, name
-inline constexpr View service_tokens{17};  // issued_at, id
-// How far each subscription got (service, name): kept, as no record gives it again.
-inline constexpr View positions{kept_views_from};
-}  // namespace views
+static_assert(View::positions == View{kept_views_from});
 
 // The key of a subscription's rows, in both of its views; all of one service begin with its prefix.
 [[nodiscard]] std::string row_key_of(const SubscriptionId& id);

@@ -1,10 +1,9 @@
-// The remote queries behind the checks of each reservation: the buyer's limit and sign-outs. A
+// The remote queries behind the limit on a buyer's reservations. A
 // replica answers from memory, without a read fence, if it lags by less than `lag_ms_max`.
 #pragma once
 
 #include <vector>
 
-#include "actors/market/domain/accounts/account.hpp"
 #include "actors/market/domain/ids.hpp"
 #include "actors/runtime/answers.hpp"
 
@@ -20,8 +19,4 @@ void find_live_orders(RemoteQueries& queries, const std::vector<UserId>& buyers,
 // Linearizable. It queues in the buyer's name, so a buyer who is often refused delays nobody else.
 void find_ended_orders(RemoteQueries& queries, const UserId& buyer,
                        const std::vector<OrderId>& orders, Callback<std::vector<OrderId>> done);
-// Door::get_recent, which also activates no actor if the account is on other nodes.
-void get_recent_account(RemoteQueries& queries, Email id, DurationMs lag_ms_max, TimeMs deadline,
-                        Callback<Seen<Account>> done);
-
 }  // namespace usher

@@ -4,7 +4,7 @@
 #include <mutex>
 #include <unordered_set>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/rows.hpp"
 
 namespace usher {

@@ -1,5 +1,6 @@
 // What the doors of the shop's nodes ask each other: who leads a buyer's slot counts the orders
-// that he has live, so whoever reserves for him asks there (actors/market/listings/live_reservations.hpp).
+// that he has live, so whoever reserves for him asks there
+// (actors/market/listings/live_reservations.hpp).
 #pragma once
 
 #include <optional>

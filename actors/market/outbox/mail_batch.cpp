@@ -2,7 +2,7 @@
 
 #include <functional>
 
-#include "actors/market/accounts/customer_hosting.hpp"
+#include "actors/market/outbox/mail_hosting.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 
 namespace usher {

@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/payments/checked_call.hpp"
 #include "actors/market/payments/gateway_actor.hpp"

@@ -11,9 +11,9 @@
 #include <set>
 #include <utility>
 
-#include "actors/market/core/event_codec.hpp"
-#include "actors/market/domain/sales/decline.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
+#include "actors/market/domain/sales/decline.hpp"
 #include "actors/runtime/failures.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/outbox.hpp"

@@ -25,8 +25,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/outbound/https_call.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
 
 namespace usher::stripe {
 

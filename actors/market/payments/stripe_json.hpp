@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
-#include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/outbound/https_call.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
 
 namespace usher::stripe {
 

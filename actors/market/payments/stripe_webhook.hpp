@@ -7,7 +7,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-#include "actors/market/sales/payment_service.hpp"
+#include "actors/market/domain/sales/payment.hpp"
 
 namespace usher::stripe {
 

@@ -4,19 +4,20 @@
 #include <memory>
 #include <utility>
 
-#include "actors/market/sales/caf_market.hpp"
-#include "actors/market/core/event_codec.hpp"
-#include "actors/market/domain/sales/order_change.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/kept_deadline.hpp"
+#include "actors/market/domain/sales/order_change.hpp"
+#include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/payments/checked_call.hpp"
+#include "actors/market/sales/caf_orders.hpp"
+#include "actors/market/sales/order_access.hpp"
+#include "actors/market/sales/order_queries.hpp"
 #include "actors/market/sales/sales.hpp"
 
 namespace usher {
 namespace {
-
-tl::unexpected<Refusal> rejected_as(Rejection why) { return tl::unexpected(Refusal{why, 0, {}}); }
 
 // The read that could change the payment, if there is one.
 std::optional<GatewayEndpoint> read_for(const Order::Payment& payment, SyncTopic topic) {
@@ -49,14 +50,15 @@ void check_not_being_resold(Market& market, OrderId order, std::vector<TicketId>
   if (tickets.empty()) return done({});
   const TicketId next = tickets.back();
   tickets.pop_back();
-  market.get(next, kept.seen_at(market.now()), [=, &market](const Answered<Seen<Ticket>>& seen) {
-    if (!seen) return done(tl::unexpected(seen.error()));
-    const Ticket::State& ticket = *seen->state;
-    if ((ticket.resale && ticket.hold && ticket.resale->sale.order == order) ||
-        (!ticket.resales.empty() && ticket.resales.back().from == order))
-      return done(rejected_as(Rejection::resale_in_progress));
-    check_not_being_resold(market, order, tickets, kept, done);
-  });
+  market.tickets.get(next, kept.seen_at(market.now()),
+                     [=, &market](const Answered<Seen<Ticket>>& seen) {
+                       if (!seen) return done(tl::unexpected(seen.error()));
+                       const Ticket::State& ticket = *seen->state;
+                       if ((ticket.resale && ticket.hold && ticket.resale->sale.order == order) ||
+                           (!ticket.resales.empty() && ticket.resales.back().from == order))
+                         return done(rejected_as(Rejection::resale_in_progress));
+                       check_not_being_resold(market, order, tickets, kept, done);
+                     });
 }
 
 bool is_being_refunded(const Order::State& order, const TicketId& ticket) {
@@ -83,33 +85,21 @@ void check_not_being_refunded(Market& market, const Order::State& purchase, Kept
                               Callback<void> done) {
   if (!purchase.resale || !purchase.resale->by_payout) return done({});
   const TicketId id = purchase.ticket.id;
-  market.get(id, kept.seen_at(market.now()), [=, &market](const Answered<Seen<Ticket>>& ticket) {
-    if (!ticket) return done(tl::unexpected(ticket.error()));
-    if (!ticket->state->resale) return done({});
-    market.get(ticket->state->resale->sale.order, kept.seen_at(market.now()),
-               [id, done](const Answered<Seen<Order>>& earlier) {
-                 if (!earlier) return done(tl::unexpected(earlier.error()));
-                 if (is_being_refunded(*earlier->state, id))
-                   return done(rejected_as(Rejection::ticket_withdrawn));
-                 done({});
-               });
-  });
+  market.tickets.get(
+      id, kept.seen_at(market.now()), [=, &market](const Answered<Seen<Ticket>>& ticket) {
+        if (!ticket) return done(tl::unexpected(ticket.error()));
+        if (!ticket->state->resale) return done({});
+        market.orders.get(ticket->state->resale->sale.order, kept.seen_at(market.now()),
+                          [id, done](const Answered<Seen<Order>>& earlier) {
+                            if (!earlier) return done(tl::unexpected(earlier.error()));
+                            if (is_being_refunded(*earlier->state, id))
+                              return done(rejected_as(Rejection::ticket_withdrawn));
+                            done({});
+                          });
+      });
 }
 
 }  // namespace
-
-void CafPayments::read_sale(OrderId order, TimeMs deadline, Callback<Sale> done) {
-  const KeptDeadline kept{deadline, market_.now()};
-  market_.get(order, deadline, [this, kept, done](const Answered<Seen<Order>>& seen) {
-    if (!seen) return done(tl::unexpected(seen.error()));
-    if (const UserId* payee = seen->state->payee()) return done(Sale{*seen, *payee});
-    market_.get(seen->state->ticket.id, kept.seen_at(market_.now()),
-                [seen, done](const Answered<Seen<Ticket>>& ticket) {
-                  if (!ticket) return done(tl::unexpected(ticket.error()));
-                  done(Sale{*seen, ticket->state->listing.owner});
-                });
-  });
-}
 
 void CafPayments::add_terms(OrderId order, Order::StartPayment start, TimeMs deadline,
                             Callback<Order::StartPayment> done) {
@@ -128,7 +118,7 @@ void CafPayments::add_terms(OrderId order, Order::StartPayment start, TimeMs dea
   if (!pays_seller) return done(std::move(start));
 
   const KeptDeadline kept{deadline, market_.now()};
-  read_sale(order, deadline, [this, start, kept, done](const Answered<Sale>& sale) {
+  read_sale(market_, order, deadline)([this, start, kept, done](const Answered<OrderSale>& sale) {
     if (!sale) return done(tl::unexpected(sale.error()));
     const Order::State& state = *sale->order.state;
     if (state.find_payment(start.payment)) return done(start);  // a repeat keeps its first terms
@@ -158,7 +148,7 @@ void CafPayments::add_terms(OrderId order, Order::StartPayment start, TimeMs dea
 
 void CafPayments::await_gateway(OrderId order, Order::Command command, PaymentId awaited,
                                 Seen<Order> recorded, TimeMs deadline, Callback<Seen<Order>> done) {
-  market_.ask_until(
+  orders_.ask_until(
       order, std::move(command), awaited, {deadline, std::nullopt},
       [recorded = std::move(recorded), done = std::move(done)](
           const Answered<Seen<Order>>& settled) { done(settled.value_or(recorded)); });
@@ -174,16 +164,16 @@ void CafPayments::refund(OrderId order, RefundRequest request, TimeMs deadline,
     if (!seen || PaymentSettled{awaited}.holds(*seen)) return done(seen);
     await_gateway(order, command, awaited, *seen, kept.seen_at(market_.now()), done);
   };
-  read_sale(order, deadline, [=, this](const Answered<Sale>& sale) {
+  read_sale(market_, order, deadline)([=, this](const Answered<OrderSale>& sale) {
     if (!sale) return done(tl::unexpected(sale.error()));
-    if (request.seller && *request.seller != sale->seller)
+    if (!sale->is_refundable_by(request.seller ? *request.seller : Principal::the_operator()))
       return done(rejected_as(Rejection::not_owner));
     std::vector<TicketId> tickets;
     if (options_.payouts) tickets = tickets_to_take_back(*sale->order.state, request);
     check_not_being_resold(
         market_, order, std::move(tickets), kept, [=, this](const Answered<void>& checked) {
           if (!checked) return done(tl::unexpected(checked.error()));
-          market_.ask(order, command, {kept.seen_at(market_.now()), std::nullopt}, on_recorded);
+          orders_.ask(order, command, {kept.seen_at(market_.now()), std::nullopt}, on_recorded);
         });
   });
 }
@@ -192,7 +182,7 @@ void CafPayments::sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline
                        Callback<Seen<Order>> done) {
   if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
   const KeptDeadline kept{deadline, market_.now()};
-  market_.get(payment.order, deadline, [=, this](const Answered<Seen<Order>>& seen) {
+  orders_.get(payment.order, deadline, [=, this](const Answered<Seen<Order>>& seen) {
     if (!seen) return done(seen);
     const Order::Payment* found = seen->state->find_payment(payment.payment);
     if (!found) return done(rejected_as(Rejection::not_found));
@@ -216,7 +206,7 @@ void CafPayments::call_and_record(Order::GatewayCall call, TimeMs deadline,
                                   Callback<Seen<Order>> done) {
   const auto reply = std::make_shared<GatewayReply>();
   auto work = [call, reply, &gateway = parts_.gateway, &gauges = parts_.gauges,
-               &log = door_.runtime().log] {
+               &log = queries_.runtime().log] {
     *reply = checked_call(gateway, call, gauges, log);
     return !std::holds_alternative<Throttled>(*reply);
   };
@@ -231,7 +221,7 @@ void CafPayments::call_and_record(Order::GatewayCall call, TimeMs deadline,
     const auto* report = std::get_if<GatewayReport>(reply.get());
     if (!report) return done(failed_with(Failure::unavailable));
     const Order::Observe observe{payment, endpoint, *report};
-    market_.ask(order, observe, {kept.seen_at(market_.now()), std::nullopt},
+    orders_.ask(order, observe, {kept.seen_at(market_.now()), std::nullopt},
                 [=, this](const Answered<Seen<Order>>& seen) {
                   if (!seen ||
                       seen->state->find_payment(payment)->intent.phase != Intent::Phase::cancelling)
@@ -239,46 +229,49 @@ void CafPayments::call_and_record(Order::GatewayCall call, TimeMs deadline,
                   await_gateway(order, observe, payment, *seen, kept.seen_at(market_.now()), done);
                 });
   };
-  caf::anon_send(parts_.scheduler, PacedWork{endpoint, std::move(work), deadline - market_.now(),
-                                             exactly_once<std::monostate>(door_.runtime(), record),
-                                             current_trace(), reply, payment});
+  caf::anon_send(parts_.scheduler,
+                 PacedWork{endpoint, std::move(work), deadline - market_.now(),
+                           exactly_once<std::monostate>(queries_.runtime(), record),
+                           current_trace(), reply, payment});
 }
 
 void CafPayments::locate(std::string reference, TimeMs deadline, Callback<PaymentLocation> done) {
   auto pick = [reference, done = std::move(done)](const Answered<Page<OrderRow>>& found) {
     done(locate_payment(found, reference));
   };
-  market_.lists().order_by_reference(std::move(reference), deadline, std::move(pick));
+  run_list(queries_, readers_, order_query::OrderByReference{std::move(reference), deadline},
+           std::move(pick));
 }
 
 void CafPayments::sales_of(UserId seller, PageRequest page, Callback<Page<OrderRow>> done) {
-  market_.lists().sales_of(std::move(seller), std::move(page), std::move(done));
+  run_list(queries_, readers_, order_query::SalesOf{std::move(seller), std::move(page)},
+           std::move(done));
 }
 
 void CafPayments::all_orders(PageRequest page, Callback<Page<OrderRow>> done) {
-  market_.lists().all_orders(std::move(page), std::move(done));
+  run_list(queries_, readers_, order_query::AllOrders{std::move(page)}, std::move(done));
 }
 
 void CafPayments::payout_account(UserId seller, TimeMs deadline, Callback<PayoutAccount> done) {
   if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
-  door_.get<Seller>({std::move(seller.text)}, deadline,
-                    picking_account(parts_.gateway.mode(), std::move(done)));
+  queries_.door().get<Seller>({std::move(seller.text)}, deadline,
+                              picking_account(parts_.gateway.mode(), std::move(done)));
 }
 
 void CafPayments::record_payout_account(UserId seller, std::string account, bool ready,
                                         TimeMs deadline, Callback<PayoutAccount> done) {
   if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
   const PaymentMode mode = parts_.gateway.mode();
-  door_.ask<Seller>({std::move(seller.text)},
-                    Seller::RecordAccount{{mode, std::move(account), ready}},
-                    {deadline, std::nullopt}, picking_account(mode, std::move(done)));
+  queries_.door().ask<Seller>({std::move(seller.text)},
+                              Seller::RecordAccount{{mode, std::move(account), ready}},
+                              {deadline, std::nullopt}, picking_account(mode, std::move(done)));
 }
 
 void CafPayments::run_paced(GatewayEndpoint endpoint, std::function<bool()> work, TimeMs deadline,
                             Callback<std::monostate> done) {
   caf::anon_send(parts_.scheduler,
                  PacedWork{endpoint, std::move(work), deadline - market_.now(),
-                           exactly_once<std::monostate>(door_.runtime(), std::move(done))});
+                           exactly_once<std::monostate>(queries_.runtime(), std::move(done))});
 }
 
 }  // namespace usher

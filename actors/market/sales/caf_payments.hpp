@@ -4,13 +4,15 @@
 #include <caf/actor.hpp>
 
 #include "actors/market/core/options.hpp"
-#include "actors/market/sales/payment_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/sales/payment_service.hpp"
 #include "actors/runtime/door.hpp"
 
 namespace usher {
 
-class CafMarket;
+class CafOrders;
+class ListReaders;
+class RemoteQueries;
 
 struct PaymentParts {
   PaymentGateway& gateway;
@@ -20,8 +22,14 @@ struct PaymentParts {
 
 class CafPayments final : public PaymentService {
  public:
-  CafPayments(CafMarket& market, Door& door, const MarketOptions& options, PaymentParts parts)
-      : market_(market), door_(door), options_(options), parts_(std::move(parts)) {}
+  CafPayments(Market& market, CafOrders& orders, RemoteQueries& queries, const ListReaders& readers,
+              const MarketOptions& options, PaymentParts parts)
+      : market_(market),
+        orders_(orders),
+        queries_(queries),
+        readers_(readers),
+        options_(options),
+        parts_(std::move(parts)) {}
 
   // Completes the command with the terms that apply now.
   void add_terms(OrderId order, Order::StartPayment start, TimeMs deadline,
@@ -41,20 +49,16 @@ class CafPayments final : public PaymentService {
                  Callback<std::monostate> done) override;
 
  private:
-  struct Sale {
-    Seen<Order> order;
-    UserId seller;
-  };
-
-  void read_sale(OrderId order, TimeMs deadline, Callback<Sale> done);
   void call_and_record(Order::GatewayCall call, TimeMs deadline, Callback<Seen<Order>> done);
   // Repeats a command that is durable already, to wait for the gateway's part. If the wait fails,
   // the answer is `recorded`.
   void await_gateway(OrderId order, Order::Command command, PaymentId awaited, Seen<Order> recorded,
                      TimeMs deadline, Callback<Seen<Order>> done);
 
-  CafMarket& market_;
-  Door& door_;
+  Market& market_;
+  CafOrders& orders_;
+  RemoteQueries& queries_;
+  const ListReaders& readers_;
   const MarketOptions& options_;
   PaymentParts parts_;
 };

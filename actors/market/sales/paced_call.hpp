@@ -5,8 +5,8 @@
 #include <memory>
 #include <utility>
 
-#include "actors/market/sales/payment_service.hpp"
 #include "actors/market/payments/gateway_admin.hpp"
+#include "actors/market/sales/payment_service.hpp"
 
 namespace usher {
 

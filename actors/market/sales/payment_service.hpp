@@ -1,4 +1,4 @@
-// The market's payment operations other than Market::pay. Callbacks behave as in market.hpp.
+// The market's payment operations other than OrderService::pay. Callbacks behave as in market.hpp.
 // While a cluster still has nodes of an older version, writes fail with Failure::unavailable.
 #pragma once
 
@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/sales/seller.hpp"
 #include "actors/market/market.hpp"
 
@@ -18,8 +19,6 @@ struct RefundRequest {
   std::vector<TicketId> tickets;  // empty: all that are not refunded yet
   bool relist = false;
 };
-
-enum class SyncTopic : std::uint8_t { payment, refunds, disputes };
 
 struct PaymentLocation {
   OrderId order;

@@ -6,6 +6,7 @@
 #include <memory>
 #include <utility>
 
+#include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/paced_call.hpp"
 #include "base/log/log.hpp"
 
@@ -121,7 +122,7 @@ void Reconciler::run() {
 // sides shows it too. An unknown payment needs none: a payment is durable before the gateway is
 // called, and the journal is read after the gateway.
 auto Reconciler::find_differences() -> Step<Differences> {
-  if (!market_.payments() || !gateway_.admin())
+  if (!gateway_.admin())
     return tl::unexpected{std::string{"this gateway cannot list its payments"}};
   auto ledger = read_gateway();
   if (!ledger) return tl::unexpected{ledger.error()};
@@ -154,8 +155,7 @@ auto Reconciler::read_gateway() -> Step<GatewayLedger> {
         return admin->list(kind, from, cursor);
       };
       auto page = blocking_step<AdminResult<GatewayPage>>(stopping_, [&](auto done) {
-        call_paced<GatewayPage>(*market_.payments(), GatewayEndpoint::reports, list, deadline(),
-                                done);
+        call_paced<GatewayPage>(market_.payments, GatewayEndpoint::reports, list, deadline(), done);
       });
       if (!page) return tl::unexpected{page.error()};
       for (auto& record : page->records) ledger.add(std::move(record));
@@ -175,7 +175,7 @@ auto Reconciler::compare_orders(GatewayLedger& ledger) -> Step<std::vector<Diffe
   PageRequest request{orders_per_page, std::nullopt, "reconciliation"};
   do {
     const auto page = blocking_step<Answered<Page<OrderRow>>>(
-        stopping_, [&](auto done) { market_.payments()->all_orders(request, done); });
+        stopping_, [&](auto done) { market_.payments.all_orders(request, done); });
     if (!page) return tl::unexpected{page.error()};
     for (const OrderRow& row : page->rows)
       if (auto found = ledger.compare(row.id, row.state); !found.empty())
@@ -189,7 +189,7 @@ auto Reconciler::compare_orders(GatewayLedger& ledger) -> Step<std::vector<Diffe
 
 auto Reconciler::compare_again(GatewayLedger& ledger, const OrderId& id) -> Step<Differences> {
   const auto order = blocking_step<Answered<Seen<Order>>>(
-      stopping_, [&](auto done) { market_.get(id, deadline(), done); });
+      stopping_, [&](auto done) { market_.orders.get(id, deadline(), done); });
   if (!order) return tl::unexpected{order.error()};
   return ledger.compare(id, *order->state);
 }
@@ -205,7 +205,7 @@ auto Reconciler::confirm_and_repair(GatewayLedger& ledger, const Differences& su
   for (const PaymentId& payment : payments) {
     for (const auto topic : {SyncTopic::payment, SyncTopic::refunds, SyncTopic::disputes}) {
       const auto repair = [&](auto done) {
-        market_.payments()->sync({id, payment}, topic, deadline(), done);
+        market_.payments.sync({id, payment}, topic, deadline(), done);
       };
       // If this fails, the difference is reported as not repaired.
       static_cast<void>(blocking_step<Answered<Seen<Order>>>(stopping_, repair, /*attempts=*/1));

@@ -5,11 +5,11 @@
 #include <map>
 #include <utility>
 
-#include "actors/market/core/event_codec.hpp"
-#include "actors/market/core/order_rows.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/runtime/projections/view_page.hpp"
 #include "actors/runtime/shard_map.hpp"
+#include "base/text.hpp"
 
 namespace usher {
 namespace {
@@ -89,7 +89,7 @@ Answered<Page<OrderRow>> list_sales_of(const Journal& journal, const UserId& sel
         tickets.emplace_back(row.key, TicketRow{found.key, found.version, std::move(found.state)});
       },
       scan);
-  query.view = static_cast<std::uint8_t>(orders_by_payee);
+  query.view = static_cast<std::uint8_t>(View::orders_by_payee);
   const auto more_orders = read_page_of<Order>(
       journal, query, [&] { return entries.size() >= request.limit; },
       [&](const Row& row, RowState<Order>&& found) {
@@ -115,6 +115,92 @@ Answered<Page<OrderRow>> list_sales_of(const Journal& journal, const UserId& sel
 Answered<Page<OrderRow>> list_all_orders(const Journal& journal, const PageRequest& request,
                                          const ShardScan& scan) {
   return read_view<Order, OrderRow>(journal, View::orders_by_buyer, {}, request, scan);
+}
+
+Answered<Page<OrderRow>> list_orders_of(const Journal& journal, const UserId& buyer,
+                                        const PageRequest& page, const ShardScan& scan) {
+  RowQuery query;
+  query.view = static_cast<std::uint8_t>(View::orders_by_buyer);
+  query.prefix = owner_prefix(buyer);
+  return read_view_page<Order, OrderRow>(journal, std::move(query), page, scan);
+}
+
+bool is_ticket_behind(const Journal& journal, const OrderId& id, const Order::State& order,
+                      TimeMs since) {
+  if (!order.has_ended() || order.ended_at < since) return false;
+  const ShardNumber shard = ShardMap{journal.shard_count()}.shard_of(order.ticket.id.slot());
+  const auto ticket = stored_aggregate<Ticket>(journal, shard, order.ticket.id);
+  if (!ticket || !ticket->state) return false;
+  const auto& hold = ticket->state->hold;
+  return hold && hold->order == id && !hold->sold;
+}
+
+namespace {
+
+constexpr std::size_t reminder_page = 512;
+
+std::string unsettled_key(const ReminderKey& key) {
+  return ByteWriter{}.sorted_i64(key.due).u8(key.name).raw(key.stream).take();
+}
+std::optional<ReminderKey> reminder_at(std::string_view bytes) {
+  ByteReader in{bytes};
+  ReminderKey key;
+  key.due = in.sorted_i64();
+  key.name = in.u8();
+  key.stream = std::string{in.rest()};
+  return in.ok() ? std::optional{std::move(key)} : std::nullopt;
+}
+
+// At most `limit` of one shard, behind `after`. false: they cannot be read.
+bool collect_unsettled(const Journal& journal, ShardNumber shard, std::optional<ReminderKey> after,
+                       TimeMs now, std::size_t limit,
+                       std::vector<std::pair<ReminderKey, ShardNumber>>& out) {
+  for (std::size_t found = 0; found < limit;) {
+    const auto reminders = journal.read_reminders(shard, after, now, reminder_page);
+    if (!reminders) return false;
+    for (const auto& key : *reminders) {
+      if (!is_about_money(static_cast<ReminderName>(key.name))) continue;
+      out.emplace_back(key, shard);
+      if (++found == limit) return true;
+    }
+    if (reminders->size() < reminder_page) return true;
+    after = reminders->back();
+  }
+  return true;
+}
+
+}  // namespace
+
+bool unsettled_precedes(std::string_view a, std::string_view b) {
+  return reminder_at(a) < reminder_at(b);
+}
+
+Answered<Page<UnsettledRow>> list_unsettled(const Journal& journal, const PageRequest& request,
+                                            TimeMs now, const ShardScan& scan) {
+  std::optional<ReminderKey> after;
+  if (request.after && !(after = reminder_at(from_hex(*request.after).value_or(""))))
+    return Page<UnsettledRow>{};
+  std::vector<std::pair<ReminderKey, ShardNumber>> found;
+  for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard)
+    if (scan.covers(shard) &&
+        !collect_unsettled(journal, shard, after, now, request.limit + 1, found))
+      return failed_with(Failure::unavailable);
+  std::sort(found.begin(), found.end());
+  Page<UnsettledRow> page;
+  for (const auto& [key, shard] : found) {
+    if (page.rows.size() == request.limit) {
+      page.next = to_hex(unsettled_key(after.value()));
+      break;
+    }
+    after = key;
+    const auto id = key_of<Order>(key.stream);
+    if (!id) return failed_with(Failure::unavailable);
+    const auto order = stored_aggregate<Order>(journal, shard, *id);
+    if (!order || !order->state) return failed_with(Failure::unavailable);
+    page.rows.push_back({*id, key.due, static_cast<ReminderName>(key.name), *order->state});
+    if (scan.is_partial()) scan.add_entry(unsettled_key(key));
+  }
+  return page;
 }
 
 }  // namespace usher

@@ -1,11 +1,12 @@
 // What follows from a ticket's events: rows, orders, reminders and mail.
 #include <variant>
 
-#include "actors/market/core/event_codec.hpp"
-#include "actors/market/domain/sales/purchase.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
-#include "actors/market/outbox/mail_batch.hpp"
 #include "actors/market/core/rows.hpp"
+#include "actors/market/domain/sales/purchase.hpp"
+#include "actors/market/outbox/mail_batch.hpp"
+#include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/outbox.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 
@@ -88,5 +89,7 @@ std::string Hosted<Ticket>::audit(const TicketId& id, const Ticket::State& befor
   const std::string_view fault = Ticket::violation(before, event);
   return fault.empty() ? "" : "P9: ticket " + id.hex() + ' ' + std::string{fault};
 }
+
+template struct Compiled<Ticket>;
 
 }  // namespace usher

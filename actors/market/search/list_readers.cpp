@@ -4,7 +4,6 @@
 #include <caf/send.hpp>
 #include <utility>
 
-#include "actors/market/listings/listings.hpp"
 #include "actors/market/search/search_page.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/scheduling/fair_line.hpp"

@@ -10,8 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/market.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/options.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
+#include "actors/market/search/ticket_search.hpp"
 #include "actors/runtime/shard_scan.hpp"
 
 namespace usher {

@@ -3,8 +3,10 @@
 
 #include <optional>
 
-#include "actors/market/market.hpp"
+#include "actors/market/core/answers.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/search/ticket_index.hpp"
+#include "actors/market/search/ticket_search.hpp"
 #include "actors/runtime/shard_scan.hpp"
 
 namespace usher::search {
@@ -14,5 +16,12 @@ namespace usher::search {
 [[nodiscard]] std::optional<Page<TicketRow>> search_page(TicketIndex& index,
                                                          const TicketSearch& request,
                                                          const ShardScan& scan = {});
+
+// `rows_max`: rows looked at in one call when searching by text; the page then ends early, with a
+// cursor to go on. Searches come here only when the index cannot answer them.
+[[nodiscard]] Answered<Page<TicketRow>> list_tickets_for_sale(const Journal& journal,
+                                                              const TicketSearch& search,
+                                                              std::size_t rows_max,
+                                                              const ShardScan& scan = {});
 
 }  // namespace usher::search

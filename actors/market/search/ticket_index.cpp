@@ -5,7 +5,7 @@
 #include <tuple>
 #include <utility>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
 

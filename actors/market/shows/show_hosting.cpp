@@ -2,7 +2,9 @@
 
 #include <utility>
 
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/rows.hpp"
+#include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/shard_map.hpp"
 
 namespace usher {
@@ -13,10 +15,10 @@ std::vector<ViewRow> Hosted<Show>::rows(const ShowId& id, const Show::State& sho
   const bool is_cancelled = show.stage == Show::Stage::cancelled;
   std::vector<ViewRow> rows;
   if (show.was_published || !is_cancelled)
-    rows.push_back({shows_by_seller, owner_prefix(show.seller) + suffix});
+    rows.push_back({View::shows_by_seller, owner_prefix(show.seller) + suffix});
   if (show.was_published && !is_cancelled)
     rows.push_back(
-        {shows_by_start, ByteWriter{}.sorted_i64(show.details.starts_at).raw(suffix).take()});
+        {View::shows_by_start, ByteWriter{}.sorted_i64(show.details.starts_at).raw(suffix).take()});
   return rows;
 }
 
@@ -60,5 +62,7 @@ std::optional<SeatPlan> read_plan(const Journal& journal, const ShowId& id,
   for (const Show::Category& category : show.categories) plan->categories.push_back(category.name);
   return plan;
 }
+
+template struct Compiled<Show>;
 
 }  // namespace usher

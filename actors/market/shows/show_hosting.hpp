@@ -5,14 +5,12 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/shows/show_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/shows/show.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {
-
-inline constexpr View shows_by_start{20};   // start, show id; public shows only
-inline constexpr View shows_by_seller{21};  // seller, show id by time
 
 template <>
 struct Hosted<Show> : HostedPlainly<Show> {

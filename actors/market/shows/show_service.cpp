@@ -3,7 +3,7 @@
 #include <memory>
 #include <utility>
 
-#include "actors/market/core/list_codec.hpp"
+#include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/search/list_readers.hpp"
 #include "actors/market/search/query.hpp"
@@ -13,9 +13,6 @@
 #include "actors/runtime/queries/list_query.hpp"
 
 namespace usher {
-
-static void put(ByteWriter& out, const ShowRow& row) { put_aggregate_row(out, row); }
-static void get(ByteReader& in, ShowRow& row) { get_aggregate_row<Show>(in, row); }
 
 namespace show_query {
 namespace {
@@ -35,10 +32,8 @@ bool is_on_dates(const ShowSearch& wanted, const Show::Details& show) {
   return date >= wanted.from_date && (wanted.to_date.empty() || date <= wanted.to_date);
 }
 
-// The ids and fields below are part of the peer protocol: never reuse an id.
-
 struct Search {
-  static constexpr QueryId id = 30;
+  static constexpr QueryId id = QueryNumber::show_search;
   using Item = ShowRow;
   ShowSearch wanted;
 
@@ -51,7 +46,7 @@ struct Search {
             wanted.page.limit};
   }
   Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
-    RowQuery rows = rows_in(shows_by_start, {});
+    RowQuery rows = rows_in(View::shows_by_start, {});
     rows.after = ByteWriter{}.sorted_i64(wanted.from).take();
     const search::Query words{wanted.text};
     std::size_t scanned = 0;
@@ -71,13 +66,9 @@ struct Search {
     return page;
   }
 };
-auto fields(As<Search> auto& x) {
-  return std::tie(x.wanted.text, x.wanted.from, x.wanted.to, x.wanted.from_date, x.wanted.to_date,
-                  x.wanted.page);
-}
 
 struct OfSeller {
-  static constexpr QueryId id = 31;
+  static constexpr QueryId id = QueryNumber::shows_of_seller;
   using Item = ShowRow;
   UserId seller;
   PageRequest page;
@@ -86,14 +77,13 @@ struct OfSeller {
     return {node.queue_for(page), page.client, page.limit, keys_descending};
   }
   Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
-    const auto rows = rows_in(shows_by_seller, owner_prefix(seller), Direction::descending);
+    const auto rows = rows_in(View::shows_by_seller, owner_prefix(seller), Direction::descending);
     return read_view_page<Show, Item>(node.journal(), rows, page, scan);
   }
 };
-auto fields(As<OfSeller> auto& x) { return std::tie(x.seller, x.page); }
 
 struct Tickets {
-  static constexpr QueryId id = 32;
+  static constexpr QueryId id = QueryNumber::show_tickets;
   using Item = TicketRow;
   ShowId show;
   PageRequest page;
@@ -110,10 +100,9 @@ struct Tickets {
                                         scan.is_partial() ? scan : ShardScan{own, unused});
   }
 };
-auto fields(As<Tickets> auto& x) { return std::tie(x.show, x.page); }
 
 struct PlanPiece {
-  static constexpr QueryId id = 33;
+  static constexpr QueryId id = QueryNumber::plan_piece;
   using Item = std::string;
   ShowId show;
   Version version = 0;
@@ -129,7 +118,6 @@ struct PlanPiece {
     return Page<Item>{{*std::move(bytes)}, {}};
   }
 };
-auto fields(As<PlanPiece> auto& x) { return std::tie(x.show, x.version); }
 
 struct PlanRead {
   RemoteQueries& queries;
@@ -155,21 +143,31 @@ void read_pieces(const std::shared_ptr<PlanRead>& read, std::size_t next) {
 
 ShowService::ShowService(RemoteQueries& queries, const ListReaders& readers)
     : queries_(queries), readers_(readers) {
-  define_list<show_query::Search>(queries, readers);
-  define_list<show_query::OfSeller>(queries, readers);
-  define_list<show_query::Tickets>(queries, readers);
-  define_list<show_query::PlanPiece>(queries, readers);
+  using namespace show_query;
+  define_lists<Search, OfSeller, Tickets, PlanPiece>(queries, readers);
 }
 
 void ShowService::ask(ShowId id, Show::Command command, AskOptions options,
                       Callback<Seen<Show>> done) const {
-  if (!all_nodes_read_shows()) return done(failed_with(Failure::unavailable));
+  if (!all_nodes_read_shows() || !all_nodes_read(command))
+    return done(failed_with(Failure::unavailable));
   queries_.door().ask<Show>(id, std::move(command), options, std::move(done));
 }
 
 void ShowService::get(ShowId id, TimeMs deadline, Callback<Seen<Show>> done) const {
   if (!all_nodes_read_shows()) return done(failed_with(Failure::unavailable));
   queries_.door().get<Show>(id, deadline, std::move(done));
+}
+
+void ShowService::get_recent(ShowId id, TimeMs deadline, Callback<Seen<Show>> done) const {
+  if (!all_nodes_read_shows()) return done(failed_with(Failure::unavailable));
+  constexpr DurationMs show_lag_ms_max = 250;
+  Door& door = queries_.door();
+  auto then = [&door, id, deadline, done = std::move(done)](Answered<Seen<Show>> show) mutable {
+    if (show && show->state->stage == Show::Stage::published) return done(std::move(show));
+    door.get<Show>(id, deadline, std::move(done));
+  };
+  door.get_recent<Show>(id, show_lag_ms_max, deadline, std::move(then));
 }
 
 void ShowService::search(ShowSearch search, Callback<Page<ShowRow>> done) const {

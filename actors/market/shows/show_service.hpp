@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "actors/market/domain/shows/show.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {
@@ -14,11 +15,7 @@ namespace usher {
 class ListReaders;
 class RemoteQueries;
 
-struct ShowRow {
-  ShowId id;
-  Version version = 0;
-  Show::State state;
-};
+using ShowRow = AggregateRow<Show>;
 
 struct ShowSearch {
   // A page ends early, with a cursor, after looking at this many shows.
@@ -40,6 +37,9 @@ class ShowService {
 
   void ask(ShowId id, Show::Command command, AskOptions options, Callback<Seen<Show>> done) const;
   void get(ShowId id, TimeMs deadline, Callback<Seen<Show>> done) const;
+
+  // In a cluster it may miss an edit of the last 250 ms, but not the show's publication.
+  void get_recent(ShowId id, TimeMs deadline, Callback<Seen<Show>> done) const;
 
   // Published shows that are not cancelled, by start.
   void search(ShowSearch search, Callback<Page<ShowRow>> done) const;

@@ -4,14 +4,20 @@
 #include <caf/send.hpp>
 #include <utility>
 
+#include "actors/market/accounts/account_service.hpp"
+#include "actors/market/accounts/audit_log.hpp"
+#include "actors/market/accounts/caf_passwords.hpp"
 #include "actors/market/admission/admission_service.hpp"
-#include "actors/market/sales/caf_market.hpp"
-#include "actors/market/events/delivery/caf_subscriptions.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/remote_log.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/payments/gateway_actor.hpp"
+#include "actors/market/sales/caf_orders.hpp"
+#include "actors/market/sales/decline_limit.hpp"
 #include "actors/market/search/list_readers.hpp"
+#include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/queries/log_tail.hpp"
@@ -24,22 +30,22 @@ namespace usher {
 
 namespace {
 
-// One door to whoever asks for the market, two interfaces.
-class ShopDoor final : public CafMarket, public CafSubscriptions {
+class NodeIds final : public IdSource, public RequestKeys {
  public:
-  template <class... Rest>
-  ShopDoor(const Runtime& runtime, const ShopLists& shop_lists, Rest&&... rest)
-      : CafMarket(runtime, std::forward<Rest>(rest)...), CafSubscriptions(runtime, shop_lists) {}
+  NodeIds(Door& door, std::uint64_t seed) : door_(door), seeded_(door.runtime(), seed) {}
 
-  std::unique_ptr<AdmissionService> admission_service;
-  AdmissionService* admission() override { return admission_service.get(); }
-  std::unique_ptr<ShowService> show_service;
-  const ShowService* shows() override { return show_service.get(); }
-
-  void close_all() {
-    close();
-    close_subscriptions();
+  TimeMs now() const override { return door_.runtime().clock.now_ms(); }
+  TicketId new_ticket_id() override { return seeded_.new_id<TicketId>(); }
+  OrderId new_order_id(Slot slot) override { return seeded_.new_id<OrderId>(slot); }
+  PaymentId new_payment_id(Slot slot) override { return seeded_.new_id<PaymentId>(slot); }
+  void ask(RequestKeyId id, RequestKey::Command command, AskOptions options,
+           Callback<Seen<RequestKey>> done) override {
+    door_.ask<RequestKey>(id, command, options, std::move(done));
   }
+
+ private:
+  Door& door_;
+  Door seeded_;  // only draws ids
 };
 
 }  // namespace
@@ -48,24 +54,28 @@ struct Node::Impl {
   Impl(caf::actor_system& system, NodeParts parts)
       : options(parts.options),
         pacer(parts.gateway.rates(), static_cast<std::uint8_t>(parts.cluster.self),
-              [this](const std::string& call) { announce(call); }),
+              [this](const std::string& call) {
+                if (all_nodes_read_payment_terms()) tell_others(call);
+              }),
         node(system,
              {.clock = parts.clock,
               .journal = parts.journal,
               .options = options,
               .reminder_rules = TicketShop::reminder_rules(options),
               .gauges = gauges,
-              .on_committed = listener(std::move(parts.on_committed), parts.live_per_buyer_max),
+              .on_committed = listener(std::move(parts.on_committed)),
               .log = parts.log,
               .core = std::move(parts.core),
               .cluster = parts.cluster,
               .on_question =
                   [this](const std::string& question, TimeMs deadline, Callback<Told> done) {
-                    market.answer(question, deadline, std::move(done));
+                    reservations.answer(question, deadline, std::move(done));
                   },
               .on_news =
                   [this, &system, others = std::move(parts.on_news)](const std::string& news) {
-                    if (!pacer.hear(news, system.clock().now()) && others) others(news);
+                    if (pacer.hear(news, system.clock().now())) return;
+                    declines.hear(news);
+                    if (others) others(news);
                   }},
              hosting_of<TicketShop>()),
         scheduler(
@@ -87,30 +97,35 @@ struct Node::Impl {
         readers(system, node.runtime(), options, gauges),
         queries(node.runtime()),
         tail(system, cluster_log, LogTail::Starts::without_a_shard),
-        lists(queries, readers),
-        market(node.runtime(), lists, options, passwords, parts.scrypt, parts.id_seed,
-               parts.live_per_buyer_max, lists, PaymentParts{parts.gateway, gauges, scheduler}) {
+        ids(queries.door(), parts.id_seed),
+        password_service(queries.door(), passwords, parts.scrypt),
+        reservations(system, queries, parts.live_per_buyer_max),
+        allocation(queries.door(), parts.live_per_buyer_max),
+        rooms(queries.door(), std::move(parts.waiting_rooms)),
+        orders(market, queries, readers, reservations, options, {parts.gateway, gauges, scheduler}),
+        declines(system, node.runtime(), gauges, parts.declines,
+                 [this](const std::string& news) { tell_others(news); }) {
     gauges.delivery.log = &remote_log;
-    market.show_service = std::make_unique<ShowService>(queries, readers);
     node.outside(gateway);
-    market.admission_service = make_admission_service(market, queries, readers);
   }
 
-  // `others`, then the actors that read.
-  std::vector<caf::actor> with_readers(std::vector<caf::actor> others) const {
-    others.insert(others.end(), {market.limit_actor(), tail.actor()});
-    return readers.actors_after(std::move(others));
+  // The shop's own actors, in the order in which to stop them.
+  std::vector<caf::actor> actors() const {
+    std::vector<caf::actor> all{
+        gateway, scheduler, passwords, password_workers, reservations.actor(), tail.actor()};
+    if (declines.actor()) all.push_back(declines.actor());
+    return readers.actors_after(std::move(all));
   }
 
-  void announce(const std::string& call) const {
-    const auto& forwarding = node.runtime().forwarding;
-    if (forwarding && all_nodes_read_payment_terms()) forwarding->tell_others(call);
+  void tell_others(const std::string& news) const {
+    if (const auto& forwarding = node.runtime().forwarding) forwarding->tell_others(news);
   }
 
   using Listener = std::function<void(std::vector<FeedRecord>)>;
-  Listener listener(Listener then, std::size_t live_per_buyer_max) {
-    return [this, then = std::move(then), counts = live_per_buyer_max > 0](auto records) {
-      if (counts) market.see(records);
+  Listener listener(Listener then) {
+    return [this, then = std::move(then)](auto records) {
+      reservations.see(records);
+      for (const FeedRecord& each : records) declines.see(each.record);
       gauges.delivery.doorbell.ring();
       readers.update_index();
       if (then) then(std::move(records));
@@ -130,8 +145,28 @@ struct Node::Impl {
   ClusterLog cluster_log{queries};
   RemoteLog remote_log{cluster_log, gauges.delivery.doorbell};
   LogTail tail;
-  ShopLists lists;
-  ShopDoor market;
+
+  // Each service registers its queries when it is constructed. None uses `market` before start().
+  NodeIds ids;
+  MailOutbox outbox{queries};
+  const std::unique_ptr<AccountService> accounts = make_account_service(queries);
+  CafPasswords password_service;
+  AuditLog audit{queries};
+  LimitedReservations reservations;
+  const std::unique_ptr<TicketService> tickets =
+      make_ticket_service(queries, readers, reservations);
+  ShowService shows{queries, readers};
+  AllocationService allocation;
+  WaitingRooms rooms;
+  CafOrders orders;
+  DeclineLimit declines;
+  const std::unique_ptr<AdmissionService> admission =
+      make_admission_service(market, queries, readers);
+  const std::unique_ptr<FeedService> feed = make_feed_service(queries.door());
+  SubscriptionDoor subscriptions{queries};
+  Market market{ids,      ids,        outbox,     *accounts,    password_service, audit,
+                *tickets, shows,      allocation, rooms,        orders,           orders.payments(),
+                declines, *admission, *feed,      subscriptions};
 };
 
 Node::Node(caf::actor_system& system, NodeParts parts)
@@ -151,26 +186,16 @@ LogTail& Node::tail() { return impl_->tail; }
 MarketGauges& Node::gauges() const { return impl_->gauges; }
 const Runtime& Node::runtime() const { return impl_->node.runtime(); }
 
-void Node::tell_others(const std::string& news) {
-  if (const auto& forwarding = runtime().forwarding) forwarding->tell_others(news);
-}
+void Node::tell_others(const std::string& news) { impl_->tell_others(news); }
 
 bool Node::stop(DurationMs limit_ms) {
-  impl_->market.close_all();
   impl_->queries.door().close();
-  return impl_->node.stop(
-      limit_ms, impl_->with_readers(
-                    {impl_->gateway, impl_->scheduler, impl_->passwords, impl_->password_workers}));
+  return impl_->node.stop(limit_ms, impl_->actors());
 }
 
 void Node::kill() {
-  impl_->market.close_all();
   impl_->queries.door().close();
-  for (auto* actor :
-       {&impl_->gateway, &impl_->scheduler, &impl_->passwords, &impl_->password_workers})
-    caf::anon_send_exit(*actor, caf::exit_reason::kill);
-  for (const auto& actor : impl_->with_readers({}))
-    caf::anon_send_exit(actor, caf::exit_reason::kill);
+  for (const auto& actor : impl_->actors()) caf::anon_send_exit(actor, caf::exit_reason::kill);
   impl_->node.kill();
 }
 

@@ -8,10 +8,12 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/market.hpp"
-#include "actors/market/core/options.hpp"
-#include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/accounts/password.hpp"
+#include "actors/market/core/options.hpp"
+#include "actors/market/market.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/sales/decline_guard.hpp"
+#include "actors/market/shows/waiting_room/waiting_rooms.hpp"
 #include "actors/runtime/runtime.hpp"
 #include "actors/runtime/scheduling/actor_threads.hpp"
 #include "base/clock.hpp"
@@ -45,6 +47,8 @@ struct NodeParts {
   // Decides what is committed; null: that of a node that is alone.
   std::shared_ptr<consensus::ConsensusCore> core = nullptr;
   Cluster cluster = {};  // with a core that has the same members
+  DeclineLimits declines = {};
+  WaitingRoomOptions waiting_rooms = {};
 };
 
 class Node {

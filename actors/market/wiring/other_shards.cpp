@@ -3,11 +3,11 @@
 #include <variant>
 #include <vector>
 
-#include "actors/market/events/subscription_codec.hpp"
-#include "actors/market/wiring/restored_shop.hpp"
-#include "actors/market/events/subscription_lists.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/events/delivery/subscription_lists.hpp"
 #include "actors/market/events/subscription_log.hpp"
-#include "actors/market/wiring/ticket_shop.hpp"
+#include "actors/market/wiring/all_aggregates.hpp"
+#include "actors/market/wiring/restored_shop.hpp"
 #include "actors/runtime/projections/offline.hpp"
 #include "actors/runtime/projections/resharding.hpp"
 

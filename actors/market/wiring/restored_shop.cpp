@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "actors/market/events/subscription_codec.hpp"
-#include "actors/market/events/subscription_lists.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/events/delivery/subscription_lists.hpp"
 #include "actors/market/events/subscription_log.hpp"
 #include "actors/market/events/subscription_rows.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"

@@ -4,6 +4,7 @@
 
 #include "actors/market/admission/admission_check.hpp"
 #include "actors/market/shows/allocation/allocation_check.hpp"
+#include "actors/market/wiring/all_aggregates.hpp"
 
 namespace usher {
 

@@ -5,16 +5,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "actors/market/admission/admission_hosting.hpp"
-#include "actors/market/shows/allocation/allocator_host.hpp"
-#include "actors/market/core/event_codec.hpp"
-#include "actors/market/events/subscription_codec.hpp"
-#include "actors/market/events/delivery/delivery_host.hpp"
-#include "actors/market/events/delivery/subscription_hosting.hpp"
-#include "actors/market/core/hosting.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/options.hpp"
-#include "actors/market/shows/show_hosting.hpp"
-#include "actors/market/shows/waiting_room/room_host.hpp"
+#include "actors/market/domain/rejection.hpp"
 #include "actors/runtime/application.hpp"
 #include "actors/runtime/projections/replay.hpp"
 

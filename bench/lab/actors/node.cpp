@@ -15,6 +15,7 @@
 #include <thread>
 #include <utility>
 
+#include "actors/market/listings/ticket_service.hpp"
 #include "base/invariant.hpp"
 #include "base/scheduler_threads.hpp"
 #include "bench/lab/client.hpp"
@@ -99,7 +100,7 @@ class RealNode final : public Strategy {
     std::counting_semaphore<at_once> room{at_once};
     for (const VersionedTicket& ticket : tickets) {
       room.acquire();
-      ids_.push_back(node_.market().new_ticket_id());
+      ids_.push_back(node_.market().ids.new_ticket_id());
       ask(ids_.size() - 1, Ticket::Create{ticket.state.listing},
           [&room](const Seen<Ticket>&) { room.release(); });
     }
@@ -129,9 +130,9 @@ class RealNode final : public Strategy {
       done(*answer);
     };
     if (command)
-      market.ask(ids_[ticket], *command, {.deadline = deadline, .if_version = {}}, hand_on);
+      market.tickets.ask(ids_[ticket], *command, {.deadline = deadline, .if_version = {}}, hand_on);
     else
-      market.get(ids_[ticket], deadline, hand_on);
+      market.tickets.get(ids_[ticket], deadline, hand_on);
   }
 
   Seen<Ticket> wait_for(std::size_t ticket, const std::optional<Ticket::Command>& command) {

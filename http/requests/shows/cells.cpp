@@ -5,9 +5,9 @@
 #include <cmath>
 #include <utility>
 
+#include "actors/market/domain/price_text.hpp"
 #include "base/text.hpp"
 #include "http/front/text.hpp"
-#include "http/requests/price_text.hpp"
 
 namespace usher::http {
 namespace {

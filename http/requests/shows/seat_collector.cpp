@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "actors/market/domain/price_text.hpp"
 #include "base/text.hpp"
-#include "http/requests/price_text.hpp"
 #include "http/requests/shows/cells.hpp"
 
 namespace usher::http {

@@ -9,14 +9,10 @@
 
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
+#include "http/requests/shows/seat_file.hpp"
 #include "http/requests/validation.hpp"
 
 namespace usher::http {
-
-// Room for Show::places_max seats in an indented pretix plan.
-inline constexpr std::size_t seat_file_bytes_max = 96 * 1024 * 1024;
-// Whether this request may have such a body.
-[[nodiscard]] bool is_seat_upload(std::string_view method, std::string_view target);
 
 struct ImportRules {
   ValidationLimits limits;

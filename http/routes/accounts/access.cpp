@@ -6,25 +6,11 @@
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
-#include "http/routes/sessions.hpp"
 #include "http/routes/accounts/users.hpp"
+#include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
-namespace {
-
-asio::awaitable<Response> without_customer_parts() {
-  co_return problem(failed_with(Failure::unavailable).value());
-}
-
-}  // namespace
-
-Route with_customers(Route route) {
-  return [route = std::move(route)](Context& context, const Request& request) {
-    if (!context.services.customers) return without_customer_parts();
-    return route(context, request);
-  };
-}
 
 asio::awaitable<Answered<AccountRow>> account_by_address(Context& context, std::string address,
                                                          std::optional<UserId> user) {
@@ -32,7 +18,7 @@ asio::awaitable<Answered<AccountRow>> account_by_address(Context& context, std::
   names.push_back(former_account_name(address));
   if (auto name = account_name(address); name != names.front()) names.push_back(std::move(name));
   for (const Email& name : names) {
-    auto looking = get<Account>(context.market, name, context.deadline());
+    auto looking = get<Account>(context.market.accounts, name, context.deadline());
     const auto account = co_await std::move(looking);
     if (!account && !is(account.error(), Rejection::not_found))
       co_return tl::unexpected{account.error()};
@@ -45,8 +31,7 @@ asio::awaitable<Answered<AccountRow>> account_by_address(Context& context, std::
 }
 
 asio::awaitable<Answered<AccountRow>> account_by_id(Context& context, UserId user) {
-  return call_service<AccountRow>(customers(context), &CustomerService::account_of,
-                                  std::move(user));
+  return result_of(context.market.accounts, &AccountService::account_of, std::move(user));
 }
 
 asio::awaitable<tl::expected<AccountRow, Response>> own_account(Context& context,
@@ -71,7 +56,7 @@ asio::awaitable<Answered<Seen<Account>>> update_account(Context& context, Accoun
       Account::Update{account.state.user, change, account.state.password_hash, std::move(new_hash)};
   const TimeMs began = context.steady_now();
   auto asking =
-      ask<Account>(customers(context), account.id, std::move(command), context.ask_options());
+      ask<Account>(context.market.accounts, account.id, std::move(command), context.ask_options());
   auto updated = co_await std::move(asking);
   if (updated && context.session_versions->is_on())
     context.session_versions->learn(account.state.user, updated->state->session_version, began);
@@ -117,14 +102,6 @@ void write_account_fields(JsonWriter& json, const Account::State& account) {
   if (!account.closed) json.field("email", account.email);
   json.field("confirmed", account.confirmed).field("blocked", account.blocked);
   json.field("closed", account.closed).field("createdAt", iso_time(account.created_at));
-}
-
-void add_customer_routes(Routes& routes) {
-  add_password_routes(routes);
-  add_own_account_routes(routes);
-  add_moderation_routes(routes);
-  add_pdf_routes(routes);
-  add_waiting_room_routes(routes);
 }
 
 }  // namespace usher::http

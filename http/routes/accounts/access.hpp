@@ -1,4 +1,4 @@
-// What the account, moderation, PDF and waiting room routes share.
+// What the account and moderation routes share.
 #pragma once
 
 #include <functional>
@@ -6,39 +6,13 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/market/accounts/customer_service.hpp"
-#include "actors/market/mail/printing/ticket_pdf.hpp"
+#include "actors/market/accounts/account_service.hpp"
+#include "actors/market/accounts/audit_log.hpp"
 #include "base/json_writer.hpp"
 #include "http/routes/context.hpp"
 #include "service/ask.hpp"
 
 namespace usher::http {
-
-struct CustomerParts {
-  const CustomerService& service;
-  std::string_view mail_transport;  // "smtp", "folder" or "off"
-  WaitingRoom::Rules room_rules;    // without those that each show sets
-  std::function<void(std::vector<PrintedTicket>, Callback<std::string>)> print;
-  RateLimiter downloads{{.per_second = 1, .burst = 30}, 65'536};  // PDFs and exports, per user
-
-  [[nodiscard]] bool sends_mail() const { return mail_transport != "off"; }
-};
-
-// Only inside a route that with_customers() wraps.
-[[nodiscard]] inline const CustomerService& customers(const Context& context) {
-  return context.services.customers->service;
-}
-// Answers 503 if the node has no CustomerParts.
-[[nodiscard]] Route with_customers(Route route);
-
-// Awaits a service's method: `arguments`, then the callback.
-template <class T, class Service, class Method, class... Arguments>
-asio::awaitable<Answered<T>> call_service(Service& service, Method method, Arguments... arguments) {
-  std::function<void(Callback<T>)> start = [&service, method, arguments...](Callback<T> done) {
-    (service.*method)(arguments..., std::move(done));
-  };
-  return answer_of<T>(std::move(start));
-}
 
 // The open account with this address, or not_found. With `user`, only if it is that user's.
 [[nodiscard]] asio::awaitable<Answered<AccountRow>> account_by_address(
@@ -71,12 +45,5 @@ void write_account_fields(JsonWriter& json, const Account::State& account);
                                                                              const Request& request,
                                                                              AuditAction action,
                                                                              std::string target);
-
-// One per file.
-void add_password_routes(Routes& routes);
-void add_own_account_routes(Routes& routes);
-void add_moderation_routes(Routes& routes);
-void add_pdf_routes(Routes& routes);
-void add_waiting_room_routes(Routes& routes);
 
 }  // namespace usher::http

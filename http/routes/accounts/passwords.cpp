@@ -1,8 +1,9 @@
 // Changing and resetting a password, and confirming an address.
 #include <utility>
 
-#include "actors/market/accounts/customer_codec.hpp"
+#include "actors/market/accounts/password_service.hpp"
 #include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/core/codec.hpp"
 #include "base/text.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
@@ -49,7 +50,8 @@ asio::awaitable<Response> set_password(Context& context, const Request& request,
   const auto chosen =
       validate_sign_up(as_credentials(body, "password"), context.options.validation);
   if (!chosen) co_return problem(chosen.error());
-  auto hashing = hash_password(context.market, client_key(request.client), chosen->password);
+  auto hashing = result_of(context.market.passwords, &PasswordService::hash_password,
+                           client_key(request.client), chosen->password);
   const auto hash = co_await std::move(hashing);
   if (!hash) co_return problem(hash.error());
   auto updating = update_account(context, account, Account::Change::set_password, *hash);
@@ -76,8 +78,7 @@ asio::awaitable<Response> change(Context& context, const Request& request) {
 
 // GET /api/users/password-reset  ->  200
 asio::awaitable<Response> offers_reset(Context& context, const Request&) {
-  const bool available = context.services.customers && context.services.customers->sends_mail() &&
-                         all_nodes_read_customer_records();
+  const bool available = context.options.sends_mail() && all_nodes_read_customer_records();
   auto text = json_of(
       [&](JsonWriter& json) { json.begin_object().field("available", available).end_object(); });
   co_return json_response(200, std::move(text));
@@ -90,7 +91,7 @@ asio::awaitable<Response> request_reset(Context& context, const Request& request
     co_return too_many_requests(*wait_s);
   const auto body = customer_body(context, request);
   if (!body) co_return problem(body.error());
-  if (!context.services.customers->sends_mail()) co_return mail_is_off();
+  if (!context.options.sends_mail()) co_return mail_is_off();
   if (!all_nodes_read_customer_records())
     co_return problem(failed_with(Failure::unavailable).value());
   const std::string address{trimmed(body->text("email").value_or(""))};
@@ -131,7 +132,7 @@ asio::awaitable<Response> request_confirmation(Context& context, const Request& 
   auto looking = own_account(context, request);
   const auto account = co_await std::move(looking);
   if (!account) co_return account.error();
-  if (!context.services.customers->sends_mail()) co_return mail_is_off();
+  if (!context.options.sends_mail()) co_return mail_is_off();
   auto updating = update_account(context, *account, Account::Change::request_confirmation);
   const auto updated = co_await std::move(updating);
   if (!updated) co_return problem(updated.error());
@@ -143,13 +144,13 @@ asio::awaitable<Response> request_confirmation(Context& context, const Request& 
 
 void add_password_routes(Routes& routes) {
   const auto link = [](MailKind purpose) {
-    return with_customers(std::bind_front(password_routes::follow_link, purpose));
+    return std::bind_front(password_routes::follow_link, purpose);
   };
-  routes.on("POST", "/api/users/password", with_customers(password_routes::change))
+  routes.on("POST", "/api/users/password", password_routes::change)
       .on("GET", "/api/users/password-reset", password_routes::offers_reset)
-      .on("POST", "/api/users/password-reset", with_customers(password_routes::request_reset))
+      .on("POST", "/api/users/password-reset", password_routes::request_reset)
       .on("POST", "/api/users/password-reset/complete", link(MailKind::reset_password))
-      .on("POST", "/api/users/confirmation", with_customers(password_routes::request_confirmation))
+      .on("POST", "/api/users/confirmation", password_routes::request_confirmation)
       .on("POST", "/api/users/confirmation/complete", link(MailKind::confirm_address));
 }
 

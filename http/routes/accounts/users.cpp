@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "actors/market/accounts/account_service.hpp"
+#include "actors/market/accounts/password_service.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/front/json_body.hpp"
@@ -15,7 +17,6 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/validation.hpp"
 #include "http/routes/context.hpp"
-#include "http/routes/queries.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/page_view.hpp"
 #include "http/views/problem.hpp"
@@ -58,7 +59,7 @@ asio::awaitable<Answered<bool>> verify_password(Market& market, std::shared_ptr<
       if (fits && !is_right) sign_in->fail();
       done(fits ? Answered<bool>{is_right} : std::move(fits));
     };
-    market.verify_password(
+    market.passwords.verify_password(
         client_key(sign_in->client), std::move(password), std::move(hash).value_or(std::string{}),
         [sign_in] { return sign_in->may_go_on(); }, std::move(judge));
   };
@@ -84,7 +85,7 @@ std::vector<std::string> passwords_of(const Credentials& credentials) {
 asio::awaitable<Answered<std::optional<Account::State>>> known_account(Context& context,
                                                                        std::vector<Email> names) {
   for (const auto& name : names) {
-    auto looking = get<Account>(context.market, name, context.deadline());
+    auto looking = get<Account>(context.market.accounts, name, context.deadline());
     const auto known = co_await std::move(looking);
     if (known && known->state->closed) continue;
     if (known) co_return std::optional{*known->state};
@@ -132,22 +133,23 @@ asio::awaitable<Response> sign_up(Context& context, const Request& request) {
   if (*known && !*key) co_return problem(in_use);
 
   // Accounts have ids of the same form as everything else, in the slot of their stream.
-  const auto drawn = market.new_order_id(slot_of_text(credentials->account.text));
+  const auto drawn = market.ids.new_order_id(slot_of_text(credentials->account.text));
   auto once = once_of(*key, request, /*user=*/{}, "POST /api/users/signup",
                       {credentials->account.text}, context.deadline());
   if (once.key) once.key->older_fingerprint.reset();  // there is a password in the body
-  auto claiming = claimed(market, once, drawn.bytes());
+  auto claiming = result_of(usher::claim(market, once, drawn.bytes()));
   const auto claim = co_await std::move(claiming);
   if (!claim) co_return problem(claim.error());
   const UserId user{OrderId{claim->id}.hex()};
 
   if (!*known) {
-    auto hashing = hash_password(market, client_key(request.client), credentials->password);
+    auto hashing = result_of(market.passwords, &PasswordService::hash_password,
+                             client_key(request.client), credentials->password);
     const auto hash = co_await std::move(hashing);
     if (!hash) co_return problem(hash.error());
     Account::Command command = Account::SignUp{user, credentials->email, *hash};
-    auto asking =
-        ask<Account>(market, credentials->account, std::move(command), context.ask_options());
+    auto asking = ask<Account>(market.accounts, credentials->account, std::move(command),
+                               context.ask_options());
     const auto account = co_await std::move(asking);
     if (account) {
       context.sign_in_guard->succeeded(credentials->account.text, request.client);
@@ -167,7 +169,8 @@ asio::awaitable<Response> sign_up(Context& context, const Request& request) {
 // apart, so an account stored under the typed spelling takes precedence over the normalized name.
 asio::awaitable<Answered<Email>> sign_in_name(Context& context, const Credentials& credentials) {
   if (credentials.former_account == credentials.account) co_return credentials.account;
-  auto looking = get<Account>(context.market, credentials.former_account, context.deadline());
+  auto looking =
+      get<Account>(context.market.accounts, credentials.former_account, context.deadline());
   const auto former = co_await std::move(looking);
   if (former && !former->state->closed) co_return credentials.former_account;
   if (former || is(former.error(), Rejection::not_found)) co_return credentials.account;
@@ -194,7 +197,7 @@ asio::awaitable<Response> sign_in(Context& context, const Request& request) {
   const auto tried = std::make_shared<SignInTry>(
       SignInTry{context.sign_in_guard, name->text, request.client, context.services.steady_now_ms});
   if (!tried->may_go_on()) co_return too_many_requests(*tried->pause_s);
-  auto looking = get<Account>(market, *name, context.deadline());
+  auto looking = get<Account>(market.accounts, *name, context.deadline());
   const auto account = co_await std::move(looking);
   if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
   for (const auto& password : passwords) {
@@ -239,15 +242,6 @@ asio::awaitable<Response> get_current_user(Context& context, const Request& requ
 }
 
 }  // namespace
-
-asio::awaitable<Answered<std::string>> hash_password(Market& market, std::string client,
-                                                     std::string password) {
-  auto start = [&market, client = std::move(client),
-                password = std::move(password)](Callback<std::string> done) mutable {
-    market.hash_password(client, std::move(password), std::move(done));
-  };
-  return answer_of<std::string>(std::move(start));
-}
 
 Response account_blocked() {
   return error_response(403, code::account_blocked,

@@ -8,10 +8,6 @@
 
 namespace usher::http {
 
-[[nodiscard]] asio::awaitable<Answered<std::string>> hash_password(Market& market,
-                                                                   std::string client,
-                                                                   std::string password);
-
 // Failures count as failed sign-ins. `field` is named in the error.
 [[nodiscard]] asio::awaitable<std::optional<Response>> refuse_wrong_password(
     Context& context, const Request& request, Email name, std::string hash, Credentials typed,

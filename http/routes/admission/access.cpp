@@ -6,8 +6,9 @@
 #include <asio/use_awaitable.hpp>
 #include <chrono>
 
-#include "actors/market/core/event_codec.hpp"
-#include "actors/market/shows/show_service.hpp"
+#include "actors/market/accounts/account_service.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/listings/ticket_service.hpp"
 #include "base/text.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/error_codes.hpp"
@@ -22,28 +23,21 @@ asio::awaitable<Answered<Seen<Ticket>>> amend_ticket(Context& context, TicketId 
   auto start = [&context, id, command = std::move(command),
                 if_version](Callback<Seen<Ticket>> done) mutable {
     if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
-    context.market.ask(id, std::move(command), {context.deadline(), if_version}, std::move(done));
+    context.market.tickets.ask(id, std::move(command), {context.deadline(), if_version},
+                               std::move(done));
   };
   return answer_of<Seen<Ticket>>(std::move(start));
 }
 
 asio::awaitable<Answered<Seen<TicketKeys>>> ticket_keys(Context& context, bool may_be_cached) {
-  return ask_admission<Seen<TicketKeys>>(context, &AdmissionService::keys, may_be_cached,
-                                         context.deadline());
+  return result_of(context.market.admission, &AdmissionService::keys, may_be_cached,
+                   context.deadline());
 }
 
 asio::awaitable<Answered<Page<TicketRow>>> sold_tickets(Context& context, TicketSelection selection,
                                                         PageRequest page) {
-  return ask_admission<Page<TicketRow>>(context, &AdmissionService::tickets, std::move(selection),
-                                        std::move(page));
-}
-
-asio::awaitable<Answered<Seen<Show>>> show_of_ticket(Context& context, ShowId id) {
-  auto start = [&context, id](Callback<Seen<Show>> done) {
-    if (!context.market.shows()) return done(failed_with(Failure::unavailable));
-    context.market.shows()->get(id, context.deadline(), std::move(done));
-  };
-  return answer_of<Seen<Show>>(std::move(start));
+  return result_of(context.market.admission, &AdmissionService::tickets, std::move(selection),
+                   std::move(page));
 }
 
 asio::awaitable<tl::expected<UserId, Response>> user_named_in(Context& context,
@@ -54,7 +48,7 @@ asio::awaitable<tl::expected<UserId, Response>> user_named_in(Context& context,
   // In the order that sign-in tries them.
   const std::array<Email, 2> names{former_account_name(email), account_name(email)};
   for (const Email& name : names) {
-    auto reading = get<Account>(context.market, name, context.deadline());
+    auto reading = get<Account>(context.market.accounts, name, context.deadline());
     const auto account = co_await std::move(reading);
     if (account && account->state->is_active()) co_return account->state->user;
     if (!account && !is(account.error(), Rejection::not_found))

@@ -6,25 +6,12 @@
 #include <utility>
 
 #include "actors/market/admission/admission_service.hpp"
-#include "actors/market/domain/shows/show.hpp"
 #include "base/json_writer.hpp"
 #include "http/front/json_body.hpp"
 #include "http/routes/context.hpp"
 #include "service/ask.hpp"
 
 namespace usher::http {
-
-// Awaits a method of the market's AdmissionService: `arguments`, then the callback.
-template <class T, class Method, class... Arguments>
-asio::awaitable<Answered<T>> ask_admission(Context& context, Method method,
-                                           Arguments... arguments) {
-  std::function<void(Callback<T>)> start = [service = context.market.admission(), method,
-                                            arguments...](Callback<T> done) {
-    if (!service) return done(failed_with(Failure::unavailable));
-    (service->*method)(arguments..., std::move(done));
-  };
-  return answer_of<T>(std::move(start));
-}
 
 // For commands that nodes of an older version do not know.
 [[nodiscard]] asio::awaitable<Answered<Seen<Ticket>>> amend_ticket(
@@ -34,7 +21,6 @@ asio::awaitable<Answered<T>> ask_admission(Context& context, Method method,
 [[nodiscard]] asio::awaitable<Answered<Page<TicketRow>>> sold_tickets(Context& context,
                                                                       TicketSelection selection,
                                                                       PageRequest page);
-[[nodiscard]] asio::awaitable<Answered<Seen<Show>>> show_of_ticket(Context& context, ShowId id);
 // The active account with the body's `email`; otherwise 400 or 503.
 [[nodiscard]] asio::awaitable<tl::expected<UserId, Response>> user_named_in(Context& context,
                                                                             const JsonBody& body);

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "actors/market/admission/ticket_code.hpp"
+#include "actors/market/listings/ticket_service.hpp"
 #include "http/front/bearer.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
@@ -24,8 +25,8 @@ asio::awaitable<tl::expected<StaffLink, Response>> link_of(Context& context,
                                                            const Request& request) {
   const std::string token{bearer_token(request).value_or("")};
   if (door_staff_in(token)) {
-    auto reading =
-        ask_admission<StaffLink>(context, &AdmissionService::staff_link, token, context.deadline());
+    auto reading = result_of(context.market.admission, &AdmissionService::staff_link, token,
+                             context.deadline());
     auto link = co_await std::move(reading);
     if (link) co_return *std::move(link);
     if (!is(link.error(), Rejection::not_found)) co_return tl::unexpected{problem(link.error())};
@@ -60,7 +61,7 @@ tl::expected<Ticket::Scan, Response> scan_in(Context& context, const JsonBody& b
     if (read.ec != std::errc{} || read.ptr != end || age < 0)
       return tl::unexpected{invalid_admission_field("ageMs", "a whole number, 0 or more")};
   }
-  return Ticket::Scan{*id ? **id : ScanId{context.market.new_ticket_id().bytes()},
+  return Ticket::Scan{*id ? **id : ScanId{context.market.ids.new_ticket_id().bytes()},
                       context.market.now() - std::min(age, scan_age_ms_max), *std::move(device)};
 }
 
@@ -138,7 +139,7 @@ asio::awaitable<Response> check_in(Context& context, const Request& request) {
     auto refusal = refuse_signature(*attempt->scanned, keys->state->find(attempt->scanned->key));
     if (refusal) co_return *std::move(refusal);
   } else if (!attempt->code_id) {
-    auto reading = get<Ticket>(context.market, attempt->ticket, context.deadline());
+    auto reading = get<Ticket>(context.market.tickets, attempt->ticket, context.deadline());
     const auto found = co_await std::move(reading);
     if (!found) co_return refused_at_door(found.error());
     attempt->code_id = found->state->valid_code().value_or(CodeId{});
@@ -188,10 +189,10 @@ asio::awaitable<Response> list_tickets(Context& context, const Request& request)
   if (!selection.show && name != "standalone") co_return not_found();
   if (link->staff.show && link->staff.show != selection.show) co_return not_authorized();
   if (selection.show && !link->staff.show) {
-    auto reading = show_of_ticket(context, *selection.show);
+    auto reading = result_of(
+        show_summary_for(context.call_by(selection.user), Action::admit, *selection.show));
     const auto show = co_await std::move(reading);
     if (!show) co_return problem(show.error());
-    if (show->state->seller != selection.user) co_return not_authorized();
   }
   const std::string path = "/api/door/lists/" + name;
   const auto scope = scope_of(context.history(), request, path, selection.user.text);

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "actors/market/admission/ticket_code.hpp"
+#include "actors/market/shows/show_summary.hpp"
 #include "base/hex.hpp"
 #include "http/front/base64.hpp"
 #include "http/front/json.hpp"
@@ -39,8 +40,8 @@ asio::awaitable<Response> list_keys(Context& context, const Request&) {
 }
 
 asio::awaitable<Response> change_keys(Context& context, TicketKeys::Command command, int status) {
-  auto asking = ask_admission<Seen<TicketKeys>>(context, &AdmissionService::change_keys, command,
-                                                context.deadline());
+  auto asking = result_of(context.market.admission, &AdmissionService::change_keys, command,
+                          context.deadline());
   const auto keys = co_await std::move(asking);
   if (!keys) co_return problem(keys.error());
   co_await outlast_admission_caches();
@@ -80,8 +81,8 @@ void write_link(JsonWriter& json, const StaffLink& link, const std::string& toke
 
 asio::awaitable<Answered<Seen<DoorStaff>>> change_staff(Context& context, const UserId& seller,
                                                         DoorStaff::Command command) {
-  return ask_admission<Seen<DoorStaff>>(context, &AdmissionService::change_staff, seller,
-                                        std::move(command), context.deadline());
+  return result_of(context.market.admission, &AdmissionService::change_staff, seller,
+                   std::move(command), context.deadline());
 }
 
 // GET /api/staff-links  ->  200 | 401 | 503
@@ -89,8 +90,8 @@ asio::awaitable<Response> list_links(Context& context, const Request& request) {
   auto asking_who = signed_in(context, request);
   const auto session = co_await std::move(asking_who);
   if (!session) co_return session.error();
-  auto reading = ask_admission<Seen<DoorStaff>>(context, &AdmissionService::staff, session->user,
-                                                context.deadline());
+  auto reading = result_of(context.market.admission, &AdmissionService::staff, session->user,
+                           context.deadline());
   const auto staff = co_await std::move(reading);
   if (!staff && is(staff.error(), Rejection::not_found)) co_return private_json(200, "[]");
   if (!staff) co_return problem(staff.error());
@@ -112,13 +113,13 @@ asio::awaitable<Response> add_link(Context& context, const Request& request) {
   const auto show_id = optional_id<ShowId>(*body, "showId");
   if (!show_id) co_return show_id.error();
   if (*show_id) {
-    auto reading = show_of_ticket(context, **show_id);
+    auto reading =
+        result_of(show_summary_for(context.call_by(session->user), Action::admit, **show_id));
     const auto show = co_await std::move(reading);
     if (!show) co_return problem(show.error());
-    if (show->state->seller != session->user) co_return not_authorized();
   }
   const std::string token = new_staff_token(door_staff_of(session->user));
-  const DoorStaff::Grant grant{{.id = StaffLinkId{context.market.new_ticket_id().bytes()},
+  const DoorStaff::Grant grant{{.id = StaffLinkId{context.market.ids.new_ticket_id().bytes()},
                                 .label = *label,
                                 .staff = {session->user, *show_id},
                                 .digest = staff_token_digest(token),

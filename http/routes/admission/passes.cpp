@@ -2,9 +2,10 @@
 #include <map>
 #include <utility>
 
+#include "actors/market/admission/resale.hpp"
+#include "actors/market/domain/price_text.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
-#include "http/requests/price_text.hpp"
 #include "http/routes/admission/access.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/sales/seller_account.hpp"
@@ -23,20 +24,20 @@ constexpr std::size_t wallet_page_max = 20;
 enum class Shape { one, list };
 
 asio::awaitable<Response> render(Context& context, std::vector<Pass> passes, Shape shape) {
-  std::map<std::optional<ShowId>, std::shared_ptr<const Show::State>> shows;
+  std::map<std::optional<ShowId>, std::optional<ShowSummary>> shows;
   for (const Pass& pass : passes) {
     const auto id = pass.ticket.listing.show;
     if (!id || shows.contains(id)) continue;
-    auto reading = show_of_ticket(context, *id);
+    auto reading = result_of(show_summary(context.call_by({}), *id));
     const auto show = co_await std::move(reading);
     if (!show) co_return problem(show.error());
-    shows[id] = show->state;
+    shows[id] = *show;
   }
   std::string body;
   JsonWriter json{body};
   if (shape == Shape::list) json.begin_array();
   for (const Pass& pass : passes)
-    write_pass(json, pass, shows[pass.ticket.listing.show].get(), context.options.connect,
+    write_pass(json, pass, shows[pass.ticket.listing.show], context.options.connect,
                context.options.currency());
   if (shape == Shape::list) json.end_array();
   co_return private_json(200, std::move(body));
@@ -49,8 +50,8 @@ asio::awaitable<Response> list_of_order(Context& context, const Request& request
   if (!session) co_return session.error();
   const auto id = OrderId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto reading = ask_admission<std::vector<Pass>>(context, &AdmissionService::passes_of, *id,
-                                                  session->user, context.deadline());
+  auto reading = result_of(context.market.admission, &AdmissionService::passes_of, *id,
+                           session->user, context.deadline());
   auto passes = co_await std::move(reading);
   if (!passes) co_return problem(passes.error());
   auto rendering = render(context, *std::move(passes), Shape::list);
@@ -103,8 +104,8 @@ asio::awaitable<tl::expected<Holding, Response>> holding_of(Context& context,
   if (!session) co_return tl::unexpected{session.error()};
   const auto id = TicketId::parse(request.path_param("id"));
   if (!id) co_return tl::unexpected{not_found()};
-  auto reading = ask_admission<Pass>(context, &AdmissionService::pass_of, *id, session->user,
-                                     context.deadline());
+  auto reading = result_of(context.market.admission, &AdmissionService::pass_of, *id, session->user,
+                           context.deadline());
   const auto pass = co_await std::move(reading);
   if (!pass) co_return tl::unexpected{problem(pass.error())};
   Holding holding{*std::move(body), {session->user, pass->order}, *pass};
@@ -134,7 +135,7 @@ asio::awaitable<Response> change(Context& context, const Holding& holding,
 
 Ticket::Command reissue(Context& context, const Holding& holding, UserId to) {
   return Ticket::Reissue{holding.claimant, std::move(to),
-                         CodeId{context.market.new_ticket_id().bytes()}};
+                         CodeId{context.market.ids.new_ticket_id().bytes()}};
 }
 
 // GET /api/tickets/:id/code  ->  200 | 401 | 404 | 503
@@ -182,19 +183,13 @@ asio::awaitable<Response> offer_resale(Context& context, const Request& request)
   if (!holding) co_return holding.error();
   const auto price = validate_price(holding->body, context.options.validation);
   if (!price) co_return problem(price.error());
-  Ticket::OfferResale offer{holding->claimant, *price, context.options.connect};
+  auto preparing = result_of(resale_offer(context.call_by(holding->claimant.user), holding->pass,
+                                          *price, context.options.connect));
+  const auto prepared = co_await std::move(preparing);
+  if (!prepared) co_return problem(prepared.error());
+  const Ticket::OfferResale& offer = *prepared;
   const Ticket::State& ticket = holding->pass.ticket;
-  if (ticket.listing.show) {
-    auto reading = show_of_ticket(context, *ticket.listing.show);
-    const auto show = co_await std::move(reading);
-    if (!show) co_return problem(show.error());
-    offer.cap_percent = show->state->details.resale_cap_percent;
-    offer.until = std::max(show->state->details.starts_at, show->state->sale_closes_at());
-    if (show->state->stage == Show::Stage::cancelled || context.market.now() >= offer.until)
-      co_return error_response(
-          400, code::ticket_withdrawn,
-          "The show has begun or is cancelled, so its tickets cannot be resold");
-  }
+  // The ticket's actor refuses this too, but cannot name the limit in the shop's currency.
   const auto limit = ticket.resale_limit(offer.by_payout, offer.cap_percent);
   if (limit && *price > *limit && ticket.valid_code() && !ticket.admission)
     co_return above_limit(*limit, context.options.currency());

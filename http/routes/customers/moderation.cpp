@@ -3,7 +3,10 @@
 #include <utility>
 
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/mail/mime.hpp"
+#include "actors/market/outbox/mail_outbox.hpp"
+#include "actors/market/sales/order_service.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/front/text.hpp"
@@ -56,7 +59,7 @@ asio::awaitable<Answered<Seen<AuditEntry>>> record(Context& context, const Reque
                                                    std::string reason) {
   AuditEntry::Command command = AuditEntry::Record{
       {action, std::move(target), std::move(reason), request.client, context.market.now()}};
-  return ask<AuditEntry>(customers(context), AuditId{context.market.new_ticket_id().bytes()},
+  return ask<AuditEntry>(context.market.audit, AuditId{context.market.ids.new_ticket_id().bytes()},
                          std::move(command), context.ask_options());
 }
 
@@ -74,7 +77,7 @@ asio::awaitable<Response> look_up(Context& context, const Request& request) {
   Holdings holdings;
   UserId user;
   if (id) {
-    auto reading = get<Order>(context.market, *id, context.deadline());
+    auto reading = get<Order>(context.market.orders, *id, context.deadline());
     const auto order = co_await std::move(reading);
     if (!order && !is(order.error(), Rejection::not_found)) co_return problem(order.error());
     user.text = order ? order->state->buyer.text : id->hex();
@@ -86,7 +89,8 @@ asio::awaitable<Response> look_up(Context& context, const Request& request) {
   if (!account && !(is_order && is(account.error(), Rejection::not_found)))
     co_return problem(account.error());
   if (!is_order) {
-    auto reading = holdings_of(context, account->state.user, looked_up_rows_max);
+    auto reading = result_of(holdings_of(context.call_by(Principal::the_operator()),
+                                         account->state.user, looked_up_rows_max));
     auto all = co_await std::move(reading);
     if (!all) co_return problem(all.error());
     holdings = *std::move(all);
@@ -139,14 +143,14 @@ asio::awaitable<Response> take_down(Context& context, const Request& request) {
   if (!action) co_return action.error();
   const auto id = TicketId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto reading = get<Ticket>(context.market, *id, context.deadline());
+  auto reading = get<Ticket>(context.market.tickets, *id, context.deadline());
   const auto ticket = co_await std::move(reading);
   if (!ticket) co_return problem(ticket.error());
   auto recording = record(context, request, AuditAction::take_down, id->hex(), action->reason);
   const auto recorded = co_await std::move(recording);
   if (!recorded) co_return problem(recorded.error());
-  auto removing = call_service<Seen<Ticket>>(*context.market.admission(),
-                                             &AdmissionService::take_down, *id, context.deadline());
+  auto removing =
+      result_of(context.market.admission, &AdmissionService::take_down, *id, context.deadline());
   const auto removed = co_await std::move(removing);
   if (!removed) co_return problem(removed.error());
   Response response;
@@ -169,8 +173,7 @@ asio::awaitable<Response> list_audit(Context& context, const Request& request) {
   const ListScope scope{"audit", context.history()};
   const auto wanted = read_page(request, context.options.pages, scope);
   if (!wanted) co_return list_problem(wanted.error());
-  auto reading =
-      call_service<Page<AuditRow>>(customers(context), &CustomerService::audit_log, *wanted);
+  auto reading = result_of(context.market.audit, &AuditLog::list, *wanted);
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
   auto response = private_json(
@@ -191,15 +194,14 @@ void write_mail_row(JsonWriter& json, const MailRow& row) {
 // GET /api/admin/mail  ->  200 | 401
 asio::awaitable<Response> view_outbox(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  auto counting = call_service<std::uint64_t>(customers(context), &CustomerService::outbox_size);
+  auto counting = result_of(context.market.outbox, &MailOutbox::size);
   const auto waiting = co_await std::move(counting);
   if (!waiting) co_return problem(waiting.error());
-  auto reading =
-      call_service<Page<MailRow>>(customers(context), &CustomerService::outbox, shown_mails_max);
+  auto reading = result_of(context.market.outbox, &MailOutbox::next, shown_mails_max);
   const auto next = co_await std::move(reading);
   if (!next) co_return problem(next.error());
   auto text = json_of([&](JsonWriter& json) {
-    json.begin_object().field("transport", context.services.customers->mail_transport);
+    json.begin_object().field("transport", context.options.mail_transport);
     json.field("waiting", *waiting).key("next").array(next->rows, write_mail_row).end_object();
   });
   co_return private_json(200, std::move(text));
@@ -214,7 +216,7 @@ asio::awaitable<std::optional<Response>> refuse_unless_audited(Context& context,
                                                                std::string target) {
   const auto given = moderation_routes::read_action(context, request);
   if (!given) co_return given.error();
-  if (!context.services.customers) co_return problem(failed_with(Failure::unavailable).value());
+
   auto recording =
       moderation_routes::record(context, request, action, std::move(target), given->reason);
   const auto recorded = co_await std::move(recording);
@@ -224,14 +226,14 @@ asio::awaitable<std::optional<Response>> refuse_unless_audited(Context& context,
 
 void add_moderation_routes(Routes& routes) {
   const auto blocking = [](bool blocked) {
-    return with_customers(std::bind_front(moderation_routes::set_blocked, blocked));
+    return std::bind_front(moderation_routes::set_blocked, blocked);
   };
-  routes.on("POST", "/api/admin/lookups", with_customers(moderation_routes::look_up))
+  routes.on("POST", "/api/admin/lookups", moderation_routes::look_up)
       .on("POST", "/api/admin/accounts/:id/block", blocking(true))
       .on("POST", "/api/admin/accounts/:id/unblock", blocking(false))
-      .on("DELETE", "/api/admin/tickets/:id", with_customers(moderation_routes::take_down))
-      .on("GET", moderation_routes::audit_path, with_customers(moderation_routes::list_audit))
-      .on("GET", "/api/admin/mail", with_customers(moderation_routes::view_outbox));
+      .on("DELETE", "/api/admin/tickets/:id", moderation_routes::take_down)
+      .on("GET", moderation_routes::audit_path, moderation_routes::list_audit)
+      .on("GET", "/api/admin/mail", moderation_routes::view_outbox);
 }
 
 }  // namespace usher::http

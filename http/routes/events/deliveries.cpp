@@ -15,8 +15,8 @@
 #include "http/requests/error_codes.hpp"
 #include "http/requests/subscription_codes.hpp"
 #include "http/requests/subscriptions.hpp"
-#include "http/routes/listing.hpp"
 #include "http/routes/events/meant_subscription.hpp"
+#include "http/routes/listing.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/delivery_view.hpp"
 #include "http/views/feed_view.hpp"
@@ -24,7 +24,7 @@
 namespace usher::http {
 namespace {
 
-std::size_t shards_of(const Context& context) { return door_of(context)->shards(); }
+std::size_t shards_of(const Context& context) { return context.market.subscriptions.shards(); }
 
 void write_lease(JsonWriter& json, const Lease& lease, const Currency& currency,
                  std::size_t shards) {
@@ -81,9 +81,9 @@ asio::awaitable<Response> post_next(Context& context, const Request& request) {
   auto asking = told_by(context, request, {"limit", "waitMs"});
   const auto meant = co_await std::move(asking);
   if (!meant) co_return meant.error();
-  const auto next = read_next(meant->body, door_of(context)->limits());
+  const auto next = read_next(meant->body, context.market.subscriptions.limits());
   if (!next) co_return problem(next.error());
-  auto& door = *door_of(context);
+  auto& door = context.market.subscriptions;
   const auto options = options_for(context, next->wait_ms);
   end_turn(request);
   auto waiting = ask<Delivery>(door, meant->id, Delivery::Command{*next}, options);
@@ -132,7 +132,7 @@ NextPiece pieces_of(Context& context, Meant member, Delivery::Next wanted) {
   return [&context, member = std::make_shared<const Meant>(std::move(member)),
           next = std::make_shared<Delivery::Next>(std::move(wanted))](
              std::function<void(std::optional<StreamPiece>)> done) {
-    auto& door = *door_of(context);
+    auto& door = context.market.subscriptions;
     door.ask(member->id, Delivery::Command{*next}, options_for(context, next->wait_ms),
              [&context, &door, member, next,
               done = std::move(done)](const Answered<Seen<Delivery>>& batch) {
@@ -158,7 +158,7 @@ asio::awaitable<Response> stream_next(Context& context, const Request& request) 
   auto asking = meant_by(context, request, "limit");
   auto meant = co_await std::move(asking);
   if (!meant) co_return meant.error();
-  const auto& limits = door_of(context)->limits();
+  const auto& limits = context.market.subscriptions.limits();
   const auto limit = read_number(request, "limit", 1, limits.events_max, 1);
   if (!limit) co_return problem(limit.error());
   auto looking = look_once(context, *meant);
@@ -191,12 +191,12 @@ asio::awaitable<Response> say(Context& context, const Request& request,
   auto asking = told_by(context, request, std::move(fields));
   const auto meant = co_await std::move(asking);
   if (!meant) co_return meant.error();
-  auto leases = read_leases(meant->body, door_of(context)->limits());
+  auto leases = read_leases(meant->body, context.market.subscriptions.limits());
   if (!leases) co_return problem(leases.error());
   Validated<Delivery::Command> command = make(meant->body, *std::move(leases));
   if (!command) co_return problem(command.error());
-  auto saying =
-      ask<Delivery>(*door_of(context), meant->id, *std::move(command), context.ask_options());
+  auto saying = ask<Delivery>(context.market.subscriptions, meant->id, *std::move(command),
+                              context.ask_options());
   const auto heard = co_await std::move(saying);
   if (!heard) co_return problem(heard.error());
   Complaints ended;
@@ -222,7 +222,7 @@ asio::awaitable<Response> post_nack(Context& context, const Request& request) {
   return say(context, request, {"leases", "pauseMs"},
              [&context](const nlohmann::json& body,
                         std::vector<LeaseId> leases) -> Validated<Delivery::Command> {
-               const auto most = door_of(context)->limits().lease_ms_max;
+               const auto most = context.market.subscriptions.limits().lease_ms_max;
                const auto pause_ms = read_number(body, "pauseMs", 0, most, 0);
                if (!pause_ms) return tl::unexpected{pause_ms.error()};
                return Delivery::Refuse{std::move(leases), *pause_ms};
@@ -233,7 +233,7 @@ asio::awaitable<Response> post_nack(Context& context, const Request& request) {
 asio::awaitable<Response> post_extend(Context& context, const Request& request) {
   return say(context, request, {"leases"},
              [&context](const nlohmann::json&, std::vector<LeaseId> leases) {
-               const auto most = door_of(context)->limits().lease_ms_max;
+               const auto most = context.market.subscriptions.limits().lease_ms_max;
                return Validated<Delivery::Command>{Delivery::Extend{std::move(leases), most}};
              });
 }
@@ -241,9 +241,7 @@ asio::awaitable<Response> post_extend(Context& context, const Request& request) 
 // ---- dead letters
 
 auto letters_of(Context& context, const SubscriptionId& id) {
-  return answer_of<std::vector<DeadLetter>>([&context, id](Callback<std::vector<DeadLetter>> done) {
-    door_of(context)->letters(id, std::move(done));
-  });
+  return result_of(context.market.subscriptions, &SubscriptionDoor::letters, id);
 }
 
 // By the whole id of its event: after a restore another one may stand in its place.
@@ -318,7 +316,7 @@ asio::awaitable<Response> list_attempts(Context& context, const Request& request
   auto asking = meant_by(context, request);
   const auto meant = co_await std::move(asking);
   if (!meant) co_return meant.error();
-  auto looking = ask<Delivery>(*door_of(context), meant->id,
+  auto looking = ask<Delivery>(context.market.subscriptions, meant->id,
                                Delivery::Command{Delivery::Attempts{}}, context.ask_options());
   const auto known = co_await std::move(looking);
   if (!known) co_return problem(known.error());

@@ -12,10 +12,9 @@
 #include "http/requests/error_codes.hpp"
 #include "http/routes/admission/access.hpp"
 #include "http/routes/context.hpp"
+#include "http/routes/events/services.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/partial_node.hpp"
-#include "http/routes/queries.hpp"
-#include "http/routes/events/services.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/feed_view.hpp"
 #include "http/views/problem.hpp"
@@ -126,7 +125,8 @@ asio::awaitable<Answered<Poll>> poll(Context& context, Wanted wanted, FeedCursor
   Poll poll{{}, after};
   FeedSeq read_up_to = feed_after(after);
   for (std::size_t scanned = 0; scanned < limits.records_scanned_max;) {
-    auto reading = feed(context.market, Piece{read_up_to, limits.records_per_read, client});
+    auto reading = result_of(context.market.feed, &FeedService::read,
+                             Piece{read_up_to, limits.records_per_read, client});
     const auto entries = co_await std::move(reading);
     if (!entries) co_return tl::unexpected{entries.error()};
     if (scanned == 0 && !proves(after, *entries)) poll.other_history = true;
@@ -158,8 +158,8 @@ struct Start {
 asio::awaitable<Answered<std::optional<ShardPlaces>>> places_of(FeedNames& names, Start start,
                                                                 std::string client) {
   if (start.name) co_return names.places_in(*start.name);
-  auto asking =
-      places_at(names, feed_after(start.number.value_or(FeedCursor{})), std::move(client));
+  auto asking = result_of(names, &FeedNames::places_at,
+                          feed_after(start.number.value_or(FeedCursor{})), std::move(client));
   co_return co_await std::move(asking);
 }
 
@@ -184,7 +184,8 @@ asio::awaitable<Answered<Poll>> poll_by_places(Context& context, Wanted wanted, 
   Poll poll;
   // A number is of one node's feed, and another one has something else there.
   if (start.number) {
-    auto reading = feed(context.market, Piece{feed_after(*start.number), 1, wanted.client});
+    auto reading = result_of(context.market.feed, &FeedService::read,
+                             Piece{feed_after(*start.number), 1, wanted.client});
     const auto first = co_await std::move(reading);
     if (!first) co_return tl::unexpected{first.error()};
     poll.other_history = !proves(*start.number, *first);
@@ -204,7 +205,8 @@ asio::awaitable<Answered<Poll>> poll_by_places(Context& context, Wanted wanted, 
     std::size_t neighbours = 1;
     while (neighbours < next.size() && next[neighbours].seq == next.front().seq + neighbours)
       ++neighbours;
-    auto reading = feed(context.market, Piece{next.front().seq - 1, neighbours, wanted.client});
+    auto reading = result_of(context.market.feed, &FeedService::read,
+                             Piece{next.front().seq - 1, neighbours, wanted.client});
     const auto entries = co_await std::move(reading);
     if (!entries) co_return tl::unexpected{entries.error()};
     for (std::size_t i = 0; i < entries->size(); ++i) {
@@ -394,8 +396,8 @@ asio::awaitable<Response> get_events(Context& context, const Request& request) {
     if (!after) co_return problem(after.error());
     start.number = *after;
   }
-  if (context.market.admission() && (is_polled || start.name || start.number)) {
-    auto refreshing = ask_admission<std::monostate>(context, &AdmissionService::refresh_takedowns);
+  if (is_polled || start.name || start.number) {
+    auto refreshing = result_of(context.market.admission, &AdmissionService::refresh_takedowns);
     const auto refreshed = co_await std::move(refreshing);
     if (!refreshed) co_return problem(refreshed.error());
   }

@@ -29,7 +29,7 @@ asio::awaitable<std::optional<Response>> refuse_beyond_reach(Context& context, M
 
 asio::awaitable<std::optional<Response>> look_once(Context& context, Meant& meant) {
   if (meant.known) co_return std::nullopt;
-  auto looking = get<Subscription>(*door_of(context), meant.id, context.deadline());
+  auto looking = get<Subscription>(context.market.subscriptions, meant.id, context.deadline());
   auto known = co_await std::move(looking);
   if (!known && !is(known.error(), Rejection::not_found)) co_return problem(known.error());
   meant.known = known ? Known{*std::move(known)} : Known{};

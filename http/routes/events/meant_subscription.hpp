@@ -48,7 +48,7 @@ struct Told : Meant {
 template <class A>
 asio::awaitable<Response> tell(Context& context, const SubscriptionId& id,
                                typename A::Command command) {
-  auto asking = ask<A>(*door_of(context), id, std::move(command), context.ask_options());
+  auto asking = ask<A>(context.market.subscriptions, id, std::move(command), context.ask_options());
   const auto told = co_await std::move(asking);
   if (!told) co_return problem(told.error());
   Response nothing;

@@ -44,10 +44,9 @@ asio::awaitable<tl::expected<std::optional<Caller>, Response>> service_of(Contex
                                                                           const Request& request,
                                                                           Scope scope) {
   const auto secret = bearer_token(request);
-  if (!secret || !secret->starts_with(token_prefix) || !door_of(context))
-    co_return std::optional<Caller>{};
+  if (!secret || !secret->starts_with(token_prefix)) co_return std::optional<Caller>{};
   const TokenId id = id_of_token(*secret);
-  auto looking = get<ServiceToken>(*door_of(context), id, context.deadline());
+  auto looking = get<ServiceToken>(context.market.subscriptions, id, context.deadline());
   const auto token = co_await std::move(looking);
   if (!token && !is(token.error(), Rejection::not_found))
     co_return tl::unexpected{problem(token.error())};
@@ -61,7 +60,6 @@ asio::awaitable<tl::expected<std::optional<Caller>, Response>> service_of(Contex
 
 asio::awaitable<tl::expected<Caller, Response>> caller_of(Context& context, const Request& request,
                                                           Scope scope) {
-  if (!door_of(context)) co_return tl::unexpected{not_found()};
   if (is_operator(context.options.auth, request)) co_return Caller{.is_operator = true};
   auto asking = service_of(context, request, scope);
   auto service = co_await std::move(asking);
@@ -76,7 +74,7 @@ std::function<bool()> end_of_token(const Context& context, const Caller& caller)
     return versions->has_ended(name, 0);
   };
   return rechecking(context, std::move(has_ended), [&context, id = *caller.token] {
-    door_of(context)->get(
+    context.market.subscriptions.get(
         id, context.deadline(),
         [known = context.session_versions, id, now = context.market.now(),
          steady_now = context.steady_now()](const Answered<Seen<ServiceToken>>& token) {

@@ -13,11 +13,6 @@
 
 namespace usher::http {
 
-// null: this market has no subscriptions.
-[[nodiscard]] inline SubscriptionDoor* door_of(const Context& context) {
-  return dynamic_cast<SubscriptionDoor*>(&context.market);
-}
-
 // What is shown once: easy to find where it should not be.
 inline constexpr std::string_view token_prefix = "usher_";
 

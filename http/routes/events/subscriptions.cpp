@@ -9,14 +9,14 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/events/subscription_log.hpp"
 #include "actors/market/core/sealing.hpp"
+#include "actors/market/events/subscription_log.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/subscription_codes.hpp"
-#include "http/routes/listing.hpp"
 #include "http/routes/events/meant_subscription.hpp"
+#include "http/routes/listing.hpp"
 #include "http/views/delivery_view.hpp"
 #include "service/cluster/feed_names.hpp"
 
@@ -47,11 +47,8 @@ void write_subscription(JsonWriter& json, const SubscriptionRow& row,
 
 asio::awaitable<Answered<std::vector<SubscriptionRow>>> rows_of(
     Context& context, std::optional<std::string> service) {
-  auto start = [&context,
-                service = std::move(service)](Callback<std::vector<SubscriptionRow>> done) {
-    door_of(context)->subscriptions(service, std::move(done));
-  };
-  return answer_of<std::vector<SubscriptionRow>>(std::move(start));
+  return result_of(context.market.subscriptions, &SubscriptionDoor::subscriptions,
+                   std::move(service));
 }
 
 // GET /api/subscriptions?service  ->  200 | 400 | 401 | 403 | 503
@@ -110,8 +107,7 @@ asio::awaitable<tl::expected<Subscription::Start, Response>> find_start(Context&
     const auto& names = context.services.feed_names;
     const auto seen = names ? names->places_in(begin.from) : std::nullopt;
     if (!seen) co_return gone();
-    auto looking = answer_of<Places>(
-        [&](Callback<Places> done) { door_of(context)->end_of_log(std::move(done)); });
+    auto looking = result_of(context.market.subscriptions, &SubscriptionDoor::end_of_log);
     const auto ends = co_await std::move(looking);
     if (!ends) co_return tl::unexpected{problem(ends.error())};
     const auto exists = [](Offset records, Place end) { return records <= end / 2; };
@@ -121,10 +117,8 @@ asio::awaitable<tl::expected<Subscription::Start, Response>> find_start(Context&
     for (const auto records : *seen) named.places.push_back(2 * records);
     co_return named;
   }
-  auto start = [&context, begin = std::move(begin)](Callback<Subscription::Start> done) {
-    door_of(context)->find_start(begin, std::move(done));
-  };
-  auto finding = answer_of<Subscription::Start>(std::move(start));
+  auto finding =
+      result_of(context.market.subscriptions, &SubscriptionDoor::find_start, std::move(begin));
   auto found = co_await std::move(finding);
   if (!found && is(found.error(), Rejection::not_found)) co_return gone();
   if (!found) co_return tl::unexpected{problem(found.error())};
@@ -136,11 +130,12 @@ asio::awaitable<tl::expected<std::string, Response>> rotate(
     Context& context, SubscriptionId id, DurationMs overlap_ms,
     std::optional<Version> if_version = std::nullopt) {
   auto secret = draw_secret("whsec_");
-  auto sealed = seal(door_of(context)->webhooks().key, secret);
+  auto sealed = seal(context.market.subscriptions.webhooks().key, secret);
   if (secret.empty() || sealed.empty()) co_return tl::unexpected{internal_error()};
   Subscription::Command command = Subscription::Rotate{std::move(sealed), overlap_ms};
   const AskOptions options{.deadline = context.deadline(), .if_version = if_version};
-  auto asking = ask<Subscription>(*door_of(context), std::move(id), std::move(command), options);
+  auto asking =
+      ask<Subscription>(context.market.subscriptions, std::move(id), std::move(command), options);
   const auto rotated = co_await std::move(asking);
   if (!rotated && is(rotated.error(), Rejection::already_exists))
     co_return tl::unexpected{problem(Complaints{
@@ -192,7 +187,7 @@ asio::awaitable<tl::expected<std::string, Response>> draw_first_secret(Context& 
     auto rotating = rotate(context, id, 0, now.version);
     auto secret = co_await std::move(rotating);
     if (secret || secret.error().status != 412) co_return secret;
-    auto looking_again = get<Subscription>(*door_of(context), id, context.deadline());
+    auto looking_again = get<Subscription>(context.market.subscriptions, id, context.deadline());
     auto seen = co_await std::move(looking_again);
     if (!seen) co_return tl::unexpected{problem(seen.error())};
     now = *std::move(seen);
@@ -205,7 +200,7 @@ asio::awaitable<std::optional<Response>> refuse_one_more(Context& context, const
   auto counting = rows_of(context, std::nullopt);
   const auto rows = co_await std::move(counting);
   if (!rows) co_return problem(rows.error());
-  if (making.count_others(*rows) < door_of(context)->limits().subscriptions_max)
+  if (making.count_others(*rows) < context.market.subscriptions.limits().subscriptions_max)
     co_return std::nullopt;
   co_return error_response(409, code::too_many_subscriptions,
                            "The subscription limit is reached: delete one first");
@@ -219,13 +214,13 @@ asio::awaitable<Response> put_subscription(Context& context, const Request& requ
       {"subjects", "url", "from", "ackWaitMs", "inFlightMax", "deliveriesMax", "behindLetters"});
   auto meant = co_await std::move(asking);
   if (!meant) co_return meant.error();
-  const auto& limits = door_of(context)->limits();
-  auto definition = read_definition(meant->body, limits, door_of(context)->webhooks(),
+  const auto& limits = context.market.subscriptions.limits();
+  auto definition = read_definition(meant->body, limits, context.market.subscriptions.webhooks(),
                                     meant->caller.grant.subjects);
   if (!definition) co_return problem(definition.error());
   auto begin = read_start(meant->body);
   if (!begin) co_return problem(begin.error());
-  auto& door = *door_of(context);
+  auto& door = context.market.subscriptions;
   auto looking = look_once(context, *meant);
   auto refusal = co_await std::move(looking);
   if (refusal) co_return *std::move(refusal);
@@ -248,8 +243,7 @@ asio::awaitable<Response> put_subscription(Context& context, const Request& requ
     if (!found) co_return std::move(found.error());
     start = *std::move(found);
   }
-  auto ending =
-      answer_of<Places>([&door](Callback<Places> done) { door.end_of_log(std::move(done)); });
+  auto ending = result_of(context.market.subscriptions, &SubscriptionDoor::end_of_log);
   auto end = co_await std::move(ending);
   if (!end) co_return problem(end.error());
   Subscription::Command command =

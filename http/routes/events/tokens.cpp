@@ -2,13 +2,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/market/events/subscription_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "base/hex.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/subscriptions.hpp"
-#include "http/routes/listing.hpp"
 #include "http/routes/events/services.hpp"
+#include "http/routes/listing.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -35,14 +35,11 @@ void write_token(JsonWriter& json, const TokenId& id, const ServiceToken::State&
 // GET /api/admin/tokens?limit&after  ->  200 | 400 | 401 | 404 | 503
 asio::awaitable<Response> list_tokens(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  if (!door_of(context)) co_return not_found();
+
   const ListScope scope{std::string{tokens_path}, context.history()};
   auto page_request = read_page(request, context.options.pages, scope);
   if (!page_request) co_return list_problem(page_request.error());
-  auto start = [&context, page = *page_request](Callback<Page<TokenRow>> done) {
-    door_of(context)->tokens(page, std::move(done));
-  };
-  auto reading = answer_of<Page<TokenRow>>(std::move(start));
+  auto reading = result_of(context.market.subscriptions, &SubscriptionDoor::tokens, *page_request);
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
   auto response = private_json(200, json_of([&](JsonWriter& json) {
@@ -58,21 +55,22 @@ asio::awaitable<Response> list_tokens(Context& context, const Request& request) 
 // 409 | 503. The only answer that has the token.
 asio::awaitable<Response> post_token(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  if (!door_of(context)) co_return not_found();
+
   auto unknown = unknown_parameters(request, {});
   if (!unknown.empty()) co_return problem(std::move(unknown));
   const auto body = parse_object(request, context.options.body);
   if (!body) co_return problem(body.error());
   auto grant = read_grant(*body, context.market.now());
   if (!grant) co_return problem(grant.error());
-  if (!is_read_by_all_nodes(*grant))
+  if (!all_nodes_read_scopes(grant->scopes))
     co_return error_response(409,
                              "Not all nodes support the scope cluster yet: upgrade them first");
   const auto secret = draw_secret(token_prefix);
   if (secret.empty()) co_return internal_error();
   const TokenId id = id_of_token(secret);
   ServiceToken::Command command = ServiceToken::Issue{*std::move(grant)};
-  auto asking = ask<ServiceToken>(*door_of(context), id, std::move(command), context.ask_options());
+  auto asking = ask<ServiceToken>(context.market.subscriptions, id, std::move(command),
+                                  context.ask_options());
   const auto token = co_await std::move(asking);
   if (!token) co_return problem(token.error());
   co_return json_response(
@@ -84,10 +82,11 @@ asio::awaitable<Response> delete_token(Context& context, const Request& request)
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   TokenId id;
   const auto bytes = from_hex(request.path_param("id"));
-  if (!door_of(context) || !bytes || bytes->size() != id.bytes.size()) co_return not_found();
+  if (!bytes || bytes->size() != id.bytes.size()) co_return not_found();
   std::copy(bytes->begin(), bytes->end(), id.bytes.begin());
   ServiceToken::Command command = ServiceToken::Revoke{};
-  auto asking = ask<ServiceToken>(*door_of(context), id, std::move(command), context.ask_options());
+  auto asking = ask<ServiceToken>(context.market.subscriptions, id, std::move(command),
+                                  context.ask_options());
   const auto token = co_await std::move(asking);
   if (!token) co_return problem(token.error());
   hear_of_revocation(context, id);

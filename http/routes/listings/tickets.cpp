@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "actors/market/listings/ticket_service.hpp"
 #include "base/shared_calls.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
@@ -17,7 +18,6 @@
 #include "http/routes/context.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/preconditions.hpp"
-#include "http/routes/queries.hpp"
 #include "http/routes/sales/seller_account.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/conditional.hpp"
@@ -41,7 +41,7 @@ Response ticket_response(const Context& context, int status, const TicketId& id,
 asio::awaitable<Answered<Offered>> offer(Market& market, Ticket::Listing listing, MadeOnce once) {
   auto start = [&market, listing = std::move(listing),
                 once = std::move(once)](Callback<Offered> done) mutable {
-    market.offer(std::move(listing), std::move(once), std::move(done));
+    offer_ticket(market, std::move(listing), std::move(once), std::move(done));
   };
   return answer_of<Offered>(std::move(start));
 }
@@ -62,7 +62,7 @@ tl::expected<Age, Response> age_for(const Context& context, const Request& reque
   if (wanted != "stale")
     return tl::unexpected{problem(Complaints{
         {code::invalid_parameter, "Consistency must be linearizable or stale", "consistency"}})};
-  const auto lag_ms = context.market.lag_ms();
+  const auto lag_ms = context.market.tickets.lag_ms();
   if (!lag_ms) return tl::unexpected{problem(Refusal{Failure::unavailable, 0, {}})};
   return (*lag_ms + second - 1) / second;
 }
@@ -92,11 +92,11 @@ asio::awaitable<Answered<RenderedPage>> page_for_sale(Context& context, FirstPag
   }
   auto read = [&market = context.market, currency = context.options.currency(),
                search = std::move(search)](Callback<RenderedPage> done) {
-    market.tickets_for_sale(search,
-                            [currency, done = std::move(done)](Answered<Page<TicketRow>> page) {
-                              if (!page) return done(tl::unexpected{std::move(page.error())});
-                              done(RenderedPage{ticket_list(currency, *page), page->next});
-                            });
+    market.tickets.tickets_for_sale(
+        search, [currency, done = std::move(done)](Answered<Page<TicketRow>> page) {
+          if (!page) return done(tl::unexpected{std::move(page.error())});
+          done(RenderedPage{ticket_list(currency, *page), page->next});
+        });
   };
   auto start = [&first_pages, key = std::move(key),
                 read = std::move(read)](Callback<RenderedPage> done) {
@@ -132,7 +132,8 @@ asio::awaitable<Response> list_my_tickets(Context& context, const Request& reque
   const auto scope = scope_of(context.history(), request, "/api/tickets/mine", session->user.text);
   auto page_request = read_page(request, limits, scope);
   if (!page_request) co_return list_problem(page_request.error());
-  auto reading = tickets_of(context.market, session->user, std::move(*page_request));
+  auto reading = result_of(context.market.tickets, &TicketService::tickets_of, session->user,
+                           std::move(*page_request));
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
   auto response = ticket_list(context.options.currency(), *page);
@@ -148,11 +149,12 @@ asio::awaitable<Response> get_ticket(Context& context, const Request& request) {
   const auto age = age_for(context, request);
   if (!age) co_return age.error();
   Answered<Seen<Ticket>> ticket;
-  if (auto known = context.market.peek(*id)) {
+  if (auto known = context.market.tickets.peek(*id)) {
     ticket = *std::move(known);
   } else {
-    auto asking = *age ? get_stale(context.market, *id, context.deadline())
-                       : get<Ticket>(context.market, *id, context.deadline());
+    auto asking =
+        *age ? result_of(context.market.tickets, &TicketService::get_stale, *id, context.deadline())
+             : get<Ticket>(context.market.tickets, *id, context.deadline());
     ticket = co_await std::move(asking);
   }
   if (!ticket) co_return of_age(*age, problem(ticket.error()));
@@ -166,14 +168,14 @@ asio::awaitable<Response> get_ticket_history(Context& context, const Request& re
   if (!id) co_return not_found();
   const auto page = read_history_page(request, context.options.pages);
   if (!page) co_return problem(page.error());
-  auto reading = history<Ticket>(context.market, *id,
+  auto reading = history<Ticket>(context.market.tickets, *id,
                                  Piece{page->after, page->limit, client_key(request.client)});
   auto entries = co_await std::move(reading);
   if (!entries) co_return problem(entries.error());
   // Events after a takedown have no title to hide, so only a later one needs to be looked for.
   bool is_hidden = !entries->empty() && entries->back().state.taken_down;
   if (entries->empty() || entries->size() == page->limit) {
-    auto asking = get<Ticket>(context.market, *id, context.deadline());
+    auto asking = get<Ticket>(context.market.tickets, *id, context.deadline());
     const auto ticket = co_await std::move(asking);
     if (!ticket) co_return problem(ticket.error());
     is_hidden = ticket->state->taken_down;
@@ -252,7 +254,7 @@ asio::awaitable<Answered<Seen<Ticket>>> edit_once(Context& context, const Reques
   for (int race = 0;; ++race) {
     Version newest = if_version.value_or(0);
     if (!if_version) {
-      auto looking = get<Ticket>(market, id, context.deadline());
+      auto looking = get<Ticket>(market.tickets, id, context.deadline());
       const auto ticket = co_await std::move(looking);
       if (!ticket) co_return tl::unexpected{ticket.error()};
       newest = ticket->version;
@@ -260,7 +262,8 @@ asio::awaitable<Answered<Seen<Ticket>>> edit_once(Context& context, const Reques
     const auto once =
         once_of(key, request, edit.editor.text, "PUT /api/tickets/:id " + std::to_string(race),
                 parts, context.deadline());
-    auto claiming = claimed(market, once, bytes_of(newest, market.new_ticket_id().bytes()));
+    auto claiming =
+        result_of(usher::claim(market, once, bytes_of(newest, market.ids.new_ticket_id().bytes())));
     const auto claim = co_await std::move(claiming);
     if (!claim) co_return tl::unexpected{claim.error()};
     const Version version = version_in(claim->id);
@@ -269,14 +272,15 @@ asio::awaitable<Answered<Seen<Ticket>>> edit_once(Context& context, const Reques
     const bool may_make_it = !if_version || version == newest;
     const AskOptions options{.deadline = context.deadline(),
                              .if_version = may_make_it ? version : never};
-    auto asking = ask<Ticket>(market, id, Ticket::Command{edit}, options);
+    auto asking = ask<Ticket>(market.tickets, id, Ticket::Command{edit}, options);
     auto answer = co_await std::move(asking);
     if (answer || std::holds_alternative<Failure>(answer.error().why)) co_return answer;
 
     // Also for the first to claim: its twin may have come to the ticket before it.
     bool has_moved_on = false;
     if (claim->is_repeat || !if_version) {
-      auto reading = history<Ticket>(market, id, Piece{version, 1, client_key(request.client)});
+      auto reading =
+          history<Ticket>(market.tickets, id, Piece{version, 1, client_key(request.client)});
       const auto behind = co_await std::move(reading);
       if (!behind) co_return tl::unexpected{behind.error()};
       const auto* made =
@@ -311,7 +315,7 @@ asio::awaitable<Response> put_ticket(Context& context, const Request& request) {
   if (!key) co_return problem(Complaints{key.error()});
   const auto id = TicketId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto judging = version_to_write<Ticket>(context, *id, *conditions);
+  auto judging = version_to_write<Ticket>(context, context.market.tickets, *id, *conditions);
   const auto version = co_await std::move(judging);
   // A repeat is not to be judged by what the first request has made of the ticket.
   const bool may_be_repeat = !version && *key && version.error().status == 412;
@@ -321,7 +325,7 @@ asio::awaitable<Response> put_ticket(Context& context, const Request& request) {
   const AskOptions options{.deadline = context.deadline(),
                            .if_version = version ? *version : std::optional{never}};
   auto editing = *key ? edit_once(context, request, **key, *id, std::move(edit), options.if_version)
-                      : ask<Ticket>(context.market, *id, std::move(edit), options);
+                      : ask<Ticket>(context.market.tickets, *id, std::move(edit), options);
   const auto ticket = co_await std::move(editing);
   if (!ticket && may_be_repeat && is(ticket.error(), Rejection::stale_version))
     co_return version.error();
@@ -338,7 +342,7 @@ asio::awaitable<Response> delete_ticket(Context& context, const Request& request
   if (!conditions) co_return problem(Complaints{conditions.error()});
   const auto id = TicketId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto judging = version_to_write<Ticket>(context, *id, *conditions);
+  auto judging = version_to_write<Ticket>(context, context.market.tickets, *id, *conditions);
   const auto version = co_await std::move(judging);
   if (!version) co_return version.error();
   auto asking = amend_ticket(context, *id, Ticket::Withdraw{session->user}, *version);

@@ -2,20 +2,19 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/market/shows/show_codec.hpp"
+#include "actors/market/sales/order_access.hpp"
+#include "actors/market/sales/order_service.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/front/json_body.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/order_request.hpp"
 #include "http/requests/validation.hpp"
-#include "http/routes/allocation.hpp"
 #include "http/routes/context.hpp"
-#include "http/routes/shows/waiting_room.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/preconditions.hpp"
-#include "http/routes/queries.hpp"
 #include "http/routes/sessions.hpp"
+#include "http/routes/shows/waiting_room.hpp"
 #include "http/views/conditional.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/problem.hpp"
@@ -39,15 +38,6 @@ Response order_response(const Context& context, int status, const OrderId& id, V
   return response;
 }
 
-asio::awaitable<Answered<Reservation>> reserve(Market& market, TicketId ticket, UserId buyer,
-                                               DurationMs hold_ms, MadeOnce once) {
-  auto start = [&market, ticket, buyer = std::move(buyer), hold_ms,
-                once = std::move(once)](Callback<Reservation> done) mutable {
-    market.reserve(ticket, std::move(buyer), hold_ms, std::move(once), std::move(done));
-  };
-  return answer_of<Reservation>(std::move(start));
-}
-
 // GET /api/orders?limit&after  ->  200 | 400 | 401 | 503
 asio::awaitable<Response> list_orders(Context& context, const Request& request) {
   auto asking_who = signed_in(context, request);
@@ -57,7 +47,8 @@ asio::awaitable<Response> list_orders(Context& context, const Request& request) 
   const auto scope = scope_of(context.history(), request, "/api/orders", session->user.text);
   auto page_request = read_page(request, limits, scope);
   if (!page_request) co_return list_problem(page_request.error());
-  auto reading = orders_of(context.market, session->user, std::move(*page_request));
+  auto reading = result_of(context.market.orders, &OrderService::orders_of, session->user,
+                           std::move(*page_request));
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
   auto response =
@@ -76,49 +67,6 @@ Response placed_response(const Context& context, const OrderId& id, Version vers
   return response;
 }
 
-// The order that an earlier request placed under this key, or else `refusal`. It writes nothing,
-// because only a key that is already claimed has version 1.
-asio::awaitable<Response> earlier_order_or(Context& context, OnceKey key, UserId buyer,
-                                           Response refusal) {
-  const RequestKey::Command repeat = RequestKey::Claim{key.fingerprint, {}};
-  const AskOptions if_claimed{.deadline = context.deadline(), .if_version = 1};
-  auto asking = ask<RequestKey>(context.market, key.id, repeat, if_claimed);
-  const auto claim = co_await std::move(asking);
-  if (!claim && is(claim.error(), Rejection::stale_version)) co_return refusal;
-  if (!claim) co_return problem(claim.error());
-  const OrderId id{claim->state->id};
-  auto reading = get<Order>(context.market, id, context.deadline());
-  const auto order = co_await std::move(reading);
-  if (!order && !is(order.error(), Rejection::not_found)) co_return problem(order.error());
-  if (!order || order->state->buyer != buyer) co_return refusal;
-  co_return placed_response(context, id, order->version, *order->state);
-}
-
-asio::awaitable<Response> order_from_show(Context& context, const Request& request, UserId buyer,
-                                          OrderRequest wanted, MadeOnce once) {
-  const ShowId show = wanted.show ? *wanted.show : show_of(*wanted.items.front().ticket);
-  auto admitting = refuse_unless_admitted(context, request, show, buyer);
-  auto refusal = co_await std::move(admitting);
-  if (refusal && refusal->status == 403 && once.key) {
-    auto looking = earlier_order_or(context, *once.key, buyer, *std::move(refusal));
-    co_return co_await std::move(looking);
-  }
-  if (refusal) co_return *std::move(refusal);
-  OrderId id = context.market.new_order_id(show.slot());
-  if (once.key) {
-    auto claiming = claimed(context.market, once, id.bytes());
-    const auto claim = co_await std::move(claiming);
-    if (!claim) co_return problem(claim.error());
-    id = OrderId{claim->id};
-  }
-  Allocator::Hold hold{id, buyer, std::move(wanted.items), context.options.order_lifetime_ms};
-  auto holding = await_allocation(context, show, std::move(hold));
-  const auto held = co_await std::move(holding);
-  if (!held) co_return problem(held.error());
-  note_order_placed(context, show, buyer);
-  co_return placed_response(context, id, held->version, *held->state->order);
-}
-
 // Clients that send ticketId may send other fields, which have always been ignored.
 Validated<OrderRequest> wanted_by(const JsonBody& body, const Request& request) {
   if (body.find("ticketId") ||
@@ -131,13 +79,8 @@ Validated<OrderRequest> wanted_by(const JsonBody& body, const Request& request) 
   });
 }
 
-// One ticket named by its id may be standalone or on resale.
-bool names_one_ticket(const OrderRequest& wanted) {
-  return !wanted.show && wanted.items.size() == 1 && wanted.items.front().category.empty();
-}
-
 Parts order_fingerprint(const OrderRequest& wanted) {
-  if (names_one_ticket(wanted)) return {wanted.items.front().ticket->hex()};
+  if (wanted.names_one_ticket()) return {wanted.items.front().ticket->hex()};
   Parts parts{wanted.show ? wanted.show->hex() : ""};
   for (const WantedItem& item : wanted.items) {
     parts.push_back(item.category);
@@ -146,12 +89,6 @@ Parts order_fingerprint(const OrderRequest& wanted) {
                         : std::to_string(item.quantity) + (item.together ? " together" : ""));
   }
   return parts;
-}
-
-// The ticket of a seat that nobody has held yet does not exist.
-bool may_be_a_seat(Market& market, const Refusal& refusal) {
-  return is(refusal, Rejection::ticket_in_show) ||
-         (is(refusal, Rejection::not_found) && market.shows() && all_nodes_read_shows());
 }
 
 // POST /api/orders {ticketId} | {ticketIds} | {showId, items}
@@ -169,25 +106,15 @@ asio::awaitable<Response> post_order(Context& context, const Request& request) {
 
   const auto once = once_of(*key, request, session->user.text, "POST /api/orders",
                             order_fingerprint(*wanted), context.deadline());
-  std::optional<Reservation> reserved;
-  if (names_one_ticket(*wanted)) {
-    auto reserving = reserve(context.market, *wanted->items.front().ticket, session->user,
-                             context.options.order_lifetime_ms, once);
-    auto answer = co_await std::move(reserving);
-    if (!answer && !may_be_a_seat(context.market, answer.error()))
-      co_return problem(answer.error());
-    if (answer) reserved = *std::move(answer);
-  }
-  if (!reserved) {
-    auto ordering = order_from_show(context, request, session->user, *std::move(wanted), once);
-    co_return co_await std::move(ordering);
-  }
-  if (reserved->is_allocated || !body->find("ticketId")) {  // the answer must have `tickets`
-    auto reading = get<Order>(context.market, reserved->order, context.deadline());
-    const auto order = co_await std::move(reading);
-    if (order) co_return placed_response(context, reserved->order, order->version, *order->state);
-    if (reserved->is_allocated) co_return problem(order.error());
-  }
+  Checkout checkout{*std::move(wanted), context.options.order_lifetime_ms, once};
+  checkout.queue_token = queue_token(request, checkout.wanted.show_id());
+  checkout.wants_whole_order = !body->find("ticketId");  // the answer must have `tickets`
+  auto placing = result_of(place_order(context.call_by(session->user), std::move(checkout)));
+  const auto placed = co_await std::move(placing);
+  if (!placed) co_return problem(placed.error());
+  if (const auto* order = std::get_if<Seen<Order>>(&placed->order))
+    co_return placed_response(context, placed->id, order->version, *order->state);
+  const auto* reserved = std::get_if<Reservation>(&placed->order);
   // A repeated request may find a deadline from before the clock was set back.
   const TimeMs now =
       std::max(context.market.now(), reserved->deadline - context.options.order_lifetime_ms);
@@ -208,10 +135,10 @@ asio::awaitable<Response> get_order(Context& context, const Request& request) {
   if (!session) co_return session.error();
   const auto id = OrderId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto asking = get<Order>(context.market, *id, context.deadline());
+  auto asking = result_of(read_own_order(context.call_by(session->user), *id));
   const auto order = co_await std::move(asking);
   if (!order) co_return problem(order.error());
-  if (order->state->buyer != session->user) co_return not_authorized();
+
   co_return order_response(context, 200, *id, order->version, *order->state);
 }
 
@@ -225,13 +152,12 @@ asio::awaitable<Response> get_order_history(Context& context, const Request& req
   if (!page) co_return problem(page.error());
   const auto id = OrderId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto asking = get<Order>(market, *id, context.deadline());
+  auto asking = result_of(read_own_order(context.call_by(session->user), *id));
   const auto order = co_await std::move(asking);
   if (!order) co_return problem(order.error());
-  if (order->state->buyer != session->user) co_return not_authorized();
 
-  auto reading =
-      history<Order>(market, *id, Piece{page->after, page->limit, client_key(request.client)});
+  auto reading = history<Order>(market.orders, *id,
+                                Piece{page->after, page->limit, client_key(request.client)});
   const auto entries = co_await std::move(reading);
   if (!entries) co_return problem(entries.error());
   const TimeMs now = market.now();
@@ -252,10 +178,9 @@ asio::awaitable<Response> get_order_history(Context& context, const Request& req
 }
 
 asio::awaitable<bool> is_cancelled(Context& context, OrderId id, UserId buyer) {
-  auto asking = get<Order>(context.market, id, context.deadline());
+  auto asking = result_of(read_own_order(context.call_by(std::move(buyer)), id));
   const auto order = co_await std::move(asking);
-  co_return order && order->state->buyer == buyer &&
-      order->state->status == Order::Status::cancelled;
+  co_return order && order->state->status == Order::Status::cancelled;
 }
 
 // DELETE /api/orders/:id  ->  204 | 400 | 401 | 404 | 412 | 503
@@ -267,13 +192,13 @@ asio::awaitable<Response> delete_order(Context& context, const Request& request)
   if (!conditions) co_return problem(Complaints{conditions.error()});
   const auto id = OrderId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto judging = version_to_write<Order>(context, *id, *conditions);
+  auto judging = version_to_write<Order>(context, context.market.orders, *id, *conditions);
   const auto version = co_await std::move(judging);
   std::optional<Response> refusal;
   if (version) {
     Order::Command command = Order::Cancel{session->user};
     const AskOptions options{.deadline = context.deadline(), .if_version = *version};
-    auto asking = ask<Order>(context.market, *id, std::move(command), options);
+    auto asking = ask<Order>(context.market.orders, *id, std::move(command), options);
     const auto order = co_await std::move(asking);
     if (!order) refusal = problem(order.error());
   } else {
@@ -299,7 +224,6 @@ void add_order_routes(Routes& routes) {
       .on("GET", "/api/orders/:id", get_order)
       .on("DELETE", "/api/orders/:id", delete_order, Conditions::judged)
       .on("GET", "/api/orders/:id/history", get_order_history);
-  add_waiting_list_routes(routes);
 }
 
 }  // namespace usher::http

@@ -7,41 +7,30 @@ namespace usher::http {
 
 asio::awaitable<Answered<Seen<Order>>> sync_payment(Context& context, PaymentLocation payment,
                                                     SyncTopic topic) {
-  return ask_payments<Seen<Order>>(context, &PaymentService::sync, payment, topic,
-                                   gateway_deadline(context));
+  return result_of(context.market.payments, &PaymentService::sync, payment, topic,
+                   gateway_deadline(context));
 }
 
 asio::awaitable<tl::expected<SaleAccess, Response>> access_sale(Context& context,
                                                                 const Request& request) {
-  SaleAccess sale;
-  if (!is_operator(context.options.auth, request)) {
+  Principal caller;
+  caller.is_operator = is_operator(context.options.auth, request);
+  if (!caller.is_operator) {
     auto asking_who = signed_in(context, request);
     const auto session = co_await std::move(asking_who);
     if (!session) co_return tl::unexpected{session.error()};
-    sale.user = session->user;
+    caller.user = session->user;
   }
   const auto id = OrderId::parse(request.path_param("id"));
   if (!id) co_return tl::unexpected{not_found()};
-  auto reading_order = get<Order>(context.market, *id, context.deadline());
-  const auto order = co_await std::move(reading_order);
-  if (!order) co_return tl::unexpected{problem(order.error())};
-  UserId seller;
-  if (const UserId* payee = order->state->payee()) {
-    seller = *payee;
-  } else {
-    auto reading_ticket = get<Ticket>(context.market, order->state->ticket.id, context.deadline());
-    const auto ticket = co_await std::move(reading_ticket);
-    if (!ticket) co_return tl::unexpected{problem(ticket.error())};
-    seller = ticket->state->listing.owner;
-  }
-
-  sale.id = *id;
-  sale.order = *order;
-  sale.viewer.is_operator = !sale.user;
-  sale.viewer.is_buyer = sale.user == order->state->buyer;
-  sale.viewer.is_seller = !sale.user || sale.user == seller;
-  if (!sale.viewer.is_buyer && !sale.viewer.is_seller) co_return tl::unexpected{not_authorized()};
-  co_return sale;
+  auto reading = result_of(view_sale(context.call_by(caller), *id));
+  const auto sale = co_await std::move(reading);
+  if (!sale) co_return tl::unexpected{problem(sale.error())};
+  const SaleViewer viewer{.is_buyer = may(caller, Action::view_order, sale->order.state->buyer),
+                          .is_seller = may(caller, Action::view_sale, sale->seller),
+                          .is_operator = caller.is_operator};
+  SaleAccess access{*sale, *id, std::move(caller), viewer};
+  co_return access;
 }
 
 }  // namespace usher::http

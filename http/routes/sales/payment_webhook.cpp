@@ -1,8 +1,8 @@
 // Events from Stripe: /api/payments/webhook.
 #include <utility>
 
-#include "actors/market/sales/reconciler.hpp"
 #include "actors/market/payments/stripe_webhook.hpp"
+#include "actors/market/sales/reconciler.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
@@ -40,8 +40,8 @@ asio::awaitable<Response> post_stripe_event(Context& context, const Request& req
   if (!hint) co_return event_rejected(context, code::invalid_event, hint.error());
   if (hint->reference.empty()) co_return event_received(context);
 
-  auto locating = ask_payments<PaymentLocation>(context, &PaymentService::locate, hint->reference,
-                                                context.deadline());
+  auto locating = result_of(context.market.payments, &PaymentService::locate, hint->reference,
+                            context.deadline());
   const auto payment = co_await std::move(locating);
   // Charges made by earlier releases have no intent and no index entry. Reconciliation finds them.
   if (!payment && is(payment.error(), Rejection::not_found) && hint->topic != SyncTopic::payment &&

@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/sales/checkout.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
@@ -11,7 +12,6 @@
 #include "http/requests/validation.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/sales/payment_access.hpp"
-#include "http/routes/queries.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
 #include "service/ask.hpp"
@@ -19,60 +19,8 @@
 namespace usher::http {
 namespace {
 
-asio::awaitable<Answered<Seen<Order>>> pay(Market& market, OrderId id, Order::StartPayment payment,
-                                           AskOptions options) {
-  auto start = [&market, id, payment = std::move(payment),
-                options](Callback<Seen<Order>> done) mutable {
-    market.pay(id, std::move(payment), options, std::move(done));
-  };
-  return answer_of<Seen<Order>>(std::move(start));
-}
-
 SandboxControls* sandbox_of(const Context& context) {
   return context.services.gateway ? context.services.gateway->sandbox() : nullptr;
-}
-
-DeclineGuard::Outcome attempt_outcome(const Answered<Seen<Order>>& order, const PaymentId& id) {
-  using Outcome = DeclineGuard::Outcome;
-  if (!order)
-    return std::holds_alternative<Failure>(order.error().why) ? Outcome::unknown : Outcome::settled;
-  const Order::Payment* payment = order->state->find_payment(id);
-  return payment && payment->is_challenged() ? Outcome::challenged : Outcome::settled;
-}
-
-// Market::pay within the decline limits.
-asio::awaitable<tl::expected<Seen<Order>, Response>> pay_unless_limited(Context& context,
-                                                                        const Request& request,
-                                                                        OrderId id,
-                                                                        Order::StartPayment start) {
-  Market& market = context.market;
-  const auto wait_s = context.declines.begin_attempt(start.payment, start.payer,
-                                                     client_key(request.client), market.now());
-  if (wait_s) {
-    // The repeat of a known payment tries no new card, and gets its first outcome.
-    auto reading = get<Order>(market, id, context.deadline());
-    const auto known = co_await std::move(reading);
-    if (!known) co_return tl::unexpected{problem(known.error())};
-    if (!known->state->find_payment(start.payment)) {
-      ++context.payment_counters.limited;
-      auto response = error_response(429, code::too_many_declines,
-                                     "Too many payments were declined, try again later");
-      response.header("Retry-After", std::to_string(*wait_s));
-      co_return tl::unexpected{std::move(response)};
-    }
-  }
-  const AskOptions options{.deadline = gateway_deadline(context), .if_version = std::nullopt};
-  end_turn(request);
-  auto paying = pay(market, id, start, options);
-  const auto order = co_await std::move(paying);
-  if (!wait_s) {
-    if (!order)
-      context.declines.count(start.payment, start.payer, order.error().code, market.now());
-    context.declines.end_attempt(start.payment, attempt_outcome(order, start.payment),
-                                 market.now());
-  }
-  if (!order) co_return tl::unexpected{problem(order.error())};
-  co_return *order;
 }
 
 Response payment_response(const Order::State& order, const PaymentId& id) {
@@ -106,15 +54,18 @@ asio::awaitable<Response> post_payment(Context& context, const Request& request)
   const auto once = once_of(*key, request, session->user.text, "POST /api/payments",
                             {payment->order.hex(), payment->token}, context.deadline());
   // What an earlier request under the key has claimed, or a new one.
-  auto claiming = claimed(market, once, market.new_payment_id(payment->order.slot()).bytes());
+  auto claiming = result_of(
+      usher::claim(market, once, market.ids.new_payment_id(payment->order.slot()).bytes()));
   const auto claim = co_await std::move(claiming);
   if (!claim) co_return problem(claim.error());
   const PaymentId id{claim->id};
 
-  Order::StartPayment start{id, session->user, payment->token};
-  auto paying = pay_unless_limited(context, request, payment->order, std::move(start));
+  PaymentAttempt attempt{payment->order, id, payment->token, client_key(request.client),
+                         context.options.payment_wait_ms};
+  end_turn(request);
+  auto paying = result_of(pay_order(context.call_by(session->user), std::move(attempt)));
   const auto order = co_await std::move(paying);
-  if (!order) co_return order.error();
+  if (!order) co_return problem(order.error());
   // The sandbox sends no webhooks.
   if (const auto* sandbox = sandbox_of(context);
       sandbox && sandbox->causes_dispute(payment->token)) {
@@ -153,8 +104,9 @@ asio::awaitable<Response> post_sale_sync(Context& context, const Request& reques
   auto accessing = access_sale(context, request);
   auto sale = co_await std::move(accessing);
   if (!sale) co_return sale.error();
-  if (sale->user) {
-    const auto wait_s = context.gateway_requests.refuse(sale->user->text, context.market.now());
+  if (sale->caller.user) {
+    const auto wait_s =
+        context.gateway_requests.refuse(sale->caller.user->text, context.market.now());
     if (wait_s) co_return too_many_requests(*wait_s);
   }
   const auto state = sale->order.state;

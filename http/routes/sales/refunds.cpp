@@ -7,7 +7,6 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/refund_request.hpp"
 #include "http/routes/sales/payment_access.hpp"
-#include "http/routes/queries.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -37,25 +36,24 @@ asio::awaitable<Response> post_refund(Context& context, const Request& request) 
   auto accessing = access_sale(context, request);
   const auto sale = co_await std::move(accessing);
   if (!sale) co_return sale.error();
-  if (!sale->viewer.is_seller) co_return not_authorized();
+  // The service decides this too. Asking early puts 401 before the errors of the body.
+  if (!sale->is_refundable_by(sale->caller)) co_return not_authorized();
   const Order::State& sold = *sale->order.state;
-  // Otherwise a reseller could take the ticket away from the second-hand buyer.
-  if (sold.resale && sold.resale->by_payout && !sale->viewer.is_operator)
-    co_return not_authorized();
   auto refund = read_refund_request(request, /*relists_by_default=*/sold.show.has_value());
   if (!refund) co_return problem(refund.error());
-  refund->seller = sale->user;
+  refund->seller = sale->caller.user;
   const auto key = key_of(request, context.options.idempotency_key_length_max);
   if (!key) co_return problem(Complaints{key.error()});
 
-  auto claiming = claimed(context.market, refund_once(context, request, *key, sale->id, *refund),
-                          context.market.new_payment_id(sale->id.slot()).bytes());
+  auto claiming =
+      result_of(usher::claim(context.market, refund_once(context, request, *key, sale->id, *refund),
+                             context.market.ids.new_payment_id(sale->id.slot()).bytes()));
   const auto claim = co_await std::move(claiming);
   if (!claim) co_return problem(claim.error());
   refund->id = RefundId{claim->id};
   end_turn(request);
-  auto refunding = ask_payments<Seen<Order>>(context, &PaymentService::refund, sale->id, *refund,
-                                             context.deadline());
+  auto refunding = result_of(context.market.payments, &PaymentService::refund, sale->id, *refund,
+                             context.deadline());
   const auto order = co_await std::move(refunding);
   if (!order) co_return problem(order.error());
   co_return refund_response(context, *order->state, refund->id);

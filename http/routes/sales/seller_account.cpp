@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/market/sales/paced_call.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/sales/paced_call.hpp"
 #include "base/log/log.hpp"
 #include "base/text.hpp"
 #include "http/front/ascii.hpp"
@@ -30,7 +30,7 @@ asio::awaitable<AdminResult<T>> ask_gateway(Context& context, Method method,
     return result;
   };
   auto start = [&context, work](std::function<void(AdminResult<T>)> done) {
-    call_paced<T>(*context.market.payments(), GatewayEndpoint::accounts, work,
+    call_paced<T>(context.market.payments, GatewayEndpoint::accounts, work,
                   gateway_deadline(context), std::move(done));
   };
   return awaited<AdminResult<T>>(std::move(start));
@@ -38,15 +38,15 @@ asio::awaitable<AdminResult<T>> ask_gateway(Context& context, Method method,
 
 asio::awaitable<Answered<PayoutAccount>> stored_payout_account(Context& context,
                                                                const UserId& seller) {
-  return ask_payments<PayoutAccount>(context, &PaymentService::payout_account, seller,
-                                     context.deadline());
+  return result_of(context.market.payments, &PaymentService::payout_account, seller,
+                   context.deadline());
 }
 
 asio::awaitable<Answered<PayoutAccount>> store_payout_account(Context& context,
                                                               const UserId& seller,
                                                               const std::string& id, bool ready) {
-  return ask_payments<PayoutAccount>(context, &PaymentService::record_payout_account, seller, id,
-                                     ready, context.deadline());
+  return result_of(context.market.payments, &PaymentService::record_payout_account, seller, id,
+                   ready, context.deadline());
 }
 
 enum class AccountRefresh { always, unless_ready };

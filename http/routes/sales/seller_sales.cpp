@@ -30,7 +30,7 @@ asio::awaitable<Response> list_seller_sales(Context& context, const Request& req
   if (!wanted) co_return list_problem(wanted.error());
   while (true) {
     auto reading =
-        ask_payments<Page<OrderRow>>(context, &PaymentService::sales_of, session->user, *wanted);
+        result_of(context.market.payments, &PaymentService::sales_of, session->user, *wanted);
     const auto page = co_await std::move(reading);
     if (!page) co_return list_problem(page.error());
     wanted->after = page->next;
@@ -51,7 +51,7 @@ asio::awaitable<Response> get_seller_totals(Context& context, const Request& req
   PageRequest wanted{context.options.pages.rows_max, std::nullopt, client_key(request.client)};
   do {
     auto reading =
-        ask_payments<Page<OrderRow>>(context, &PaymentService::sales_of, session->user, wanted);
+        result_of(context.market.payments, &PaymentService::sales_of, session->user, wanted);
     const auto page = co_await std::move(reading);
     if (!page) co_return problem(page.error());
     for (const OrderRow& row : page->rows) totals.add(row.state);

@@ -5,13 +5,13 @@
 #include <utility>
 #include <vector>
 
+#include "actors/market/sales/order_service.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/auth.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/listing.hpp"
-#include "http/routes/queries.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/problem.hpp"
 #include "http/views/sale_view.hpp"
@@ -68,13 +68,6 @@ void write_payment(JsonWriter& json, const Context& context, const OrderId& id,
   json.end_object();
 }
 
-asio::awaitable<Answered<Page<UnsettledRow>>> unsettled(Market& market, PageRequest page) {
-  auto start = [&market, page = std::move(page)](Callback<Page<UnsettledRow>> done) mutable {
-    market.unsettled(std::move(page), std::move(done));
-  };
-  return answer_of<Page<UnsettledRow>>(std::move(start));
-}
-
 // GET /api/admin/payments/unsettled?limit&after  ->  200 | 400 | 401 | 503
 // The oldest first. A row of the page may show no payment (settled meanwhile) or several.
 asio::awaitable<Response> list_unsettled(Context& context, const Request& request) {
@@ -82,7 +75,8 @@ asio::awaitable<Response> list_unsettled(Context& context, const Request& reques
   const ListScope scope{std::string{unsettled_scope}, context.history()};
   auto page_request = read_page(request, context.options.pages, scope);
   if (!page_request) co_return list_problem(page_request.error());
-  auto reading = unsettled(context.market, std::move(*page_request));
+  auto reading =
+      result_of(context.market.orders, &OrderService::unsettled, std::move(*page_request));
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
   std::vector<std::pair<const UnsettledRow*, const Order::Payment*>> doubtful;
@@ -157,8 +151,8 @@ asio::awaitable<Response> post_settlement(Context& context, const Request& reque
   if (!settlement) co_return problem(settlement.error());
   const auto payment = settlement->command.payment;
   Order::Command command = std::move(settlement->command);
-  auto asking =
-      ask<Order>(context.market, settlement->order, std::move(command), context.ask_options());
+  auto asking = ask<Order>(context.market.orders, settlement->order, std::move(command),
+                           context.ask_options());
   const auto order = co_await std::move(asking);
   if (!order) co_return problem(order.error());
   co_return json_response(200, json_of([&](JsonWriter& json) {

@@ -75,7 +75,7 @@ asio::awaitable<Response> store_plan(Context& context, const Request& request, F
   Show::StorePlanPiece piece{show.state->seller, upload.digest, upload.groups, 0, count, {}};
   for (; piece.index < count; ++piece.index) {
     piece.bytes = upload.result.substr(piece.index * size, size);
-    auto storing = ask<Show>(*context.market.shows(), show.id, piece, context.ask_options());
+    auto storing = ask<Show>(context.market.shows, show.id, piece, context.ask_options());
     const auto stored = co_await std::move(storing);
     if (!stored) co_return show_problem(stored.error());
     show.state = stored->state;
@@ -111,9 +111,8 @@ asio::awaitable<Response> put_seats(Context& context, const Request& request) {
   upload->rules = {context.options.validation, show->state->categories, *is_preview};
   upload->file = request.body;
 
-  auto parsing = answer_of<std::monostate>(
-      std::bind_front(&ShowService::compute, context.market.shows(), client_key(request.client),
-                      [upload] { upload->parse(); }));
+  auto parsing = result_of(context.market.shows, &ShowService::compute, client_key(request.client),
+                           [upload] { upload->parse(); });
   const auto parsed = co_await std::move(parsing);
   if (!parsed) co_return problem(parsed.error());
   if (!upload->error.empty()) co_return error_response(400, code::invalid_seats, upload->error);

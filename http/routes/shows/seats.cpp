@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/shared_reads.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/listing.hpp"
@@ -52,7 +53,7 @@ void load_plan(const ShowService* shows, const FoundShow& show, const Plans::Val
 
 asio::awaitable<Answered<Plans::Value>> plan_of(Plans& plans, Context& context,
                                                 const FoundShow& show) {
-  const Plans::Read read = std::bind_front(load_plan, context.market.shows(), show);
+  const Plans::Read read = std::bind_front(load_plan, &context.market.shows, show);
   return answer_of<Plans::Value>(std::bind_front(
       &Plans::get, &plans, show.id.hex() + show.state->plan.digest, context.steady_now(), read));
 }
@@ -134,24 +135,25 @@ void load_updates(Context* context, ShowId id, Updates::Value previous,
   Market* market = &context->market;
   const Currency currency = context->options.currency();
   const TimeMs deadline = context->deadline();
-  market->shows()->get(id, deadline, [=](const Answered<Seen<Show>>& show) {
+  market->shows.get(id, deadline, [=](const Answered<Seen<Show>>& show) {
     if (!show) return done(tl::unexpected(show.error()));
     if (!show->state->was_published)
       return done(tl::unexpected(Refusal{Rejection::not_found, 0, {}}));
-    market->allocate(id, Allocator::ReadAvailability{true}, deadline,
-                     [=](const Answered<Seen<Allocator>>& counts) {
-                       if (!counts) return done(tl::unexpected(counts.error()));
-                       const ShowView view{id, *show->state, &counts->state->availability, currency,
-                                           market->now()};
-                       done(std::make_shared<const AvailabilityUpdates>(view, previous.get()));
-                     });
+    market->allocation.allocate(
+        id, Allocator::ReadAvailability{true}, deadline,
+        [=](const Answered<Seen<Allocator>>& counts) {
+          if (!counts) return done(tl::unexpected(counts.error()));
+          const ShowView view{id, *show->state, &counts->state->availability, currency,
+                              market->now()};
+          done(std::make_shared<const AvailabilityUpdates>(view, previous.get()));
+        });
   });
 }
 
 asio::awaitable<Response> get_availability(std::shared_ptr<Updates> updates, Context& context,
                                            const Request& request) {
   const auto id = ShowId::parse(request.path_param("id"));
-  if (!id || !context.market.shows()) co_return not_found();
+  if (!id) co_return not_found();
   const Updates::Read read = std::bind_front(load_updates, &context, *id);
   auto loading = answer_of<Updates::Value>(
       std::bind_front(&Updates::get, updates, id->hex(), context.steady_now(), read));

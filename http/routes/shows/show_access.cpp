@@ -1,5 +1,6 @@
 #include "http/routes/shows/show_access.hpp"
 
+#include "actors/market/shows/allocation/allocation_service.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/page_head.hpp"
@@ -10,15 +11,16 @@ namespace usher::http {
 
 asio::awaitable<ShowLookup> visible_show(Context& context, const Request& request) {
   const auto id = ShowId::parse(request.path_param("id"));
-  if (!id || !context.market.shows()) co_return tl::unexpected{not_found()};
-  auto reading = get<Show>(*context.market.shows(), *id, context.deadline());
+  if (!id) co_return tl::unexpected{not_found()};
+  auto reading = get<Show>(context.market.shows, *id, context.deadline());
   const auto show = co_await std::move(reading);
   if (!show) co_return tl::unexpected{problem(show.error())};
   if (!show->state->was_published) {
     auto asking_who = current_session(context, request);
     const auto session = co_await std::move(asking_who);
     if (!session) co_return tl::unexpected{problem(session.error())};
-    if (!*session || (*session)->user != show->state->seller) co_return tl::unexpected{not_found()};
+    if (!*session || !may((*session)->user, Action::view_draft, show->state->seller))
+      co_return tl::unexpected{not_found()};
   }
   co_return FoundShow{*id, show->state};
 }
@@ -29,7 +31,8 @@ asio::awaitable<ShowLookup> own_show(Context& context, const Request& request) {
   if (!session) co_return tl::unexpected{session.error()};
   auto finding = visible_show(context, request);
   auto show = co_await std::move(finding);
-  if (show && show->state->seller != session->user) co_return tl::unexpected{not_authorized()};
+  if (show && !may(session->user, Action::manage_show, show->state->seller))
+    co_return tl::unexpected{not_authorized()};
   co_return show;
 }
 
@@ -38,7 +41,7 @@ asio::awaitable<Answered<Seen<Allocator>>> read_allocation(Context& context, Fou
   auto start = [&context, show = std::move(show),
                 read = std::move(read)](Callback<Seen<Allocator>> done) {
     if (show.state->was_published)
-      return context.market.allocate(show.id, read, context.deadline(), std::move(done));
+      return context.market.allocation.allocate(show.id, read, context.deadline(), std::move(done));
     const auto untouched = std::make_shared<Allocator::State>();
     untouched->availability = availability_of_draft(*show.state);
     done(Seen<Allocator>{1, untouched});

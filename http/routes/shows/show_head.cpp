@@ -13,8 +13,8 @@ asio::awaitable<std::optional<ShowHead>> show_head(Context& context, const Reque
   const std::string_view path = trimmed(request.path, "/");
   if (!equal_without_case(path.substr(0, prefix.size()), prefix)) co_return std::nullopt;
   const auto id = ShowId::parse(path.substr(prefix.size()));
-  if (!id || !context.market.shows()) co_return std::nullopt;
-  auto reading = get<Show>(*context.market.shows(), *id, context.deadline());
+  if (!id) co_return std::nullopt;
+  auto reading = get<Show>(context.market.shows, *id, context.deadline());
   const auto seen = co_await std::move(reading);
   if (!seen || !seen->state->was_published) co_return std::nullopt;
 

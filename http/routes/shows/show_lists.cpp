@@ -74,9 +74,7 @@ asio::awaitable<Response> list_shows(Context& context, const Request& request) {
   const auto scope = scope_of(context.history(), request, path, from);
   const auto search = read_show_search(context, request, scope);
   if (!search) co_return list_problem(search.error());
-  const ShowService* shows = context.market.shows();
-  if (!shows) co_return not_found();
-  auto reading = answer_of<Page<ShowRow>>(std::bind_front(&ShowService::search, shows, *search));
+  auto reading = result_of(context.market.shows, &ShowService::search, *search);
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
   co_return show_list(context, request, path, scope, *page);
@@ -90,10 +88,7 @@ asio::awaitable<Response> list_my_shows(Context& context, const Request& request
   const auto scope = scope_of(context.history(), request, path, session->user.text);
   const auto wanted = read_page(request, show_page_limits(context), scope);
   if (!wanted) co_return list_problem(wanted.error());
-  const ShowService* shows = context.market.shows();
-  if (!shows) co_return not_found();
-  auto reading = answer_of<Page<ShowRow>>(
-      std::bind_front(&ShowService::shows_of, shows, session->user, *wanted));
+  auto reading = result_of(context.market.shows, &ShowService::shows_of, session->user, *wanted);
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
   auto response = show_list(context, request, path, scope, *page);

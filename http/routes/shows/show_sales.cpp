@@ -44,8 +44,7 @@ asio::awaitable<Response> export_show_sales(std::shared_ptr<std::atomic<long>> e
   SalesCsv csv{*show->state, context.options.currency(), separator == "comma" ? ',' : ';'};
   PageRequest wanted{sales_export_page_rows, {}, client_key(request.client)};
   do {
-    auto reading = answer_of<Page<TicketRow>>(
-        std::bind_front(&ShowService::tickets_of, context.market.shows(), show->id, wanted));
+    auto reading = result_of(context.market.shows, &ShowService::tickets_of, show->id, wanted);
     const auto page = co_await std::move(reading);
     if (!page) co_return problem(page.error());
     for (const TicketRow& ticket : page->rows) csv.add(ticket);

@@ -1,13 +1,12 @@
 // One show: create, read, edit, publish, stop and cancel.
 #include <algorithm>
 
-#include "actors/market/shows/show_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/shows/calendar.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/shows/show_form.hpp"
 #include "http/routes/accounts/access.hpp"
-#include "http/routes/queries.hpp"
 #include "http/routes/sales/seller_account.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/routes/shows/show_access.hpp"
@@ -28,17 +27,17 @@ asio::awaitable<Response> post_show(Context& context, const Request& request) {
   if (!form) co_return problem(form.error());
   const auto key = key_of(request, context.options.idempotency_key_length_max);
   if (!key) co_return problem(Complaints{key.error()});
-  if (!context.market.shows()) co_return not_found();
 
   const Show::Command create = Show::Create{session->user, form->details, form->categories};
   const Parts parts(1, encode_command(create));
   const auto once =
       once_of(*key, request, session->user.text, "POST /api/shows", parts, context.deadline());
-  auto claiming = claimed(context.market, once, context.market.new_ticket_id().bytes());
+  auto claiming =
+      result_of(usher::claim(context.market, once, context.market.ids.new_ticket_id().bytes()));
   const auto claim = co_await std::move(claiming);
   if (!claim) co_return problem(claim.error());
   const ShowId id = aligned_show_id(claim->id);
-  auto creating = ask<Show>(*context.market.shows(), id, create, context.ask_options());
+  auto creating = ask<Show>(context.market.shows, id, create, context.ask_options());
   const auto show = co_await std::move(creating);
   if (!show) co_return show_problem(show.error());
   auto answering = show_response(context, request, {id, show->state}, 201);
@@ -86,7 +85,7 @@ asio::awaitable<Response> put_show(Context& context, const Request& request) {
 
     const Show::Edit edit{state.seller, form->details, form->categories};
     const AskOptions options{context.deadline(), state.version};
-    auto editing = ask<Show>(*context.market.shows(), show->id, edit, options);
+    auto editing = ask<Show>(context.market.shows, show->id, edit, options);
     const auto edited = co_await std::move(editing);
     if (edited) {
       auto answering = show_response(context, request, {show->id, edited->state}, 200);
@@ -121,7 +120,7 @@ asio::awaitable<Response> move_show(Show::Stage stage, Context& context, const R
     if (refusal) co_return *refusal;
     command.by.reset();
   }
-  auto moving = ask<Show>(*context.market.shows(), show->id, command, context.ask_options());
+  auto moving = ask<Show>(context.market.shows, show->id, command, context.ask_options());
   const auto moved = co_await std::move(moving);
   if (!moved) co_return show_problem(moved.error());
   auto answering = show_response(context, request, {show->id, moved->state}, 200);

@@ -1,11 +1,11 @@
 // The signed-in user's place on a show's waiting list: /api/shows/:id/waiting-list.
+#include "actors/market/shows/allocation/allocation_service.hpp"
 #include "http/front/json.hpp"
 #include "http/front/json_body.hpp"
 #include "http/requests/order_request.hpp"
-#include "http/routes/allocation.hpp"
-#include "http/routes/shows/waiting_room.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sessions.hpp"
+#include "http/routes/shows/waiting_room.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -26,18 +26,22 @@ void write_waiting_place(JsonWriter& json, const WaitingPlace& place) {
   json.end_object();
 }
 
-tl::expected<Allocator::Command, Response> waiting_list_command(Context& context,
+tl::expected<Task<Seen<Allocator>>, Response> waiting_list_task(Context& context,
                                                                 const Request& request,
                                                                 const ShowId& show,
                                                                 const UserId& user) {
-  if (request.method == "DELETE") return Allocator::LeaveList{user};
-  if (request.method != "POST") return Allocator::ReadPlace{user};
+  const auto allocate = [&](Allocator::Command command) {
+    return task_of(context.market.allocation, &AllocationService::allocate, show,
+                   std::move(command), context.deadline());
+  };
+  if (request.method == "DELETE") return allocate(Allocator::LeaveList{user});
+  if (request.method != "POST") return allocate(Allocator::ReadPlace{user});
   if (const auto body = parse_body(request, {}); !body)
     return tl::unexpected{problem(body.error())};
   const auto wish = read_wish(request.body);
   if (!wish) return tl::unexpected{problem(Complaints{wish.error()})};
-  const WaiterId id{context.market.new_order_id(show.slot()).bytes()};
-  return Allocator::JoinList{id, user, wish->category, wish->quantity};
+  return join_waiting_list(context.call_by(user), show, wish->category, wish->quantity,
+                           queue_token(request, show));
 }
 
 // GET -> 200, POST {category?, quantity?} -> 201 | 400, DELETE -> 204; all 401 | 404 | 503
@@ -47,18 +51,13 @@ asio::awaitable<Response> use_waiting_list(Context& context, const Request& requ
   if (!session) co_return session.error();
   const auto show = ShowId::parse(request.path_param("id"));
   if (!show) co_return not_found();
-  const auto command = waiting_list_command(context, request, *show, session->user);
-  if (!command) co_return command.error();
+  auto task = waiting_list_task(context, request, *show, session->user);
+  if (!task) co_return task.error();
   const bool joins = request.method == "POST";
-  if (joins) {  // the list must not be a way past the waiting room
-    auto admitting = refuse_unless_admitted(context, request, *show, session->user);
-    auto refusal = co_await std::move(admitting);
-    if (refusal) co_return *std::move(refusal);
-  }
-  auto asking = await_allocation(context, *show, *command);
+  auto asking = result_of(*std::move(task));
   const auto answer = co_await std::move(asking);
   if (!answer) co_return problem(answer.error());
-  if (joins) note_order_placed(context, *show, session->user);
+
   Response response;
   response.status = 204;
   if (request.method == "DELETE") co_return response;

@@ -1,17 +1,14 @@
-// What every route that holds a show's tickets must call.
+// Where a request carries its place in a show's waiting room.
 #pragma once
 
-#include <optional>
+#include <string>
 
-#include "http/routes/context.hpp"
+#include "actors/market/domain/ids.hpp"
+#include "http/front/message.hpp"
 
 namespace usher::http {
 
-// nullopt if the show has no waiting room or the room has admitted the user; otherwise the answer.
-[[nodiscard]] asio::awaitable<std::optional<Response>> refuse_unless_admitted(
-    Context& context, const Request& request, ShowId show, UserId user);
-
-// Gives the user's slot to the next visitor. The user may still order until the admission expires.
-void note_order_placed(Context& context, ShowId show, const UserId& user);
+// From the header, or else from the cookie. Empty if there is none.
+[[nodiscard]] std::string queue_token(const Request& request, const ShowId& show);
 
 }  // namespace usher::http

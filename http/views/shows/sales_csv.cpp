@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "actors/market/domain/price_text.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "base/byte_order_mark.hpp"
 #include "http/front/ascii.hpp"
-#include "http/requests/price_text.hpp"
 
 namespace usher::http {
 namespace {

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "actors/market/domain/shows/show.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher::http {

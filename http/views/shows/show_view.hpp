@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "actors/market/shows/allocation/allocator.hpp"
 #include "actors/market/domain/shows/show.hpp"
+#include "actors/market/shows/allocation/allocator.hpp"
 #include "base/json_writer.hpp"
 
 namespace usher::http {

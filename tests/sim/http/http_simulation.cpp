@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "actors/market/events/feed.hpp"
+#include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/node.hpp"
-#include "actors/market/wiring/ticket_shop.hpp"
 #include "http/routes/sessions.hpp"
 #include "persistence/journal.hpp"
 #include "persistence/memory_store.hpp"

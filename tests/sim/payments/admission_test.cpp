@@ -5,7 +5,10 @@
 #include <map>
 #include <set>
 
-#include "actors/market/wiring/ticket_shop.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/sales/checkout.hpp"
+#include "actors/market/sales/order_service.hpp"
+#include "actors/market/wiring/all_aggregates.hpp"
 #include "tests/sim/payments/shop_cluster.hpp"
 #include "tests/support/long_run.hpp"
 
@@ -72,8 +75,9 @@ class Evening {
   }
 
   void send(Known& ticket, Ticket::Command command) {
-    shop_.market().ask(ticket.id, std::move(command), {shop_.deadline(), {}},
-                       [&ticket](const Answered<Seen<Ticket>>& answer) { learn(ticket, answer); });
+    shop_.market().tickets.ask(
+        ticket.id, std::move(command), {shop_.deadline(), {}},
+        [&ticket](const Answered<Seen<Ticket>>& answer) { learn(ticket, answer); });
   }
 
   // Clients act on what they last saw, which is often out of date.
@@ -81,8 +85,9 @@ class Evening {
     Dice& dice = shop_.dice;
     const UserId user{"user " + std::to_string(dice.below(3))};
     if (dice.one_in(2)) buy(ticket, user);
-    shop_.market().get(ticket.id, shop_.deadline(),
-                       [&ticket](const Answered<Seen<Ticket>>& answer) { learn(ticket, answer); });
+    shop_.market().tickets.get(
+        ticket.id, shop_.deadline(),
+        [&ticket](const Answered<Seen<Ticket>>& answer) { learn(ticket, answer); });
     const auto state = ticket.seen.state;
     const Ticket::Hold* sale = state ? state->sale() : nullptr;
     if (!sale) return;
@@ -91,7 +96,7 @@ class Evening {
       scan(ticket, dice.one_in(2) ? sale->code_id() : dice.any_of(ticket.codes));
     if (ticket.may_undo && dice.one_in(3)) send(ticket, Ticket::UndoCheckIn{{the_seller}});
     if (dice.one_in(8)) {
-      ticket.codes.emplace_back(shop_.market().new_ticket_id().bytes());
+      ticket.codes.emplace_back(shop_.market().ids.new_ticket_id().bytes());
       send(ticket, Ticket::Reissue{holder, user, ticket.codes.back()});
     }
     if (dice.one_in(5)) send(ticket, Ticket::OfferResale{holder, Money{1'500}});
@@ -101,7 +106,7 @@ class Evening {
   void buy(Known& ticket, const UserId& user) {
     Market& market = shop_.market();
     if (ticket.unpaid.empty())
-      return market.reserve(ticket.id, user, 1'500, {{}, shop_.deadline()},
+      return reserve_ticket(market, ticket.id, user, 1'500, {{}, shop_.deadline()},
                             [&ticket](const Answered<Reservation>& made) {
                               if (!made) return;
                               ticket.buyers[made->order] = made->buyer;
@@ -110,10 +115,10 @@ class Evening {
                             });
     const OrderId order = ticket.unpaid.back();
     ticket.unpaid.pop_back();
-    market.pay(order,
-               {market.new_payment_id(order.slot()), ticket.buyers[order],
-                shop_.dice.one_in(6) ? "pm_declined" : "pm_visa"},
-               {shop_.deadline(), {}}, [](const Answered<Seen<Order>>&) {});
+    market.orders.pay(order,
+                      {market.ids.new_payment_id(order.slot()), ticket.buyers[order],
+                       shop_.dice.one_in(6) ? "pm_declined" : "pm_visa"},
+                      {shop_.deadline(), {}}, [](const Answered<Seen<Order>>&) {});
   }
 
   void refund(Known& ticket, OrderId order, CodeId code) {
@@ -126,7 +131,7 @@ class Evening {
 
   [[nodiscard]] Ticket::CheckIn check_in(const Known& ticket, CodeId code) {
     if (bug_ == Bug::accepts_any_code) code = ticket.seen.state->valid_code().value_or(code);
-    return {{the_seller}, code, {ScanId{shop_.market().new_ticket_id().bytes()}}};
+    return {{the_seller}, code, {ScanId{shop_.market().ids.new_ticket_id().bytes()}}};
   }
 
   void scan(Known& ticket, CodeId code) {
@@ -143,7 +148,7 @@ class Evening {
       if (was_void) failures.insert("a void code admitted");
       if (++ticket.admissions > 1 && !ticket.may_undo) failures.insert("admitted twice");
     };
-    shop_.market().ask(ticket.id, command, {shop_.deadline(), {}}, std::move(judge));
+    shop_.market().tickets.ask(ticket.id, command, {shop_.deadline(), {}}, std::move(judge));
   }
 
   void check_end() {
@@ -161,7 +166,8 @@ class Evening {
       int valid = 0;
       for (const CodeId& code : ticket.codes) {
         const auto answer = shop_.await<Seen<Ticket>>([&](auto done) {
-          shop_.market().ask(ticket.id, check_in(ticket, code), {shop_.deadline(), {}}, done);
+          shop_.market().tickets.ask(ticket.id, check_in(ticket, code), {shop_.deadline(), {}},
+                                     done);
         });
         if (answer) ++valid;
       }

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/sales/payment_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/sales/payment_service.hpp"
 #include "tests/support/dice.hpp"
 
 namespace usher::sim {

@@ -8,6 +8,8 @@
 #include <map>
 #include <set>
 
+#include "actors/market/sales/checkout.hpp"
+#include "actors/market/sales/order_service.hpp"
 #include "tests/sim/payments/shop_cluster.hpp"
 
 namespace money_test {
@@ -68,15 +70,15 @@ class Sale {
   void act() {
     Dice& dice = shop_.dice;
     if (dice.one_in(4))
-      shop_.market().reserve(dice.any_of(tickets_), the_buyer, 2'000, {{}, shop_.deadline()},
-                             [this](const Answered<Reservation>& made) {
-                               if (made) orders_.push_back(made->order);
-                             });
+      reserve_ticket(shop_.market(), dice.any_of(tickets_), the_buyer, 2'000,
+                     {{}, shop_.deadline()}, [this](const Answered<Reservation>& made) {
+                       if (made) orders_.push_back(made->order);
+                     });
     if (orders_.empty()) return;
     if (dice.one_in(3)) pay(recent(orders_));
     if (dice.one_in(15))
-      shop_.market().ask(recent(orders_), Order::Cancel{the_buyer}, {shop_.deadline(), {}},
-                         ignored);
+      shop_.market().orders.ask(recent(orders_), Order::Cancel{the_buyer}, {shop_.deadline(), {}},
+                                ignored);
     if (dice.one_in(15)) refund(dice.any_of(orders_));
     if (dice.one_in(10) && !challenges_.empty()) {
       const PaymentLocation at = recent(challenges_);
@@ -93,15 +95,15 @@ class Sale {
   void pay(OrderId order) {
     const std::vector<std::string> cards{"pm_visa", "pm_declined", "pm_challenge", "pm_challenge",
                                          "pm_processing"};
-    const PaymentId payment = shop_.market().new_payment_id(order.slot());
+    const PaymentId payment = shop_.market().ids.new_payment_id(order.slot());
     const std::string card = shop_.dice.any_of(cards);
-    shop_.market().pay(order, {payment, the_buyer, card}, {shop_.deadline(), {}},
-                       [this, order, payment](const Answered<Seen<Order>>& answer) {
-                         if (!answer) return;
-                         if (answer->state->challenged_payment())
-                           return challenges_.push_back({order, payment});
-                         paid_.push_back(payment);
-                       });
+    shop_.market().orders.pay(order, {payment, the_buyer, card}, {shop_.deadline(), {}},
+                              [this, order, payment](const Answered<Seen<Order>>& answer) {
+                                if (!answer) return;
+                                if (answer->state->challenged_payment())
+                                  return challenges_.push_back({order, payment});
+                                paid_.push_back(payment);
+                              });
   }
 
   void refund(OrderId order) {

@@ -1,7 +1,10 @@
 // Single payment stories on whole nodes, in simulated time.
 #include <doctest/doctest.h>
 
-#include "actors/market/core/event_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/sales/checkout.hpp"
+#include "actors/market/sales/order_service.hpp"
 #include "actors/runtime/codec/forms.hpp"
 #include "tests/sim/payments/shop_cluster.hpp"
 
@@ -26,7 +29,7 @@ struct Shop : ShopCluster {
   void place_order(TicketId id, DurationMs hold = hold_ms) {
     listed = id;
     const auto made = await<Reservation>([&](auto done) {
-      market().reserve(id, the_buyer, hold, {{}, deadline()}, done);
+      reserve_ticket(market(), id, the_buyer, hold, {{}, deadline()}, done);
     });
     at.order = made.value().order;
   }
@@ -36,9 +39,9 @@ struct Shop : ShopCluster {
     run();
   }
   void start_paying(const std::string& token, Callback<Seen<Order>> done) {
-    at.payment = market().new_payment_id(at.order.slot());
-    market().pay(at.order, {at.payment, the_buyer, token}, {market().now() + 500, {}},
-                 std::move(done));
+    at.payment = market().ids.new_payment_id(at.order.slot());
+    market().orders.pay(at.order, {at.payment, the_buyer, token}, {market().now() + 500, {}},
+                        std::move(done));
   }
   Answered<Seen<Order>> pay(const std::string& token) {
     return await<Seen<Order>>([&](auto done) { start_paying(token, done); });
@@ -49,7 +52,7 @@ struct Shop : ShopCluster {
         [&](auto done) { payments().refund(at.order, request, deadline(), done); });
   }
   Order::State order() {
-    return *await<Seen<Order>>([&](auto done) { market().get(at.order, deadline(), done); })
+    return *await<Seen<Order>>([&](auto done) { market().orders.get(at.order, deadline(), done); })
                 .value()
                 .state;
   }
@@ -166,7 +169,7 @@ TEST_CASE_FIXTURE(Shop, "a relisted ticket sells again, and the seller sees both
   CHECK(sales->rows[1].state.amounts().refunded == price);
   for (Version after = 0; after < 6; ++after) {
     const auto page = await<std::vector<HistoryEntry<Ticket>>>([&](auto done) {
-      market().history(listed, {after, 10}, done);
+      market().tickets.history(listed, {after, 10}, done);
     });
     CHECK((page.value().back().state == ticket(listed)));
   }
@@ -184,7 +187,7 @@ TEST_CASE_FIXTURE(Shop, "with payouts, a refund and a resale of one ticket exclu
   const OrderId first = at.order;
   const Ticket::OfferResale offer{{the_buyer, first}, price, /*by_payout=*/true};
   REQUIRE(await<Seen<Ticket>>([&](auto done) {
-    market().ask(listed, offer, {deadline(), {}}, done);
+    market().tickets.ask(listed, offer, {deadline(), {}}, done);
   }));
   SUBCASE("the resale is reserved first") {
     place_order(listed);

@@ -1,6 +1,7 @@
 #include "tests/sim/payments/shop_cluster.hpp"
 
-#include "actors/market/wiring/ticket_shop.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/runtime/replication/replicator.hpp"
 #include "consensus/factory.hpp"
 #include "tests/sim/disk_checks.hpp"
@@ -130,13 +131,15 @@ Market& ShopCluster::market() {
 
 TicketId ShopCluster::list_ticket(Money price) {
   const auto offered = await<Offered>([&](auto done) {
-    market().offer({the_seller, "Concert", price}, {{}, deadline()}, done);
+    offer_ticket(market(), {the_seller, "Concert", price}, {{}, deadline()}, done);
   });
   return offered.value().id;
 }
 
 Ticket::State ShopCluster::ticket(TicketId id) {
-  return *await<Seen<Ticket>>([&](auto done) { market().get(id, deadline(), done); }).value().state;
+  return *await<Seen<Ticket>>([&](auto done) { market().tickets.get(id, deadline(), done); })
+              .value()
+              .state;
 }
 
 std::vector<OrderRow> ShopCluster::orders() {

@@ -33,7 +33,7 @@ class ShopCluster {
   void pass(DurationMs ms, DurationMs step_ms = tick_ms);
 
   [[nodiscard]] Market& market();  // of any node that is up
-  [[nodiscard]] PaymentService& payments() { return *market().payments(); }
+  [[nodiscard]] PaymentService& payments() { return market().payments; }
   [[nodiscard]] TimeMs deadline() const { return members[0]->world.clock().now_ms() + 3'000; }
 
   // Runs until the request is answered.
@@ -50,7 +50,9 @@ class ShopCluster {
   [[nodiscard]] std::vector<OrderRow> orders();
   void onboard_seller(bool ready = true);
   Answered<Seen<Order>> sync(PaymentLocation payment, SyncTopic topic);
-  [[nodiscard]] RefundId new_refund_id() { return RefundId{market().new_payment_id(0).bytes()}; }
+  [[nodiscard]] RefundId new_refund_id() {
+    return RefundId{market().ids.new_payment_id(0).bytes()};
+  }
   // Stops every node and replays its journal. Returns the first finding, or nothing.
   [[nodiscard]] std::string verify();
 

@@ -4,6 +4,8 @@
 #include <string>
 #include <variant>
 
+#include "actors/market/listings/ticket_service.hpp"
+
 namespace usher::sim {
 namespace {
 
@@ -42,18 +44,18 @@ void MoveClients::create(Market& market, std::size_t seller) {
   const auto note = [this, seller](const Offered& made) {
     acknowledged_[seller].push_back(made.id);
   };
-  market.offer({seller_id(seller), "Concert", Money{2'000}},
+  offer_ticket(market, {seller_id(seller), "Concert", Money{2'000}},
                {{}, market.now() + move_client_patience_ms}, expect<Offered>("a creation", note));
 }
 
 void MoveClients::read(Market& market, TicketId id) {
   using History = std::vector<HistoryEntry<Ticket>>;
-  market.get(id, market.now() + move_client_patience_ms,
-             expect<Seen<Ticket>>("a read", [](const Seen<Ticket>&) {}));
-  market.history(id, {0, 10}, expect<History>("a history", [this](const History& history) {
-                   if (history.size() != 1)
-                     findings_.report("reads", "a history is not the ticket's one event");
-                 }));
+  market.tickets.get(id, market.now() + move_client_patience_ms,
+                     expect<Seen<Ticket>>("a read", [](const Seen<Ticket>&) {}));
+  market.tickets.history(id, {0, 10}, expect<History>("a history", [this](const History& history) {
+                           if (history.size() != 1)
+                             findings_.report("reads", "a history is not the ticket's one event");
+                         }));
 }
 
 void MoveClients::list(Market& market, std::size_t seller) {
@@ -62,7 +64,8 @@ void MoveClients::list(Market& market, std::size_t seller) {
       if (std::ranges::count(page.rows, id, &TicketRow::id) != 1)
         findings_.report("reads", "an acknowledged ticket is not listed exactly once");
   };
-  market.tickets_of(seller_id(seller), {1'000, {}}, expect<Page<TicketRow>>("a list", check));
+  market.tickets.tickets_of(seller_id(seller), {1'000, {}},
+                            expect<Page<TicketRow>>("a list", check));
 }
 
 }  // namespace usher::sim

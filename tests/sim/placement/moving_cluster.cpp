@@ -6,7 +6,7 @@
 
 #include "actors/cluster/membership/revisions.hpp"
 #include "actors/cluster/membership/shard_members.hpp"
-#include "actors/market/wiring/ticket_shop.hpp"
+#include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/runtime/replication/replicator.hpp"
 #include "consensus/factory.hpp"
 #include "tests/sim/disk_checks.hpp"

@@ -4,12 +4,17 @@
 
 #include <map>
 
+#include "actors/market/core/list_query.hpp"
+#include "actors/market/events/delivery/subscription_door.hpp"
 #include "actors/market/listings/buyer_queries.hpp"
-#include "actors/market/core/list_codec.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/sales/checkout.hpp"
+#include "actors/market/sales/order_service.hpp"
 #include "actors/runtime/queries/log_tail.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "base/hex.hpp"
 #include "tests/sim/payments/shop_cluster.hpp"
+#include "tests/support/market_services.hpp"
 
 namespace remote_lists_test {
 
@@ -43,7 +48,7 @@ struct QueriedShop : ShopCluster {
   }
 
   Market& entry() { return members[0]->node->market(); }
-  SubscriptionDoor& services() { return dynamic_cast<SubscriptionDoor&>(entry()); }
+  SubscriptionDoor& services() { return entry().subscriptions; }
   RemoteQueries& queries(std::size_t node) { return members[node - 1]->node->queries(); }
   void place(const ReplicaMap& map) {
     for (auto& member : members) member->node->queries().set_replica_map(map);
@@ -56,7 +61,7 @@ struct QueriedShop : ShopCluster {
       const Ticket::Listing listing{the_seller, i % 3 == 0 ? "Opera" : "Concert",
                                     Money{1'000 + static_cast<std::int64_t>(i % 5)}};
       tickets.push_back(await<Offered>([&](auto done) {
-                          entry().offer(listing, {{}, deadline()}, done);
+                          offer_ticket(entry(), listing, {{}, deadline()}, done);
                         })
                             .value()
                             .id);
@@ -67,12 +72,12 @@ struct QueriedShop : ShopCluster {
   void trade() {
     for (std::uint8_t i = 0; i < 8; ++i) {
       const auto made = await<Reservation>([&](auto done) {
-        entry().reserve(tickets[i], the_buyer, 3'600'000, {{}, deadline()}, done);
+        reserve_ticket(entry(), tickets[i], the_buyer, 3'600'000, {{}, deadline()}, done);
       });
-      last = {made.value().order, entry().new_payment_id(tickets[i].slot())};
+      last = {made.value().order, entry().ids.new_payment_id(tickets[i].slot())};
       const bool settles = i % 2 == 1;
-      entry().pay(last.order, {last.payment, the_buyer, settles ? "pm_visa" : "tok_visa"},
-                  {deadline(), {}}, [](const auto&) {});
+      entry().orders.pay(last.order, {last.payment, the_buyer, settles ? "pm_visa" : "tok_visa"},
+                         {deadline(), {}}, [](const auto&) {});
       TokenId token;
       token.bytes.fill(static_cast<std::uint8_t>(i * 31));
       const ServiceToken::Issue issue{{"mailer", {Scope::events}, {">"}, deadline() + 3'600'000}};
@@ -111,27 +116,30 @@ struct QueriedShop : ShopCluster {
 
   std::string for_sale(TicketSort sort = TicketSort::oldest, const std::string& text = {}) {
     return pages<TicketRow>([&](auto page, auto done) {
-      entry().tickets_for_sale({sort, text, page}, done);
+      entry().tickets.tickets_for_sale({sort, text, page}, done);
     });
   }
   template <class A>
   std::string history(typename A::Key id) {
     return one<std::vector<HistoryEntry<A>>>([&](auto done) {
-      entry().history(id, {0, page_rows}, done);
+      service_for(entry(), id).history(id, {0, page_rows}, done);
     });
   }
 
   Answers lists() {
     Answers all;
-    PaymentService& money = *entry().payments();
+    PaymentService& money = entry().payments;
     for (const auto sort :
          {TicketSort::oldest, TicketSort::newest, TicketSort::cheapest, TicketSort::dearest}) {
       all["for sale " + shown(sort)] = for_sale(sort);
       all["search " + shown(sort)] = for_sale(sort, "cert");
     }
-    all["mine"] = pages<TicketRow>(std::bind_front(&Market::tickets_of, &entry(), the_seller));
-    all["orders"] = pages<OrderRow>(std::bind_front(&Market::orders_of, &entry(), the_buyer));
-    all["unsettled"] = pages<UnsettledRow>(std::bind_front(&Market::unsettled, &entry()));
+    all["mine"] =
+        pages<TicketRow>(std::bind_front(&TicketService::tickets_of, &entry().tickets, the_seller));
+    all["orders"] =
+        pages<OrderRow>(std::bind_front(&OrderService::orders_of, &entry().orders, the_buyer));
+    all["unsettled"] =
+        pages<UnsettledRow>(std::bind_front(&OrderService::unsettled, &entry().orders));
     all["sales"] = pages<OrderRow>(std::bind_front(&PaymentService::sales_of, &money, the_seller));
     all["all orders"] = pages<OrderRow>(std::bind_front(&PaymentService::all_orders, &money));
     all["tokens"] = pages<TokenRow>(std::bind_front(&SubscriptionDoor::tokens, &services()));
@@ -157,7 +165,7 @@ struct QueriedShop : ShopCluster {
   }
   void offer_one() {
     REQUIRE(await<Offered>([&](auto done) {
-      entry().offer({the_seller, "Late", Money{1'000}}, {{}, deadline()}, done);
+      offer_ticket(entry(), {the_seller, "Late", Money{1'000}}, {{}, deadline()}, done);
     }));
   }
   LogTail& tail() { return members[0]->node->tail(); }
@@ -201,7 +209,7 @@ TEST_CASE_FIXTURE(QueriedShop, "remote reads give the rows and cursors of local 
       CHECK(sent() >= before + local.size());
     }
   }
-  CHECK(history<Ticket>(entry().new_ticket_id()) == "rejected");
+  CHECK(history<Ticket>(entry().ids.new_ticket_id()) == "rejected");
 }
 
 TEST_CASE_FIXTURE(QueriedShop, "a remote search without the index skips no match") {
@@ -241,7 +249,7 @@ TEST_CASE_FIXTURE(QueriedShop, "a silent replica times out, and a lagging one ca
   isolate(*members[2]);
   pass(3'000);
   REQUIRE(await<Offered>([&](auto done) {
-    entry().offer({the_seller, "Late", Money{1'000}}, {{}, deadline()}, done);
+    offer_ticket(entry(), {the_seller, "Late", Money{1'000}}, {{}, deadline()}, done);
   }));
   const std::string local = for_sale();
   place(on_the_others);
@@ -328,8 +336,9 @@ TEST_CASE_FIXTURE(QueriedShop, "equal public lists share the execution after the
   const std::uint64_t before = sent();
   std::size_t rows = 0;
   for (std::size_t client = 0; client < 20; ++client)
-    entry().tickets_for_sale({TicketSort::oldest, {}, {1 + client % 2, {}, std::to_string(client)}},
-                             [&](const auto& page) { rows += page.value().rows.size(); });
+    entry().tickets.tickets_for_sale(
+        {TicketSort::oldest, {}, {1 + client % 2, {}, std::to_string(client)}},
+        [&](const auto& page) { rows += page.value().rows.size(); });
   pass(1'000);
   CHECK(rows == 30);
   CHECK(sent() == before + 4);

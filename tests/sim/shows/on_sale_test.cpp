@@ -7,8 +7,12 @@
 #include <map>
 #include <set>
 
-#include "actors/market/shows/allocation/allocator_hosting.hpp"
 #include "actors/market/core/hosting.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/sales/checkout.hpp"
+#include "actors/market/sales/order_service.hpp"
+#include "actors/market/shows/allocation/allocation_service.hpp"
+#include "actors/market/shows/allocation/allocator_hosting.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/runtime/messages.hpp"
@@ -77,7 +81,7 @@ class OnSale {
   bool change_show(const Show::Command& command) {
     return shop_
         .await<Seen<Show>>([&](auto done) {
-          shop_.market().shows()->ask(show_, command, {shop_.deadline(), {}}, done);
+          shop_.market().shows.ask(show_, command, {shop_.deadline(), {}}, done);
         })
         .has_value();
   }
@@ -90,7 +94,7 @@ class OnSale {
   }
 
   void publish() {
-    show_ = aligned_show_id(shop_.market().new_ticket_id().bytes());
+    show_ = aligned_show_id(shop_.market().ids.new_ticket_id().bytes());
     details_.title = details_.venue = "Concert";
     details_.time_zone = "UTC";
     details_.starts_at = shop_.deadline() + 86'400'000;
@@ -124,7 +128,7 @@ class OnSale {
 
   UserId any_buyer() { return {"buyer " + std::to_string(shop_.dice.below(14))}; }
   TicketId any_ticket() { return ticket_at(show_, shop_.dice.below(seats + 8)); }
-  OrderId new_order() { return shop_.market().new_order_id(show_.slot()); }
+  OrderId new_order() { return shop_.market().ids.new_order_id(show_.slot()); }
 
   WantedItem any_item() {
     Dice& dice = shop_.dice;
@@ -133,13 +137,14 @@ class OnSale {
   }
 
   void order(const Allocator::Hold& hold) {
-    shop_.market().allocate(show_, hold, shop_.deadline(), [this, hold](const auto& answer) {
-      if (answer) return placed_.push_back({hold, *answer->state->order});
-      if (const auto* why = std::get_if<Rejection>(&answer.error().why)) {
-        seen.emplace(name_of(*why));
-        refused_.insert(hold.order);
-      }
-    });
+    shop_.market().allocation.allocate(
+        show_, hold, shop_.deadline(), [this, hold](const auto& answer) {
+          if (answer) return placed_.push_back({hold, *answer->state->order});
+          if (const auto* why = std::get_if<Rejection>(&answer.error().why)) {
+            seen.emplace(name_of(*why));
+            refused_.insert(hold.order);
+          }
+        });
   }
 
   void shop() {
@@ -154,24 +159,25 @@ class OnSale {
       const WantedItem wish = any_item();
       const Allocator::JoinList join{WaiterId{new_order().bytes()}, any_buyer(), wish.category,
                                      wish.quantity};
-      market.allocate(show_, join, shop_.deadline(), ignored);
+      market.allocation.allocate(show_, join, shop_.deadline(), ignored);
     }
     if (dice.one_in(40))
-      market.allocate(show_, Allocator::LeaveList{any_buyer()}, shop_.deadline(), ignored);
+      market.allocation.allocate(show_, Allocator::LeaveList{any_buyer()}, shop_.deadline(),
+                                 ignored);
     // These start the tickets' own actors, which a transaction must then lock out.
-    market.get(any_ticket(), shop_.deadline(), ignored);
+    market.tickets.get(any_ticket(), shop_.deadline(), ignored);
     if (dice.one_in(150))
-      market.ask(any_ticket(), Ticket::TakeDown{}, {shop_.deadline(), {}}, ignored);
+      market.tickets.ask(any_ticket(), Ticket::TakeDown{}, {shop_.deadline(), {}}, ignored);
     if (dice.one_in(80))
-      market.shows()->ask(show_, Show::Edit{the_seller, details_, categories(4 + dice.below(9))},
-                          {shop_.deadline(), {}}, ignored);
+      market.shows.ask(show_, Show::Edit{the_seller, details_, categories(4 + dice.below(9))},
+                       {shop_.deadline(), {}}, ignored);
   }
 
   void pay(OrderId id, const UserId& buyer) {
     const std::vector<std::string> cards{"pm_visa", "pm_visa", "pm_declined", "pm_processing"};
     const Order::StartPayment start{PaymentId{new_order().bytes()}, buyer,
                                     shop_.dice.any_of(cards)};
-    shop_.market().pay(id, start, {shop_.deadline(), {}}, ignored);
+    shop_.market().orders.pay(id, start, {shop_.deadline(), {}}, ignored);
   }
 
   void follow_up() {
@@ -181,7 +187,8 @@ class OnSale {
     const auto recent =
         placed_[placed_.size() - 1 - dice.below(std::min<std::size_t>(placed_.size(), 4))].hold;
     if (dice.one_in(6)) pay(recent.order, recent.buyer);
-    if (dice.one_in(15)) market.ask(recent.order, Order::Cancel{recent.buyer}, options, ignored);
+    if (dice.one_in(15))
+      market.orders.ask(recent.order, Order::Cancel{recent.buyer}, options, ignored);
     if (dice.one_in(20)) shop_.gateway.finish_something();
 
     const Placed old = dice.any_of(placed_);
@@ -192,8 +199,9 @@ class OnSale {
                               {shop_.new_refund_id(), the_seller, {seat.ticket}, !dice.one_in(5)},
                               shop_.deadline(), ignored);
     if (dice.one_in(10) && seat.price != Money{}) {
-      market.ask(seat.ticket, Ticket::OfferResale{{old.hold.buyer}, seat.price}, options, ignored);
-      market.reserve(seat.ticket, the_buyer, 2'000, {{}, shop_.deadline()},
+      market.tickets.ask(seat.ticket, Ticket::OfferResale{{old.hold.buyer}, seat.price}, options,
+                         ignored);
+      reserve_ticket(market, seat.ticket, the_buyer, 2'000, {{}, shop_.deadline()},
                      [this](const Answered<Reservation>& made) {
                        if (made) resales_.push_back(made->order);
                      });
@@ -205,7 +213,7 @@ class OnSale {
     heal();
     const Show::MoveTo end{the_seller,
                            is_cancelled_ ? Show::Stage::cancelled : Show::Stage::stopped};
-    shop_.market().shows()->ask(show_, end, {shop_.deadline(), {}}, ignored);
+    shop_.market().shows.ask(show_, end, {shop_.deadline(), {}}, ignored);
     shop_.run(shop_.dice.below(80));
     shop_.crash(leader());
     heal();
@@ -256,7 +264,8 @@ class OnSale {
     for (const Placed& placed : placed_)
       expect(orders[placed.hold.order].show == placed.order.show, "an acknowledged order is lost");
     const auto counts = shop_.await<Seen<Allocator>>([&](auto done) {
-      shop_.market().allocate(show_, Allocator::ReadAvailability{}, shop_.deadline(), done);
+      shop_.market().allocation.allocate(show_, Allocator::ReadAvailability{}, shop_.deadline(),
+                                         done);
     });
     const QuotaCounts& total = counts.value().state->availability.total;
     expect(total.held == 0, "a seat is stranded");

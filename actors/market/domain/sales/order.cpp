@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/market/domain/permission.hpp"
 #include "actors/market/domain/sales/decline.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "base/invariant.hpp"
@@ -52,7 +53,7 @@ Order::Decision outcome_of(const Order::Payment& payment) {
 }
 
 Order::Decision handle(const Order::State& order, const Order::StartPayment& start, TimeMs now) {
-  if (start.payer != order.buyer) return reject(Rejection::not_owner);
+  if (!may(start.payer, Action::pay_order, order.buyer)) return reject(Rejection::not_owner);
   if (const auto* known = order.find_payment(start.payment)) return outcome_of(*known);
   switch (order.status) {
     case Status::cancelled:
@@ -174,7 +175,7 @@ Order::Decision handle(const Order::State& order, const Order::LetGo& let_go, Ti
 }
 
 Order::Decision handle(const Order::State& order, const Order::Cancel& cancel, TimeMs now) {
-  if (cancel.by != order.buyer) return reject(Rejection::not_owner);
+  if (!may(cancel.by, Action::cancel_order, order.buyer)) return reject(Rejection::not_owner);
   switch (order.status) {
     case Status::cancelled:
       return accept({});  // a retry

@@ -174,6 +174,9 @@ struct SaleAmounts {
 // `basis_points` of the total, rounded down to a multiple of `step`.
 [[nodiscard]] Money platform_fee(Money total, std::int64_t basis_points, std::int64_t step);
 
+// Which part of a payment to read from the gateway again.
+enum class SyncTopic : std::uint8_t { payment, refunds, disputes };
+
 constexpr PaymentMode last_of(PaymentMode) { return PaymentMode::live; }
 constexpr Intent::Phase last_of(Intent::Phase) { return Intent::Phase::closed; }
 constexpr Refund::Origin last_of(Refund::Origin) { return Refund::Origin::show_cancelled; }

@@ -7,8 +7,8 @@
 #include <variant>
 #include <vector>
 
-#include "actors/market/domain/sales/payment.hpp"
 #include "actors/market/domain/rejection.hpp"
+#include "actors/market/domain/sales/payment.hpp"
 #include "actors/runtime/model/decision.hpp"
 #include "actors/runtime/model/reminder.hpp"
 

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "actors/market/domain/permission.hpp"
 #include "base/text.hpp"
 
 namespace usher {
@@ -95,7 +96,7 @@ Outcome handle(const Show::State& show, const Show::Create& create, TimeMs) {
 }
 
 Outcome handle(const Show::State& show, const Show::Edit& edit, TimeMs now) {
-  if (edit.by != show.seller) return refused(Rejection::not_owner);
+  if (!may(edit.by, Action::manage_show, show.seller)) return refused(Rejection::not_owner);
   if (show.stage == Stage::cancelled) return invalid("A cancelled show cannot be edited");
   Categories ordered, added = edit.categories;
   for (std::size_t i = 0; show.was_published && i < show.categories.size(); ++i) {  // S1
@@ -125,7 +126,7 @@ Show::PlanAdopted adoption(Categories categories, std::vector<Show::SeatGroup> g
 }
 
 Outcome handle(const Show::State& show, const Show::StorePlanPiece& piece, TimeMs) {  // S2
-  if (piece.by != show.seller) return refused(Rejection::not_owner);
+  if (!may(piece.by, Action::manage_show, show.seller)) return refused(Rejection::not_owner);
   if (show.stage != Stage::draft) return invalid("Only the seats of a draft can be changed");
   if (piece.count > Show::plan_pieces_max || piece.index >= piece.count ||
       piece.bytes.size() > Show::plan_piece_bytes_max)
@@ -142,7 +143,8 @@ Outcome handle(const Show::State& show, const Show::StorePlanPiece& piece, TimeM
 }
 
 Outcome handle(const Show::State& show, const Show::MoveTo& move, TimeMs now) {
-  if (move.by && *move.by != show.seller) return refused(Rejection::not_owner);
+  const Action action = move.stage == Stage::cancelled ? Action::cancel_show : Action::manage_show;
+  if (move.by && !may(*move.by, action, show.seller)) return refused(Rejection::not_owner);
   if (move.stage == show.stage) return Events{};
   if (show.stage == Stage::cancelled) return invalid("The show is cancelled");
   if (move.stage == Stage::draft) return invalid("A published show cannot become a draft again");

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "actors/market/domain/permission.hpp"
 #include "actors/market/domain/tickets/ticket_entry.hpp"
 
 namespace usher {
@@ -27,7 +28,8 @@ Ticket::Decision handle(const Ticket::State* ticket, const Ticket::Edit& edit, T
   if (!ticket) return reject(Rejection::not_found);
   // T2, before the ownership: contract
   if (ticket->hold || ticket->resale) return reject(Rejection::ticket_locked);
-  if (edit.editor != ticket->listing.owner) return reject(Rejection::not_owner);
+  if (!may(edit.editor, Action::manage_listing, ticket->listing.owner))
+    return reject(Rejection::not_owner);
   if (ticket->withdrawn) return reject(Rejection::ticket_withdrawn);
   if (ticket->listing.show) return reject(Rejection::ticket_in_show);
   return accept({Ticket::Edited{{ticket->listing.owner, edit.title, edit.price}}});

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "actors/market/domain/permission.hpp"
+
 namespace usher {
 namespace ticket_rules {
 namespace {
@@ -201,7 +203,8 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::EndResale& en
 }
 
 Ticket::Decision decide(const Ticket::State& ticket, const Ticket::CapResale& cap, TimeMs) {
-  if (cap.by != ticket.listing.owner) return reject(Rejection::not_owner);
+  if (!may(cap.by, Action::manage_listing, ticket.listing.owner))
+    return reject(Rejection::not_owner);
   if (cap.cap == ticket.resale_cap) return unchanged();
   Steps steps{ticket};
   steps.amend(Ticket::ResaleCapped{cap.cap});
@@ -212,7 +215,8 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::CapResale& ca
 Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Withdraw& withdraw, TimeMs now) {
   if (ticket.resale && ticket.belongs_to({withdraw.by}))
     return decide(ticket, Ticket::EndResale{withdraw.by}, now);
-  if (withdraw.by != ticket.listing.owner) return reject(Rejection::not_owner);
+  if (!may(withdraw.by, Action::manage_listing, ticket.listing.owner))
+    return reject(Rejection::not_owner);
   if (ticket.hold || ticket.resale) return reject(Rejection::ticket_reserved);
   if (ticket.listing.show) return reject(Rejection::ticket_in_show);
   if (ticket.withdrawn) return unchanged();
@@ -252,11 +256,13 @@ std::optional<CodeId> Ticket::State::valid_code() const {
 bool Ticket::State::belongs_to(const Claimant& claimant) const {
   const Hold* sold = sale();
   if (!sold) return false;
-  return sold->holder ? *sold->holder == claimant.user : claimant.buyer_of == sold->order;
+  return sold->holder ? may(claimant.user, Action::use_ticket, *sold->holder)
+                      : claimant.buyer_of == sold->order;
 }
 
 bool Ticket::State::is_checked_by(const Staff& staff) const {
-  return staff.seller == listing.owner && (!staff.show || staff.show == listing.show);
+  return may(staff.seller, Action::admit, listing.owner) &&
+         (!staff.show || staff.show == listing.show);
 }
 
 std::optional<Money> Ticket::State::resale_limit(bool by_payout,

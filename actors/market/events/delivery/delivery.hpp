@@ -1,5 +1,6 @@
 // What members ask of a subscription: events, and what became of them. It is answered by a resident
-// of the subscription's shard (actors/market/events/delivery/delivery_host.hpp), asked as an aggregate is.
+// of the subscription's shard (actors/market/events/delivery/delivery_host.hpp), asked as an
+// aggregate is.
 #pragma once
 
 #include <cstddef>

@@ -13,9 +13,9 @@
 #include <utility>
 #include <vector>
 
+#include "actors/market/domain/events/subscription.hpp"
 #include "actors/market/events/delivery/delivery.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
-#include "actors/market/domain/events/subscription.hpp"
 #include "actors/market/events/subscription_log.hpp"
 #include "actors/runtime/messages.hpp"
 

@@ -10,7 +10,7 @@
 #include <variant>
 #include <vector>
 
-#include "actors/market/events/subscription_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/delivery_found.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/delivery_reads.hpp"
@@ -20,6 +20,7 @@
 #include "actors/market/events/delivery/webhook_calls.hpp"
 #include "actors/market/events/subscription_log.hpp"
 #include "actors/market/events/subscription_rows.hpp"
+#include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/exactly_once.hpp"
 #include "actors/runtime/failures.hpp"
 #include "actors/runtime/messages.hpp"
@@ -643,7 +644,7 @@ class Host {
     append.shard = place_.shard;
     append.epoch = place_.epoch;
     append.rows.push_back(
-        {static_cast<std::uint8_t>(views::positions), row_key_of(place_.key), std::move(value)});
+        {static_cast<std::uint8_t>(View::positions), row_key_of(place_.key), std::move(value)});
     is_writing_ = true;
     self_->request(runtime().journal_actor, caf::infinite, AppendRequest{std::move(append)})
         .then(
@@ -737,5 +738,7 @@ caf::behavior AggregateHost<Delivery>::make(caf::event_based_actor* self, Place 
       },
   };
 }
+
+template struct Compiled<Delivery>;
 
 }  // namespace usher

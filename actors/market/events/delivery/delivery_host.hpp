@@ -7,7 +7,7 @@
 #include <caf/behavior.hpp>
 #include <caf/event_based_actor.hpp>
 
-#include "actors/market/events/delivery/delivery_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/subscription_hosting.hpp"
 #include "actors/runtime/entities/aggregate_actor.hpp"
 

@@ -8,9 +8,9 @@
 #include <functional>
 #include <string>
 
+#include "actors/market/core/options.hpp"
 #include "actors/market/events/delivery/doorbell.hpp"
 #include "actors/market/events/delivery/subscription_door.hpp"
-#include "actors/market/core/options.hpp"
 #include "actors/market/events/delivery/webhook.hpp"
 
 namespace usher {

@@ -3,7 +3,7 @@
 #include <optional>
 #include <utility>
 
-#include "actors/market/events/subscription_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/delivery_found.hpp"
 #include "actors/market/events/delivery/remote_log.hpp"
 #include "actors/market/events/subscription_log.hpp"

@@ -8,8 +8,8 @@
 #include <memory>
 #include <vector>
 
-#include "actors/market/events/delivery/delivery.hpp"
 #include "actors/market/domain/events/subscription.hpp"
+#include "actors/market/events/delivery/delivery.hpp"
 #include "actors/market/events/subscriptions/dispatcher.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/runtime.hpp"

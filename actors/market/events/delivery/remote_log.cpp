@@ -4,15 +4,14 @@
 #include <map>
 #include <memory>
 
-#include "actors/market/events/subscription_codec.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/runtime/codec/members.hpp"
 #include "actors/runtime/queries/query_codec.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 
 namespace usher {
 namespace delivery_query {
 namespace {
-
-// The ids and fields below are part of the peer protocol: never reuse an id.
 
 struct WireEvent {
   LoggedEvent event;
@@ -53,16 +52,14 @@ struct Header {
     return shard < needed.size();
   }
 };
-auto fields(As<Header> auto& x) { return std::tie(x.client, x.needed); }
 
 struct Spot {
   std::uint64_t shard = 0;
   Place place = 0;
 };
-auto fields(As<Spot> auto& x) { return std::tie(x.shard, x.place); }
 
 struct Listed {
-  static constexpr QueryId id = 0x1100;
+  static constexpr QueryId id = QueryNumber::listed_events;
   using Item = WireEvent;
   Header header;
   std::vector<Spot> spots = {};
@@ -77,16 +74,14 @@ struct Listed {
     return true;
   }
 };
-auto fields(As<Listed> auto& x) { return std::tie(x.header, x.spots); }
 
 struct WireStretch {
   Spot end;
   std::vector<WireEvent> events = {};
 };
-auto fields(As<WireStretch> auto& x) { return std::tie(x.end, x.events); }
 
 struct AfterMarks {
-  static constexpr QueryId id = 0x1101;
+  static constexpr QueryId id = QueryNumber::after_marks;
   using Item = WireStretch;
   Header header;
   Filter filter;
@@ -106,19 +101,13 @@ struct AfterMarks {
     return true;
   }
 };
-auto fields(As<AfterMarks> auto& x) {
-  return std::tie(x.header, x.filter, x.marks, x.first, x.limit);
-}
 
 struct WireQuestion {
   Dispatcher::Question of;
 };
-auto fields(As<WireQuestion> auto& x) {
-  return std::tie(x.of.stream, x.of.shard, x.of.version, x.of.place, x.of.below);
-}
 
 struct NextInStreams {
-  static constexpr QueryId id = 0x1102;
+  static constexpr QueryId id = QueryNumber::next_in_streams;
   using Item = WireEvent;  // none for a stream without a next event
   Header header;
   Filter filter;
@@ -134,7 +123,6 @@ struct NextInStreams {
     return true;
   }
 };
-auto fields(As<NextInStreams> auto& x) { return std::tie(x.header, x.filter, x.questions); }
 
 template <class Q>
 void define(RemoteQueries& queries) {

@@ -10,16 +10,18 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/events/delivery/delivery.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/events/service_token.hpp"
 #include "actors/market/domain/events/subscription.hpp"
-#include "actors/market/events/feed.hpp"
+#include "actors/market/events/delivery/delivery.hpp"
 #include "actors/market/events/delivery/webhook.hpp"
+#include "actors/market/events/feed.hpp"
 #include "actors/runtime/answers.hpp"
 
 namespace usher {
 
 struct SubscriptionRow {
+  using HasOwnFormat = void;  // in subscription_door.cpp
   SubscriptionId id;
   Subscription::State state;
   Version version = 0;
@@ -28,11 +30,7 @@ struct SubscriptionRow {
   std::uint64_t behind = 0;     // records of the log that nobody has looked at yet, wanted or not
 };
 
-struct TokenRow {
-  TokenId id;
-  Version version = 0;
-  ServiceToken::State state;
-};
+using TokenRow = AggregateRow<ServiceToken>;
 
 // Where a subscription is to begin.
 struct BeginAt {
@@ -66,40 +64,44 @@ struct BeingMade {
   std::list<SubscriptionId> ids;
 };
 
-// A market that has subscriptions is one of these, too.
+class Door;
+class RemoteQueries;
+
 class SubscriptionDoor {
  public:
-  virtual ~SubscriptionDoor() = default;
+  explicit SubscriptionDoor(RemoteQueries& queries);
 
-  [[nodiscard]] virtual const SubscriptionLimits& limits() const = 0;
-  [[nodiscard]] virtual const WebhookOptions& webhooks() const = 0;
+  [[nodiscard]] const SubscriptionLimits& limits() const;
+  [[nodiscard]] const WebhookOptions& webhooks() const;
 
-  virtual void ask(SubscriptionId id, Subscription::Command command, AskOptions options,
-                   Callback<Seen<Subscription>> done) = 0;
-  virtual void ask(SubscriptionId id, Delivery::Command command, AskOptions options,
-                   Callback<Seen<Delivery>> done) = 0;
-  virtual void ask(TokenId id, ServiceToken::Command command, AskOptions options,
-                   Callback<Seen<ServiceToken>> done) = 0;
-  virtual void get(SubscriptionId id, TimeMs deadline, Callback<Seen<Subscription>> done) = 0;
-  virtual void get(TokenId id, TimeMs deadline, Callback<Seen<ServiceToken>> done) = 0;
+  void ask(SubscriptionId id, Subscription::Command command, AskOptions options,
+           Callback<Seen<Subscription>> done);
+  void ask(SubscriptionId id, Delivery::Command command, AskOptions options,
+           Callback<Seen<Delivery>> done);
+  void ask(TokenId id, ServiceToken::Command command, AskOptions options,
+           Callback<Seen<ServiceToken>> done);
+  void get(SubscriptionId id, TimeMs deadline, Callback<Seen<Subscription>> done);
+  void get(TokenId id, TimeMs deadline, Callback<Seen<ServiceToken>> done);
 
   // All of one service, or of all; in the order of their names.
-  virtual void subscriptions(std::optional<std::string> service,
-                             Callback<std::vector<SubscriptionRow>> done) = 0;
+  void subscriptions(std::optional<std::string> service,
+                     Callback<std::vector<SubscriptionRow>> done);
   // The oldest first.
-  virtual void letters(SubscriptionId id, Callback<std::vector<DeadLetter>> done) = 0;
+  void letters(SubscriptionId id, Callback<std::vector<DeadLetter>> done);
   // not_found: the cursor is of another history.
-  virtual void find_start(BeginAt begin, Callback<Subscription::Start> done) = 0;
+  void find_start(BeginAt begin, Callback<Subscription::Start> done);
   // Where the log ends: behind all that anybody was answered until now, by whatever node.
-  virtual void end_of_log(Callback<Places> done) = 0;
-  [[nodiscard]] virtual std::size_t shards() const = 0;
+  void end_of_log(Callback<Places> done);
+  [[nodiscard]] std::size_t shards() const;
   // Those that were not revoked, the oldest first.
-  virtual void tokens(PageRequest page, Callback<Page<TokenRow>> done) = 0;
+  void tokens(PageRequest page, Callback<Page<TokenRow>> done);
 
   // Through this door.
   [[nodiscard]] BeingMade& being_made() { return being_made_; }
 
  private:
+  RemoteQueries& queries_;
+  Door& door_;
   BeingMade being_made_;
 };
 

@@ -1,8 +1,9 @@
 #include "actors/market/events/delivery/subscription_hosting.hpp"
 
-#include "actors/market/events/subscription_codec.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/delivery.hpp"
 #include "actors/market/events/subscription_rows.hpp"
+#include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/outbox.hpp"
 
 namespace usher {
@@ -21,5 +22,8 @@ std::vector<ViewRow> Hosted<ServiceToken>::rows(const TokenId& id,
                                                 const ServiceToken::State& state) {
   return rows_of(id, state);
 }
+
+template struct Compiled<Subscription>;
+template struct Compiled<ServiceToken>;
 
 }  // namespace usher

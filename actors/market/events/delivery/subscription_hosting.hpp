@@ -3,9 +3,9 @@
 
 #include <vector>
 
-#include "actors/market/events/delivery/delivery.hpp"
 #include "actors/market/domain/events/service_token.hpp"
 #include "actors/market/domain/events/subscription.hpp"
+#include "actors/market/events/delivery/delivery.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {

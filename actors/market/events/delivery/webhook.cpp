@@ -8,9 +8,9 @@
 #include <memory>
 #include <optional>
 
+#include "actors/market/core/sealing.hpp"
 #include "actors/market/outbound/https_call.hpp"
 #include "actors/market/outbound/public_address.hpp"
-#include "actors/market/core/sealing.hpp"
 #include "base/hex.hpp"
 #include "base/text.hpp"
 

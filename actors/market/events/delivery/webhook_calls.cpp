@@ -5,8 +5,8 @@
 #include <string>
 #include <utility>
 
-#include "actors/market/events/subscriptions/event_id.hpp"
 #include "actors/market/core/sealing.hpp"
+#include "actors/market/events/subscriptions/event_id.hpp"
 
 namespace usher {
 namespace {

@@ -9,9 +9,9 @@
 #include <memory>
 #include <optional>
 
+#include "actors/market/domain/events/subscription.hpp"
 #include "actors/market/events/delivery/delivery.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
-#include "actors/market/domain/events/subscription.hpp"
 #include "actors/market/events/delivery/webhook_pace.hpp"
 #include "actors/runtime/runtime.hpp"
 

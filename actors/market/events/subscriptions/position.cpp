@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/runtime/codec/forms.hpp"
+#include "actors/runtime/codec/members.hpp"
 
 namespace usher {
 
@@ -14,9 +14,6 @@ struct UnsettledV1 {
   std::uint64_t delivery = 1;
   Stage stage = Stage::open;
 };
-static auto fields(As<UnsettledV1> auto& x) {
-  return std::tie(x.shard, x.place, x.delivery, x.stage);
-}
 struct PositionV1 {
   std::uint64_t generation = 0, incarnation = 0;
   bool is_hushed = false;
@@ -25,10 +22,6 @@ struct PositionV1 {
   std::vector<UnsettledV1> unsettled;
   TimeMs oldest_at = 0;
 };
-static auto fields(As<PositionV1> auto& x) {
-  return std::tie(x.generation, x.incarnation, x.is_hushed, x.longest_wait_ms, x.marks, x.unsettled,
-                  x.oldest_at);
-}
 static Position lifted(PositionV1 old) {
   Position position{old.generation,      old.incarnation,      old.is_hushed,
                     old.longest_wait_ms, std::move(old.marks), {},
@@ -49,16 +42,6 @@ template <>
 struct Earlier<Position> : EarlierForms<PositionV1> {
   static constexpr std::uint16_t since = 9;
 };
-
-// ---- what it is
-
-static auto fields(As<Unsettled> auto& x) {
-  return std::tie(x.shard, x.place, x.delivery, x.stage, x.rests_ms);
-}
-static auto fields(As<Position> auto& x) {
-  return std::tie(x.generation, x.incarnation, x.is_hushed, x.longest_wait_ms, x.marks, x.unsettled,
-                  x.oldest_at, x.written_at, x.resent);
-}
 
 std::string encode(const Position& position) { return encode_state_fields(position); }
 

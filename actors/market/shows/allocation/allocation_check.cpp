@@ -4,8 +4,7 @@
 #include <limits>
 #include <map>
 
-#include "actors/market/core/event_codec.hpp"
-#include "actors/market/shows/show_codec.hpp"
+#include "actors/market/core/codec.hpp"
 
 namespace usher {
 namespace {

@@ -2,8 +2,10 @@
 
 #include <list>
 
+#include "actors/market/core/codec.hpp"
 #include "actors/market/shows/allocation/allocation_batch.hpp"
 #include "actors/market/shows/show_hosting.hpp"
+#include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/exactly_once.hpp"
 
 namespace usher {
@@ -174,5 +176,8 @@ caf::behavior AggregateHost<Allocator>::make(caf::event_based_actor* self, Place
 void Hosted<Show>::perform(const Outbox& outbox, const ShowId& id, const Show::Effect&) {
   outbox.tell_here<Allocator>({id}, Allocator::Refresh{});
 }
+
+template struct Compiled<Allocator>;
+template struct Compiled<Waiter>;
 
 }  // namespace usher

@@ -7,9 +7,9 @@
 #include <unordered_map>
 #include <vector>
 
-#include "actors/market/shows/allocation/allocator.hpp"
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
+#include "actors/market/shows/allocation/allocator.hpp"
 #include "actors/market/shows/seating/seat_picker.hpp"
 #include "actors/runtime/answers.hpp"
 

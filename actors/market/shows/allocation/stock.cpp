@@ -3,9 +3,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "actors/market/core/event_codec.hpp"
-#include "actors/market/shows/allocation/waiter_codec.hpp"
-#include "actors/market/core/order_rows.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/shows/show_hosting.hpp"
 #include "actors/runtime/projections/page_of_rows.hpp"
@@ -84,7 +82,7 @@ Answered<std::shared_ptr<Stock>> read_stock(const Journal& journal, ShardNumber 
       stock->waiting.note_offer({key, waiter.wish});
   };
   if (!visit_show_rows<Ticket>(journal, id, View::tickets_by_show, show_prefix(id), add_ticket) ||
-      !visit_show_rows<Waiter>(journal, id, waiters_by_show, raw_key(id), add_waiter))
+      !visit_show_rows<Waiter>(journal, id, View::waiters_by_show, raw_key(id), add_waiter))
     return failed_with(Failure::unavailable);
   return stock;
 }
@@ -109,7 +107,7 @@ Answered<ShowSales> read_show_sales(const Journal& journal, const ShowId& id) {
   const auto add_ticket = [&](const TicketId&, const Ticket::State& ticket) {
     if (ticket.admission) ++sales.checked_in;
   };
-  if (!visit_show_rows<Order>(journal, id, orders_by_show, raw_key(id), add_order) ||
+  if (!visit_show_rows<Order>(journal, id, View::orders_by_show, raw_key(id), add_order) ||
       !visit_show_rows<Ticket>(journal, id, View::tickets_by_show, show_prefix(id), add_ticket))
     return failed_with(Failure::unavailable);
   fill_buckets(payments, sales);

@@ -1,7 +1,9 @@
 #include "actors/market/shows/waiting_room/room_host.hpp"
 
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/options.hpp"
 #include "actors/market/shows/waiting_room/visitor_line.hpp"
+#include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/steady_time.hpp"
 
 namespace usher {
@@ -87,5 +89,7 @@ caf::behavior AggregateHost<WaitingRoom>::make(caf::event_based_actor* self, Pla
       [host](const Notice& notice) { host->on_notice(notice); },
   };
 }
+
+template struct Compiled<WaitingRoom>;
 
 }  // namespace usher

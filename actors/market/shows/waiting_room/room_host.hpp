@@ -1,10 +1,18 @@
 // The actor that holds a waiting room's line. Its shard starts and stops it like an aggregate.
 #pragma once
 
-#include "actors/market/accounts/customer_hosting.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/shows/waiting_room.hpp"
 #include "actors/runtime/entities/aggregate_actor.hpp"
 
 namespace usher {
+
+template <>
+struct Hosted<WaitingRoom> {
+  using Wait = NothingMore;
+  static bool is_repeatable(const WaitingRoom::Command&) { return true; }
+  static std::optional<WaitingRoom::Command> taking_back(const WaitingRoom::State&) { return {}; }
+};
 
 template <>
 class AggregateHost<WaitingRoom> {

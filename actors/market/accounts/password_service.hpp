@@ -1,0 +1,24 @@
+// Hashes passwords on a bounded pool of workers, so that a burst of sign-ins delays nothing else.
+// Clients take turns in its queue.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "actors/market/core/answers.hpp"
+
+namespace usher {
+
+class PasswordService {
+ public:
+  virtual ~PasswordService() = default;
+
+  virtual void hash_password(const std::string& client, std::string password,
+                             Callback<std::string> done) = 0;
+  // An empty hash takes as long as any other, and gives false. The worker calls `is_wanted` first,
+  // and gives false at once if that does.
+  virtual void verify_password(const std::string& client, std::string password, std::string hash,
+                               std::function<bool()> is_wanted, Callback<bool> done) = 0;
+};
+
+}  // namespace usher

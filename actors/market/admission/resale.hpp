@@ -1,0 +1,12 @@
+// The terms on which a holder may offer a ticket again.
+#pragma once
+
+#include "actors/market/admission/admission_service.hpp"
+#include "actors/market/core/task.hpp"
+
+namespace usher {
+
+// The command for the ticket, with its show's price cap and deadline. Rejection: resale_closed.
+Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, bool by_payout);
+
+}  // namespace usher

@@ -1,0 +1,246 @@
+#include "actors/market/mail/mailer.hpp"
+
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <asio/executor_work_guard.hpp>
+#include <chrono>
+#include <utility>
+
+#include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/domain/price_text.hpp"
+#include "actors/market/mail/mail_texts.hpp"
+#include "base/log/log.hpp"
+
+namespace usher {
+namespace {
+
+constexpr std::size_t mails_per_round = 32;  // of each lane
+constexpr std::size_t unrecorded_mails_max = 1'024;
+constexpr DurationMs outbox_poll_ms = 500, outbox_count_ms = 5'000, mail_backoff_ms_max = 30'000;
+constexpr std::chrono::seconds mailer_stop_time{2};
+constexpr int mail_worker_niceness = 10;  // sales get the processor first
+
+Mail::Command finished(MailOutcome outcome) { return Mail::Finish{outcome}; }
+
+Mail::Command limited(MailKind kind) {
+  if (is_essential(kind)) return Mail::Defer{Mail::over_limit};
+  return finished(MailOutcome::suppressed);
+}
+
+// Reaching a limit says nothing about the server, so it must not slow down other mail.
+bool is_failed_attempt(const Mail::Command& result) {
+  const auto* deferred = std::get_if<Mail::Defer>(&result);
+  return deferred != nullptr && deferred->error != Mail::over_limit;
+}
+
+TimeMs mailer_steady_ms() {
+  return std::chrono::steady_clock::now().time_since_epoch() / std::chrono::milliseconds{1};
+}
+
+}  // namespace
+
+Mailer::Mailer(Market& market, MailerOptions options, MailGauges& gauges)
+    : call_{market, {}, options.step_ms},
+      options_(std::move(options)),
+      gauges_(gauges),
+      transport_(options_.transport),
+      workers_(options_.workers),
+      budget_(options_.per_address_max) {
+  thread_ = std::thread{[this] {
+    const auto until_stopped = asio::make_work_guard(loop_);
+    run()([this](const Answered<std::monostate>&) { loop_.stop(); });
+    loop_.run();
+  }};
+}
+
+void Mailer::stop() {
+  if (!thread_.joinable()) return;
+  asio::post(loop_, [this] {
+    is_stopping_ = true;
+    wake_.cancel();
+    give_up_.expires_after(mailer_stop_time);
+    give_up_.async_wait([this](asio::error_code) { loop_.stop(); });
+  });
+  thread_.join();
+  transport_.abort();
+  workers_.join();
+}
+
+template <class T>
+Task<T> Mailer::on_loop(Task<T> task) {
+  return Task<T>{[this, task = std::move(task)](Callback<T> done) mutable {
+    task([this, done = std::move(done)](Answered<T> answer) {
+      asio::post(loop_, std::function<void()>{[done, answer = std::move(answer)]() mutable {
+                   done(std::move(answer));
+                 }});
+    });
+  }};
+}
+
+Mailer::Step Mailer::sleep(DurationMs duration) {
+  return Step{[this, duration](const Callback<std::monostate>& done) {
+    wake_.expires_after(std::chrono::milliseconds{duration});
+    wake_.async_wait([done](asio::error_code) { done(std::monostate{}); });
+  }};
+}
+
+// After a failure one mail at a time probes the server, at growing intervals. So an outage costs
+// the same however much mail is waiting.
+Mailer::Step Mailer::run() {
+  const auto on_drained = [this](const Answered<std::monostate>& drained) {
+    if (!drained) ++failures_in_a_row_;
+    if (--draining_ == 0) wake_.cancel();
+  };
+  while (!is_stopping_) {
+    co_await refill();
+    const bool is_idle = due_.empty();
+    if (is_idle) failures_in_a_row_ = 0;
+    draining_ = std::min(due_.size(), failures_in_a_row_ > 0 ? 1 : options_.workers);
+    for (std::size_t left = draining_; left > 0; --left) drain()(on_drained);
+    while (draining_ > 0) co_await sleep(outbox_poll_ms);
+    if (is_stopping_ || (!is_idle && failures_in_a_row_ == 0)) continue;
+    const DurationMs pause =
+        std::min(outbox_poll_ms << std::min(failures_in_a_row_ / 2, 8U), mail_backoff_ms_max);
+    co_await sleep(pause);
+  }
+  co_return std::monostate{};
+}
+
+Mailer::Step Mailer::refill() {
+  due_.clear();
+  if (!options_.is_leader()) {
+    gauges_.waiting = 0;
+    co_return std::monostate{};
+  }
+  auto page = co_await on_loop(task_of(call_.market.outbox, &MailOutbox::next, mails_per_round));
+  if (!page) co_return tl::unexpected{page.error()};
+  if (page->rows.size() < mails_per_round) {
+    gauges_.waiting = page->rows.size();
+  } else if (mailer_steady_ms() >= count_at_) {
+    count_at_ = mailer_steady_ms() + outbox_count_ms;
+    const auto size = co_await on_loop(task_of(call_.market.outbox, &MailOutbox::size));
+    if (size) gauges_.waiting = *size;
+  }
+  for (MailRow& row : page->rows) {
+    const DurationMs ahead = row.state.due - call_.market.now();
+    // Further ahead than any retry means that the clock was set back.
+    if (row.state.attempts == 0 || ahead <= 0 || ahead > 2 * Mail::retry_ms_max)
+      due_.push_back(std::move(row));
+  }
+  co_return std::monostate{};
+}
+
+Mailer::Step Mailer::drain() {
+  while (!due_.empty() && !is_stopping_ && options_.is_leader()) {
+    const MailRow mail = std::move(due_.front());
+    due_.pop_front();
+    std::optional<Mail::Command> result;
+    if (auto earlier = unrecorded_.extract(mail.id)) result = std::move(earlier.mapped());
+    if (!result) {
+      const auto attempted = co_await attempt(mail);
+      result = attempted.value_or(Mail::Defer{"The account or the tickets could not be read"});
+      count(mail, *result);
+    }
+    const auto recorded = co_await on_loop(
+        task_of(call_.market.outbox, &MailOutbox::ask, mail.id, *result, call_.ask_options()));
+    if (!recorded) {
+      if (unrecorded_.size() >= unrecorded_mails_max) unrecorded_.erase(unrecorded_.begin());
+      unrecorded_.emplace(mail.id, *result);
+      ++failures_in_a_row_;
+    }
+    if (!recorded || is_failed_attempt(*result)) break;
+  }
+  co_return std::monostate{};
+}
+
+void Mailer::count(const MailRow& mail, const Mail::Command& result) {
+  if (const auto* deferred = std::get_if<Mail::Defer>(&result)) {
+    if (!is_failed_attempt(result)) return;
+    ++failures_in_a_row_;
+    ++gauges_.failures;
+    return log::warn("mail could not be sent and will be retried",
+                     {{"mail", mail.id.hex()}, {"why", deferred->error}});
+  }
+  const MailOutcome outcome = std::get<Mail::Finish>(result).outcome;
+  ++(outcome == MailOutcome::sent ? gauges_.sent : gauges_.dropped);
+  if (outcome == MailOutcome::sent) failures_in_a_row_ = 0;
+  if (outcome == MailOutcome::rejected || outcome == MailOutcome::expired)
+    log::warn(
+        "mail was dropped",
+        {{"mail", mail.id.hex()}, {"user", mail.state.request.to.text}, {"why", name_of(outcome)}});
+}
+
+Task<Mail::Command> Mailer::attempt(MailRow mail) {
+  const MailRequest& request = mail.state.request;
+  const TimeMs now = call_.market.now();
+  if (now - mail.state.queued_at >= Mail::lifetime_ms ||
+      (request.until != 0 && now >= request.until))
+    co_return finished(MailOutcome::expired);
+  const auto account =
+      co_await on_loop(task_of(call_.market.accounts, &AccountService::account_of, request.to));
+  if (!account && !is(account.error(), Rejection::not_found))
+    co_return tl::unexpected{account.error()};
+  if (!account || account->state.closed) co_return finished(MailOutcome::obsolete);
+  const auto address = smtp_address(account->state.email);
+  if (!address) co_return finished(MailOutcome::rejected);
+  const auto tickets = co_await on_loop(attachments_of(request));
+  if (!tickets) co_return tl::unexpected{tickets.error()};
+  if (!budget_.take(account->id.text, account->state.confirmed, request.kind, mailer_steady_ms()))
+    co_return limited(request.kind);
+
+  MailMessage message = compose(mail, account->state, *address, !tickets->empty());
+  using Result = std::optional<MailError>;
+  Task<Result> delivering{[&](const Callback<Result>& done) {
+    asio::post(workers_, [&, done] { done(deliver(std::move(message), *tickets)); });
+  }};
+  const auto delivered = co_await on_loop(std::move(delivering));
+  const Result& error = *delivered;
+  if (!error) co_return finished(MailOutcome::sent);
+  if (error->is_permanent) co_return finished(MailOutcome::rejected);
+  if (error->is_about_recipient) failures_in_a_row_ = 0;  // a full mailbox is no outage
+  budget_.give_back(account->id.text, request.kind);
+  const Mail::Command retry = Mail::Defer{error->what};
+  co_return retry;
+}
+
+Task<std::vector<PrintedTicket>> Mailer::attachments_of(MailRequest request) const {
+  const std::vector<PrintedTicket> none;
+  const auto order = OrderId::parse(request.about);
+  if (!order ||
+      (request.kind != MailKind::confirmation && request.kind != MailKind::transfer_received))
+    co_return none;
+  std::variant<OrderId, TicketId> id = *order;
+  if (request.kind == MailKind::transfer_received) id = TicketId{order->bytes()};
+  const Invocation as_recipient{call_.market, request.to, call_.step_ms};
+  auto tickets = co_await printable_tickets(as_recipient, id, options_.currency);
+  // The ticket may have changed hands while the mail waited.
+  if (!tickets && std::holds_alternative<Rejection>(tickets.error().why)) co_return none;
+  co_return tickets;
+}
+
+MailMessage Mailer::compose(const MailRow& mail, const Account::State& account, std::string address,
+                            bool has_pdf) const {
+  const MailRequest& request = mail.state.request;
+  const MailDetails details{
+      options_.public_url, amount_with_currency(request.amount, options_.currency),
+      link_token(options_.link_key, request.kind, link_for(account), request.until), has_pdf};
+  MailText text = mail_text(request, details);
+  return {mail.id.hex(),        options_.from,           std::move(address),
+          mail.state.queued_at, std::move(text.subject), std::move(text.body)};
+}
+
+std::optional<MailError> Mailer::deliver(MailMessage message,
+                                         const std::vector<PrintedTicket>& tickets) {
+  ::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), mail_worker_niceness);
+  try {
+    if (!tickets.empty()) message.pdf = ticket_pdf(tickets);
+    if (!tickets.empty() && message.pdf.empty()) return MailError{"The PDF could not be made"};
+    return transport_.deliver(message);
+  } catch (const std::exception& error) {
+    return MailError{error.what()};
+  }
+}
+
+}  // namespace usher

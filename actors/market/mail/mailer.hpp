@@ -1,0 +1,92 @@
+// Sends the outbox. In a cluster only the leader of the first shard does, so the back-off and the
+// limits per address need no coordination. A crash between sending a mail and recording that
+// repeats it, with the same Message-ID.
+#pragma once
+
+#include <asio/io_context.hpp>
+#include <asio/post.hpp>
+#include <asio/steady_timer.hpp>
+#include <asio/thread_pool.hpp>
+#include <atomic>
+#include <deque>
+#include <functional>
+#include <map>
+#include <string>
+#include <thread>
+
+#include "actors/market/accounts/account_service.hpp"
+#include "actors/market/mail/mail_budget.hpp"
+#include "actors/market/mail/printed_tickets.hpp"
+#include "actors/market/mail/transport.hpp"
+#include "actors/market/outbox/mail_outbox.hpp"
+
+namespace usher {
+
+struct MailerOptions {
+  MailTransportOptions transport;
+  std::string from;
+  std::string public_url;
+  std::string link_key;  // seals the tokens in links
+  Currency currency = usd;
+  DurationMs step_ms = 0;  // for each read and write of the shop
+  std::size_t workers = 1;
+  std::size_t per_address_max = 0;
+  std::function<bool()> is_leader;
+};
+
+struct MailGauges {
+  std::atomic<std::uint64_t> waiting{0};
+  std::atomic<std::uint64_t> sent{0};
+  std::atomic<std::uint64_t> dropped{0};
+  std::atomic<std::uint64_t> failures{0};
+};
+
+class Mailer {
+ public:
+  // Starts its threads. The market and the gauges must outlive it.
+  Mailer(Market& market, MailerOptions options, MailGauges& gauges);
+  ~Mailer() { stop(); }
+
+  // Late answers from actors still refer to the mailer, so destroy it after the node has stopped.
+  void stop();
+
+ private:
+  using Step = Task<std::monostate>;
+
+  Step run();
+  Step refill();
+  Step drain();
+  // What to record. It fails if the shop could not be read.
+  Task<Mail::Command> attempt(MailRow mail);
+  Task<std::vector<PrintedTicket>> attachments_of(MailRequest request) const;
+  [[nodiscard]] MailMessage compose(const MailRow& mail, const Account::State& account,
+                                    std::string address, bool has_pdf) const;
+  // Blocks, so it runs on a worker.
+  std::optional<MailError> deliver(MailMessage message, const std::vector<PrintedTicket>& tickets);
+  Step sleep(DurationMs duration);
+  // The same task, but its answer arrives on the loop's thread.
+  template <class T>
+  Task<T> on_loop(Task<T> task);
+  void count(const MailRow& mail, const Mail::Command& result);
+
+  const Invocation call_;
+  const MailerOptions options_;
+  MailGauges& gauges_;
+  MailTransport transport_;
+  asio::io_context loop_;
+  asio::thread_pool workers_;
+
+  // Only the loop's thread uses these.
+  asio::steady_timer wake_{loop_}, give_up_{loop_};
+  MailBudget budget_;
+  std::deque<MailRow> due_;
+  std::map<MailId, Mail::Command> unrecorded_;  // results that could not be written yet
+  std::size_t draining_ = 0;
+  unsigned failures_in_a_row_ = 0;
+  TimeMs count_at_ = 0;  // steady time
+  bool is_stopping_ = false;
+
+  std::thread thread_;
+};
+
+}  // namespace usher

@@ -1,0 +1,19 @@
+// What a user's PDF shows, for downloads and for mail.
+#pragma once
+
+#include <variant>
+#include <vector>
+
+#include "actors/market/core/task.hpp"
+#include "actors/market/domain/money.hpp"
+#include "actors/market/mail/printing/ticket_pdf.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+// Only the tickets for which the caller has a valid code now.
+Task<std::vector<PrintedTicket>> printable_tickets(Invocation call,
+                                                   std::variant<OrderId, TicketId> id,
+                                                   Currency currency);
+
+}  // namespace usher

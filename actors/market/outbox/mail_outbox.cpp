@@ -1,0 +1,88 @@
+#include "actors/market/outbox/mail_outbox.hpp"
+
+#include <map>
+#include <numeric>
+
+#include "actors/market/core/list_query.hpp"
+#include "actors/market/outbox/mail_hosting.hpp"
+#include "actors/runtime/queries/remote_queries.hpp"
+#include "persistence/key_layout.hpp"
+
+namespace usher {
+
+namespace outbox_query {
+namespace {
+
+struct OutboxLane {
+  static constexpr QueryId id = QueryNumber::outbox_lane;
+  using Item = MailRow;
+  bool urgent = false;
+  std::uint64_t limit = 0;
+
+  ListPlan plan(const Runtime& runtime) const { return {runtime.lists, "mail", limit}; }
+  Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
+    const RowQuery query{static_cast<std::uint8_t>(View::outbox), outbox_lane(urgent), {}};
+    return read_view_page<Mail, Item>(runtime.journal, query, {limit, {}}, scan);
+  }
+};
+
+// One row for each shard that has mail.
+struct OutboxSizes {
+  static constexpr QueryId id = QueryNumber::outbox_sizes;
+  using Item = std::uint64_t;
+
+  ListPlan plan(const Runtime& runtime) const { return {runtime.lists, "mail"}; }
+  Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
+    const RowQuery query{static_cast<std::uint8_t>(View::outbox), {}, {}};
+    const auto rows = runtime.journal.read_rows(query, MailOutbox::counted_mails_max);
+    if (!rows) return failed_with(Failure::unavailable);
+    std::map<ShardNumber, std::uint64_t> sizes;
+    for (const Row& row : *rows)
+      if (scan.covers(row.shard)) ++sizes[row.shard];
+    Page<Item> page;
+    for (const auto& [shard, size] : sizes) {
+      scan.add_entry(keys::shard_prefix(shard));
+      page.rows.push_back(size);
+    }
+    return page;
+  }
+};
+
+}  // namespace
+}  // namespace outbox_query
+
+MailOutbox::MailOutbox(RemoteQueries& queries) : queries_(queries) {
+  define_lists<outbox_query::OutboxLane, outbox_query::OutboxSizes>(queries, queries.runtime());
+}
+
+void MailOutbox::ask(MailId id, Mail::Command command, AskOptions options,
+                     Callback<Seen<Mail>> done) const {
+  if (!all_nodes_read_customer_records()) return done(failed_with(Failure::unavailable));
+  queries_.door().ask<Mail>(id, std::move(command), options, std::move(done));
+}
+
+void MailOutbox::next(std::size_t limit, Callback<Page<MailRow>> done) const {
+  if (!all_nodes_read_customer_records()) return done(failed_with(Failure::unavailable));
+  auto read_others = [&queries = queries_, limit,
+                      done = std::move(done)](Answered<Page<MailRow>> urgent) {
+    if (!urgent) return done(std::move(urgent));
+    auto join = [first = std::move(urgent->rows), done](Answered<Page<MailRow>> page) {
+      if (page) page->rows.insert(page->rows.begin(), first.begin(), first.end());
+      done(std::move(page));
+    };
+    run_list(queries, queries.runtime(), outbox_query::OutboxLane{false, limit}, std::move(join));
+  };
+  run_list(queries_, queries_.runtime(), outbox_query::OutboxLane{true, limit},
+           std::move(read_others));
+}
+
+void MailOutbox::size(Callback<std::uint64_t> done) const {
+  if (!all_nodes_read_customer_records()) return done(failed_with(Failure::unavailable));
+  auto sum = [done = std::move(done)](const Answered<Page<std::uint64_t>>& sizes) {
+    if (!sizes) return done(tl::unexpected(sizes.error()));
+    done(std::accumulate(sizes->rows.begin(), sizes->rows.end(), std::uint64_t{0}));
+  };
+  run_list(queries_, queries_.runtime(), outbox_query::OutboxSizes{}, std::move(sum));
+}
+
+}  // namespace usher

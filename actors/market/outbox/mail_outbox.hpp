@@ -1,0 +1,30 @@
+// The mail that waits to be sent. Calls fail as unavailable until every node can read mail records.
+#pragma once
+
+#include <cstdint>
+
+#include "actors/market/core/answers.hpp"
+#include "actors/market/domain/accounts/mail.hpp"
+
+namespace usher {
+
+class RemoteQueries;
+
+using MailRow = AggregateRow<Mail>;
+
+class MailOutbox {
+ public:
+  static constexpr std::size_t counted_mails_max = 100'000;
+
+  explicit MailOutbox(RemoteQueries& queries);
+
+  void ask(MailId id, Mail::Command command, AskOptions options, Callback<Seen<Mail>> done) const;
+  // Up to `limit` urgent mails and then up to `limit` others, each by due time.
+  void next(std::size_t limit, Callback<Page<MailRow>> done) const;
+  void size(Callback<std::uint64_t> done) const;
+
+ private:
+  RemoteQueries& queries_;
+};
+
+}  // namespace usher

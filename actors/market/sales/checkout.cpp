@@ -1,0 +1,171 @@
+#include "actors/market/sales/checkout.hpp"
+
+#include "actors/market/core/codec.hpp"
+#include "actors/market/core/making.hpp"
+#include "actors/market/domain/shows/show_ids.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/sales/decline_limit.hpp"
+#include "actors/market/sales/order_access.hpp"
+#include "actors/market/sales/order_service.hpp"
+#include "actors/market/shows/allocation/allocation_service.hpp"
+#include "actors/market/shows/waiting_room/waiting_rooms.hpp"
+
+namespace usher {
+
+namespace {
+
+class Reserving final : public Making<Order, Reservation> {
+ public:
+  Reserving(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms, MadeOnce once,
+            Callback<Reservation> done)
+      : Making(market, buyer, std::move(once), std::move(done)),
+        ticket_(ticket),
+        buyer_(std::move(buyer)),
+        hold_ms_(hold_ms) {}
+
+ private:
+  OrderId draw() override { return market_.ids.new_order_id(ticket_.slot()); }
+  // The order is read off the ticket that holds it: the two are one fact. When the ticket has moved
+  // on already, the order's own history knows.
+  void ask(const OrderId& id, Callback<std::optional<Reservation>> done) override {
+    auto on_answer = [id, ticket = ticket_, buyer = buyer_,
+                      done = std::move(done)](Answered<Seen<Ticket>> seen) {
+      if (!seen) return done(tl::unexpected(std::move(seen.error())));
+      const auto& hold = seen->state->hold;
+      if (!hold || hold->order != id || hold->sold) return done(std::optional<Reservation>{});
+      const auto& listing = seen->state->listing;
+      Order::Bought bought{ticket, listing.title, listing.price, seen->version - 1};
+      const bool is_allocated = listing.show && !seen->state->resale;
+      done(std::optional{Reservation{id, std::move(bought), buyer, hold->deadline, is_allocated}});
+    };
+    market_.tickets.ask(ticket_, Ticket::Reserve{id, buyer_, hold_ms_}, ask_options(),
+                        std::move(on_answer));
+  }
+  std::optional<Reservation> recognised(const OrderId& id,
+                                        const Order::State& first) const override {
+    if (first.buyer != buyer_) return std::nullopt;
+    return Reservation{id, first.ticket, first.buyer, first.deadline, first.show && !first.resale};
+  }
+
+  void history(const OrderId& id, Piece piece,
+               Callback<std::vector<HistoryEntry<Order>>> done) override {
+    market_.orders.history(id, std::move(piece), std::move(done));
+  }
+
+  const TicketId ticket_;
+  const UserId buyer_;
+  const DurationMs hold_ms_;
+};
+
+// The order that an earlier request placed under this key, or else `refusal`. It writes nothing,
+// because only a key that is already claimed has version 1.
+Task<PlacedOrder> earlier_order_or(Invocation call, OnceKey key, Refusal refusal) {
+  const RequestKey::Command repeat = RequestKey::Claim{key.fingerprint, {}};
+  const AskOptions if_claimed{.deadline = call.deadline(), .if_version = 1};
+  const auto claimed =
+      co_await task_of(call.market.request_keys, &RequestKeys::ask, key.id, repeat, if_claimed);
+  if (!claimed)
+    co_return tl::unexpected{is(claimed.error(), Rejection::stale_version) ? refusal
+                                                                           : claimed.error()};
+  const OrderId id{claimed->state->id};
+  const auto order = co_await read_own_order(call, id);
+  if (order) co_return PlacedOrder{id, *order};
+  co_return tl::unexpected{std::holds_alternative<Rejection>(order.error().why) ? refusal
+                                                                                : order.error()};
+}
+
+Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout) {
+  Market& market = call.market;
+  const ShowId show = checkout.wanted.show_id();
+  const auto admitted = co_await market.rooms.require_admission(call, show, checkout.queue_token);
+  if (!admitted && is(admitted.error(), Rejection::waiting_room) && checkout.once.key)
+    co_return co_await earlier_order_or(call, *checkout.once.key, admitted.error());
+  if (!admitted) co_return tl::unexpected{admitted.error()};
+
+  const OrderId drawn = market.ids.new_order_id(show.slot());
+  const auto claimed = co_await claim(market, checkout.once, drawn.bytes());
+  if (!claimed) co_return tl::unexpected{claimed.error()};
+  const OrderId id{claimed->id};
+  Allocator::Command hold =
+      Allocator::Hold{id, call.user(), std::move(checkout.wanted.items), checkout.hold_ms};
+  const auto held = co_await task_of(market.allocation, &AllocationService::allocate, show,
+                                     std::move(hold), call.deadline());
+  if (!held) co_return tl::unexpected{held.error()};
+  market.rooms.note_order_placed(call, show);
+  co_return PlacedOrder{id, Seen<Order>{held->version, {held->state, &*held->state->order}}};
+}
+
+// The ticket of a seat that nobody has held yet does not exist.
+bool may_be_a_seat(const Refusal& refusal) {
+  return is(refusal, Rejection::ticket_in_show) ||
+         (is(refusal, Rejection::not_found) && all_nodes_read_shows());
+}
+
+}  // namespace
+
+ShowId OrderRequest::show_id() const { return show ? *show : show_of(*items.front().ticket); }
+
+void reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms,
+                    MadeOnce once, Callback<Reservation> done) {
+  std::make_shared<Reserving>(market, ticket, std::move(buyer), hold_ms, once, std::move(done))
+      ->start();
+}
+
+Task<PlacedOrder> place_order(Invocation call, Checkout checkout) {
+  if (!checkout.wanted.names_one_ticket())
+    co_return co_await order_from_show(call, std::move(checkout));
+  Task<Reservation> reserving{[&](Callback<Reservation> done) {
+    reserve_ticket(call.market, *checkout.wanted.items.front().ticket, call.user(),
+                   checkout.hold_ms, checkout.once, std::move(done));
+  }};
+  auto reserved = co_await reserving;
+  if (!reserved && may_be_a_seat(reserved.error()))
+    co_return co_await order_from_show(call, std::move(checkout));
+  if (!reserved) co_return tl::unexpected{reserved.error()};
+  const OrderId id = reserved->order;
+  if (reserved->is_allocated || checkout.wants_whole_order) {
+    const auto order = co_await read_own_order(call, id);
+    if (order) co_return PlacedOrder{id, *order};
+    if (reserved->is_allocated) co_return tl::unexpected{order.error()};
+  }
+  co_return PlacedOrder{id, *std::move(reserved)};
+}
+
+Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::string category,
+                                        std::uint64_t quantity, std::string queue_token) {
+  Market& market = call.market;
+  const auto admitted = co_await market.rooms.require_admission(call, show, std::move(queue_token));
+  if (!admitted) co_return tl::unexpected{admitted.error()};
+  const WaiterId id{market.ids.new_order_id(show.slot()).bytes()};
+  Allocator::Command join = Allocator::JoinList{id, call.user(), std::move(category), quantity};
+  auto joined = co_await task_of(market.allocation, &AllocationService::allocate, show,
+                                 std::move(join), call.deadline());
+  if (joined) market.rooms.note_order_placed(call, show);
+  co_return joined;
+}
+
+Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt attempt) {
+  Market& market = call.market;
+  const auto allowed =
+      co_await task_of(market.declines, &DeclineLimit::begin_attempt, attempt.payment, call.user(),
+                       attempt.address, market.now());
+  if (!allowed && !is(allowed.error(), Rejection::too_many_declines))
+    co_return tl::unexpected{allowed.error()};
+  if (!allowed) {
+    // The repeat of a known payment tries no new card, and gets its first outcome.
+    auto known =
+        co_await task_of(market.orders, &OrderService::get, attempt.order, call.deadline());
+    if (!known) co_return known;
+    if (!known->state->find_payment(attempt.payment)) {
+      market.declines.note_refusal();
+      co_return tl::unexpected{allowed.error()};
+    }
+  }
+  const Order::StartPayment start{attempt.payment, call.user(), attempt.token};
+  const AskOptions options{market.now() + attempt.wait_ms, std::nullopt};
+  auto order = co_await task_of(market.orders, &OrderService::pay, attempt.order, start, options);
+  if (allowed) market.declines.end_attempt(attempt.payment, call.user(), order, market.now());
+  co_return order;
+}
+
+}  // namespace usher

@@ -1,0 +1,68 @@
+// A buyer's use cases: ordering, joining a waiting list, and paying.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/market/core/once.hpp"
+#include "actors/market/shows/allocation/allocator.hpp"
+
+namespace usher {
+
+// An order as it was born: its first version.
+struct Reservation {
+  OrderId order;
+  Order::Bought ticket;
+  UserId buyer;
+  TimeMs deadline = 0;
+  bool is_allocated = false;  // a repeat has found an order that a show's allocator placed
+};
+// For a standalone ticket or a resale, neither of which has a waiting room.
+void reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms,
+                    MadeOnce once, Callback<Reservation> done);
+
+struct OrderRequest {
+  std::optional<ShowId> show;     // if absent, every item names its ticket
+  std::vector<WantedItem> items;  // 1 to Order::tickets_max tickets
+
+  // Such a ticket may also be standalone or on resale.
+  [[nodiscard]] bool names_one_ticket() const {
+    return !show && items.size() == 1 && items.front().category.empty();
+  }
+  // The only show that the items can belong to. It may not exist.
+  [[nodiscard]] ShowId show_id() const;
+};
+
+struct Checkout {
+  OrderRequest wanted;
+  DurationMs hold_ms = 0;
+  MadeOnce once;
+  std::string queue_token = {};
+  bool wants_whole_order = false;  // instead of a Reservation, at the cost of a read
+};
+
+struct PlacedOrder {
+  OrderId id;
+  std::variant<Reservation, Seen<Order>> order;
+};
+
+// A show's places need admission by its waiting room, unless the request repeats a placed order.
+Task<PlacedOrder> place_order(Invocation call, Checkout checkout);
+// Needs admission too, so that the list is no way past the waiting room.
+Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::string category,
+                                        std::uint64_t quantity, std::string queue_token);
+
+struct PaymentAttempt {
+  OrderId order;
+  PaymentId payment;
+  std::string token;
+  std::string address;     // of the client, for the decline limits
+  DurationMs wait_ms = 0;  // for the gateway
+};
+
+// OrderService::pay within the decline limits. Past them it is rejected as too_many_declines.
+Task<Seen<Order>> pay_order(Invocation call, PaymentAttempt attempt);
+
+}  // namespace usher

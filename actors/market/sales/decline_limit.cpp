@@ -1,0 +1,96 @@
+#include "actors/market/sales/decline_limit.hpp"
+
+#include <caf/actor_system.hpp>
+#include <caf/event_based_actor.hpp>
+#include <caf/send.hpp>
+
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/runtime/exactly_once.hpp"
+#include "actors/runtime/messages.hpp"
+
+namespace usher {
+
+struct DeclineStep {
+  std::function<void(DeclineGuard&)> run;
+};
+
+}  // namespace usher
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::DeclineStep)
+
+namespace usher {
+namespace {
+
+caf::behavior decline_actor(caf::event_based_actor* self, const Runtime* runtime,
+                            const std::shared_ptr<DeclineGuard>& guard) {
+  needs_a_restart(self, *runtime, "the decline limit");
+  return {
+      [guard](const DeclineStep& step) { step.run(*guard); },
+      [self](Stop) {
+        self->quit();
+        return Stopped{};
+      },
+  };
+}
+
+DeclineGuard::Outcome attempt_outcome(const Answered<Seen<Order>>& order, const PaymentId& id) {
+  using Outcome = DeclineGuard::Outcome;
+  if (!order)
+    return std::holds_alternative<Failure>(order.error().why) ? Outcome::unknown : Outcome::settled;
+  const Order::Payment* payment = order->state->find_payment(id);
+  return payment && payment->is_challenged() ? Outcome::challenged : Outcome::settled;
+}
+
+}  // namespace
+
+DeclineLimit::DeclineLimit(caf::actor_system& system, const Runtime& runtime, MarketGauges& gauges,
+                           const DeclineLimits& limits, DeclineGuard::Tell tell)
+    : runtime_(runtime), gauges_(gauges) {
+  if (!limits.is_off())
+    actor_ = system.spawn<caf::lazy_init>(decline_actor, &runtime,
+                                          std::make_shared<DeclineGuard>(limits, std::move(tell)));
+}
+
+void DeclineLimit::post(std::function<void(DeclineGuard&)> step) const {
+  if (actor_) caf::anon_send(actor_, DeclineStep{std::move(step)});
+}
+
+void DeclineLimit::begin_attempt(PaymentId payment, UserId buyer, std::string address, TimeMs now,
+                                 Callback<std::monostate> done) const {
+  if (!actor_) return done(std::monostate{});
+  post([payment, buyer = std::move(buyer), address = std::move(address), now,
+        done = exactly_once(runtime_, std::move(done))](DeclineGuard& guard) {
+    const auto wait_s = guard.begin_attempt(payment, buyer, address, now);
+    if (!wait_s) return done(std::monostate{});
+    done(tl::unexpected(Refusal{Rejection::too_many_declines, 0, {}, DurationMs{*wait_s} * 1'000}));
+  });
+}
+
+void DeclineLimit::end_attempt(PaymentId payment, UserId buyer, const Answered<Seen<Order>>& order,
+                               TimeMs now) const {
+  post([payment, buyer = std::move(buyer), order, now](DeclineGuard& guard) {
+    if (!order) guard.count(payment, buyer, order.error().code, now);
+    guard.end_attempt(payment, attempt_outcome(order, payment), now);
+  });
+}
+
+void DeclineLimit::see(const Record& record) const {
+  const auto type = static_cast<RecordType>(record.type);
+  if (type != RecordType::order_payment_declined && type != RecordType::order_paid) return;
+  post([record](DeclineGuard& guard) {
+    const auto event = decode_event<Order>(record.type, record.schema, record.payload);
+    if (!event) return;
+    if (const auto* paid = std::get_if<Order::Paid>(&*event)) guard.settle(paid->payment);
+    if (const auto* declined = std::get_if<Order::PaymentDeclined>(&*event)) {
+      guard.count(declined->payment, declined->buyer, declined->code, record.time / 1'000);
+      guard.settle(declined->payment);
+    }
+  });
+}
+
+void DeclineLimit::hear(const std::string& news) const {
+  post([news, now = runtime_.clock.now_ms()](DeclineGuard& guard) { guard.hear(news, now); });
+}
+
+}  // namespace usher

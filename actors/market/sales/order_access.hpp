@@ -1,0 +1,24 @@
+// Reading an order on behalf of somebody. A caller who may not see it gets not_owner.
+#pragma once
+
+#include "actors/market/core/task.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+// An order together with the user who is paid for it.
+struct OrderSale {
+  Seen<Order> order;
+  UserId seller;
+
+  [[nodiscard]] bool is_refundable_by(const Principal& caller) const;
+};
+
+// Checks no permission.
+Task<OrderSale> read_sale(Market& market, OrderId id, TimeMs deadline);
+// For the buyer, the seller and the operator.
+Task<OrderSale> view_sale(Invocation call, OrderId id);
+Task<Seen<Order>> read_own_order(Invocation call, OrderId id);
+
+}  // namespace usher

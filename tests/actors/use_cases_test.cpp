@@ -1,0 +1,133 @@
+// The shop's rules hold for any caller of its use cases, without the routes.
+#include <doctest/doctest.h>
+
+#include "actors/market/admission/resale.hpp"
+#include "actors/market/customers/customer.hpp"
+#include "actors/market/sales/checkout.hpp"
+#include "actors/market/sales/order_access.hpp"
+#include "actors/market/sales/payment_service.hpp"
+#include "actors/market/shows/show_service.hpp"
+#include "tests/support/test_node.hpp"
+
+namespace use_cases_test {
+
+using namespace usher;
+using namespace usher::testing;
+
+namespace {
+
+const UserId ada{"ada"}, bob{"bob"}, eve{"eve"};
+constexpr DurationMs hour_ms = 3'600'000;
+
+struct Theatre {
+  TestNode node{{},
+                std::make_shared<MemoryDisk>(),
+                std::make_shared<ShiftedClock>(),
+                0,
+                nullptr,
+                {.per_buyer_max = 1}};
+  Market& market = node.market();
+
+  Invocation as(const Principal& caller) { return {market, caller, patience_ms}; }
+  template <class T>
+  Answered<T> run(Task<T> task) {
+    return node.wait<T>(std::move(task));
+  }
+
+  void change(ShowId show, const Show::Command& command) {
+    REQUIRE(run(task_of(market.shows, &ShowService::ask, show, command, as(ada).ask_options())));
+  }
+  ShowId publish(std::uint64_t shoppers_max = 0) {
+    const ShowId show = aligned_show_id(market.ids.new_ticket_id().bytes());
+    Show::Details details;
+    details.title = "Hamlet";
+    details.time_zone = "UTC";
+    details.starts_at = market.now() + hour_ms;
+    details.waiting_room = shoppers_max;
+    change(show, Show::Create{ada, details, {{"Stalls", Money{2'000}, 10, {}}}});
+    change(show, Show::MoveTo{ada, Show::Stage::published});
+    return show;
+  }
+  Answered<PlacedOrder> order(const UserId& buyer, ShowId show, std::optional<OnceKey> key = {}) {
+    return run(
+        place_order(as(buyer), {{show, {{"Stalls"}}}, hour_ms, {key, as(buyer).deadline()}}));
+  }
+  Answered<Seen<Order>> pay(const UserId& buyer, OrderId id, const std::string& card = "tok_visa") {
+    return run(pay_order(as(buyer),
+                         {id, market.ids.new_payment_id(id.slot()), card, "address", patience_ms}));
+  }
+};
+
+}  // namespace
+
+TEST_CASE_FIXTURE(Theatre, "only admitted visitors order or join the waiting list") {
+  const ShowId show = publish(/*shoppers_max=*/1);
+  CHECK(rejection_of(order(bob, show)) == Rejection::waiting_room);
+  CHECK(rejection_of(run(join_waiting_list(as(bob), show, "", 1, ""))) == Rejection::waiting_room);
+  const auto visit = [&](WaitingRoom::Action action) {
+    return run(market.rooms.visit(as(bob), show, action, "")).value().room->place;
+  };
+  REQUIRE(eventually([&] { return visit(WaitingRoom::Action::join).may_order(); }));
+  const OrderId placed = order(bob, show, OnceKey{}).value().id;
+
+  visit(WaitingRoom::Action::leave);
+  CHECK(rejection_of(order(bob, show)) == Rejection::waiting_room);
+  CHECK(order(bob, show, OnceKey{}).value().id == placed);
+}
+
+TEST_CASE_FIXTURE(Theatre,
+                  "a buyer past the decline limit cannot try another card, and others can") {
+  const ShowId show = publish();
+  const OrderId id = order(bob, show).value().id;
+  CHECK(rejection_of(pay(bob, id, "tok_chargeDeclined")) == Rejection::payment_declined);
+  CHECK(rejection_of(pay(bob, id)) == Rejection::too_many_declines);
+  CHECK(node.gauges().payments_limited == 1);
+  CHECK(pay(eve, order(eve, show).value().id));
+}
+
+TEST_CASE_FIXTURE(Theatre,
+                  "buyer and seller see a sale, and of the two only the seller refunds it") {
+  const OrderId id = order(bob, publish()).value().id;
+  REQUIRE(pay(bob, id));
+  CHECK(run(view_sale(as(bob), id)));
+  CHECK(run(view_sale(as(ada), id)));
+  CHECK(rejection_of(run(view_sale(as(eve), id))) == Rejection::not_owner);
+  CHECK(rejection_of(run(read_own_order(as(ada), id))) == Rejection::not_owner);
+  const auto refund = [&](const UserId& by) {
+    const RefundRequest request{RefundId{market.ids.new_payment_id(id.slot()).bytes()}, by, {}};
+    return run(task_of(market.payments, &PaymentService::refund, id, request, as(by).deadline()));
+  };
+  CHECK(rejection_of(refund(bob)) == Rejection::not_owner);
+  CHECK(refund(ada));
+}
+
+TEST_CASE_FIXTURE(Theatre, "a ticket can be offered again until its show begins") {
+  const OrderId id = order(bob, publish()).value().id;
+  const TicketId ticket = pay(bob, id).value().state->ticket.id;
+  const Pass pass =
+      run(task_of(market.admission, &AdmissionService::pass_of, ticket, bob, as(bob).deadline()))
+          .value();
+  CHECK(run(resale_offer(as(bob), pass, Money{1'000}, false)));
+  node.clock().advance_ms(hour_ms);
+  CHECK(rejection_of(run(resale_offer(as(bob), pass, Money{1'000}, false))) ==
+        Rejection::resale_closed);
+}
+
+TEST_CASE_FIXTURE(Theatre,
+                  "an account closes once its show is cancelled, and its listings go with it") {
+  const Email name{"ada@example.com"};
+  const AccountRow account{name, 1,
+                           *node.ask(name, Account::SignUp{ada, name.text, "hash"}).value().state};
+  const TicketId listed = market.ids.new_ticket_id();
+  REQUIRE(node.ask(listed, Ticket::Create{{ada, "Concert", Money{2'000}}}));
+  const ShowId show = publish();
+  CHECK(rejection_of(run(close_account(as(ada), account))) == Rejection::account_in_use);
+  CHECK_FALSE(node.get(listed).value().state->withdrawn);
+
+  change(show, Show::MoveTo{ada, Show::Stage::cancelled});
+  CHECK(rejection_of(run(close_account(as(eve), account))) == Rejection::not_owner);
+  CHECK(run(close_account(as(ada), account)).value().state->closed);
+  CHECK(node.get(listed).value().state->withdrawn);
+}
+
+}  // namespace use_cases_test
