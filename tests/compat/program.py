@@ -6,6 +6,7 @@ import os
 import re
 import socket
 import subprocess
+import tarfile
 import tempfile
 import time
 from dataclasses import dataclass, field
@@ -71,7 +72,9 @@ class Node:
                 "Content-Type": "application/json", "Accept": "application/json",
                 **(headers or {})})
             response = connection.getresponse()
-            answer = Answer(response.status, response.headers, response.read().decode())
+            is_pdf = response.headers.get_content_type() == "application/pdf"
+            text = response.read().decode("latin-1" if is_pdf else "utf-8")
+            answer = Answer(response.status, response.headers, text)
         assert expect in (None, answer.status), f"{method} {path}: {answer.status} {answer.text}"
         return answer
 
@@ -95,6 +98,13 @@ class Program:
     def _full_environment(self) -> dict[str, str]:
         return {"PATH": os.environ["PATH"], **SECRETS, **self.environment}
 
+    def unpack(self, file: Path, recorded_at: int) -> None:
+        """Also sets the program's clock to the time of the recording, so fixtures never expire."""
+        with tarfile.open(file) as archive:
+            archive.extractall(self.folder)
+        self.environment = {"LD_PRELOAD": os.environ["USHER_OTHER_CLOCK"],
+                            "USHER_TEST_CLOCK_AHEAD_S": str(recorded_at + 2 - int(time.time()))}
+
     def run(self, *arguments: str) -> str:
         done = subprocess.run([str(self.binary), *arguments], cwd=self.folder, text=True,
                               env=self._full_environment(), capture_output=True, timeout=TIMEOUT_S)
@@ -115,6 +125,17 @@ class Program:
                 raise
             finally:
                 process.terminate()
+
+
+def without_machine_details(entry: tarfile.TarInfo) -> tarfile.TarInfo | None:
+    entry.uid, entry.gid, entry.uname, entry.gname = 0, 0, "", ""
+    return None if Path(entry.name).name.startswith("LOG") else entry
+
+
+def pack(file: Path, folder: Path, directories: list[str]) -> None:
+    with tarfile.open(file, "w:xz") as archive:
+        for name in directories:
+            archive.add(folder / name, name, filter=without_machine_details)
 
 
 def cluster_settings(size: int) -> list[dict[str, str]]:

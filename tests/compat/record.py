@@ -3,11 +3,11 @@
 
 Each NAME.tar.xz holds data directories. NAME.json holds the requests that the release answered on
 them, with its answers. upgrade_test.py repeats those requests against the current program.
+record_market.py describes the fixtures for shows, ticket codes and mail.
 """
 import argparse
 import json
 import shutil
-import tarfile
 import tempfile
 import time
 from pathlib import Path
@@ -15,7 +15,9 @@ from typing import Any
 
 import surface
 from charges_stub import Charges, serve_charges
-from program import JWT_KEY, OPERATOR, SMALL, Answer, Node, Program, eventually, serve_cluster
+from market import SETTINGS
+from program import JWT_KEY, OPERATOR, SMALL, Answer, Node, Program, eventually, pack, serve_cluster
+from record_market import record_market
 
 # Fields that differ between two identical requests.
 VOLATILE = {"expiresInMs", "serverTime", "ageMs"}
@@ -119,14 +121,7 @@ class Recording:
         lines = ",\n".join(json.dumps(exchange) for exchange in self.exchanges)
         target.with_suffix(".json").write_text(
             f'{json.dumps(facts)[:-1]}, "exchanges": [\n{lines}\n]}}\n')
-        with tarfile.open(target.with_suffix(".tar.xz"), "w:xz") as archive:
-            for name in directories:
-                archive.add(folder / name, name, filter=without_machine_details)
-
-
-def without_machine_details(entry: tarfile.TarInfo) -> tarfile.TarInfo | None:
-    entry.uid, entry.gid, entry.uname, entry.gname = 0, 0, "", ""
-    return None if Path(entry.name).name.startswith("LOG") else entry
+        pack(target.with_suffix(".tar.xz"), folder, directories)
 
 
 def write_list(file: Path, names: set[str]) -> None:
@@ -189,6 +184,9 @@ def main() -> None:
         shutil.copy(file, out)
     routes = surface.routes((arguments.checkout / "docs/openapi.yaml").read_text())
     write_list(out / "routes.txt", routes)
+    write_list(out / "golden.txt", surface.golden_files(arguments.checkout))
+    write_list(out / "headers.txt", surface.headers(arguments.checkout))
+    pack(out / "blog.tar.xz", arguments.checkout, ["examples/blog"])
     with tempfile.TemporaryDirectory() as folder:
         program = Program(arguments.checkout.resolve() / "build/release/usher", Path(folder))
         write_list(out / "flags.txt", surface.commands_and_flags(program))
@@ -197,6 +195,9 @@ def main() -> None:
             record_currency(program, out, currency)
         if "GET /api/admin/cluster" in routes:
             record_cluster(program, out)
+        if "GET /api/shows" in routes:
+            for name in SETTINGS:
+                record_market(program.binary, out, name)
 
 
 if __name__ == "__main__":

@@ -1,7 +1,12 @@
-"""Lists the names that other programs depend on: commands, flags, routes and metrics."""
+"""Lists what other programs depend on: commands, flags, routes, metrics, headers and formats."""
+import hashlib
 import re
+from pathlib import Path
 
 from program import Node, Program
+
+INSTALLED = ("actors/cluster", "actors/runtime", "base", "consensus", "http/front", "persistence",
+             "service")
 
 
 def commands_and_flags(program: Program, *command: str) -> set[str]:
@@ -26,3 +31,14 @@ def metrics(node: Node) -> set[str]:
     for name, labels in re.findall(r"^(\w+)(\{.*\})? ", node.get("/metrics").text, re.M):
         found |= {name} | {f"{name}{{{label}}}" for label in re.findall(r'(\w+)="', labels)}
     return found
+
+
+def headers(root: Path) -> set[str]:
+    return {str(file.relative_to(root)) for folder in INSTALLED
+            for file in (root / folder).rglob("*") if file.suffix in (".h", ".hpp")}
+
+
+def golden_files(checkout: Path) -> set[str]:
+    """Each file's name and digest. Its folder may change."""
+    return {f"{file.name} {hashlib.sha256(file.read_bytes()).hexdigest()[:16]}"
+            for file in checkout.glob("tests/**/golden/**/*") if file.is_file()}

@@ -1,9 +1,7 @@
 """What a release stored opens whole, and programs written against it keep working."""
 import json
 import os
-import tarfile
 import tempfile
-import time
 import unittest
 from pathlib import Path
 
@@ -38,14 +36,9 @@ class ReleaseCase(unittest.TestCase):
             self.settings["payments.amounts"] = "any"
 
     def unpack(self, name):
-        """Also sets the program's clock to the time of the recording, so fixtures never expire."""
-        with tarfile.open(self.release / f"{name}.tar.xz") as archive:
-            archive.extractall(self.program.folder)
         self.recorded = json.loads((self.release / f"{name}.json").read_text())
         self.user, self.orders = self.recorded["user"], self.recorded["orders"]
-        self.program.environment = {
-            "LD_PRELOAD": os.environ["USHER_OTHER_CLOCK"],
-            "USHER_TEST_CLOCK_AHEAD_S": str(self.recorded["time"] + 2 - int(time.time()))}
+        self.program.unpack(self.release / f"{name}.tar.xz", self.recorded["time"])
 
     def listed(self, name):
         names = set((self.release / name).read_text().splitlines())

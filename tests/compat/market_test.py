@@ -1,0 +1,106 @@
+"""Replays the fixtures of record_market.py: the same mail, responses and refusals."""
+import gzip
+import json
+import os
+import re
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+from market import SETTINGS, Client, differences, response_of, serve_fixture
+from program import TIMEOUT_S, Program
+
+BINARY = Path(os.environ["USHER_BIN"]).resolve()
+RELEASES = sorted(file.parent for file in Path(__file__).parent.glob("releases/*/market.json.gz"))
+needs_raft = unittest.skipUnless((BINARY.parent / "libusher_raft.so").exists(), "no Raft core")
+
+
+def without_tokens(mails):
+    """A link's token has a random nonce. The recorded changes use the tokens of the release."""
+    return [mail | {"text": re.sub(r"#token=\w+", "#token", mail["text"])} for mail in mails]
+
+
+class Replay(unittest.TestCase):
+    maxDiff = None
+
+    def releases(self, name):
+        self.assertTrue(RELEASES)
+        for release in RELEASES:
+            self.label = f"{release.name}/{name}"
+            self.recorded = json.loads(gzip.decompress((release / f"{name}.json.gz").read_bytes()))
+            self.program = Program(BINARY, Path(self.enterContext(tempfile.TemporaryDirectory())))
+            self.program.unpack(release / f"{name}.tar.xz", self.recorded["time"])
+            yield self.program
+
+    def client(self, node):
+        return Client(node, self.recorded["names"], self.recorded["callers"])
+
+    def changed(self, node, old):
+        new = response_of(self.client(node).send(*old["request"]))
+        return [f"{old['request']} {path}: was {was!r}, is {now!r}"
+                for path, (was, now) in differences(old["response"], new, old["varies"]).items()]
+
+    def replay_mail_and_reads(self, nodes, restored=False):
+        sent = self.client(nodes[0]).sent_mail(self.program.folder)
+        self.assertEqual(without_tokens(sent), without_tokens(self.recorded["mail"]), self.label)
+        found = [line for turn, old in enumerate(self.recorded["reads"])
+                 if not (restored and "/events" in old["request"][1])  # a restore voids cursors
+                 for line in self.changed(nodes[turn % len(nodes)], old)]
+        self.assertEqual(len(found), 0, "\n".join([self.label, *found]))
+
+    def replay(self, name):
+        with serve_fixture(self.program, name) as nodes:
+            self.replay_mail_and_reads(nodes)
+            for old in self.recorded["changes"]:
+                is_read = old["request"][1].startswith("GET")
+                deadline = time.monotonic() + (TIMEOUT_S if is_read else 0)
+                while found := self.changed(nodes[0], old):
+                    self.assertLess(time.monotonic(), deadline, "\n".join([self.label, *found]))
+                    time.sleep(0.05)
+
+    def replay_standalone(self, name):
+        for program in self.releases(name):
+            program.run("verify", "data")
+            self.replay(name)
+            program.run("verify", "data")
+
+    def replay_backup(self, name, backups):
+        for program in self.releases(name):
+            program.run("restore", backups, "restored")
+            program.run("verify", "restored")
+            program.run("rebuild", "restored")
+            with program.serve("restored", SETTINGS["payouts"]) as node:
+                self.replay_mail_and_reads([node], restored=True)
+
+    def test_a_shop_without_payouts_behaves_as_recorded(self):
+        self.replay_standalone("market")
+
+    def test_a_shop_with_payouts_behaves_as_recorded(self):
+        self.replay_standalone("payouts")
+
+    def test_a_backup_restores_and_rebuilds(self):
+        self.replay_backup("payouts", "data.backups")
+
+    def test_a_backup_of_a_partly_replicated_cluster_restores_whole(self):
+        self.replay_backup("partial", "node1.backups")
+
+    @needs_raft
+    def test_a_partly_replicated_cluster_behaves_as_recorded(self):
+        for program in self.releases("partial"):
+            self.replay("partial")
+            for directory in program.folder.glob("node?"):
+                program.run("verify", directory.name)
+
+
+class Comparison(unittest.TestCase):
+    def test_only_an_added_field_is_no_difference(self):
+        old = {"rows": [{"price": 1}]}
+        self.assertFalse(differences(old, {"rows": [{"price": 1, "fee": 0}]}, []))
+        for rows in ([{"price": 2}], [{"price": "1"}], [{}], [], [{"price": 1}] * 2):
+            self.assertTrue(differences(old, {"rows": rows}, []), rows)
+
+
+if __name__ == "__main__":
+    result = unittest.main(exit=False).result
+    raise SystemExit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)
