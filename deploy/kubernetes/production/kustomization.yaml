@@ -15,7 +15,7 @@ resources:
 images:
   - name: usher
     newName: registry.example.com/usher
-    newTag: 0.3.0
+    newTag: 0.4.0
 # Nodes are added and removed by `usher cluster`, too: docs/deployment.md.
 replicas:
   - {name: usher, count: 3}
