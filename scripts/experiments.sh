@@ -30,11 +30,9 @@ fuzz() {  # NAME [libFuzzer arguments]
     die "no fuzzer '$name'"
   fi
   shift
-  need build lint
-  cmake -S . -B build/fuzz -G Ninja -DCMAKE_BUILD_TYPE=RelWithDebInfo \
-    -DCMAKE_CXX_COMPILER=clang++ -DUSHER_FUZZ=ON >&2
-  cmake --build build/fuzz -j "${jobs:?}" --target "${name}_fuzz" >&2
-  mkdir -p "build/fuzz/found/$name"  # what is new goes there, not to the kept corpus
+  need build fuzz
+  build fuzz --target "${name}_fuzz" >&2
+  # New inputs go to the first folder, not to the kept corpus.
   exec_there "$PWD/build/fuzz/tests/fuzz/${name}_fuzz" "$PWD/build/fuzz/found/$name" \
     "$PWD/tests/fuzz/corpus/$name" -timeout=2 "$@"
 }

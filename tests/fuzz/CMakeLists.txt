@@ -10,41 +10,38 @@ endif()
 # Parsers of text also get inputs as large as a request body.
 set(with_large_inputs config cookie_jwt ids_cursors json_body seats)
 
+# fuzzed_sources(FOLDER PATTERN...): instruments each PATTERN.cpp, wherever it is below FOLDER.
+function(fuzzed_sources folder)
+  foreach(pattern IN LISTS ARGN)
+    file(GLOB_RECURSE found CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/${folder}/${pattern}.cpp)
+    if(NOT found)
+      message(FATAL_ERROR "${folder} has no ${pattern}.cpp")
+    endif()
+    # No target calls these codecs, and they are slow to compile.
+    list(FILTER found EXCLUDE REGEX "/(admission|allocator|delivery|seller|show|waiter)_codec.cpp$")
+    target_sources(usher_fuzzed PRIVATE ${found})
+  endforeach()
+endfunction()
+
 if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
-  # What is fuzzed has to be instrumented, or libFuzzer is blind. Only these files: Clang 14 can't
-  # compile asio's coroutines, and no parser has any.
-  set(parsed_by_http front/accept front/ascii front/base64 front/errors front/etag front/json
-                     front/protocol/framing front/sse/public_event front/fields front/next_link
-                     front/json_body front/message front/rate_limit front/text requests/auth
-                     requests/order_request requests/refund_request views/sale_view
-                     requests/email requests/validation routes/listing views/conditional
-                     views/admission_view views/json_views views/problem)
-  list(TRANSFORM parsed_by_http PREPEND ${CMAKE_SOURCE_DIR}/http/)
-  list(TRANSFORM parsed_by_http APPEND .cpp)
-  file(GLOB read_back CONFIGURE_DEPENDS
-       ${CMAKE_SOURCE_DIR}/base/*.cpp ${CMAKE_SOURCE_DIR}/actors/market/domain/*.cpp
-       ${CMAKE_SOURCE_DIR}/actors/market/codec/*.cpp
-       ${CMAKE_SOURCE_DIR}/actors/market/workers/sealing.cpp
-       ${CMAKE_SOURCE_DIR}/actors/market/seating/*.cpp ${CMAKE_SOURCE_DIR}/http/requests/shows/*.cpp
-       ${CMAKE_SOURCE_DIR}/actors/market/shows/local_time.cpp
-       ${CMAKE_SOURCE_DIR}/actors/market/customers/sealed_tokens.cpp
-       ${CMAKE_SOURCE_DIR}/actors/market/mail/mime.cpp
-       ${CMAKE_SOURCE_DIR}/actors/market/admission/ticket_code.cpp
-       ${CMAKE_SOURCE_DIR}/actors/runtime/model/*.cpp ${CMAKE_SOURCE_DIR}/actors/runtime/codec/*.cpp
-       ${CMAKE_SOURCE_DIR}/actors/runtime/routing/ask_frames.cpp
-       ${CMAKE_SOURCE_DIR}/actors/runtime/replication/replica_frames.cpp
-       ${CMAKE_SOURCE_DIR}/actors/cluster/membership/layout.cpp
-       ${CMAKE_SOURCE_DIR}/actors/market/payments/currency_scale.cpp
-       ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_amounts.cpp
-       ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_json.cpp
-       ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_objects.cpp
-       ${CMAKE_SOURCE_DIR}/actors/market/payments/stripe_webhook.cpp
-       ${CMAKE_SOURCE_DIR}/actors/runtime/queries/query_frames.cpp
-       ${CMAKE_SOURCE_DIR}/actors/runtime/queries/log_pages.cpp
-       ${CMAKE_SOURCE_DIR}/config/*.cpp ${CMAKE_SOURCE_DIR}/consensus/*.cpp
-       ${CMAKE_SOURCE_DIR}/persistence/wal/acked_file.cpp
-       ${CMAKE_SOURCE_DIR}/persistence/checksum.cpp ${CMAKE_SOURCE_DIR}/persistence/journal/record_codec.cpp)
-  add_library(usher_fuzzed STATIC ${parsed_by_http} ${read_back})
+  # libFuzzer needs instrumented code. Only the parsers and what they link to are compiled, which
+  # saves time and avoids asio's coroutines, which Clang 14 cannot compile.
+  add_library(usher_fuzzed STATIC)
+  fuzzed_sources(base charset currency hex host_port ids read_file text trace)
+  fuzzed_sources(config *)
+  fuzzed_sources(consensus *)
+  fuzzed_sources(persistence acked_file checksum record_codec)
+  fuzzed_sources(actors/runtime codec/* model/* ask_frames log_pages query_frames replica_frames)
+  fuzzed_sources(actors/cluster layout)
+  fuzzed_sources(actors/market/domain mail money order* purchase rejection show ticket*)
+  fuzzed_sources(actors/market *codec stream_names currency_scale local_time mime plan_layout
+                 sealed_tokens sealing seat_picker seat_plan stripe_amounts stripe_json
+                 stripe_objects stripe_webhook ticket_code)
+  fuzzed_sources(http/front accept ascii base64 errors etag fields framing json json_body message
+                 next_link public_event rate_limit text)
+  fuzzed_sources(http/requests auth email order_request refund_request shows/* validation)
+  fuzzed_sources(http/routes listing)
+  fuzzed_sources(http/views admission_view conditional json_views problem sale_view)
   target_compile_options(usher_fuzzed PUBLIC -fsanitize=fuzzer-no-link,address,undefined
                          -fno-sanitize-recover=undefined)
   target_link_options(usher_fuzzed PUBLIC -fsanitize=fuzzer,address,undefined)
@@ -58,6 +55,7 @@ else()
   target_compile_definitions(usher_fuzz_replay PRIVATE USHER_FUZZ_INPUT_SECONDS=${input_seconds})
 endif()
 
+add_custom_target(fuzzers)
 file(GLOB fuzzers CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_fuzz.cpp)
 foreach(source IN LISTS fuzzers)
   get_filename_component(target ${source} NAME_WE)
@@ -65,7 +63,10 @@ foreach(source IN LISTS fuzzers)
   set(corpus ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name})
   if(TARGET usher_fuzzed)
     add_executable(${target} ${source})
-    set(arguments -runs=20000 -seed=1 -timeout=${input_seconds} ${corpus})
+    # libFuzzer adds new inputs to the first folder, which must not be the kept corpus.
+    set(found ${CMAKE_BINARY_DIR}/found/${name})
+    file(MAKE_DIRECTORY ${found})
+    set(arguments -max_total_time=60 -timeout=${input_seconds} ${found} ${corpus})
   else()
     add_executable(${target} ${source} $<TARGET_OBJECTS:usher_fuzz_replay>)
     set(arguments ${corpus})
@@ -74,6 +75,7 @@ foreach(source IN LISTS fuzzers)
     endif()
   endif()
   target_link_libraries(${target} PRIVATE ${fuzzed})
+  add_dependencies(fuzzers ${target})
   add_test(NAME fuzz_${name} COMMAND ${target} ${arguments})
   set_tests_properties(fuzz_${name} PROPERTIES TIMEOUT 120)
 endforeach()
