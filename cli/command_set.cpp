@@ -186,7 +186,7 @@ void add_export(CommandSet& all) {
     std::vector<std::string> data;
   };
   auto [exports, told] =
-      all.add<Told>(&all.app(), "export", "Write every event of a stopped node as a line of JSON",
+      all.add<Told>(&all.app(), "export", "Write a stopped node's public events as JSON lines",
                     [](const Told& it) { return export_events(it.data); });
   exports
       ->add_option("data", told.data,

@@ -1,4 +1,4 @@
-# The manual: page sizes and links, and the commands of the README and the runbook.
+# The manual: page sizes and links, and the commands in its examples.
 find_package(Python3 COMPONENTS Interpreter)
 if(NOT Python3_FOUND)
   return()

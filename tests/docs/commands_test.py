@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
-"""Runs the `sh` blocks of the README and the runbook against real nodes.
+"""Runs the `sh` blocks of the README, the runbook and the pages on shows against real nodes.
 
 Usage: commands_test.py USHER [PART OF A TITLE]
 
-Every command must succeed, and a line that ends in `# prints TEXT` must print that text. Each
-runbook section gets a new cluster, which must have its data and accept writes afterwards.
+Every command must succeed, and a line that ends in `# prints TEXT` must print that text. A line
+that ends in `# fails with TEXT` must instead get an HTTP error with that text. Each runbook section
+gets a new cluster, which must have its data and accept writes afterwards.
 
 The blocks run in a scratch checkout with free ports and four shards. Its ./dev neither builds nor
 starts nginx, so node 1 stands in for the balancer. `./dev test` is the one command that is skipped.
@@ -30,6 +31,7 @@ HELPERS = r"""
 set -euxo pipefail
 curl() { command curl --fail-with-body --noproxy '*' "$@"; }
 prints() { tee -a printed | grep -F -- "$1"; }
+fails_with() { if "${@:2}" >refusal; then false; else prints "$1" <refusal; fi; }
 ready() { until curl -s "$1/readyz"; do sleep 0.2; done; }
 cluster_ready() { until [ -s data-cluster/port ]; do kill -0 $!; sleep 0.2; done; }
 """
@@ -58,12 +60,20 @@ def blocks(text):
     return re.findall(r"(?ms)^ *```sh\n(.*?)^ *```", text)
 
 
+def examples(page):
+    found = blocks((ROOT / "docs" / page).read_text(encoding="utf-8"))
+    assert found, page
+    return "".join(found)
+
+
 def scenarios():
     launch, purchase, failover = blocks((ROOT / "README.md").read_text(encoding="utf-8"))
     run, cluster, test = [line.split("#")[0].strip() for line in launch.splitlines()]
     assert test == "./dev test"
-    yield "README, one node", (
-        f"{run} --listen 127.0.0.1:3000 &\nready http://127.0.0.1:3000\n{purchase}")
+    node = f"{run} --listen 127.0.0.1:3000 &\nready http://127.0.0.1:3000\n"
+    yield "README, one node", node + purchase
+    for page in ["show-orders.md", "tickets.md", "waiting-room.md"]:
+        yield page, node + examples("shows.md") + examples(page)
 
     runbook = (ROOT / "docs/runbook.md").read_text(encoding="utf-8")
     introduction, *sections = runbook.split("\n## ")
@@ -127,6 +137,7 @@ def passes(usher, title, script):
         make_checkout(folder, usher)
         script = re.sub(r"\b300(\d)\b", lambda port: str(base + int(port[1])), script)
         script = re.sub(r"# prints (.*)", lambda text: "| prints " + shlex.quote(text[1]), script)
+        script = re.sub(r"(?m)^(.*)# fails with (\w+)$", r"fails_with \2 \1", script)
         environment = {name: value for name, value in os.environ.items()
                        if not name.startswith(("JWT_", "STRIPE_", "USHER_"))}
         with (folder / "log").open("a") as log:

@@ -58,6 +58,19 @@ class Manual(unittest.TestCase):
                 pending += [target for target, _ in links(page)]
         self.assertEqual(set((ROOT / "docs").rglob("*.md")) - reached, set())
 
+    def test_the_blog_includes_only_the_headers_listed_for_applications(self):
+        listed = set()
+        for folder, names in re.findall(r"(?m)^\| `([\w/]+)` \| `(.*\.hpp)` \|",
+                                        prose(ROOT / "docs/your-own-application.md")):
+            for name in names.split("`, `"):
+                headers = set((ROOT / folder).glob(name))
+                self.assertTrue(headers, f"{folder}/{name}")
+                listed |= headers
+        included = {ROOT / header for source in (ROOT / "examples/blog").rglob("*.?pp")
+                    for header in re.findall(r'#include "(?!examples/)(.+)"', prose(source))}
+        self.assertTrue(included)
+        self.assertEqual(included - listed, set())
+
     def test_alerts_cite_existing_headings(self):
         cited = re.findall(r"(\w+\.md), ([^.]+)\.", prose(ROOT / "deploy/alerts.yml"))
         self.assertTrue(cited)

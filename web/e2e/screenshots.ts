@@ -1,5 +1,7 @@
 // Pictures of every page, for people to look at: web/screenshots/<page>-<theme>-<width>.png.
+import { execFile } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
+import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { everyPage, type Tour } from './support/everyPage';
@@ -9,18 +11,19 @@ const folder = 'screenshots';
 const sizes = { phone: { width: 360, height: 780 }, desktop: { width: 1280, height: 1000 } };
 const themes = ['light', 'dark'] as const;
 const only = process.env.SHOTS?.split(','); // names, to look at a few only
+const forReadme = process.env.SHOTS === 'readme'; // replaces the two pictures in docs/images
 
 mkdirSync(folder, { recursive: true });
 const house = withNode('--order-ttl', '15m');
 const hasty = withNode('--order-ttl', '2s');
 
-test('pictures of every page', async () => {
+test.skipIf(forReadme)('pictures of every page', async () => {
   const tour = await everyPage(house);
   const places = tour.places.filter(({ name }) => only?.includes(name) ?? true);
   await picture(tour.visitors, places.map((place) => [place.name, () => shown(tour, place)]));
 });
 
-test('pictures of what passes soon', async () => {
+test.skipIf(forReadme)('pictures of what passes soon', async () => {
   const stranger = await hasty.visitor();
   const [ada, client] = await hasty.signedIn('ada');
   const shots: [string, () => Promise<Page>][] = [
@@ -49,6 +52,29 @@ test('pictures of what passes soon', async () => {
     }],
   ];
   await picture([stranger, ada], shots.filter(([name]) => only?.includes(name) ?? true));
+});
+
+test.runIf(forReadme)('the pictures of the README', async () => {
+  const filling = promisify(execFile)('python3', ['-B', '../scripts/demo.py']);
+  filling.child.stdin?.end(`Usher serves ${house.url}\nTry: \n`); // the server's greeting
+  await filling;
+  const [buyer] = await house.signedIn('buyer', { viewport: { width: 1200, height: 860 }, reducedMotion: 'reduce' });
+  const { page } = buyer;
+  await buyer.goto('/shows');
+  await page.getByRole('link', { name: /Midsummer/ }).click();
+  const map = page.getByRole('application', { name: 'Seat map' });
+  await map.waitFor();
+  await page.getByLabel('Number of tickets').first().selectOption('2');
+  await page.screenshot({ path: '../docs/images/show.png' });
+
+  await page.getByRole('button', { name: /^Reserve 2/ }).click();
+  await page.getByRole('button', { name: /^Pay / }).click();
+  const code = page.getByRole('img', { name: /^QR code/ }).first();
+  await code.waitFor();
+  await page.setViewportSize({ width: 364, height: 860 });
+  await buyer.goto('/wallet');
+  await code.waitFor();
+  await page.screenshot({ path: '../docs/images/ticket.png' });
 });
 
 async function shown(tour: Tour, place: Tour['places'][number]): Promise<Page> {
