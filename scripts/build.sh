@@ -17,7 +17,22 @@ build() {  # PRESET [cmake --build arguments]
   GLIBC_TUNABLES=glibc.malloc.hugetlb=1 cmake --build --preset "$preset" -j "${jobs:?}" "$@"
 }
 
+announce_build() {  # says how long to expect, unless the server is up to date
+  local duration stale all
+  duration=$(grep -so 'about [0-9]* minutes on two cores' README.md) || return 0
+  if [ ! -x build/release/usher ]; then
+    say "the first build takes $duration"
+    return
+  fi
+  # A dry run of build.ninja stops at CMake's check for new files. Under another name it goes on.
+  ln -sf build.ninja build/release/dry-run.ninja
+  stale=$(ninja -C build/release -f dry-run.ninja -n usher 2>&1 | grep -c 'Building CXX') || return 0
+  all=$(ninja -C build/release -t commands usher | grep -c '\.o -c ')
+  say "compiling $stale of $all units; a full build takes $duration"
+}
+
 build_shop() {  # program and page
+  announce_build
   need build
   need_cluster
   say "building usher (release)"
@@ -40,6 +55,7 @@ run() {
   if [ -n "$is_demo" ]; then
     need demo
     folder=$PWD/build/demo-data
+    arguments=(--set log.access=false "${arguments[@]}")  # it would bury the address and accounts
     exec > >(python3 scripts/demo.py)
   fi
   exec_there "$PWD/build/release/usher" serve --config "$PWD/config/usher.toml" --data "$folder" \

@@ -11,6 +11,7 @@ from typing import Any
 SELLER, BUYER, AUDIENCE = "seller@example.com", "buyer@example.com", "audience@example.com"
 PASSWORD = "demo-password"
 ANNOUNCEMENT = "Usher serves "
+LAST_STARTUP_LINE = "Try: "
 
 
 class User:
@@ -117,10 +118,13 @@ def open_demo(address: str) -> str:
 
 def main() -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # this ends when the server does
+    address = ""
     for line in sys.stdin:
         print(line, end="", flush=True)
         if line.startswith(ANNOUNCEMENT):
-            print(open_demo(line.removeprefix(ANNOUNCEMENT).strip()), flush=True)
+            address = line.removeprefix(ANNOUNCEMENT).strip()
+        elif line.startswith(LAST_STARTUP_LINE):
+            print(open_demo(address), flush=True)
 
 
 if __name__ == "__main__":

@@ -10,7 +10,7 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
 
   run [ARGS]        build the server and web page, then serve http://127.0.0.1:3000 from ./data
                     ARGS go to `usher serve`: --listen HOST:PORT, --order-ttl 2m, ...
-  run --demo [ARGS] the same with a few shows on sale, from build/demo-data
+  run --demo [ARGS] the same with a few shows on sale and no access log, from build/demo-data
   cluster [N] [--port P] [--data DIR] [--order-ttl T]
                     run a local cluster of N nodes (default 3). Node k listens on 127.0.0.1:P+k-1
                     (default P: 3001); nginx, if available, balances on P-1. DIR/node-k (default
@@ -36,8 +36,12 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
   test --asan       run the tests under the address and undefined-behaviour sanitizers
   test --deploy     test deploy/ against Prometheus, nginx, dpkg, Podman (needs root) and a
                     Kubernetes API server (needs micromamba)
+  test --release [STEP...]
+                    run the checks that `test` leaves out (needs root and takes hours), or only the
+                    named steps: tsan, fuzz, web, deploy, upgrade, long, asan, image. Steps and
+                    tests that have passed on the same sources are not repeated
   package           build a Debian package, including the web page, in build/package
-  build [PRESET]    configure and build: dev (default), release, asan, or tsan (the lab only)
+  build [PRESET]    configure and build: dev (default), release, asan, fuzz, or tsan (the lab only)
   sim [ARGS]        run the deterministic simulation: --seeds 10000 --from 1, --list-mutations
   explore [ARGS]    search for a schedule that breaks an invariant, then shrink, replay and draw it:
                     --schedule pct:3 --seeds 10000, --race lost_update, replay FILE, list
@@ -54,7 +58,7 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
                     --experiments skew,hold, --smoke --out DIR, --help, ...
   e2e [ARGS]        test the web page in headless Chromium; ARGS go to vitest: -t 'race', ...
   screenshots       capture every page in both themes and two widths into web/screenshots;
-                    SHOTS=list,sell selects pages
+                    SHOTS=list,sell selects pages, and SHOTS=readme retakes the README's pictures
   format            format all C++
   lint --quick      the CI's checks: formatting, shell scripts, clang-tidy on the storage and domain
                     code, and each language's linters on files not in scripts/lint/baseline.txt

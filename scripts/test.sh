@@ -3,6 +3,11 @@
 
 selection=(--label-exclude '^long$')  # ctest arguments; --long clears them
 
+set_sanitizer_options() {
+  export ASAN_OPTIONS=${ASAN_OPTIONS:-detect_stack_use_after_return=1:strict_string_checks=1}
+  export UBSAN_OPTIONS=${UBSAN_OPTIONS:-print_stacktrace=1}
+}
+
 test_deploy() {
   need build test package deploy
   need_kubernetes
@@ -28,6 +33,10 @@ test_folder() {  # FOLDER [ctest arguments]
 }
 
 test_all() {
+  if [ "${1:-}" = --release ]; then
+    test_release "${@:2}"
+    return
+  fi
   local argument others=() with_lint=''
   for argument; do
     if [ "$argument" = --long ]; then
@@ -57,8 +66,7 @@ test_all() {
   if [ "${1:-}" = --asan ]; then
     preset=asan
     shift
-    export ASAN_OPTIONS=${ASAN_OPTIONS:-detect_stack_use_after_return=1:strict_string_checks=1}
-    export UBSAN_OPTIONS=${UBSAN_OPTIONS:-print_stacktrace=1}
+    set_sanitizer_options
   fi
   need build test
   need_cluster

@@ -1,0 +1,84 @@
+# shellcheck shell=bash
+# The steps of ./dev test --release. scripts/resume.sh runs them and remembers what has passed.
+
+# Quick steps come first, so that their failures show early.
+readonly release_steps=(tsan fuzz web deploy upgrade long asan image)
+readonly upgrade_tests='last_release|placement_upgrade'
+
+test_release() {  # [STEP...]
+  need build test
+  need_cluster
+  has_cluster || die "cannot build the Raft library: Go or etcd/raft is missing"
+  need_nats
+  run_steps "${release_steps[*]}" "$@"
+}
+
+need_test_programs() {  # some tests are skipped without these
+  find_nginx >/dev/null
+  need_node
+  install_web
+  build_web
+  build_listener
+}
+
+step_tsan() {
+  build tsan
+  resume_ctest build/tsan -R '^lab_self_test$'
+}
+
+step_fuzz() {
+  need fuzz
+  build fuzz
+  resume_ctest build/fuzz -j "${jobs:?}" -R '^fuzz_'
+}
+
+step_web() { USHER_TEST_LONG=1 e2e --reporter=dot; }
+
+step_deploy() {
+  need package deploy
+  need_test_programs
+  need_kubernetes
+  build release --target usher usher-nats
+  resume_ctest build/release -R '^deploy_'
+}
+
+last_release() {  # prints the newest commit in the manual's table of releases
+  sed -nE 's/^\| [0-9.]+ \| ([0-9a-f]{7,40}) \|.*/\1/p' docs/upgrading.md | tail -n 1
+}
+
+build_last_release() {  # sets USHER_FORMER
+  local commit folder
+  commit=$(last_release)
+  folder=$PWD/build/releases/$commit
+  mkdir -p "$folder"
+  git archive "$commit" | tar -x -C "$folder"  # with the commit's time, so it compiles only once
+  cmake -S "$folder" --preset release -DUSHER_TESTS=OFF -DUSHER_BENCH=OFF -DUSHER_GO="$PWD/build/go"
+  CCACHE_BASEDIR=$folder cmake --build "$folder/build/release" -j "${jobs:?}" --target usher
+  export USHER_FORMER=$folder/build/release/usher
+}
+
+step_upgrade() {
+  [ -n "${USHER_FORMER:-}" ] || build_last_release
+  build release --target usher integration_cluster
+  resume_ctest build/release -R "$upgrade_tests"
+}
+
+step_long() {
+  need lint  # tests/tooling runs the linters
+  need_test_programs
+  build release
+  # Fewer at once than in the default run, because the long simulations keep the processors busy.
+  USHER_TEST_LONG=1 resume_ctest build/release -j $((jobs + 1)) -E "^deploy_|$upgrade_tests"
+}
+
+step_asan() {
+  need_test_programs
+  build asan
+  set_sanitizer_options
+  resume_ctest build/asan -j "${jobs:?}" --label-exclude '^long$' -E last_release
+}
+
+step_image() {
+  need deploy
+  python3 tests/deploy/image_test.py
+}
