@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <atomic>
 #include <caf/actor.hpp>
-#include <caf/send.hpp>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -37,12 +36,12 @@ class Door {
   template <class A>
   void ask(typename A::Key key, typename A::Command command, AskOptions options,
            std::optional<typename Hosted<A>::Wait> until, Callback<Seen<A>> done) {
-    auto admitted = admit(std::move(done));
+    auto admitted = Compiled<A>::admit(*this, std::move(done));
     if (!admitted) return;
     if (runtime_.gauges.journal_failed.load(std::memory_order_relaxed))
       return admitted(failed_with(Failure::unavailable));
-    send_to_leader(runtime_, Ask<A>{std::move(key), std::move(command), options, std::move(until),
-                                    std::move(admitted)});
+    Compiled<A>::send(runtime_, Ask<A>{std::move(key), std::move(command), options,
+                                       std::move(until), std::move(admitted)});
   }
   template <class A>
   void ask(typename A::Key key, typename A::Command command, AskOptions options,
@@ -51,9 +50,9 @@ class Door {
   }
   template <class A>
   void get(typename A::Key key, TimeMs deadline, Callback<Seen<A>> done) {
-    auto admitted = admit(std::move(done));
+    auto admitted = Compiled<A>::admit(*this, std::move(done));
     if (!admitted) return;
-    send_to_leader(runtime_, Get<A>{std::move(key), deadline, std::move(admitted)});
+    Compiled<A>::send(runtime_, Get<A>{std::move(key), deadline, std::move(admitted)});
   }
   // Whether the caller may read from this node's memory itself (Reach::memory), and miss nothing
   // that anybody was answered `lag_ms_max` ago. A node that is alone misses nothing at all.
@@ -75,11 +74,10 @@ class Door {
     const auto snapshot = runtime_.journal.read_snapshot(runtime_.shards.shard_of(slot_of(key)),
                                                          stream_of(key), Reach::memory);
     if (!snapshot || !*snapshot || runtime_.journal.is_applying()) return std::nullopt;
-    auto state = decode_state<A>((*snapshot)->state);
+    auto state = Compiled<A>::decode((*snapshot)->state);
     if (!state) return std::nullopt;
     runtime_.gauges.asks.fetch_add(1, std::memory_order_relaxed);
-    return Seen<A>{(*snapshot)->version,
-                   std::make_shared<const typename A::State>(*std::move(state))};
+    return seen_as<A>(AnySeen{(*snapshot)->version, std::move(state)});
   }
   // As get(), but what was answered within the last `lag_ms_max` may be missing. Then it mostly
   // takes no other node, and wakes no aggregate.
@@ -126,40 +124,25 @@ class Door {
   }
   // To this application's door on the node that leads the slot: for what is kept there and is no
   // aggregate's. Only where there are other nodes.
-  void question(Slot slot, std::string question, TimeMs deadline, Callback<Told> done) {
-    auto admitted = admit(std::move(done));
-    if (!admitted) return;
-    runtime_.forwarding->ask_door(slot, std::move(question), deadline, /*is_repeatable=*/false,
-                                  std::move(admitted));
-  }
+  void question(Slot slot, std::string question, TimeMs deadline, Callback<Told> done);
   // Runs `work` on a worker of the pool (or of the line in front of one, where clients take turns)
   // and hands its value on.
   template <class T, class Work>
   void run(const caf::actor& pool, const std::string& client, Callback<T> done, Work work) {
-    if (pool == runtime_.lists || pool == runtime_.readers)
-      return run_fresh(pool, client, std::move(done), std::move(work));
-    run_stale(pool, client, std::move(done), std::move(work));
+    const bool is_fenced = pool == runtime_.lists || pool == runtime_.readers;
+    start({pool, client, is_fenced}, std::move(done), std::move(work));
   }
   // Likewise on any pool, once this node has applied every write acknowledged before the call.
   // `shards`: the only ones that `work` reads; empty: all that this node holds.
   template <class T, class Work>
   void run_fresh(const caf::actor& pool, const std::string& client, Callback<T> done, Work work,
                  ShardSet shards = {}) {
-    if (!runtime_.fence) return run_stale(pool, client, std::move(done), std::move(work));
-    auto admitted = admit(std::move(done));
-    if (!admitted) return;
-    auto job = std::make_shared<Job>(job_of(client, std::move(admitted), std::move(work)));
-    std::function<void(bool)> then = [pool, job = std::move(job)](bool is_fresh) {
-      is_fresh ? caf::anon_send(pool, std::move(*job)) : job->abandoned();
-    };
-    if (shards.empty() || !runtime_.directory.is_placed()) return runtime_.fence(std::move(then));
-    runtime_.fence_shards(std::move(shards), std::move(then));
+    start({pool, client, true, std::move(shards)}, std::move(done), std::move(work));
   }
   // Likewise, without waiting until this node has what others were told.
   template <class T, class Work>
   void run_stale(const caf::actor& pool, const std::string& client, Callback<T> done, Work work) {
-    if (auto admitted = admit(std::move(done)))
-      caf::anon_send(pool, job_of(client, std::move(admitted), std::move(work)));
+    start({pool, client, false}, std::move(done), std::move(work));
   }
   // A short read that stands in line with recoveries, and like them is not begun behind `deadline`.
   template <class T, class Work>
@@ -180,16 +163,7 @@ class Door {
           return entries;
         });
   }
-  void feed(Piece piece, Callback<std::vector<FeedRecord>> done) {
-    const std::string client = piece.client;
-    run(runtime_.lists, client, std::move(done),
-        [&journal = runtime_.journal,
-         piece = std::move(piece)]() -> Answered<std::vector<FeedRecord>> {
-          auto records = journal.read_feed(piece.after, piece.limit);
-          if (!records) return failed_with(Failure::unavailable);
-          return *std::move(records);
-        });
-  }
+  void feed(Piece piece, Callback<std::vector<FeedRecord>> done);
 
   // An id in the slot, or in any.
   template <class AnId>
@@ -208,21 +182,8 @@ class Door {
   // Counts the ask in and, when it is answered, out again. Empty: it was refused.
   template <class T>
   Callback<T> admit(Callback<T> done) {
-    auto& gauges = runtime_.gauges;
-    const auto refuse = [&](Failure failure) {
-      const Refusal refusal{failure, 0, {}};
-      count_failure(gauges, refusal);
-      done(tl::unexpected(refusal));
-      return Callback<T>{};
-    };
-    if (closed_.load(std::memory_order_relaxed)) return refuse(Failure::unavailable);
-    const auto most = static_cast<std::int64_t>(runtime_.options.asks_in_flight_max);
-    if (gauges.asks_in_flight.fetch_add(1, std::memory_order_relaxed) >= most) {
-      gauges.asks_in_flight.fetch_sub(1, std::memory_order_relaxed);
-      return refuse(Failure::overloaded);
-    }
-    gauges.asks.fetch_add(1, std::memory_order_relaxed);
-    auto once = std::make_shared<Once<T>>(std::move(done), runtime_, /*counts=*/true);
+    auto once = admit_once(std::move(done));
+    if (!once) return {};
     return [once](Answered<T> value) { once->answer(std::move(value)); };
   }
 
@@ -250,23 +211,30 @@ class Door {
     };
   }
 
-  template <class T, class Work>
-  static Job job_of(const std::string& client, Callback<T> admitted, Work work) {
-    Job job;
-    job.client = client;
-    job.refused = [admitted](DurationMs wait_ms) {
-      Refusal refusal{Failure::overloaded, 0, {}};
-      refusal.retry_after_ms = wait_ms;
-      admitted(tl::unexpected(std::move(refusal)));
-    };
-    job.abandoned = [admitted] { admitted(failed_with(Failure::unavailable)); };
-    // A job that is dropped is answered by `admitted` itself.
-    job.run = [admitted = std::move(admitted), work = std::move(work)] {
-      admitted(work());
-      return caf::message{};
-    };
-    return job;
+  // Counts a request as in flight, or returns why it is refused.
+  std::optional<Failure> count_in();
+  template <class T>
+  std::shared_ptr<Once<T>> admit_once(Callback<T>&& done) {
+    if (const auto failure = count_in()) return done(failed_with(*failure)), nullptr;
+    return std::make_shared<Once<T>>(std::move(done), runtime_, /*counts=*/true);
   }
+
+  struct Submission {
+    const caf::actor& pool;
+    const std::string& client;
+    bool is_fenced;
+    ShardSet shards = {};
+  };
+  template <class T, class Work>
+  void start(Submission to, Callback<T>&& done, Work work) {
+    if (const auto once = admit_once(std::move(done)))
+      submit(std::move(to), once, [once, work = std::move(work)] {
+        once->answer(work());
+        return caf::message{};
+      });
+  }
+  void submit(Submission to, const std::shared_ptr<AnyOnce>& once,
+              std::function<caf::message()> work);
 
   std::uint64_t next_random() {  // splitmix64: distinct for 2^64 calls
     std::uint64_t z = id_counter_.fetch_add(0x9E3779B97F4A7C15ULL, std::memory_order_relaxed);
@@ -291,5 +259,10 @@ class Door {
   std::atomic<std::int64_t> last_draw_us_{0};
   std::atomic<bool> closed_{false};
 };
+
+template <class A>
+Callback<Seen<A>> Compiled<A>::admit(Door& door, Callback<Seen<A>>&& done) {
+  return door.admit(std::move(done));
+}
 
 }  // namespace usher

@@ -17,49 +17,50 @@
 
 namespace usher {
 
-inline void count_failure(Gauges& gauges, const Refusal& refusal) {
-  const auto* failure = std::get_if<Failure>(&refusal.why);
-  if (!failure) return;
-  gauges.asks_failed[static_cast<std::size_t>(*failure)].fetch_add(1, std::memory_order_relaxed);
-  // An overload is no time for a line more for each request.
-  const auto tell = *failure == Failure::unknown ? log::info : log::debug;
-  tell("an actor request failed", {{"why", name_of(*failure)}});
-}
+void count_failure(Gauges& gauges, const Refusal& refusal);
 
-template <class T>
-class Once {
+// The part of Once<T> that does not depend on T.
+class AnyOnce {
  public:
-  // `counts`: it was counted as an ask in flight, and is counted out when it is answered.
-  Once(Callback<T> done, const Runtime& runtime, bool counts,
-       Failure if_dropped = Failure::unavailable)
-      : done_(std::move(done)), runtime_(runtime), if_dropped_(if_dropped), counts_(counts) {}
-  ~Once() {
-    if (!called_.load(std::memory_order_relaxed))
-      answer(tl::unexpected(Refusal{if_dropped_, 0, {}}));
-  }
-  Once(const Once&) = delete;
-  Once& operator=(const Once&) = delete;
+  virtual void refuse(Refusal refusal) noexcept = 0;
 
-  // Whoever asked is not ours: what its callback throws ends no actor. What it asks next is for the
-  // same request.
-  void answer(Answered<T> value) noexcept {
-    if (called_.exchange(true)) return;
-    const Tracing tracing{trace_};
-    if (counts_) {
-      const auto before = runtime_.gauges.asks_in_flight.fetch_sub(1, std::memory_order_relaxed);
-      INVARIANT(before > 0);
-      if (!value) count_failure(runtime_.gauges, value.error());
-    }
-    contained(runtime_, "a callback", [&] { done_(std::move(value)); });
-  }
+ protected:
+  AnyOnce(const Runtime& runtime, bool counts, Failure if_dropped)
+      : runtime_(runtime), if_dropped_(if_dropped), counts_(counts) {}
+  ~AnyOnce() = default;
+
+  // Only the first call has an effect. `refusal` is null if `answer` holds a value.
+  void settle(void* answer, const Refusal* refusal) noexcept;
+  void refuse_if_dropped() noexcept;
 
  private:
-  Callback<T> done_;
+  virtual void call(void* answer) = 0;
+
   const Runtime& runtime_;
   const Failure if_dropped_;
   const bool counts_;
   const Trace trace_ = current_trace();
   std::atomic<bool> called_{false};
+};
+
+template <class T>
+class Once final : public AnyOnce {
+ public:
+  // `counts`: it was counted as an ask in flight, and is counted out when it is answered.
+  Once(Callback<T> done, const Runtime& runtime, bool counts,
+       Failure if_dropped = Failure::unavailable)
+      : AnyOnce(runtime, counts, if_dropped), done_(std::move(done)) {}
+  ~Once() { refuse_if_dropped(); }
+
+  // Whoever asked is not ours: what its callback throws ends no actor. What it asks next is for the
+  // same request.
+  void answer(Answered<T> value) noexcept { settle(&value, value ? nullptr : &value.error()); }
+  void refuse(Refusal refusal) noexcept override { answer(tl::unexpected(std::move(refusal))); }
+
+ private:
+  void call(void* value) override { done_(std::move(*static_cast<Answered<T>*>(value))); }
+
+  Callback<T> done_;
 };
 
 // For what an ask sets off behind it, which is not admitted as the ask was.

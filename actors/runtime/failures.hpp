@@ -9,7 +9,7 @@
 
 #include <caf/error.hpp>
 #include <caf/exit_reason.hpp>
-#include <caf/scheduled_actor.hpp>
+#include <caf/fwd.hpp>
 #include <exception>
 #include <string>
 #include <utility>

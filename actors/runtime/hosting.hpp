@@ -17,6 +17,7 @@
 
 #include "actors/runtime/answers.hpp"
 #include "actors/runtime/codec/forms.hpp"
+#include "actors/runtime/compiled.hpp"
 #include "actors/runtime/model/request_key.hpp"
 #include "persistence/journal.hpp"
 

@@ -3,7 +3,7 @@
 // them until the fact is recorded.
 #pragma once
 
-#include <caf/event_based_actor.hpp>
+#include <caf/mailbox_element.hpp>
 #include <utility>
 
 #include "actors/runtime/codec/codec.hpp"
@@ -31,7 +31,7 @@ class Outbox {
   template <class A>
   void tell(typename A::Key key, typename A::Command command) const {
     const TimeMs now = runtime_.clock.now_ms();
-    send_to_leader(runtime_, in_the_background<A>(std::move(key), std::move(command), now));
+    Compiled<A>::send(runtime_, in_the_background<A>(std::move(key), std::move(command), now));
   }
   // What only this lead of the shard can know: nothing comes of it once that is over. Epoch 0: what
   // the next one here may hear, too.
@@ -40,14 +40,17 @@ class Outbox {
     const auto& shard = runtime_.shard_actor(slot_of(key));
     auto ask = in_the_background<A>(std::move(key), std::move(command), runtime_.clock.now_ms());
     ask.epoch = epoch;
-    self_->send(shard, std::move(ask));
+    send_request(self_, shard, Compiled<A>::erase(std::move(ask)));
   }
   template <class Message>
   void send_outside(Message message) const {
-    self_->send(runtime_.outside, std::move(message));
+    enqueue_outside(
+        caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, std::move(message)));
   }
 
  private:
+  void enqueue_outside(caf::mailbox_element_ptr element) const;
+
   caf::event_based_actor* self_;
   const Runtime& runtime_;
 };

@@ -53,7 +53,7 @@ std::function<void()>& last_words() {
 void name_lanes(Story& story) {
   static const std::vector<std::pair<std::string_view, std::string_view>> names = {
       {"clients, time, disk", "outside"},
-      {"detail::Shard<", "shard"},
+      {"ShardActor", "shard"},
       {"AggregateHost<Ticket>", "ticket"},
       {"AggregateHost<Order>", "order"},
       {"AggregateHost<Account>", "account"},

@@ -6,7 +6,7 @@
 
 #include "actors/market/codec/event_codec.hpp"
 #include "actors/market/hosting.hpp"
-#include "actors/runtime/messages.hpp"
+#include "actors/runtime/entities/resident_kind.hpp"
 
 namespace usher::sim {
 namespace {
@@ -26,7 +26,6 @@ std::string describe_ask(const caf::type_erased_tuple& content) {
   if (const auto* ask = get_if<Ask<A>>(content))
     return brief(ask->key) + " " + describe(ask->command);
   if (const auto* get = get_if<Get<A>>(content)) return brief(get->key);
-  if (const auto* leaving = get_if<Leaving<A>>(content)) return brief(leaving->key);
   return {};
 }
 
@@ -38,6 +37,8 @@ std::string describe(const caf::mailbox_element& message) {
   for (const auto& detail : {describe_ask<Ticket>(content), describe_ask<Order>(content),
                              describe_ask<Account>(content), describe_ask<RequestKey>(content)})
     if (!detail.empty()) text += " " + detail;
+  if (const auto* leaving = get_if<HostLeaving>(content))
+    text += " " + brief_stream(leaving->stream);
   if (const auto* request = get_if<AppendRequest>(content))
     for (const auto& stream : request->append.streams)
       text += " " + brief_stream(stream.stream) + "+" + std::to_string(stream.records.size());

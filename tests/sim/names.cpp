@@ -71,6 +71,9 @@ std::string name_of(const caf::mailbox_element& message) {
   return content.size() == 0 ? "()" : caf::to_string(message);
 }
 
-std::string name_of(const caf::scheduled_actor& actor) { return short_name(typeid(actor)); }
+std::string name_of(const caf::scheduled_actor& actor) {
+  const std::string type = short_name(typeid(actor));
+  return type == "AggregateActor" ? "AggregateHost<" + std::string{actor.name()} + ">" : type;
+}
 
 }  // namespace usher::sim

@@ -14,7 +14,7 @@ namespace usher::sim {
 // The same for every run of every build: hashed from the message's type.
 [[nodiscard]] std::uint64_t kind_of(const caf::mailbox_element& message);
 [[nodiscard]] std::string name_of(const caf::mailbox_element& message);
-// The kind of actor: "Shard", "AggregateHost<Ticket>", ...
+// The kind of actor: "ShardActor", "AggregateHost<Ticket>", ...
 [[nodiscard]] std::string name_of(const caf::scheduled_actor& actor);
 
 }  // namespace usher::sim

@@ -13,7 +13,6 @@
 #include <unordered_map>
 #include <unordered_set>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "actors/runtime/entities/aggregate_actor.hpp"
@@ -30,11 +29,12 @@ struct UsedActor {
 // A resident is at the door (its messages wait until the shard has room for it), inside, told to
 // leave (when it is idle; it is asked as before until then), or leaving (what comes waits for its
 // successor).
-template <class A>
 class Residents {
  public:
-  using Key = typename A::Key;
-  using Message = std::variant<Ask<A>, Get<A>>;
+  using Key = std::string;  // the name of the stream
+
+  explicit Residents(const ResidentKind& kind) : kind_(&kind) {}
+  [[nodiscard]] const ResidentKind& kind() const { return *kind_; }
 
   // What every new resident is told of its place. `parent` is the shard actor.
   struct Home {
@@ -48,11 +48,10 @@ class Residents {
   void move_in(Home home) { home_.emplace(std::move(home)); }
 
   // True: its aggregate is at the door since this message, and waits to be let in.
-  template <class M>
-  [[nodiscard]] bool deliver(M message, DurationMs now) {
-    const auto found = residents_.find(message.key);
-    auto& resident = found != residents_.end() ? found->second : add(message.key, now);
-    if (!resident.actor || resident.has_left || is_locked(message.key)) {
+  [[nodiscard]] bool deliver(RequestPtr message, DurationMs now) {
+    const auto found = residents_.find(message->stream);
+    auto& resident = found != residents_.end() ? found->second : add(message->stream, now);
+    if (!resident.actor || resident.has_left || is_locked(message->stream)) {
       resident.held.emplace_back(std::move(message));
       return !resident.actor && resident.held.size() == 1;
     }
@@ -70,11 +69,15 @@ class Residents {
     if (resident.held.empty()) return static_cast<void>(residents_.erase(found));
     activate(key, resident, now);
     if (const auto away = away_.find(key); away != away_.end()) {
-      for (auto& watcher : away->second) home_->parent->send(resident.actor, std::move(watcher));
+      for (auto& watcher : away->second) {
+        if (kind_->spawn)
+          send_request(home_->parent, resident.actor, std::move(watcher));
+        else
+          home_->parent->send(resident.actor, HostWatch{std::move(watcher)});
+      }
       away_.erase(away);
     }
-    for (auto& message : std::exchange(resident.held, {}))
-      std::visit([&](auto& each) { hand_in(resident, std::move(each)); }, message);
+    for (auto& message : std::exchange(resident.held, {})) hand_in(resident, std::move(message));
   }
 
   // Messages for a locked aggregate wait. True: it still has an actor, which is told to leave.
@@ -107,8 +110,8 @@ class Residents {
   }
 
   // It is gone. True: messages have come for it, and its successor is at the door.
-  [[nodiscard]] bool on_gone(Gone<A> gone) {
-    const auto& key = gone.key;
+  [[nodiscard]] bool on_gone(HostGone gone) {
+    const auto& key = gone.stream;
     auto& unheard = gone.unheard;
     const auto found = residents_.find(key);
     INVARIANT(found != residents_.end() && found->second.has_left);
@@ -162,15 +165,11 @@ class Residents {
 
   // What is held here has not been looked at: past its deadline it is refused.
   void expire_held(TimeMs now) {
-    for (auto& [key, resident] : residents_) refuse_held(resident, Failure::timed_out, now);
+    for (auto& [key, resident] : residents_) refuse_late(resident.held, Failure::timed_out, now);
   }
   void expire_away(TimeMs now) {
     for (auto it = away_.begin(); it != away_.end();) {
-      std::erase_if(it->second, [&](Watch<A>& watcher) {
-        if (now <= watcher.deadline) return false;
-        watcher.done(failed_with(Failure::unknown));
-        return true;
-      });
+      refuse_late(it->second, Failure::unknown, now);
       it = it->second.empty() ? away_.erase(it) : std::next(it);
     }
   }
@@ -179,7 +178,7 @@ class Residents {
   void close() {
     expire_away(std::numeric_limits<TimeMs>::max());
     for (auto it = residents_.begin(); it != residents_.end();) {
-      refuse_held(it->second, Failure::unavailable, std::numeric_limits<TimeMs>::max());
+      refuse_late(it->second.held, Failure::unavailable, std::numeric_limits<TimeMs>::max());
       it = it->second.actor ? std::next(it) : residents_.erase(it);
     }
   }
@@ -188,25 +187,21 @@ class Residents {
   void close_behind(const Key& key) {
     expire_away(std::numeric_limits<TimeMs>::max());
     if (auto successor = residents_.extract(key))
-      refuse_held(successor.mapped(), Failure::unavailable, std::numeric_limits<TimeMs>::max());
+      refuse_late(successor.mapped().held, Failure::unavailable,
+                  std::numeric_limits<TimeMs>::max());
   }
 
  private:
   struct Resident {
     caf::actor actor;                                      // null: at the door
     std::uint64_t sent = 0;                                // asks and gets
-    std::shared_ptr<std::atomic<std::uint64_t>> finished;  // of those; see AggregateHost::Place
+    std::shared_ptr<std::atomic<std::uint64_t>> finished;  // of those; see HostPlace
     DurationMs used = 0;                                   // by steady time
     bool is_told = false;  // to leave: it does not stay, and is not in `order_`
     bool has_left = false;
     std::optional<TimeMs> last_deadline;  // of its commands; nullopt: all of them are answered
-    typename std::list<Key>::iterator position;
-    std::list<Message> held;  // a list, as it is nearly always empty
-  };
-
-  // Specialised hosts keep state that is not in the journal.
-  static constexpr bool is_reusable = requires(typename AggregateHost<A>::Place place) {
-    place.finished;
+    std::list<Key>::iterator position;
+    std::list<RequestPtr> held;  // a list, as it is nearly always empty
   };
 
   // With a reused actor if possible: reading a cached snapshot is cheaper than starting an actor.
@@ -215,7 +210,8 @@ class Residents {
     const std::size_t idle_max =
         std::max<std::size_t>(runtime.options.idle_actors_max / runtime.shards.count(), 1);
     // Aggregates that wait for admission go first.
-    const bool may_reuse = is_reusable && order_.size() >= idle_max && residents_.size() == inside_;
+    const bool may_reuse =
+        is_reusable_ && order_.size() >= idle_max && residents_.size() == inside_;
     if (!may_reuse || is_locked(key) || away_.contains(key) || !is_oldest_idle(now))
       return residents_[key];
     auto reused = residents_.extract(order_.front());
@@ -238,12 +234,12 @@ class Residents {
   }
 
   void activate(const Key& key, Resident& resident, DurationMs now) {
-    auto place = typename AggregateHost<A>::Place{
-        home_->runtime,  key, home_->shard, home_->epoch, caf::actor{home_->parent},
-        home_->reminders};
-    if constexpr (is_reusable) resident.finished = place.finished;
-    resident.actor =
-        home_->parent->template spawn<caf::lazy_init>(AggregateHost<A>::make, std::move(place));
+    HostPlace place{home_->runtime, {&kind_->reader, key},     home_->shard,
+                    home_->epoch,   caf::actor{home_->parent}, home_->reminders};
+    resident.actor = kind_->spawn ? kind_->spawn(home_->parent, place, *resident.held.front())
+                                  : spawn_aggregate_actor(home_->parent, *kind_, place);
+    is_reusable_ = place.finished != nullptr;
+    resident.finished = std::move(place.finished);
     resident.used = now;
     resident.position = order_.insert(order_.end(), key);
     ++inside_;
@@ -251,35 +247,32 @@ class Residents {
     home_->runtime->gauges.activations.fetch_add(1, std::memory_order_relaxed);
   }
 
-  void hand_in(Resident& resident, Ask<A>&& ask) {
+  void hand_in(Resident& resident, RequestPtr request) {
     ++resident.sent;
-    const TimeMs deadline = deadline_of(ask);
-    resident.last_deadline = std::max(resident.last_deadline.value_or(deadline), deadline);
-    home_->parent->send(resident.actor, std::move(ask));
-  }
-  void hand_in(Resident& resident, Get<A>&& get) {
-    ++resident.sent;
-    home_->parent->send(resident.actor, std::move(get));
+    if (request->is_ask) {
+      const TimeMs deadline = request->deadline();
+      resident.last_deadline = std::max(resident.last_deadline.value_or(deadline), deadline);
+    }
+    send_request(home_->parent, resident.actor, std::move(request));
   }
 
   // Those whose deadline is before `now`.
-  static void refuse_held(Resident& resident, Failure failure, TimeMs now) {
-    std::erase_if(resident.held, [&](Message& message) {
-      return std::visit(
-          [&](auto& each) {
-            if (now <= deadline_of(each)) return false;
-            each.done(failed_with(failure));
-            return true;
-          },
-          message);
+  template <class Requests>
+  static void refuse_late(Requests& requests, Failure failure, TimeMs now) {
+    std::erase_if(requests, [&](const RequestPtr& request) {
+      if (now <= request->deadline()) return false;
+      request->refuse(failure);
+      return true;
     });
   }
 
+  const ResidentKind* kind_;
+  bool is_reusable_ = false;
   std::optional<Home> home_;
   std::unordered_map<Key, Resident> residents_;
   std::unordered_set<Key> locked_;  // by a transaction
   // Those that wait for aggregates that are not in memory.
-  std::unordered_map<Key, std::vector<Watch<A>>> away_;
+  std::unordered_map<Key, std::vector<RequestPtr>> away_;
   std::list<Key> order_;  // of those that stay: least recently used first
   std::size_t inside_ = 0;
 };

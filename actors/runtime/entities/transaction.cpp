@@ -1,5 +1,6 @@
 #include "actors/runtime/entities/transaction.hpp"
 
+#include <caf/event_based_actor.hpp>
 #include <iterator>
 
 #include "actors/runtime/entities/locks.hpp"

@@ -9,50 +9,89 @@
 
 #include "actors/runtime/answers.hpp"
 #include "actors/runtime/codec/codec.hpp"
+#include "actors/runtime/compiled.hpp"
 #include "persistence/journal.hpp"
 
 namespace usher {
 
 inline constexpr std::size_t replay_page_records = 512;
 
+// False for a resident without events.
+template <class A>
+concept EventSourced = requires(const typename A::State* state, const typename A::Event& event) {
+  A::evolve(state, event);
+};
+
+struct StateReader {
+  AnyState (*decode)(std::string_view snapshot);
+  AnyState (*evolve)(const void* before, const Record& record);
+};
+template <class A>
+inline constexpr StateReader state_reader{Compiled<A>::decode, Compiled<A>::evolve};
+
+// Takes the place of `A` in code that serves all aggregates.
+struct AnyAggregate {
+  struct Key {
+    const StateReader* reader = nullptr;
+    std::string stream;
+  };
+  using State = void;
+};
+using AnySeen = Seen<AnyAggregate>;
+
+template <class A>
+const typename A::State* state_as(const void* state) {
+  return static_cast<const typename A::State*>(state);
+}
+template <class A>
+Seen<A> seen_as(AnySeen seen) {
+  return {seen.version, std::static_pointer_cast<const typename A::State>(std::move(seen.state))};
+}
+template <class A, class Error>
+tl::expected<Seen<A>, Error> seen_as(tl::expected<AnySeen, Error>&& seen) {
+  if (!seen) return tl::unexpected(std::move(seen.error()));
+  return seen_as<A>(*std::move(seen));
+}
+template <class A>
+AnyState next_state(const void* before, const typename A::Event& event) {
+  return std::make_shared<const typename A::State>(A::evolve(state_as<A>(before), event));
+}
+
+template <class A>
+AnyState Compiled<A>::decode(std::string_view snapshot) {
+  auto state = decode_state<A>(snapshot);
+  return state ? std::make_shared<const typename A::State>(*std::move(state)) : nullptr;
+}
+template <class A>
+AnyState Compiled<A>::evolve(const void* before, const Record& record) {
+  if constexpr (EventSourced<A>)
+    if (const auto event = decode_event<A>(record.type, record.schema, record.payload))
+      return next_state<A>(before, *event);
+  return nullptr;
+}
+
+tl::expected<AnySeen, StorageError> replay_stream(const Journal& journal, ShardNumber shard,
+                                                  const AnyAggregate::Key& key, Reach reach,
+                                                  Version last);
+tl::expected<AnySeen, StorageError> stored_stream(const Journal& journal, ShardNumber shard,
+                                                  const AnyAggregate::Key& key, Reach reach);
+
 // version 0 and no state: the stream does not exist. `last`: no event behind it is looked at.
 template <class A>
 tl::expected<Seen<A>, StorageError> replay_aggregate(
     const Journal& journal, ShardNumber shard, const typename A::Key& key,
     Reach reach = Reach::disk, Version last = std::numeric_limits<Version>::max()) {
-  const std::string stream = stream_of(key);
-  Seen<A> seen;
-  for (;;) {
-    const auto page = std::min<Version>(replay_page_records, last - seen.version);
-    const auto records = journal.read_stream(shard, stream, seen.version, page, reach);
-    if (!records) return tl::unexpected(records.error());
-    for (const auto& record : *records) {
-      const auto event = decode_event<A>(record.type, record.schema, record.payload);
-      if (!event || record.version != seen.version + 1)
-        return tl::unexpected(StorageError::corrupt);
-      seen.state = std::make_shared<const typename A::State>(A::evolve(seen.state.get(), *event));
-      seen.version = record.version;
-    }
-    if (records->size() < replay_page_records) return seen;
-  }
+  return seen_as<A>(replay_stream(journal, shard, {&state_reader<A>, stream_of(key)}, reach, last));
 }
 
 template <class A>
 tl::expected<Seen<A>, StorageError> stored_aggregate(const Journal& journal, ShardNumber shard,
                                                      const typename A::Key& key,
                                                      Reach reach = Reach::disk) {
-  const std::string stream = stream_of(key);
-  const auto snapshot = journal.read_snapshot(shard, stream, reach);
-  if (!snapshot) return tl::unexpected(snapshot.error());
-  if (!*snapshot) {
-    const auto exists = journal.has_stream(shard, stream, reach);
-    if (!exists) return tl::unexpected(exists.error());
-    if (!*exists) return Seen<A>{};
-  } else if (auto state = decode_state<A>((*snapshot)->state)) {
-    return Seen<A>{(*snapshot)->version,
-                   std::make_shared<const typename A::State>(*std::move(state))};
-  }
-  return replay_aggregate<A>(journal, shard, key, reach);
+  if constexpr (std::is_same_v<A, AnyAggregate>)
+    return stored_stream(journal, shard, key, reach);
+  else
+    return seen_as<A>(stored_stream(journal, shard, {&state_reader<A>, stream_of(key)}, reach));
 }
 
 }  // namespace usher

@@ -56,39 +56,58 @@ Answered<std::string> encode_list_page(const Answered<Page<Item>>& page,
   return encode(encoded);
 }
 
-template <class Item>
-Callback<std::vector<std::string>> merging_pages(const ListPlan& plan, Callback<Page<Item>> done) {
-  return [order = plan.order, limit = plan.limit,
-          done = std::move(done)](const Answered<std::vector<std::string>>& pages) {
-    if (!pages) return done(tl::unexpected(pages.error()));
-    const auto merged = merge_pages(*pages, order, limit);
-    if (!merged) return done(failed_with(Failure::unavailable));
-    Page<Item> page;
-    for (const auto& entry : merged->entries)
+// One call of run_list(), with its types erased. Exactly one of the last three members answers it.
+struct ListCall {
+  virtual ~ListCall() = default;
+  [[nodiscard]] virtual QueryRequest request(ShardSet shards) const = 0;
+  [[nodiscard]] virtual std::optional<std::string> share_key() const = 0;
+  virtual Answered<std::monostate> read_local() = 0;  // keeps the page for answer_local()
+  virtual void answer_local() = 0;
+  virtual void answer_merged(const EncodedPage& merged) = 0;
+  virtual void refuse(const Refusal& refusal) = 0;
+};
+
+template <class Q, class Context>
+class TypedListCall final : public ListCall {
+ public:
+  using Result = Page<typename Q::Item>;
+  TypedListCall(const Context& context, Q&& query, Callback<Result>&& done)
+      : context_(context), query_(std::move(query)), done_(std::move(done)) {}
+
+  QueryRequest request(ShardSet shards) const override {
+    return {Q::id, std::move(shards), query_bytes(query_)};
+  }
+  std::optional<std::string> share_key() const override {
+    if constexpr (requires(const Q& query) { query.share_key(); }) return query_.share_key();
+    return std::nullopt;
+  }
+  Answered<std::monostate> read_local() override {
+    Answered<Result> page = query_.read(context_, ShardScan{});
+    if (!page) return tl::unexpected(std::move(page.error()));
+    local_ = *std::move(page);
+    return {};
+  }
+  void answer_local() override { done_(std::move(local_)); }
+  void answer_merged(const EncodedPage& merged) override {
+    Result page;
+    for (const auto& entry : merged.entries)
       for (ByteReader in{entry.rows}; !in.done();) {
         get(in, page.rows.emplace_back());
-        if (!in.ok()) return done(failed_with(Failure::unavailable));
+        if (!in.ok()) return refuse({Failure::unavailable, 0, {}});
       }
-    if (merged->stopped_at) page.next = to_hex(*merged->stopped_at);
-    done(std::move(page));
-  };
-}
+    if (merged.stopped_at) page.next = to_hex(*merged.stopped_at);
+    done_(std::move(page));
+  }
+  void refuse(const Refusal& refusal) override { done_(tl::unexpected(refusal)); }
 
-template <class Q>
-void gather_list(RemoteQueries& queries, const Q& query, const ListPlan& plan,
-                 Callback<Page<typename Q::Item>> done) {
-  QueryRequest request{Q::id, plan.shard ? ShardSet{*plan.shard} : queries.all_shards(),
-                       query_bytes(query)};
-  auto merge = merging_pages(plan, std::move(done));
-  if constexpr (requires { query.share_key(); })
-    queries.gather_shared(query.share_key(), std::move(request), std::move(merge));
-  else
-    queries.gather(std::move(request), std::move(merge));
-}
+ private:
+  const Context& context_;
+  const Q query_;
+  const Callback<Result> done_;
+  Result local_;
+};
 
-inline bool is_local(const RemoteQueries& queries, const ListPlan& plan) {
-  return plan.shard ? queries.holds(*plan.shard) : queries.holds_all();
-}
+void start_list(RemoteQueries& queries, const ListPlan& plan, std::unique_ptr<ListCall> owned);
 
 }  // namespace detail
 
@@ -115,27 +134,9 @@ template <class Q, class Context>
 void run_list(RemoteQueries& queries, const Context& context, Q query,
               Callback<Page<typename Q::Item>> done) {
   const ListPlan plan = query.plan(context);
-  if (!detail::is_local(queries, plan))
-    return detail::gather_list(queries, query, plan, std::move(done));
-  using Result = Answered<Page<typename Q::Item>>;
-  Door& door = queries.door();
-  const auto shared = std::make_shared<const Q>(std::move(query));
-  if (const Runtime& runtime = door.runtime(); runtime.forwarding)
-    done = [&queries, &journal = runtime.journal, holdings = runtime.journal.holdings_version(),
-            shared, plan, then = std::move(done)](Result page) {
-      if (detail::is_local(queries, plan) && journal.holdings_version() == holdings)
-        return then(std::move(page));
-      detail::gather_list(queries, *shared, plan, then);  // a replica moved during the read
-    };
-  auto read = [&context, &clock = door.runtime().clock, start_by = plan.start_by,
-               shared]() -> Result {
-    if (start_by && clock.now_ms() > *start_by) return failed_with(Failure::timed_out);
-    return shared->read(context, ShardScan{});
-  };
-  if (plan.may_be_stale && !door.must_fence_stale_reads())
-    return door.run_stale(plan.queue, plan.client, std::move(done), std::move(read));
-  door.run_fresh(plan.queue, plan.client, std::move(done), std::move(read),
-                 plan.shard ? ShardSet{*plan.shard} : ShardSet{});
+  std::unique_ptr<detail::ListCall> call{
+      new detail::TypedListCall<Q, Context>{context, std::move(query), std::move(done)}};
+  detail::start_list(queries, plan, std::move(call));
 }
 
 }  // namespace usher

@@ -10,9 +10,8 @@
 
 #include <atomic>
 #include <caf/actor.hpp>
-#include <caf/actor_clock.hpp>
 #include <caf/fwd.hpp>
-#include <caf/send.hpp>
+#include <caf/send.hpp>  // applications rely on door.hpp to provide caf::anon_send
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -25,6 +24,7 @@
 
 #include "actors/runtime/application.hpp"
 #include "actors/runtime/codec/forms.hpp"
+#include "actors/runtime/entities/any_request.hpp"
 #include "actors/runtime/hosting.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/routing/ask_frames.hpp"
@@ -215,14 +215,20 @@ Answered<Seen<A>> seen_in(Answered<Told> told) {
     if (rejection && !is_known(*rejection)) return nobody_knows;
     return tl::unexpected(std::move(told.error()));
   }
-  auto state = decode_state<A>(told->state);
+  auto state = Compiled<A>::decode(told->state);
   if (!state || told->version == 0) return nobody_knows;
-  return Seen<A>{told->version, std::make_shared<const typename A::State>(*std::move(state))};
+  return seen_as<A>(AnySeen{told->version, std::move(state)});
 }
 
 // ---- asks that travel
 
 namespace detail {
+
+template <template <class> class Message, class A>
+void send_here(const Runtime& runtime, Message<A>&& message) {
+  const auto& shard = runtime.shard_actor(slot_of(message.key));
+  send_request(nullptr, shard, Compiled<A>::erase(std::move(message)));
+}
 
 template <class A>
 Errand::Manner manner_of(const Ask<A>& ask) {
@@ -272,7 +278,7 @@ Get<A> to_try(const Get<A>& get, TimeMs deadline, Callback<Seen<A>> done) {
 template <class A, class Message>
 class ErrandOf final : public Errand {
  public:
-  ErrandOf(const Runtime& runtime, Message message)
+  ErrandOf(const Runtime& runtime, Message&& message)
       : Errand(runtime.shards.shard_of(slot_of(message.key)), manner_of(message)),
         runtime_(runtime),
         message_(std::move(message)) {}
@@ -282,8 +288,7 @@ class ErrandOf final : public Errand {
     auto done = [this, self = shared_from_this(), &forwarding](Answered<Seen<A>> answer) {
       finish(forwarding, std::move(answer));
     };
-    caf::anon_send(runtime_.shard_actor(slot_of(message_.key)),
-                   to_try(message_, deadline, Callback<Seen<A>>{std::move(done)}));
+    send_here(runtime_, to_try(message_, deadline, Callback<Seen<A>>{std::move(done)}));
   }
   void hear(Forwarding& forwarding, Answered<Told> answer) override {
     finish(forwarding, seen_in<A>(std::move(answer)));
@@ -315,16 +320,35 @@ void take_back(const Runtime& runtime, const typename A::Key& key,
   auto command = Hosted<A>::taking_back(unheard);
   if (!command) return;
   const TimeMs deadline = runtime.clock.now_ms() + runtime.options.stalled_append_ms;
-  caf::anon_send(
-      runtime.shard_actor(slot_of(key)),
-      Ask<A>{key, *std::move(command), {deadline, {}}, {}, [](const Answered<Seen<A>>&) {}});
+  send_here(runtime,
+            Ask<A>{key, *std::move(command), {deadline, {}}, {}, [](const Answered<Seen<A>>&) {}});
+}
+
+template <template <class> class Message, class A>
+void route_request(const Runtime& runtime, Message<A>&& message) {
+  if (!runtime.forwarding) return send_here(runtime, std::move(message));
+  const TimeMs deadline = deadline_of(message);
+  runtime.forwarding->forward(
+      std::make_shared<ErrandOf<A, Message<A>>>(runtime, std::move(message)), deadline);
+}
+
+}  // namespace detail
+
+template <class A>
+void Compiled<A>::send(const Runtime& runtime, Ask<A>&& ask) {
+  detail::route_request(runtime, std::move(ask));
+}
+template <class A>
+void Compiled<A>::send(const Runtime& runtime, Get<A>&& get) {
+  detail::route_request(runtime, std::move(get));
 }
 
 // False: it is not led here, or not understood.
 template <class A>
-bool ask_aggregate(const Runtime& runtime, const AskFrame& frame, Asker asker,
-                   const Callback<Told>& done) {
-  const auto key = key_of<A>(frame.to);
+bool Compiled<A>::serve(const Runtime& runtime, const AskFrame& frame, Asker asker,
+                        const Callback<Told>& done) {
+  using namespace detail;
+  const auto key = frame.to.starts_with(stream_kind<A>) ? key_of<A>(frame.to) : std::nullopt;
   if (!key) return false;
   const ShardNumber shard = runtime.shards.shard_of(slot_of(*key));
   if (runtime.leaders[shard].load(std::memory_order_acquire) != runtime.cluster.self) return false;
@@ -335,7 +359,7 @@ bool ask_aggregate(const Runtime& runtime, const AskFrame& frame, Asker asker,
     done(told<A>(answer));
   };
   if (frame.what == AskFrame::What::get) {
-    caf::anon_send(runtime.shard_actors[shard], Get<A>{*key, deadline, std::move(answered)});
+    send_here(runtime, Get<A>{*key, deadline, std::move(answered)});
     return true;
   }
   auto command = decode_command<A>(frame.body);
@@ -343,38 +367,28 @@ bool ask_aggregate(const Runtime& runtime, const AskFrame& frame, Asker asker,
   if (frame.until)
     if (const auto wait = read_all<typename Hosted<A>::Wait>(*frame.until)) until = *wait;
   if (!command || until.has_value() != frame.until.has_value()) return false;
-  caf::anon_send(runtime.shard_actors[shard], Ask<A>{*key,
-                                                     *std::move(command),
-                                                     {deadline, frame.if_version, frame.is_duty},
-                                                     std::move(until),
-                                                     std::move(answered)});
+  send_here(runtime, Ask<A>{*key,
+                            *std::move(command),
+                            {deadline, frame.if_version, frame.is_duty},
+                            std::move(until),
+                            std::move(answered)});
   return true;
 }
-
-}  // namespace detail
 
 // For RuntimeNode: what another node's door asks of an aggregate here. What is not led here, or not
 // understood, is certainly not done.
 template <class App>
 void ask_here(const Runtime& runtime, const AskFrame& frame, Asker asker, Callback<Told> done) {
-  bool is_asked = false;
-  with_aggregate_of(typename AllResidents<App>::List{}, frame.to,
-                    [&]<class A>(std::type_identity<A>) {
-                      is_asked = detail::ask_aggregate<A>(runtime, frame, asker, done);
-                    });
+  const bool is_asked = [&]<class... As>(AggregateList<As...>) {
+    return (Compiled<As>::serve(runtime, frame, asker, done) || ...);
+  }(typename AllResidents<App>::List{});
   if (!is_asked) done(failed_with(Failure::unavailable));
 }
 
 // The one way to an aggregate from outside its shard: Ask<A> or Get<A>.
 template <template <class> class Message, class A>
 void send_to_leader(const Runtime& runtime, Message<A> message) {
-  if (!runtime.forwarding) {
-    const auto& shard = runtime.shard_actor(slot_of(message.key));
-    return caf::anon_send(shard, std::move(message));
-  }
-  const TimeMs deadline = deadline_of(message);
-  runtime.forwarding->forward(
-      std::make_shared<detail::ErrandOf<A, Message<A>>>(runtime, std::move(message)), deadline);
+  Compiled<A>::send(runtime, std::move(message));
 }
 
 }  // namespace usher

@@ -1,0 +1,51 @@
+#include "actors/runtime/queries/list_query.hpp"
+
+namespace usher::detail {
+namespace {
+
+bool is_local(const RemoteQueries& queries, const ListPlan& plan) {
+  return plan.shard ? queries.holds(*plan.shard) : queries.holds_all();
+}
+
+void gather_list(RemoteQueries& queries, const ListPlan& plan,
+                 const std::shared_ptr<ListCall>& call) {
+  QueryRequest request = call->request(plan.shard ? ShardSet{*plan.shard} : queries.all_shards());
+  auto merge = [order = plan.order, limit = plan.limit,
+                call](const Answered<RemoteQueries::Results>& pages) {
+    if (!pages) return call->refuse(pages.error());
+    const auto merged = merge_pages(*pages, order, limit);
+    merged ? call->answer_merged(*merged) : call->refuse({Failure::unavailable, 0, {}});
+  };
+  if (auto key = call->share_key())
+    return queries.gather_shared(*std::move(key), std::move(request), std::move(merge));
+  queries.gather(std::move(request), std::move(merge));
+}
+
+}  // namespace
+
+void start_list(RemoteQueries& queries, const ListPlan& plan, std::unique_ptr<ListCall> owned) {
+  using Outcome = Answered<std::monostate>;
+  const std::shared_ptr<ListCall> call = std::move(owned);
+  if (!is_local(queries, plan)) return gather_list(queries, plan, call);
+  Door& door = queries.door();
+  Callback<std::monostate> done = [call](const Outcome& outcome) {
+    outcome ? call->answer_local() : call->refuse(outcome.error());
+  };
+  if (const Runtime& runtime = door.runtime(); runtime.forwarding)
+    done = [&queries, &journal = runtime.journal, holdings = runtime.journal.holdings_version(),
+            call, plan, then = std::move(done)](Outcome outcome) {
+      if (is_local(queries, plan) && journal.holdings_version() == holdings)
+        return then(std::move(outcome));
+      gather_list(queries, plan, call);  // a replica moved during the read
+    };
+  auto read = [&clock = door.runtime().clock, start_by = plan.start_by, call]() -> Outcome {
+    if (start_by && clock.now_ms() > *start_by) return failed_with(Failure::timed_out);
+    return call->read_local();
+  };
+  if (plan.may_be_stale && !door.must_fence_stale_reads())
+    return door.run_stale(plan.queue, plan.client, std::move(done), std::move(read));
+  door.run_fresh(plan.queue, plan.client, std::move(done), std::move(read),
+                 plan.shard ? ShardSet{*plan.shard} : ShardSet{});
+}
+
+}  // namespace usher::detail
