@@ -15,9 +15,9 @@
 #include <utility>
 #include <vector>
 
-#include "actors/cluster/membership/ballot.hpp"
 #include "actors/cluster/membership/founding.hpp"
 #include "actors/cluster/membership/greeting.hpp"
+#include "actors/cluster/membership/metadata_log.hpp"
 #include "actors/market/node.hpp"
 #include "actors/runtime/common_clock.hpp"
 #include "actors/runtime/peers.hpp"
@@ -111,7 +111,7 @@ struct Member {
   // Its process was killed.
   void lose_store() {
     store.reset();
-    ballot.reset();
+    metadata = {};
     // Without the dice, so that the seeds which have found something stay what they were.
     const std::uint64_t batches = disk->batches_written();
     const std::size_t caught = may_tear && batches % 2 == 1 ? batches % 101 : 0;
@@ -169,10 +169,17 @@ struct Member {
   Standing standing;                 // what it knows of who belongs to the cluster; on the disk
   std::uint64_t standings = 0;       // how many it has had
   std::optional<Founding> founding;  // of this life: what was told in sessions
-  std::optional<Ballot> ballot;      // likewise: what it says of itself
   std::array<std::uint64_t, nodes_max> heard{};  // by number - 1: which of their standings
   std::vector<NodeFigures> shown;                // by number - 1: what each node says of itself
   std::vector<std::uint32_t> starts;             // likewise
+  // In memory, so a crash loses it.
+  struct Metadata {
+    MetadataLog log;
+    std::map<NodeNumber, Standing> proposals;  // the newest of each sender
+    decltype(ClusterFacts::reports) reports;   // of the other nodes
+  };
+  Metadata metadata;
+  std::string zone;
   std::uint16_t version = link_version;
   bool has_left = false;  // the cluster, for ever
   // In percent: leads are together, then spread, then together again.

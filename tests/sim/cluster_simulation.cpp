@@ -133,12 +133,11 @@ class ClusterSimulation {
                   .cluster = {member.number, plan_.nodes, &member.peers}});
     member.listener = member.node->listener();
     readers_.begin(member);
-    NodeStores stores{
-        cluster_, [this, &member] { return operators_ ? operators_->replicas(member) : replicas_; },
-        [&member](const StorePast& newer) { member.past = newer; },
-        [&member](const Witnesses& witnesses) { member.see(witnesses); },
-        [this, &member] { return member.busy(network_.step); }};
-    if (operators_) stores.homes = [this, &member] { return operators_->homes(member); };
+    NodeStores stores{cluster_, [this] { return replicas_; },
+                      [&member](const StorePast& newer) { member.past = newer; },
+                      [&member](const Witnesses& witnesses) { member.see(witnesses); },
+                      [this, &member] { return member.busy(network_.step); }};
+    if (operators_) operators_->supply_metadata(member, stores);
     const auto past = member.node->runtime().replicator->begin_start(
         member.past, plan_.seed * 10'000 + dice_.below(1'000'000'000), std::move(stores));
     if (!past) return findings_.report("setup", "a start can't be written down");

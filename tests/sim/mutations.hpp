@@ -56,7 +56,7 @@ enum class Mutation : int {
   stuck_gauge = 30,               // a figure of what is under way is not taken back
   // Where operators are at work in a cluster (operators.hpp).
   forget_drain = 31,  // who is drained goes on to lead
-  keep_leaver = 32,   // nobody says that he can do without the one that leaves
+  keep_leaver = 32,   // no shard confirms the removal of a leaving node
   torn_backup = 33,   // families are copied one after the other
   // In any cluster (cluster_mutations.hpp).
   reject_without_round = 34,  // a refusal rests on what is here, whoever leads by now

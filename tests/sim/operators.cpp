@@ -4,9 +4,9 @@
 #include <caf/send.hpp>
 #include <utility>
 
+#include "actors/cluster/membership/revisions.hpp"
 #include "actors/cluster/membership/shard_members.hpp"
 #include "actors/runtime/messages.hpp"
-#include "actors/runtime/replication/replicator.hpp"
 
 namespace usher::sim {
 namespace {
@@ -42,6 +42,23 @@ std::vector<NodeNumber> leading_in(const Standing& standing) {
   return leading;
 }
 
+std::string roles_in(const Standing& standing) {
+  std::string text;
+  for (const Placement& place : standing.places)
+    text += " node " + std::to_string(place.node) + " in role " +
+            std::to_string(static_cast<int>(place.role)) + (place.is_joining ? ", joining;" : ";");
+  return text;
+}
+
+std::string describe_metadata_shard(const Member& member) {
+  std::string text = describe_log(member, metadata_shard);
+  const auto members = read_members(*member.store, metadata_shard, member.standing.stores.front());
+  if (!members || !*members) return text;
+  text += ", voters";
+  for (const ReplicaId voter : (*members)->voters) text += " " + std::to_string(node_of(voter));
+  return text;
+}
+
 }  // namespace
 
 // ---- what is said, and to whom
@@ -59,33 +76,29 @@ bool Operators::say(Operation& operation, const NodeChange& change) {
   const auto has_ended = [&](const Member& asked) {
     return !asked.node || asked.lives != operation.life;
   };
-  if (operation.ballot && has_ended(at(operation.asked))) operation.ballot.reset();
-  if (!operation.ballot) {
+  if (operation.proposal && has_ended(at(operation.asked))) operation.proposal.reset();
+  if (!operation.proposal) {
     const Member* asked = somebody();
     operation.waits_for = "nobody is there";
     if (!asked) return false;
     const auto is_there = [&](const Operation& each) {
-      return each.ballot && each.asked == asked->number;
+      return each.proposal && each.asked == asked->number;
     };
     operation.waits_for = "another change is under way there";
     if (std::any_of(operations_.begin(), operations_.end(), is_there)) return false;
-    operation.ballot.emplace(change, now_ms_);
     operation.asked = asked->number;
     operation.life = asked->lives;
   }
   Member& asked = at(operation.asked);
   operation.waits_for = "it is not answered";
-  std::vector<Newcomer> newcomers;
-  for (const Operation& each : operations_)
-    if (each.newcomer.store != 0) newcomers.push_back(each.newcomer);
-  const auto outcome =
-      standings_.hold(*operation.ballot, asked, members_, newcomers, now_ms_, dice_);
+  const auto outcome = pursue(operation, change);
   if (!outcome) return false;
-  operation.ballot.reset();
+  operation.proposal.reset();
   operation.is_taken = outcome->has_value();
+  if (operation.is_taken && change.what == What::replace) asked.shown.clear();
   trace_.note("say", {asked.number, operation.is_taken}, [&] {
     return "OPERATOR: " + text_of(operation) + ", says " + name_of(asked) + ": " +
-           (*outcome ? "yes, by word " + std::to_string(place_at(asked.standing, **outcome).count) +
+           (*outcome ? "yes, by revision " + std::to_string(asked.standing.layout.revision) +
                            " on node " + std::to_string(**outcome)
                      : outcome->error().detail);
   });
@@ -94,6 +107,29 @@ bool Operators::say(Operation& operation, const NodeChange& change) {
       !*outcome && std::get<Failure>(outcome->error().why) == Failure::unavailable;
   if (is_refusal && hands_.is_fair()) operation.is_refused = ++operation.refusals > refusals_max;
   return operation.is_taken;
+}
+
+// As in ClusterPart::change(), a removal is checked once, before it is proposed.
+std::optional<Answered<NodeNumber>> Operators::pursue(Operation& operation,
+                                                      const NodeChange& change) {
+  const Member& asked = at(operation.asked);
+  if (!operation.proposal) {
+    if (change.what == What::remove)
+      if (auto why = why_not_remove(asked.standing, change.node, standings_.votes(asked),
+                                    standings_.is_connected(asked, change.node)))
+        return tl::unexpected(Refusal{Failure::unavailable, 0, *std::move(why)});
+    operation.proposal.emplace(change, ++proposals_, now_ms_);
+  }
+  std::vector<Newcomer> newcomers;
+  for (const Operation& each : operations_)
+    if (each.newcomer.store != 0) newcomers.push_back(each.newcomer);
+  return standings_.propose(*operation.proposal, asked, members_, newcomers, now_ms_, dice_);
+}
+
+void Operators::supply_metadata(const Member& member, NodeStores& stores) const {
+  stores.replicas = [this, &member] { return replicas(member); };
+  stores.homes = [this, &member] { return homes(member); };
+  stores.placement = [&member] { return placement_map_of(member.standing); };
 }
 
 Replicas Operators::replicas(const Member& member) const {
@@ -110,25 +146,26 @@ WantedHomes Operators::homes(const Member& member) const {
   return homes;
 }
 
-// As its part in the cluster does it (service/cluster/cluster.cpp).
-void Operators::speak_for_itself(Member& member) {
+// Also checks that successive leaders of shard 0 agree on the contents of a revision.
+void Operators::tend_metadata(Member& member) {
   if (!member.node || member.has_left) return;
-  if (!member.ballot) {
-    const std::string zone(hands_.has_zones ? 1 : 0, static_cast<char>('a' + member.number % 3));
-    const bool votes_in_all = standings_.votes(member)[member.number - 1u] >= shard_count_;
-    const auto change = own_change(member.standing, {member.number, zone, votes_in_all,
-                                                     standings_.seen_by(member, {}).are_connected});
-    if (!change) return;
-    member.ballot.emplace(*change, now_ms_);
-  }
-  const auto outcome = standings_.hold(*member.ballot, member, members_, {}, now_ms_, dice_);
-  if (!outcome) return;
-  const auto what = static_cast<std::uint64_t>(member.ballot->change().what);
-  trace_.note("own word", {member.number, what, outcome->has_value()}, [&] {
-    return name_of(member) + " says of itself " + std::to_string(what) + ": " +
-           (*outcome ? "yes" : outcome->error().detail);
+  ClusterFacts facts = standings_.facts(member);
+  if (mutation_ == Mutation::keep_leaver)
+    for (ShardStatus& shard : facts.shards) shard.is_confirmed = false;
+  if (!Standings::step_log(member, facts)) return;
+  const Standing& now = member.standing;
+  const std::string revision = "revision " + std::to_string(now.layout.revision);
+  trace_.note("revision", {member.number, now.layout.revision}, [&] {
+    return "METADATA: " + name_of(member) + " has " + revision + ":" + roles_in(now);
   });
-  member.ballot.reset();
+  const Standing& first = revisions_.try_emplace(now.layout.revision, now).first->second;
+  if (first.layout != now.layout || first.leads != now.leads ||
+      placement_map_of(first) != placement_map_of(now))
+    findings_.report("operations", revision + " was committed with two different contents");
+}
+
+std::string Operators::zone_of(std::size_t turn) const {
+  return hands_.has_zones ? std::string{"abc"[turn % 3]} : std::string{};
 }
 
 std::optional<Replicas> Operators::agreed() const {
@@ -225,6 +262,7 @@ void Operators::begin() {
       operation.node = 0;
       operation.newcomer.store = 1'000'000 + (++stores_ << node_bits);
       operation.newcomer.address = "further-" + std::to_string(stores_);
+      operation.newcomer.zone = zone_of(known.stores.size() + stores_);
       break;
     case Kind::undrain:
       if (drained.empty()) return;
@@ -239,10 +277,14 @@ void Operators::begin() {
       break;
     case Kind::replace: {
       Member& member = at(operation.node);
+      // A removal may be in shard 0's log before any node shows it, and a cluster that shrinks to
+      // two voters cannot survive a lost disk.
+      const auto removals = std::ranges::count(operations_, Kind::remove, &Operation::kind);
+      if (std::cmp_less_equal(voters, 2 + removals)) return;
       if (!may_one_go || !member.node || !hands_.can_lose_disk()) return;
       hands_.lose_disk(member);
       operation.newcomer = {operation.node, Standings::address_of(known, operation.node),
-                            1'000'000 + (++stores_ << node_bits)};
+                            1'000'000 + (++stores_ << node_bits), member.zone};
       if (operation.node > known.stores.size()) operation.newcomer.node = 0;
       break;
     }
@@ -280,7 +322,7 @@ void Operators::begin() {
 void Operators::look(DurationMs now_ms) {
   now_ms_ = now_ms;
   see_off();
-  for (auto& member : members_) speak_for_itself(*member);
+  for (auto& member : members_) tend_metadata(*member);
   const bool is_fair = hands_.is_fair();
   for (std::size_t i = 0; i < operations_.size() && !findings_.any();) {
     Operation& operation = operations_[i];
@@ -313,7 +355,9 @@ void Operators::report_unended(const Operation& operation) const {
     const Placement place = place_at(member->standing, operation.node);
     text += "; for " + name_of(*member) + " it is in role " +
             std::to_string(static_cast<int>(place.role)) + " with store " +
-            std::to_string(place.store) + " by word " + std::to_string(place.count);
+            std::to_string(place.store) + " in revision " +
+            std::to_string(member->standing.layout.revision);
+    if (member->node) text += " (" + describe_metadata_shard(*member) + ")";
   }
   findings_.report("operations", text);
 }
@@ -351,18 +395,18 @@ std::string Operators::give_place(Operation& operation) {
   const StoreId store = operation.newcomer.store;
   if (store != 0) {
     const bool is_new = operation.kind == Kind::add;
-    if (!operation.is_taken || operation.ballot || dice_.one_in(10)) {
+    if (!operation.is_taken || operation.proposal || dice_.one_in(10)) {
       const NodeChange change{is_new ? What::add : What::replace, operation.node,
                               operation.newcomer.address};
       if (!say(operation, change)) return operation.waits_for;
     }
     const Member* asked = somebody();
     const NodeNumber node = asked ? node_of_store(asked->standing, store) : 0;
-    if (node == 0 || !asked->founding->is_settled(place_at(asked->standing, node)))
-      return "it knocks, and is not let in";
+    if (node == 0) return "it knocks, and is not let in";
     Member& member = is_new ? hands_.bring(node) : at(node);
     member.standing = asked->standing;
     member.standing.store = store;
+    member.zone = operation.newcomer.zone;
     member.version = asked->version;
     operation.node = node;
     operation.newcomer = {};
@@ -413,9 +457,11 @@ std::string Operators::change_leads(Operation& operation) {
   if (!operation.is_taken) {
     if (!say(operation, operation.of_leads)) return operation.waits_for;
     operation.leads = at(operation.asked).standing.leads;
+    operation.revision = at(operation.asked).standing.layout.revision;
   }
   const Member* asked = somebody();
-  if (!asked || asked->standing.leads < operation.leads) return "not all have heard of it";
+  if (!asked || asked->standing.layout.revision < operation.revision)
+    return "not all have heard of it";
   if (asked->standing.leads != operation.leads) return {};
   const auto leading = leading_in(asked->standing);
   const auto shares = shares_seen_by(*asked);
@@ -481,8 +527,6 @@ void Operators::back_up() {
 // Who has gone hears of it, and ends, also if it was down and comes back; or it never does.
 void Operators::see_off() {
   for (auto& member : members_) {
-    if (member->node && !member->has_left && mutation_ != Mutation::keep_leaver)
-      standings_.let_go(*member);
     const auto has_gone = [&](const Member& asked) {
       return place_at(asked.standing, member->number).role == Role::gone;
     };

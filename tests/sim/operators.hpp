@@ -8,11 +8,13 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "actors/runtime/replication/replicator.hpp"
 #include "cli/cluster/wholeness.hpp"
 #include "tests/sim/cluster_parts.hpp"
 #include "tests/sim/findings.hpp"
@@ -54,7 +56,9 @@ class Operators {
         dice_(dice),
         findings_(findings),
         hands_(std::move(hands)),
-        most_nodes_(members.size() + 2) {}
+        most_nodes_(members.size() + 2) {
+    for (auto& member : members_) member->zone = zone_of(member->number);
+  }
 
   // One more, if there is something that can be done now.
   void begin();
@@ -65,8 +69,7 @@ class Operators {
   void check_all_done() const;
 
   // What that node's replicator is told of who is there.
-  [[nodiscard]] Replicas replicas(const Member& member) const;
-  [[nodiscard]] WantedHomes homes(const Member& member) const;
+  void supply_metadata(const Member& member, NodeStores& stores) const;
   // What all nodes say of it; nullopt: not the same.
   [[nodiscard]] std::optional<Replicas> agreed() const;
 
@@ -76,20 +79,21 @@ class Operators {
  private:
   struct Operation {
     OperationKind kind = OperationKind::add;
-    NodeNumber node = 0;                // whom it is about, or whose turn it is
-    Newcomer newcomer = {};             // the store that is to have a place
-    std::optional<Ballot> ballot = {};  // what was said is under way
-    NodeNumber asked = 0;               // there
-    std::uint64_t life = 0;             // in that one
-    bool is_taken = false;              // the cluster has said yes
-    StoreId store = 0;                  // of the node, when it did
+    NodeNumber node = 0;                    // whom it is about, or whose turn it is
+    Newcomer newcomer = {};                 // the store that is to have a place
+    std::optional<Proposal> proposal = {};  // what was said is under way
+    NodeNumber asked = 0;                   // there
+    std::uint64_t life = 0;                 // in that one
+    bool is_taken = false;                  // the cluster has said yes
+    StoreId store = 0;                      // of the node, when it did
     bool is_refused = false;
     int refusals = 0;  // in fair weather
     std::string waits_for = {};
     int looks = 0;  // in fair weather, since that changed
     FeedSeq wanted = 0;
     NodeChange of_leads = {};
-    Leads leads = {};  // as they were said
+    Leads leads = {};            // as they were said
+    std::uint64_t revision = 0;  // that has them
     std::uint16_t version = 0;
     int handed_over = 0;  // looks since it was told to
     cli::Wholeness wholeness = {};
@@ -108,8 +112,12 @@ class Operators {
   void report_unended(const Operation& operation) const;
 
   bool say(Operation& operation, const NodeChange& change);
+  std::optional<Answered<NodeNumber>> pursue(Operation& operation, const NodeChange& change);
+  [[nodiscard]] Replicas replicas(const Member& member) const;
+  [[nodiscard]] WantedHomes homes(const Member& member) const;
   void see_off();
-  void speak_for_itself(Member& member);
+  void tend_metadata(Member& member);
+  [[nodiscard]] std::string zone_of(std::size_t turn) const;
   [[nodiscard]] FeedSeq most_records() const;
   [[nodiscard]] std::string missing(Operation& operation);
   [[nodiscard]] cli::ClusterSeen status(const Member& at) const;
@@ -130,8 +138,10 @@ class Operators {
   const std::size_t most_nodes_;
   DurationMs now_ms_ = 0;
   std::deque<Operation> operations_;
-  std::optional<Backup> backup_;  // the newest
-  std::uint64_t stores_ = 0;      // that were bought since
+  std::optional<Backup> backup_;                 // the newest
+  std::uint64_t stores_ = 0;                     // that were bought since
+  std::uint64_t proposals_ = 0;                  // the last ID
+  std::map<std::uint64_t, Standing> revisions_;  // as first read from shard 0
   OperationCounts done_{}, refused_{};
 };
 

@@ -32,7 +32,15 @@ void Standings::look_at_sessions(Members& members, DurationMs now_ms,
       const bool is_open = network_.sessions.contains(pair);
       if (!network_.is_cut(one->number, other->number)) {
         silent_since_.erase(pair);
-        set_session(*one, *other, is_open ? tell(*one, *other) : greet(*one, *other));
+        const bool is_accepted = is_open ? tell(*one, *other) : greet(*one, *other);
+        set_session(*one, *other, is_accepted);
+        if (!is_accepted) continue;
+        // A new session discards the old report, and the next one follows the node's standing.
+        const auto report_of = [is_open](const Member& from) {
+          return is_open ? std::optional{NodeReport{from.zone}} : std::nullopt;
+        };
+        one->metadata.reports[other->number] = report_of(*other);
+        other->metadata.reports[one->number] = report_of(*one);
       } else if (is_open &&
                  now_ms - silent_since_.try_emplace(pair, now_ms).first->second >= silence_ms) {
         silent_since_.erase(pair);
@@ -71,12 +79,6 @@ void Standings::hear(Member& member, const Member& other) {
   while (auto next = member.founding->next()) keep(member, *std::move(next));
 }
 
-void Standings::let_go(Member& member) {
-  for (const NodeNumber node :
-       to_let_go(member.standing, member.number, *member.store, member.journal->shard_count()))
-    keep(member, with_let_go(member.standing, node, member.number));
-}
-
 bool Standings::is_connected(const Member& at, NodeNumber node) const {
   return node == at.number || network_.sessions.contains(Network::ordered({at.number, node}));
 }
@@ -102,6 +104,7 @@ NodesSeen Standings::seen_by(const Member& at, const std::vector<Newcomer>& newc
     seen.addresses.push_back(address_of(at.standing, node));
   }
   for (const Newcomer& one : newcomers) {
+    seen.join_reports[one.store] = {one.zone};
     if (one.node != 0)
       seen.returning[one.node - 1u] = one.store;
     else
@@ -110,28 +113,39 @@ NodesSeen Standings::seen_by(const Member& at, const std::vector<Newcomer>& newc
   return seen;
 }
 
-std::optional<Answered<NodeNumber>> Standings::hold(Ballot& ballot, Member& at, Members& members,
-                                                    const std::vector<Newcomer>& newcomers,
-                                                    DurationMs now_ms, Dice& dice) const {
-  constexpr std::size_t stuck = 4;  // one in so many
-  const NodeChange& change = ballot.change();
-  if (change.what == NodeChange::What::remove && !ballot.has_spoken())
-    if (auto why =
-            why_not_remove(at.standing, change.node, votes(at), is_connected(at, change.node)))
-      return tl::unexpected(Refusal{Failure::unavailable, 0, *std::move(why)});
-  for (;;) {
-    auto [next, outcome] = ballot.next(*at.founding, seen_by(at, newcomers), now_ms);
-    if (!next) {
-      if (outcome && change.what == NodeChange::What::replace) at.shown.clear();
-      return outcome;
-    }
-    keep(at, *std::move(next));
-    for (auto& other : members)
-      if (other->node && other.get() != &at && is_connected(at, other->number) &&
-          !network_.is_cut(at.number, other->number) && !dice.one_in(stuck))
-        (void)tell(at, *other);
-    if (dice.one_in(stuck)) return std::nullopt;
+ClusterFacts Standings::facts(const Member& at) const {
+  const auto view = at.node->runtime().directory.view();
+  ClusterFacts known{.shards = view->shards, .stored = view->stored};
+  for (NodeNumber node = 1; node <= nodes_max; ++node) {
+    if (store_at(at.standing, node) == 0) continue;
+    known.connected.set(node, is_connected(at, node));
+    known.reports[node] = node == at.number ? NodeReport{at.zone} : at.metadata.reports[node];
   }
+  return known;
+}
+
+bool Standings::step_log(Member& member, const ClusterFacts& facts) {
+  std::vector<Standing> proposals;
+  for (auto& [sender, proposed] : std::exchange(member.metadata.proposals, {}))
+    proposals.push_back(std::move(proposed));
+  const auto committed =
+      member.metadata.log.step(member.node->runtime(), member.standing, facts, proposals);
+  if (committed) keep(member, with_committed(member.standing, *committed));
+  return committed.has_value();
+}
+
+std::optional<Answered<NodeNumber>> Standings::propose(Proposal& proposal, const Member& at,
+                                                       Members& members,
+                                                       const std::vector<Newcomer>& newcomers,
+                                                       DurationMs now_ms, Dice& dice) const {
+  constexpr std::size_t lost = 4;  // one in so many
+  const NodesSeen seen = seen_by(at, newcomers);
+  auto [send, outcome] = proposal.next(at.standing, seen, facts(at), now_ms);
+  const NodeNumber leader = at.node->runtime().leaders[metadata_shard];
+  if (send && leader != 0 && seen.are_connected[leader - 1u] &&
+      !network_.cuts.contains({at.number, leader}) && !dice.one_in(lost))
+    members[leader - 1u]->metadata.proposals[at.number] = *std::move(send);
+  return outcome;
 }
 
 }  // namespace usher::sim

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/cluster/membership/ballot.hpp"
+#include "actors/cluster/membership/proposal.hpp"
 #include "tests/sim/cluster_parts.hpp"
 
 namespace usher::sim {
@@ -18,6 +18,7 @@ struct Newcomer {
       0;  // whose disk was lost; 0: of a further one, or of one that was not there at first
   std::string address;
   StoreId store = 0;
+  std::string zone;
 };
 
 class Standings {
@@ -33,14 +34,16 @@ class Standings {
   // Of a node that founded it, and of all of them.
   [[nodiscard]] Standing first(NodeNumber node, ClusterId cluster) const;
 
-  // It says of whom none of its shards has a vote any more.
-  static void let_go(Member& member);
-
-  // What `usher cluster` says to that node goes on, and may get stuck before all have heard of it:
-  // as Ballot::Next::outcome.
-  std::optional<Answered<NodeNumber>> hold(Ballot& ballot, Member& at, Members& members,
-                                           const std::vector<Newcomer>& newcomers,
-                                           DurationMs now_ms, Dice& dice) const;
+  [[nodiscard]] ClusterFacts facts(const Member& at) const;
+  // One step of the node's metadata log, as in ClusterPart::tend_metadata(). Returns whether the
+  // node has read a new revision from shard 0.
+  static bool step_log(Member& member, const ClusterFacts& facts);
+  // One step of an operator's change, as in Switchboard::propose(). The proposal may be lost on its
+  // way to the leader of shard 0. nullopt: there is no outcome yet.
+  std::optional<Answered<NodeNumber>> propose(Proposal& proposal, const Member& at,
+                                              Members& members,
+                                              const std::vector<Newcomer>& newcomers,
+                                              DurationMs now_ms, Dice& dice) const;
   // In how many shards each votes, by number - 1, as that node shows it.
   [[nodiscard]] std::vector<std::size_t> votes(const Member& at) const;
   [[nodiscard]] NodesSeen seen_by(const Member& at, const std::vector<Newcomer>& newcomers) const;
