@@ -81,18 +81,99 @@ class PlacementCase(Case):
         self.assertEqual(len(node.ask("GET", "/api/tickets?limit=10")[1]), 10)
 
 
+def start_former(node):
+    """Without USHER_FORMER, this program at protocol version 11 stands in for 0.2.0."""
+    node.settings["cluster.version_max"] = 11
+    if former := os.environ.get("USHER_FORMER"):
+        node.program, node.config = former, ROOT / "tests/compat/releases/0.2.0/course.toml"
+    node.start()
+
+
+def start_current(node):
+    node.program, node.config = BUILD / "usher", ROOT / "config/course.toml"
+    del node.settings["cluster.version_max"]
+    node.start()
+
+
+def upgrade(node):
+    node.process.terminate()
+    assert node.process.wait(60) == 0
+    start_current(node)
+
+
+def crc32c(data):
+    crc = 0xFFFFFFFF
+    for byte in data:
+        crc ^= byte
+        for _ in range(8):
+            crc = crc >> 1 ^ (0x82F63B78 if crc & 1 else 0)
+    return crc ^ 0xFFFFFFFF
+
+
+def store_ballot(node, number, drained=None):
+    """Writes the cluster file of a node that stopped during a ballot, in the format of 0.2.0."""
+    file = node.data / "cluster"
+    lines = file.read_text().splitlines()[:-1]
+    assert lines[:3] == ["usher cluster 5", "version 11", "ballot 0"]
+    lines[2] = f"ballot {number}"
+    if drained:
+        store = lines[-1].split()[drained.number]
+        lines.append(f"place {drained.number} {number} {store} drained 0 - -")
+    text = "\n".join(lines) + "\n"
+    file.write_text(f"{text}crc32c {crc32c(text.encode()):08x}\n")
+
+
 class Upgrade(PlacementCase):
+    def former_cluster(self):
+        nodes = self.prepared(3)
+        for node in nodes:
+            start_former(node)
+        eventually(lambda: all(node.sees_healthy(3) and node.status()["version"] == 11
+                               for node in nodes))
+        return nodes, [nodes[0].offer() for _ in range(10)]
+
+    def upgraded_but_for_a_lost_node(self):
+        (one, two, three), tickets = self.former_cluster()
+        three.kill()
+        shutil.rmtree(three.data)
+        for node in (one, two):
+            upgrade(node)
+            eventually(node.is_ready)
+        self.assertEqual(one.status()["version"], 11)
+        return one, two, three, tickets
+
+    def test_a_cluster_that_stopped_during_two_ballots_opens_and_upgrades(self):
+        nodes, tickets = self.former_cluster()
+        one, two, three = nodes
+        kill(*nodes)
+        store_ballot(one, 17, drained=three)  # only this node has stored the change
+        store_ballot(two, 34)  # and this one has begun the next ballot
+        start_current(one)
+        start_current(two)
+        start_former(three)
+        eventually(lambda: all(node.is_ready() for node in nodes))
+        upgrade(three)
+        settle(*nodes)
+        for node in nodes:
+            self.assertEqual(node.status()["nodes"][2]["state"], "drained")
+        self.expect(two.cluster("drain", 3, "--undo"), 0)
+        self.expect_tickets(three, tickets)
+
+    def test_an_upgrade_finishes_when_a_lost_node_is_removed(self):
+        one, two, _, tickets = self.upgraded_but_for_a_lost_node()
+        eventually(lambda: one.cluster("remove", 3)[0] == 0)
+        settle(one, two)
+        self.expect_tickets(two, tickets)
+
+    def test_an_upgrade_finishes_when_a_lost_node_is_replaced(self):
+        one, two, three, tickets = self.upgraded_but_for_a_lost_node()
+        start_current(three)
+        eventually(lambda: one.cluster("replace", 3)[0] == 0)
+        settle(one, two, three)
+        self.expect_tickets(three, tickets)
+
     def test_an_upgraded_cluster_keeps_all_replicas_until_it_is_switched_to_three(self):
-        """Without USHER_FORMER, this program at protocol version 11 stands in for 0.2.0."""
         nodes = one, two, _, four = self.prepared(3, joiners=1)
-        current = one.config
-
-        def start_former(node):
-            node.settings["cluster.version_max"] = 11
-            if former := os.environ.get("USHER_FORMER"):
-                node.program, node.config = former, ROOT / "tests/compat/releases/0.2.0/course.toml"
-            node.start()
-
         for node in nodes:
             start_former(node)
         eventually(lambda: one.cluster("add", four.proxy.address)[0] == 0)
@@ -102,11 +183,7 @@ class Upgrade(PlacementCase):
                 if node is four:
                     self.expect(one.cluster("replicas", 3), 1, "upgrade all nodes")
                     self.expect(one.cluster("move", 5, "--to", 2), 0)  # still by ballot
-                node.process.terminate()
-                self.assertEqual(node.process.wait(60), 0)
-                node.program, node.config = BUILD / "usher", current
-                del node.settings["cluster.version_max"]
-                node.start()
+                upgrade(node)
                 eventually(node.is_ready)
             settle(*nodes)
             self.assertEqual(two.status()["replicas"], "all")

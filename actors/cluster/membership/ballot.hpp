@@ -1,4 +1,5 @@
-// Used only below cluster version 12, during a rolling upgrade. proposal.hpp replaces it.
+// Deprecated: use proposal.hpp. Nodes hold ballots only below cluster version 12, where a lost node
+// must be removed or replaced before the version can rise (docs/decisions/0027-membership.md).
 //
 // How nodes agree on what an operator says of one of them. A word that a single node has stored can
 // be lost, and two who say something of one place at once may not know of each other. So the node

@@ -69,7 +69,7 @@ struct OwnFacts {
   bool votes_in_all = false;        // shards
   std::vector<bool> are_connected;  // by number - 1, this node among them
 };
-// nullopt: nothing.
+// nullopt: nothing. Deprecated with the ballots: use reconcile() in revisions.hpp.
 [[nodiscard]] std::optional<NodeChange> own_change(const Standing& own, const OwnFacts& facts);
 
 // Another cluster, in which this node alone has a vote. The others keep their places, as learners

@@ -29,7 +29,7 @@ namespace usher {
                                                         bool is_connected);
 
 // The nodes that leave and that this one, by its store, counts in no shard any more, but has not
-// said so yet.
+// said so yet. Deprecated with the ballots: use removal_awaits() in shard_health.hpp.
 [[nodiscard]] std::vector<NodeNumber> to_let_go(const Standing& standing, NodeNumber self,
                                                 const Store& store, ShardNumber shard_count);
 
