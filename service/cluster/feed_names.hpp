@@ -5,16 +5,20 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "actors/runtime/door.hpp"
+#include "actors/runtime/answers.hpp"
 #include "actors/runtime/projections/feed_places.hpp"
 
 namespace usher {
+
+class Door;
+struct Runtime;
 
 // "1c9a07f3.AEA4kCBx...": the history, and how much of each shard. At most 400 bytes with 64
 // shards, longer in proportion with more of them.
@@ -73,7 +77,7 @@ class FeedNames {
  private:
   [[nodiscard]] std::optional<Missed> read_missed(ShardPlaces seen, Gaps gaps, std::size_t limit);
 
-  Door door_;
+  const std::shared_ptr<Door> door_;  // a pointer, so that routes do not compile CAF
   FeedPlaces places_;
   const std::function<std::uint32_t()> history_;
 };

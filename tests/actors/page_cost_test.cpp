@@ -12,6 +12,8 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/listings/listings.hpp"
+#include "actors/market/sales/sales.hpp"
+#include "actors/market/search/sale_scan.hpp"
 #include "actors/market/search/ticket_search.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 #include "actors/runtime/projections/history.hpp"

@@ -60,7 +60,7 @@ void LimitedReservations::answer(const std::string& question, TimeMs deadline,
 void LimitedReservations::count_and_reserve(TicketId id, Ticket::Reserve reservation,
                                             AskOptions options, Callback<Seen<Ticket>> done,
                                             bool is_sure) {
-  using Claim = LiveReservations::Claim;
+  using Verdict = LiveReservations::Claim;
   const Runtime& runtime = door_.runtime();
   const UserId buyer = reservation.buyer;
   const OrderId order = reservation.order;
@@ -72,16 +72,16 @@ void LimitedReservations::count_and_reserve(TicketId id, Ticket::Reserve reserva
       buyer, order,
       [this, id, reservation = std::move(reservation), options, done = std::move(done), is_sure,
        deadline = KeptDeadline{options.deadline, now()},
-       trace = current_trace()](Claim claim) mutable {
+       trace = current_trace()](Verdict claim) mutable {
         const Tracing tracing{trace};  // several may wait for what one of them has read
         options.deadline = deadline.seen_at(now());
         switch (claim) {
-          case Claim::too_many:
+          case Verdict::too_many:
             if (!is_sure) return count_again(id, std::move(reservation), options, std::move(done));
             return done(tl::unexpected(Refusal{Rejection::too_many_reservations, 0, {}}));
-          case Claim::unavailable:
+          case Verdict::unavailable:
             return done(failed_with(Failure::unavailable));
-          case Claim::granted:
+          case Verdict::granted:
             done = [live = live_, user = reservation.buyer, claimed = reservation.order,
                     then = std::move(done)](Answered<Seen<Ticket>> answer) {
               live->conclude(user, claimed, outcome_of(answer));

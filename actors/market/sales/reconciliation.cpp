@@ -9,7 +9,7 @@ namespace {
 // A payment in flight may be behind the gateway for this long.
 constexpr DurationMs in_flight_grace_ms = 10 * 60'000;
 
-std::string amount_with_currency(Money amount, const Currency& currency) {
+std::string reconciled_amount(Money amount, const Currency& currency) {
   return to_decimal(amount, currency) + " " + std::string{currency.code};
 }
 
@@ -34,7 +34,7 @@ struct PaymentComparison {
   void report(std::string_view kind, const std::string& gateway_id, std::string detail) const {
     found.push_back({kind, id, payment.id, gateway_id, std::move(detail)});
   }
-  std::string text(Money amount) const { return amount_with_currency(amount, scope.currency); }
+  std::string text(Money amount) const { return reconciled_amount(amount, scope.currency); }
   std::string both(Money gateway, Money journal) const {
     return text(gateway) + " at the gateway and " + text(journal) + " in the journal";
   }
@@ -199,7 +199,7 @@ std::vector<PaymentDifference> GatewayLedger::unknown_payments() const {
     if (!record.payment || compared_.contains(*record.payment)) continue;
     if (!record.is_payable && !keeps_money(record)) continue;
     std::string detail = "the journal does not have this payment of " +
-                         amount_with_currency(record.amount, scope_.currency);
+                         reconciled_amount(record.amount, scope_.currency);
     for (const auto& related : by_payment_.at(*record.payment))
       if (related != id) detail += ", see also " + related;
     found.push_back({"unknown_payment", std::nullopt, *record.payment, id, std::move(detail)});

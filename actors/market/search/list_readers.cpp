@@ -4,6 +4,7 @@
 #include <caf/send.hpp>
 #include <utility>
 
+#include "actors/market/search/sale_scan.hpp"
 #include "actors/market/search/search_page.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/scheduling/fair_line.hpp"

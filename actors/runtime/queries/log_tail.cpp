@@ -126,7 +126,9 @@ class LogTail::Poller {
 };
 
 LogTail::LogTail(caf::actor_system& system, const ClusterLog& log, Starts starts)
-    : log_(log), starts_(starts), actor_(system.spawn<caf::lazy_init>(Poller::make, this)) {
+    : log_(log),
+      starts_(starts),
+      actor_(std::make_shared<const caf::actor>(system.spawn<caf::lazy_init>(Poller::make, this))) {
   const Journal& journal = log.queries().runtime().journal;
   for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard)
     position_.push_back(journal.shard_end(shard));
@@ -161,12 +163,12 @@ LogTail::Lease LogTail::lease() {
 
 void LogTail::catch_up(Callback<LogPosition> done) {
   if (auto admitted = log_.queries().door().admit(std::move(done)))
-    caf::anon_send(actor_, TailWanted{std::move(admitted)});
+    caf::anon_send(*actor_, TailWanted{std::move(admitted)});
 }
 
 bool LogTail::keep_running() {
   if (is_active() && !is_running_ && !is_running_.exchange(true))
-    caf::anon_send(actor_, TailWanted{});
+    caf::anon_send(*actor_, TailWanted{});
   return !is_failing_;
 }
 

@@ -4,8 +4,6 @@
 #pragma once
 
 #include <atomic>
-#include <caf/actor.hpp>
-#include <caf/fwd.hpp>
 #include <cstdint>
 #include <deque>
 #include <functional>
@@ -15,6 +13,11 @@
 #include <vector>
 
 #include "actors/runtime/queries/cluster_log.hpp"
+
+namespace caf {
+class actor;
+class actor_system;
+}  // namespace caf
 
 namespace usher {
 
@@ -42,7 +45,7 @@ class LogTail {
   // Construct it and set the listener before the node starts. Stop actor() with the node's others.
   LogTail(caf::actor_system& system, const ClusterLog& log, Starts starts = Starts::with_placement);
   void set_listener(Listener listener) { listener_ = std::move(listener); }
-  [[nodiscard]] const caf::actor& actor() const { return actor_; }
+  [[nodiscard]] const caf::actor& actor() const { return *actor_; }
   [[nodiscard]] const ClusterLog& log() const { return log_; }
 
   // Once true it stays true, and the local feed must not be used.
@@ -81,7 +84,7 @@ class LogTail {
   std::deque<FeedRecord> recent_;  // they end at position_
   std::size_t recent_bytes_ = 0;
 
-  const caf::actor actor_;
+  const std::shared_ptr<const caf::actor> actor_;  // a pointer, so that routes do not compile CAF
 };
 
 }  // namespace usher

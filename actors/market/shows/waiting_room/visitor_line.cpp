@@ -59,17 +59,17 @@ VisitorLine::Visitor& VisitorLine::add(const WaitingRoom::Visit& visit, TimeMs n
 }
 
 void VisitorLine::act(Visitor& visitor, const WaitingRoom::Visit& visit, TimeMs now) {
-  using Action = WaitingRoom::Action;
+  using RoomAction = WaitingRoom::Action;
   auto& place = visitor.place;
-  if (visit.action == Action::leave) place.until = now;
+  if (visit.action == RoomAction::leave) place.until = now;
   if (is_spent(place, now)) {
     move(visitor, Stage::outside);
-    if (visit.action != Action::join) return;
+    if (visit.action != RoomAction::join) return;
     last_arrival_ = std::max(last_arrival_ + 1, static_cast<std::uint64_t>(now) * 1'000);
     place = {Stage::outside, now < visit.rules.opens_at ? 0 : last_arrival_, 0};
   }
   if (place.stage == Stage::outside) move(visitor, Stage::waiting);
-  if (visit.action == Action::finish && place.stage == Stage::shopping) {
+  if (visit.action == RoomAction::finish && place.stage == Stage::shopping) {
     constexpr DurationMs smoothing = 8;
     const DurationMs stay = std::max<DurationMs>(now - (place.until - visit.rules.admission_ms), 0);
     mean_stay_ms_ += (stay - mean_stay_ms_) / smoothing;
