@@ -764,6 +764,9 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          description: "`resale_in_progress`: the caller offers this ticket for resale, and a buyer has reserved it."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
         '412': {$ref: '#/components/responses/Stale'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -1436,7 +1439,12 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           description: "`already_admitted`, with the fields of DoorTicket beside `errors`, or `resale_in_progress`."
-          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+          content:
+            application/json:
+              schema:
+                anyOf:
+                  - allOf: [{$ref: '#/components/schemas/Errors'}, {$ref: '#/components/schemas/DoorTicket'}]
+                  - {$ref: '#/components/schemas/Errors'}
         '410':
           description: "`code_replaced`, `ticket_void` or `code_key_revoked`."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
@@ -1778,6 +1786,10 @@ paths:
       summary: Cancel the show for good, and refund and notify its buyers in the background.
       description: The operator must send a JSON body with a `reason` for the audit log.
       security: [{session: []}, {bearer: []}, {operator: []}]
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, properties: {reason: {type: string}}}
       responses:
         '200':
           description: Done. A repeat changes nothing.
@@ -2669,6 +2681,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Cluster'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/WrongScope'}
         '404': {$ref: '#/components/responses/NotFound'}
         default: {$ref: '#/components/responses/Refused'}
   /api/admin/cluster/requests/{id}:
@@ -3421,8 +3434,8 @@ components:
       minimum: 0
     Price:
       type: number
-      exclusiveMinimum: 0
-      description: In the shop's currency, with as many decimals as that has (`GET /api/config`).
+      minimum: 0
+      description: In the shop's currency, with as many decimals as that has (`GET /api/config`). Only a show's ticket can be free.
       examples: [20, 19.99]
     Errors:
       type: object
@@ -4291,6 +4304,9 @@ components:
             title: {type: string}
             price: {$ref: '#/components/schemas/Price'}
             userId: {type: string}
+            orderId: {$ref: '#/components/schemas/Id', description: A show's ticket is created by its first order.}
+            showId: {$ref: '#/components/schemas/Id'}
+            status: {type: string, enum: [on_resale, void, withdrawn, taken_down], description: Present if the ticket was taken down later.}
     TicketUpdatedEvent:
       type: object
       required: [seq, subject, data]

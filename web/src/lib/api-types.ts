@@ -2159,7 +2159,7 @@ export interface components {
         /** Format: int64 */
         Version: number;
         /**
-         * @description In the shop's currency, with as many decimals as that has (`GET /api/config`).
+         * @description In the shop's currency, with as many decimals as that has (`GET /api/config`). Only a show's ticket can be free.
          * @example 20
          * @example 19.99
          */
@@ -3021,6 +3021,14 @@ export interface components {
                 title: string;
                 price: components["schemas"]["Price"];
                 userId: string;
+                /** @description A show's ticket is created by its first order. */
+                orderId?: components["schemas"]["Id"];
+                showId?: components["schemas"]["Id"];
+                /**
+                 * @description Present if the ticket was taken down later.
+                 * @enum {string}
+                 */
+                status?: "on_resale" | "void" | "withdrawn" | "taken_down";
             };
         };
         TicketUpdatedEvent: {
@@ -4587,6 +4595,15 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            /** @description `resale_in_progress`: the caller offers this ticket for resale, and a buyer has reserved it. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
             412: components["responses"]["Stale"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
@@ -5547,7 +5564,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Errors"];
+                    "application/json": (components["schemas"]["Errors"] & components["schemas"]["DoorTicket"]) | components["schemas"]["Errors"];
                 };
             };
             /** @description `code_replaced`, `ticket_void` or `code_key_revoked`. */
@@ -6086,7 +6103,13 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody?: {
+            content: {
+                "application/json": {
+                    reason?: string;
+                };
+            };
+        };
         responses: {
             /** @description Done. A repeat changes nothing. */
             200: {
@@ -7290,6 +7313,7 @@ export interface operations {
                 };
             };
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["WrongScope"];
             404: components["responses"]["NotFound"];
             default: components["responses"]["Refused"];
         };
