@@ -5,6 +5,7 @@ import { defineConfig } from 'vitest/config';
 export default defineConfig({
   test: {
     include: ['e2e/**/*.e2e.ts'],
+    setupFiles: ['e2e/support/checkResponses.ts'],
     environment: 'node',
     fileParallelism: false, // each file has a node and a browser of its own: two would be slow twice
     testTimeout: 120_000, // a busy machine is slow, not wrong

@@ -38,6 +38,9 @@ export async function freePort(): Promise<number> {
   }
 }
 
+/** The origins of the shop's nodes, whose responses must match the API description. */
+export const shopOrigins = new Set<string>();
+
 export class Node {
   private process: ChildProcess | null = null;
   log = ''; // what it wrote to standard error, the last part of it
@@ -73,6 +76,7 @@ export class Node {
     const folder = mkdtempSync(join(tmpdir(), 'usher-e2e-'));
     const address = `127.0.0.1:${await freePort()}`;
     const all = ['serve', '--data', join(folder, 'data'), '--listen', address, ...args];
+    if (program === shopBinary()) shopOrigins.add(`http://${address}`);
     return new Node(`http://${address}`, folder, program, all, readyAt);
   }
 
@@ -105,6 +109,7 @@ export class Node {
 
   async stop(): Promise<void> {
     await this.end('SIGTERM');
+    shopOrigins.delete(this.url);
     rmSync(this.folder, { recursive: true, force: true });
   }
 
