@@ -10,6 +10,11 @@
 
 #include "actors/runtime/answers.hpp"
 
+namespace caf {
+template <class T>
+class intrusive_ptr;
+}
+
 namespace usher {
 
 template <class A>
@@ -26,7 +31,7 @@ struct Runtime;
 struct Told;
 
 using AnyState = std::shared_ptr<const void>;
-using RequestPtr = std::shared_ptr<AnyRequest>;  // shared, because CAF messages must be copyable
+using RequestPtr = caf::intrusive_ptr<AnyRequest>;  // CAF messages must be copyable
 
 // `A` may be incomplete here. Each group of members is defined in the header named above it.
 template <class A>

@@ -45,6 +45,10 @@ struct RequestElement final : caf::mailbox_element {
 
 }  // namespace
 
+AnyRequest::AnyRequest(std::string&& to, bool has_command)
+    : stream(std::move(to)), is_ask(has_command) {}
+AnyRequest::~AnyRequest() = default;
+
 void AnyRequest::refuse(Failure failure) const { answer(failed_with(failure)); }
 
 void send_request(caf::event_based_actor* sender, const caf::actor& to, RequestPtr request) {

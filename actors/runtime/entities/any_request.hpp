@@ -10,10 +10,10 @@
 
 namespace usher {
 
-class AnyRequest {
+class AnyRequest : public caf::ref_counted {
  public:
-  AnyRequest(std::string to, bool has_command) : stream(std::move(to)), is_ask(has_command) {}
-  virtual ~AnyRequest() = default;
+  AnyRequest(std::string&& to, bool has_command);
+  ~AnyRequest() override;
 
   [[nodiscard]] virtual const std::type_info& type() const = 0;
   [[nodiscard]] virtual void* message() = 0;
@@ -35,14 +35,26 @@ void send_request(caf::event_based_actor* sender, const caf::actor& to, RequestP
 // Returns null unless the message came from send_request().
 [[nodiscard]] RequestPtr take_request(caf::type_erased_tuple& content);
 
+using SharedCallback = std::shared_ptr<const Callback<AnySeen>>;
+
 namespace detail {
+
+// `done` may be null.
+template <class A>
+Callback<Seen<A>> relay_to(SharedCallback done) {
+  return [done = std::move(done)](Answered<Seen<A>>&& seen) {
+    if (!done) return;
+    if (!seen) return (*done)(tl::unexpected(std::move(seen.error())));
+    (*done)(AnySeen{seen->version, std::move(seen->state)});
+  };
+}
 
 template <class A, class Message>
 class TypedRequest final : public AnyRequest {
   static constexpr bool asks = std::is_same_v<Message, Ask<A>>;
 
  public:
-  TypedRequest(std::string to, Message&& message)
+  TypedRequest(std::string&& to, Message&& message)
       : AnyRequest(std::move(to), asks), message_(std::move(message)) {}
 
   const std::type_info& type() const override { return typeid(Message); }
@@ -73,13 +85,13 @@ class TypedRequest final : public AnyRequest {
 
 template <class A>
 RequestPtr Compiled<A>::erase(Ask<A>&& ask) {
-  std::string stream = stream_of(ask.key);
-  return std::make_shared<detail::TypedRequest<A, Ask<A>>>(std::move(stream), std::move(ask));
+  return {new detail::TypedRequest<A, Ask<A>>{stream_of(ask.key), std::move(ask)},
+          /*add_ref=*/false};
 }
 template <class A>
 RequestPtr Compiled<A>::erase(Get<A>&& get) {
-  std::string stream = stream_of(get.key);
-  return std::make_shared<detail::TypedRequest<A, Get<A>>>(std::move(stream), std::move(get));
+  return {new detail::TypedRequest<A, Get<A>>{stream_of(get.key), std::move(get)},
+          /*add_ref=*/false};
 }
 
 }  // namespace usher

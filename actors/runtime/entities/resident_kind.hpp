@@ -82,8 +82,8 @@ struct ResidentKind {
   std::optional<std::vector<ViewRow>> (*rows)(std::string_view stream, const void* state) = nullptr;
   // Returns the state after the record, or null if the record cannot be decoded.
   AnyState (*apply)(const void* before, const Record& record, Derived& out) = nullptr;
-  // Null if the aggregate has no reminders. `handled` may be empty.
-  RequestPtr (*remind)(const Due& due, TimeMs now, std::function<void()> handled) = nullptr;
+  // Null if the aggregate has no reminders. `handled` may be null.
+  RequestPtr (*remind)(const Due& due, TimeMs now, SharedCallback handled) = nullptr;
 };
 using ResidentKinds = std::span<const ResidentKind* const>;
 

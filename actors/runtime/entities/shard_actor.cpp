@@ -179,11 +179,12 @@ class ShardActor {
     if (stopping_ || !is_open_) return;  // it is in the store: the next start fires it
     const ResidentKind& kind = of(due.reminder.stream).kind();
     INVARIANT(kind.remind != nullptr);
-    std::function<void()> handled;
+    SharedCallback handled;
     if (due.ends_batch != 0)
-      handled = [to = reminders_, batch = due.ends_batch] {
-        caf::anon_send(to, BatchHandled{batch});
-      };
+      handled = std::make_shared<Callback<AnySeen>>(
+          [to = reminders_, batch = due.ends_batch](const Answered<AnySeen>&) {
+            caf::anon_send(to, BatchHandled{batch});
+          });
     deliver(kind.remind(due, now(), std::move(handled)));
   }
 

@@ -93,8 +93,9 @@ ShardMessage adopt(caf::type_erased_tuple& content) {
       HostGone gone{stream_of(typed->key), {}, {}};
       for (auto& request : typed->unheard) gone.unheard.push_back(std::visit(erase, request));
       for (auto& watcher : typed->watching)
-        gone.watching.push_back(
-            std::make_shared<TypedRequest<A, Watch<A>>>(gone.stream, std::move(watcher)));
+        gone.watching.emplace_back(
+            new TypedRequest<A, Watch<A>>{stream_of(typed->key), std::move(watcher)},
+            /*add_ref=*/false);
       return gone;
     }
   }
@@ -111,13 +112,13 @@ caf::actor spawn_own_host(Parent* parent, HostPlace& at, AnyRequest& first) {
 }
 
 template <class A>
-RequestPtr reminder_request(const Due& due, TimeMs now, std::function<void()> handled) {
+RequestPtr reminder_request(const Due& due, TimeMs now, SharedCallback handled) {
   const auto key = key_of<A>(due.reminder.stream);
   INVARIANT(key.has_value());
   auto ask = in_the_background<A>(
       *key, typename A::Remind{static_cast<ReminderName>(due.reminder.name)}, now);
   ask.not_before = due.not_before;
-  if (handled) ask.done = [then = std::move(handled)](const Answered<Seen<A>>&) { then(); };
+  if (handled) ask.done = relay_to<A>(std::move(handled));
   return Compiled<A>::erase(std::move(ask));
 }
 
@@ -135,7 +136,8 @@ AnyState apply_record(const void* before, const Record& record, Derived& out) {
 template <class A>
 ResidentKind make_kind() {
   static_assert(stream_kind<A> != '\0', "each aggregate has a kind of stream");
-  ResidentKind kind{std::string{name_of_type<A>()}, stream_kind<A>, adopt<A>};
+  constexpr std::string_view name = name_of_type<A>();
+  ResidentKind kind{std::string{name}, stream_kind<A>, adopt<A>};
   if constexpr (HasOwnHost<A>)
     kind.spawn = spawn_own_host<A>;
   else
@@ -143,7 +145,7 @@ ResidentKind make_kind() {
   if constexpr (EventSourced<A>) {
     kind.born_elsewhere = Hosted<A>::born_elsewhere;
     kind.reader = state_reader<A>;
-    kind.encode = [](const void* state) { return encode_state(*state_as<A>(state)); };
+    kind.encode = encode_any<A>;
     kind.rows = [](std::string_view stream, const void* state) {
       const auto key = key_of<A>(stream);
       return key ? std::optional{Hosted<A>::rows(*key, *state_as<A>(state))} : std::nullopt;

@@ -62,7 +62,88 @@ class Question final : public Errand {
   const Callback<Told> done_;
 };
 
+class AggregateErrand final : public Errand {
+ public:
+  AggregateErrand(const Runtime& runtime, Slot slot, RequestPtr request,
+                  const detail::Outbound& typed)
+      : Errand(runtime.shards.shard_of(slot),
+               request->is_ask ? typed.manner(request->message()) : Manner{true, true, false}),
+        runtime_(runtime),
+        slot_(slot),
+        request_(std::move(request)),
+        typed_(typed) {}
+
+  [[nodiscard]] AskFrame frame() const override {
+    AskFrame frame;
+    frame.what = request_->is_ask ? AskFrame::What::ask : AskFrame::What::get;
+    frame.to = request_->stream;
+    frame.if_version = request_->options().if_version;
+    frame.is_duty = request_->options().is_duty;
+    if (request_->is_ask) typed_.encode(request_->message(), frame);
+    return frame;
+  }
+  void ask_here(Forwarding&, TimeMs deadline) override {
+    send_request(nullptr, runtime_.shard_actor(slot_),
+                 typed_.copy(request_->message(), deadline, {shared_from_this(), &finish_}));
+  }
+  void hear(Forwarding&, Answered<Told> answer) override {
+    finish_(decode_told(std::move(answer), typed_.answer));
+  }
+  void refuse(Refusal refusal) override { request_->answer(tl::unexpected(std::move(refusal))); }
+
+ private:
+  const Runtime& runtime_;
+  const Slot slot_;
+  const RequestPtr request_;
+  const detail::Outbound typed_;
+  const Callback<AnySeen> finish_ = [this](Answered<AnySeen>&& answer) {
+    if (!answer && runtime_.forwarding->tries_again(shared_from_this(), answer.error())) return;
+    request_->answer(std::move(answer));
+  };
+};
+
 }  // namespace
+
+Answered<AnySeen> decode_told(Answered<Told> told, AnswerFormat format) {
+  if (!told) {
+    const auto* rejection = std::get_if<Rejection>(&told.error().why);
+    if (rejection && *rejection > format.last) return refused(Failure::unknown);
+    return tl::unexpected(std::move(told.error()));
+  }
+  auto state = format.decode(told->state);
+  if (!state || told->version == 0) return refused(Failure::unknown);
+  return AnySeen{told->version, std::move(state)};
+}
+
+void detail::route_request(const Runtime& runtime, Slot slot, RequestPtr request,
+                           const Outbound& typed) {
+  if (!runtime.forwarding)
+    return send_request(nullptr, runtime.shard_actor(slot), std::move(request));
+  const TimeMs deadline = request->deadline();
+  runtime.forwarding->forward(
+      std::make_shared<AggregateErrand>(runtime, slot, std::move(request), typed), deadline);
+}
+
+bool detail::serve_request(const Runtime& runtime, Slot slot, const AskFrame& frame, Asker asker,
+                           const Callback<Told>& done, const Inbound& typed) {
+  const ShardNumber shard = runtime.shards.shard_of(slot);
+  if (runtime.leaders[shard].load(std::memory_order_acquire) != runtime.cluster.self) return false;
+  auto answered = [&runtime, typed, shard, stream = frame.to, asker,
+                   done = noted(typed.name, shard, done)](const Answered<AnySeen>& answer) {
+    if (!answer) return done(tl::unexpected(answer.error()));
+    if (asker.is_gone()) {
+      const TimeMs deadline = runtime.clock.now_ms() + runtime.options.stalled_append_ms;
+      if (auto undo = typed.take_back(stream, answer->state.get(), deadline))
+        send_request(nullptr, runtime.shard_actors[shard], std::move(undo));
+    }
+    done(Told{answer->version, typed.encode(answer->state.get())});
+  };
+  auto request = typed.parse(frame, runtime.clock.now_ms() + frame.left_ms,
+                             std::make_shared<Callback<AnySeen>>(std::move(answered)));
+  if (!request) return false;
+  send_request(nullptr, runtime.shard_actors[shard], std::move(request));
+  return true;
+}
 
 Forwarding::Forwarding(const Runtime& runtime, caf::actor_system& system, AskHere ask_here,
                        OnQuestion on_question, OnNews on_news)

@@ -205,105 +205,51 @@ Answered<Told> told(const Answered<Seen<A>>& answer) {
   return Told{answer->version, encode_state(*answer->state)};
 }
 
+struct AnswerFormat {
+  AnyState (*decode)(std::string_view state);
+  Rejection last;  // that the application knows
+};
+template <class A, class Why = Rejection>
+AnswerFormat answer_format() {
+  return {Compiled<A>::decode, last_of(Why{})};
+}
+
 // What can't be read is as good as no answer.
+Answered<AnySeen> decode_told(Answered<Told> told, AnswerFormat format);
 template <class A>
 Answered<Seen<A>> seen_in(Answered<Told> told) {
-  const tl::unexpected<Refusal> nobody_knows{Refusal{Failure::unknown, 0, {}}};
-  const auto is_known = [](auto rejection) { return rejection <= last_of(rejection); };
-  if (!told) {
-    const auto* rejection = std::get_if<Rejection>(&told.error().why);
-    if (rejection && !is_known(*rejection)) return nobody_knows;
-    return tl::unexpected(std::move(told.error()));
-  }
-  auto state = Compiled<A>::decode(told->state);
-  if (!state || told->version == 0) return nobody_knows;
-  return seen_as<A>(AnySeen{told->version, std::move(state)});
+  return seen_as<A>(decode_told(std::move(told), answer_format<A>()));
 }
 
 // ---- asks that travel
 
 namespace detail {
 
-template <template <class> class Message, class A>
-void send_here(const Runtime& runtime, Message<A>&& message) {
-  const auto& shard = runtime.shard_actor(slot_of(message.key));
-  send_request(nullptr, shard, Compiled<A>::erase(std::move(message)));
-}
-
-template <class A>
-Errand::Manner manner_of(const Ask<A>& ask) {
-  // What was done once has made another version.
-  const bool is_repeatable = !ask.options.if_version && Hosted<A>::is_repeatable(ask.command);
-  return {false, is_repeatable, ask.until.has_value()};
-}
-template <class A>
-Errand::Manner manner_of(const Get<A>&) {
-  return {true, true, false};
-}
-
-template <class A>
-AskFrame frame_of(const Ask<A>& ask) {
-  AskFrame frame;
-  frame.to = stream_of(ask.key);
-  frame.body = encode_command(ask.command);
-  frame.if_version = ask.options.if_version;
-  frame.is_duty = ask.options.is_duty;
-  if (ask.until) {
-    ByteWriter out;
-    put(out, *ask.until);
-    frame.until = out.take();
-  }
-  return frame;
-}
-template <class A>
-AskFrame frame_of(const Get<A>& get) {
-  AskFrame frame;
-  frame.what = AskFrame::What::get;
-  frame.to = stream_of(get.key);
-  return frame;
-}
-
-// One try: the errand keeps what another one needs.
-template <class A>
-Ask<A> to_try(const Ask<A>& ask, TimeMs deadline, Callback<Seen<A>> done) {
-  Ask<A> one{ask.key, ask.command, ask.options, ask.until, std::move(done)};
-  one.options.deadline = deadline;
-  return one;
-}
-template <class A>
-Get<A> to_try(const Get<A>& get, TimeMs deadline, Callback<Seen<A>> done) {
-  return {get.key, deadline, std::move(done)};
-}
-
-template <class A, class Message>
-class ErrandOf final : public Errand {
- public:
-  ErrandOf(const Runtime& runtime, Message&& message)
-      : Errand(runtime.shards.shard_of(slot_of(message.key)), manner_of(message)),
-        runtime_(runtime),
-        message_(std::move(message)) {}
-
-  [[nodiscard]] AskFrame frame() const override { return frame_of(message_); }
-  void ask_here(Forwarding& forwarding, TimeMs deadline) override {
-    auto done = [this, self = shared_from_this(), &forwarding](Answered<Seen<A>> answer) {
-      finish(forwarding, std::move(answer));
-    };
-    send_here(runtime_, to_try(message_, deadline, Callback<Seen<A>>{std::move(done)}));
-  }
-  void hear(Forwarding& forwarding, Answered<Told> answer) override {
-    finish(forwarding, seen_in<A>(std::move(answer)));
-  }
-  void refuse(Refusal refusal) override { message_.done(tl::unexpected(std::move(refusal))); }
-
- private:
-  void finish(Forwarding& forwarding, Answered<Seen<A>> answer) {
-    if (!answer && forwarding.tries_again(shared_from_this(), answer.error())) return;
-    message_.done(std::move(answer));
-  }
-
-  const Runtime& runtime_;
-  const Message message_;
+// The typed steps of sending a request. `message` is an Ask<A> or a Get<A>.
+struct Outbound {
+  AnswerFormat answer;
+  // One try: the errand keeps what another one needs.
+  RequestPtr (*copy)(void* message, TimeMs deadline, SharedCallback done);
+  // These two are for an Ask<A>.
+  Errand::Manner (*manner)(void* message) = nullptr;
+  void (*encode)(void* message, AskFrame& frame) = nullptr;
 };
+void route_request(const Runtime& runtime, Slot slot, RequestPtr request, const Outbound& typed);
+
+// The typed steps of serving another node's request. The last two may return null.
+struct Inbound {
+  std::string_view name;
+  std::string (*encode)(const void* state);
+  RequestPtr (*parse)(const AskFrame& frame, TimeMs deadline, SharedCallback done);
+  RequestPtr (*take_back)(std::string_view stream, const void* unheard, TimeMs deadline);
+};
+bool serve_request(const Runtime& runtime, Slot slot, const AskFrame& frame, Asker asker,
+                   const Callback<Told>& done, const Inbound& typed);
+
+template <class A>
+std::string encode_any(const void* state) {
+  return encode_state(*state_as<A>(state));
+}
 
 // "Ticket"
 template <class A>
@@ -315,64 +261,75 @@ constexpr std::string_view name_of_type() {
 }
 
 template <class A>
-void take_back(const Runtime& runtime, const typename A::Key& key,
-               const typename A::State& unheard) {
-  auto command = Hosted<A>::taking_back(unheard);
-  if (!command) return;
-  const TimeMs deadline = runtime.clock.now_ms() + runtime.options.stalled_append_ms;
-  send_here(runtime,
-            Ask<A>{key, *std::move(command), {deadline, {}}, {}, [](const Answered<Seen<A>>&) {}});
+RequestPtr take_back(std::string_view stream, const void* unheard, TimeMs deadline) {
+  auto command = Hosted<A>::taking_back(*state_as<A>(unheard));
+  if (!command) return nullptr;
+  return Compiled<A>::erase(
+      Ask<A>{*key_of<A>(stream), *std::move(command), {deadline, {}}, {}, relay_to<A>(nullptr)});
 }
 
-template <template <class> class Message, class A>
-void route_request(const Runtime& runtime, Message<A>&& message) {
-  if (!runtime.forwarding) return send_here(runtime, std::move(message));
-  const TimeMs deadline = deadline_of(message);
-  runtime.forwarding->forward(
-      std::make_shared<ErrandOf<A, Message<A>>>(runtime, std::move(message)), deadline);
+template <class A>
+RequestPtr parse_request(const AskFrame& frame, TimeMs deadline, SharedCallback done) {
+  Get<A> get{*key_of<A>(frame.to), deadline, relay_to<A>(std::move(done))};
+  if (frame.what == AskFrame::What::get) return Compiled<A>::erase(std::move(get));
+  auto command = decode_command<A>(frame.body);
+  std::optional<typename Hosted<A>::Wait> until;
+  if (frame.until)
+    if (const auto wait = read_all<typename Hosted<A>::Wait>(*frame.until)) until = *wait;
+  if (!command || until.has_value() != frame.until.has_value()) return nullptr;
+  const AskOptions options{deadline, frame.if_version, frame.is_duty};
+  return Compiled<A>::erase(Ask<A>{std::move(get.key), *std::move(command), options,
+                                   std::move(until), std::move(get.done)});
 }
 
 }  // namespace detail
 
 template <class A>
 void Compiled<A>::send(const Runtime& runtime, Ask<A>&& ask) {
-  detail::route_request(runtime, std::move(ask));
+  const auto copy = [](void* message, TimeMs deadline, SharedCallback done) {
+    const auto& sent = *static_cast<Ask<A>*>(message);
+    Ask<A> one{sent.key, sent.command, sent.options, sent.until,
+               detail::relay_to<A>(std::move(done))};
+    one.options.deadline = deadline;
+    return erase(std::move(one));
+  };
+  const auto manner = [](void* message) {
+    const auto& sent = *static_cast<Ask<A>*>(message);
+    // What was done once has made another version.
+    const bool is_repeatable = !sent.options.if_version && Hosted<A>::is_repeatable(sent.command);
+    return Errand::Manner{false, is_repeatable, sent.until.has_value()};
+  };
+  const auto encode = [](void* message, AskFrame& frame) {
+    const auto& sent = *static_cast<Ask<A>*>(message);
+    frame.body = encode_command(sent.command);
+    if (!sent.until) return;
+    ByteWriter out;
+    put(out, *sent.until);
+    frame.until = out.take();
+  };
+  const Slot slot = slot_of(ask.key);
+  detail::route_request(runtime, slot, erase(std::move(ask)),
+                        {answer_format<A>(), copy, manner, encode});
 }
 template <class A>
 void Compiled<A>::send(const Runtime& runtime, Get<A>&& get) {
-  detail::route_request(runtime, std::move(get));
+  const auto copy = [](void* message, TimeMs deadline, SharedCallback done) {
+    return erase(
+        Get<A>{static_cast<Get<A>*>(message)->key, deadline, detail::relay_to<A>(std::move(done))});
+  };
+  const Slot slot = slot_of(get.key);
+  detail::route_request(runtime, slot, erase(std::move(get)), {answer_format<A>(), copy});
 }
 
 // False: it is not led here, or not understood.
 template <class A>
 bool Compiled<A>::serve(const Runtime& runtime, const AskFrame& frame, Asker asker,
                         const Callback<Told>& done) {
-  using namespace detail;
-  const auto key = frame.to.starts_with(stream_kind<A>) ? key_of<A>(frame.to) : std::nullopt;
-  if (!key) return false;
-  const ShardNumber shard = runtime.shards.shard_of(slot_of(*key));
-  if (runtime.leaders[shard].load(std::memory_order_acquire) != runtime.cluster.self) return false;
-  const TimeMs deadline = runtime.clock.now_ms() + frame.left_ms;
-  auto answered = [&runtime, key = *key, asker,
-                   done = noted(name_of_type<A>(), shard, done)](const Answered<Seen<A>>& answer) {
-    if (answer && asker.is_gone()) take_back<A>(runtime, key, *answer->state);
-    done(told<A>(answer));
-  };
-  if (frame.what == AskFrame::What::get) {
-    send_here(runtime, Get<A>{*key, deadline, std::move(answered)});
-    return true;
-  }
-  auto command = decode_command<A>(frame.body);
-  std::optional<typename Hosted<A>::Wait> until;
-  if (frame.until)
-    if (const auto wait = read_all<typename Hosted<A>::Wait>(*frame.until)) until = *wait;
-  if (!command || until.has_value() != frame.until.has_value()) return false;
-  send_here(runtime, Ask<A>{*key,
-                            *std::move(command),
-                            {deadline, frame.if_version, frame.is_duty},
-                            std::move(until),
-                            std::move(answered)});
-  return true;
+  static constexpr detail::Inbound typed{detail::name_of_type<A>(), detail::encode_any<A>,
+                                         detail::parse_request<A>, detail::take_back<A>};
+  if (!frame.to.starts_with(stream_kind<A>)) return false;
+  const auto key = key_of<A>(frame.to);
+  return key && detail::serve_request(runtime, slot_of(*key), frame, asker, done, typed);
 }
 
 // For RuntimeNode: what another node's door asks of an aggregate here. What is not led here, or not
