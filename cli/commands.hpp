@@ -20,7 +20,7 @@ namespace usher::cli {
 // `against`: another replica's directory, to be compared with; empty: none.
 int verify(const std::filesystem::path& data, const std::filesystem::path& against, bool json);
 
-// Writes every event as a line of JSON, in feed order, to standard output.
+// Writes each public event as a line of JSON, in feed order, to standard output.
 // Several directories of one cluster are merged by time.
 int export_events(const std::vector<std::string>& paths);
 

@@ -48,6 +48,9 @@ endfunction()
 # usher_cold(TARGET...): code that starts the program or serves an operator. A release compiles it
 # with -Os, which takes about two thirds of the time of -O2.
 function(usher_cold)
+  if(USHER_ASAN)
+    return()
+  endif()
   foreach(target IN LISTS ARGN)
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-Os>)
   endforeach()

@@ -7,6 +7,9 @@
 # COST: ctest starts the costliest tests first, so that none is left running alone at the end.
 function(usher_add_test name executable)
   cmake_parse_arguments(arg "" "TIMEOUT;COST" "SPLIT_AT;ARGS" ${ARGN})
+  if(USHER_ASAN)
+    math(EXPR arg_TIMEOUT "5 * ${arg_TIMEOUT}")  # under the sanitizers all takes several times as long
+  endif()
   set(first 1)
   set(part 0)
   foreach(next IN LISTS arg_SPLIT_AT ITEMS end)

@@ -20,11 +20,13 @@ older_files() {  # PATTERN...: those that lint_new does not check
 # stored. Each folder is one translation unit, because most of the time goes to headers. The name
 # UnifiedSource makes the analyzer look into the included files.
 quick_lint_files() {
-  local folder file
+  local folder pattern file
   mkdir -p build/lint
-  for folder in actors/runtime persistence actors/market/codec base; do
+  for folder in actors/runtime persistence actors/market base; do
+    pattern="$folder/*.cpp"
+    [ $folder != actors/market ] || pattern="$folder/*_codec.cpp"
     file=build/lint/UnifiedSource-${folder##*/}.cpp
-    older_files "$folder/*.cpp" | sed 's|.*|#include "&"  // NOLINT(bugprone-suspicious-include)|' >"$file"
+    older_files "$pattern" | sed 's|.*|#include "&"  // NOLINT(bugprone-suspicious-include)|' >"$file"
     echo "$file"
   done
   older_files 'actors/market/domain/*.cpp' 'examples/blog/model/*.cpp'

@@ -13,7 +13,9 @@ set_source_files_properties(support/source_folder.cpp PROPERTIES COMPILE_DEFINIT
 
 # What is tested is compiled as it is delivered. Its tests run once for each time that they are
 # compiled: that takes two thirds of the time so, and half for those that don't compute.
-add_compile_options($<$<CONFIG:Release>:-O1>)
+if(NOT USHER_ASAN)
+  add_compile_options($<$<CONFIG:Release>:-O1>)
+endif()
 set(compiled_quickly $<$<CONFIG:Release>:-O0>)
 
 # usher_tests(FOLDER [COMPUTES] TIMEOUT seconds LINK libs... [APART files...])
@@ -30,9 +32,6 @@ function(usher_tests folder)
     target_compile_options(${folder}_tests PRIVATE ${compiled_quickly})
   endif()
   usher_unity(${folder}_tests AT_A_TIME 20 APART ${arg_APART})
-  if(USHER_ASAN)
-    math(EXPR arg_TIMEOUT "5 * ${arg_TIMEOUT}")  # under the sanitizers all takes several times as long
-  endif()
   usher_add_test(${folder} ${folder}_tests TIMEOUT ${arg_TIMEOUT})
 endfunction()
 

@@ -7,7 +7,6 @@
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/market.hpp"
-#include "actors/market/sales/checkout.hpp"
 #include "base/json_writer.hpp"
 #include "http/front/json.hpp"
 

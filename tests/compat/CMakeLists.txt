@@ -8,6 +8,10 @@ if(Python3_FOUND AND TARGET usher AND NOT USHER_ASAN)
     set_tests_properties(compat_${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77 ENVIRONMENT
       "USHER_BIN=$<TARGET_FILE:usher>;USHER_OTHER_CLOCK=$<TARGET_FILE:usher_other_clock>")
   endforeach()
+  add_test(NAME compat_last_release
+           COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/market_test.py -v Mixed)
+  set_tests_properties(compat_last_release PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77 ENVIRONMENT
+    "USHER_BIN=$<TARGET_FILE:usher>;USHER_OTHER_CLOCK=$<TARGET_FILE:usher_other_clock>")
   if(NOT USHER_TSAN)
     foreach(class Files Blog)
       string(TOLOWER compat_${class} name)

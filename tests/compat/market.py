@@ -23,10 +23,11 @@ TIMERS = {"expiresInMs", "ageMs", "pollInMs", "estimatedWaitMs", "opensInMs"}
 
 @contextlib.contextmanager
 def serve_fixture(program: Program, name: str,
-                  overrides: dict[str, str] | None = None) -> Iterator[list[Node]]:
+                  overrides: dict[str, str] | None = None,
+                  members: list[Program] | None = None) -> Iterator[list[Node]]:
     settings = SETTINGS[name] | (overrides or {})
     if name == "partial":
-        with serve_cluster([program] * PARTIAL_NODES, settings) as nodes:
+        with serve_cluster(members or [program] * PARTIAL_NODES, settings) as nodes:
             eventually("three replicas of each shard", lambda: replica_counts(nodes[0]) == {3})
             yield nodes
     else:

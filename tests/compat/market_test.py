@@ -1,4 +1,5 @@
 """Replays the fixtures of record_market.py: the same mail, responses and refusals."""
+import dataclasses
 import gzip
 import json
 import os
@@ -21,7 +22,7 @@ def without_tokens(mails):
     return [mail | {"text": re.sub(r"#token=\w+", "#token", mail["text"])} for mail in mails]
 
 
-class Replay(unittest.TestCase):
+class Replaying(unittest.TestCase):
     maxDiff = None
 
     def releases(self, name):
@@ -49,8 +50,8 @@ class Replay(unittest.TestCase):
                  for line in self.changed(nodes[turn % len(nodes)], old)]
         self.assertEqual(len(found), 0, "\n".join([self.label, *found]))
 
-    def replay(self, name):
-        with serve_fixture(self.program, name) as nodes:
+    def replay(self, name, members=None):
+        with serve_fixture(self.program, name, members=members) as nodes:
             self.replay_mail_and_reads(nodes)
             for old in self.recorded["changes"]:
                 is_read = old["request"][1].startswith("GET")
@@ -73,6 +74,8 @@ class Replay(unittest.TestCase):
             with program.serve("restored", SETTINGS["payouts"]) as node:
                 self.replay_mail_and_reads([node], restored=True)
 
+
+class Replay(Replaying):
     def test_a_shop_without_payouts_behaves_as_recorded(self):
         self.replay_standalone("market")
 
@@ -93,6 +96,17 @@ class Replay(unittest.TestCase):
                 program.run("verify", directory.name)
 
 
+class Mixed(Replaying):
+    @needs_raft
+    @unittest.skipUnless("USHER_FORMER" in os.environ, "USHER_FORMER is not set")
+    def test_nodes_of_this_and_the_last_release_answer_each_other(self):
+        for former_first in (True, False):
+            for program in self.releases("partial"):
+                former = dataclasses.replace(program, binary=Path(os.environ["USHER_FORMER"]))
+                first, others = (former, program) if former_first else (program, former)
+                self.replay("partial", [first, others, others, others])
+
+
 class Comparison(unittest.TestCase):
     def test_only_an_added_field_is_no_difference(self):
         old = {"rows": [{"price": 1}]}
@@ -102,5 +116,5 @@ class Comparison(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    result = unittest.main(exit=False).result
+    result = unittest.main(exit=False, defaultTest=["Replay", "Comparison"]).result
     raise SystemExit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)

@@ -1,5 +1,5 @@
 # Mail, PDFs, accounts and waiting rooms of the real program. Debian's Python has aiosmtpd.
-if(TARGET usher AND NOT USHER_ASAN)
+if(TARGET usher)
   add_dependencies(customers_tests usher)
   foreach(name accounts mail waiting_room)
     add_test(NAME customers_${name}

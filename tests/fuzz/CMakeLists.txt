@@ -18,7 +18,7 @@ function(fuzzed_sources folder)
       message(FATAL_ERROR "${folder} has no ${pattern}.cpp")
     endif()
     # No target calls these codecs, and they are slow to compile.
-    list(FILTER found EXCLUDE REGEX "/(admission|allocator|delivery|seller|show|waiter)_codec.cpp$")
+    list(FILTER found EXCLUDE REGEX "/(allocator|delivery)_codec.cpp$")
     target_sources(usher_fuzzed PRIVATE ${found})
   endforeach()
 endfunction()

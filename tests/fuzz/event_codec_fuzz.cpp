@@ -6,6 +6,17 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/domain/accounts/account.hpp"
+#include "actors/market/domain/accounts/audit_entry.hpp"
+#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/events/service_token.hpp"
+#include "actors/market/domain/events/subscription.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/sales/seller.hpp"
+#include "actors/market/domain/shows/show.hpp"
+#include "actors/market/domain/shows/waiter.hpp"
+#include "actors/market/domain/tickets/door_staff.hpp"
+#include "actors/market/domain/tickets/ticket_keys.hpp"
+#include "actors/runtime/codec/versioned.hpp"
 #include "base/bytes.hpp"
 
 namespace {
@@ -45,6 +56,27 @@ bool check_name(std::string_view name) {
   return key.has_value();
 }
 
+template <class... As>
+void check_all(std::uint16_t type, std::uint16_t schema, std::string_view payload,
+               std::string_view bytes) {
+  // A record belongs to one kind of aggregate, and so does a name.
+  demand((check_event<As>(type, schema, payload) + ...) <= 1);
+  demand((check_name<As>(bytes) + ...) <= 1);
+  (check_state<As>(bytes), ...);
+}
+
+// Added fields, nested in every way that the codec supports.
+struct Part {
+  std::string name;
+  AddedField<std::uint64_t, 13> age = {};
+};
+struct Whole {
+  std::vector<Part> list;
+  std::optional<Part> maybe;
+  std::variant<bool, Part> either;
+  AddedField<Part, 14> added = {};
+};
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
@@ -53,17 +85,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::uint16_t type = reader.u16();
   const std::uint16_t schema = reader.u16();
   const std::string_view payload = reader.rest();
-  // A record belongs to one kind of aggregate, and so does a name.
-  demand(check_event<Ticket>(type, schema, payload) + check_event<Order>(type, schema, payload) +
-             check_event<Account>(type, schema, payload) +
-             check_event<RequestKey>(type, schema, payload) <=
-         1);
-  demand(check_name<Ticket>(bytes) + check_name<Order>(bytes) + check_name<Account>(bytes) +
-             check_name<RequestKey>(bytes) <=
-         1);
-  check_state<Ticket>(bytes);
-  check_state<Order>(bytes);
-  check_state<Account>(bytes);
-  check_state<RequestKey>(bytes);
+  check_all<Ticket, Order, Account, RequestKey, Show, Seller, Waiter, DoorStaff, TicketKeys,
+            Subscription, ServiceToken, Mail, AuditEntry>(type, schema, payload, bytes);
+  if (const auto whole = read_versioned_state<Whole>(bytes))
+    demand(write_versioned_state(*whole) == bytes);
   return 0;
 }

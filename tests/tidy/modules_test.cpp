@@ -5,7 +5,9 @@
 
 namespace modules_test {
 
+using usher::tidy::File;
 using usher::tidy::Offences;
+using usher::tidy::reaching;
 
 Offences including(const std::string& path, const std::string& header) {
   return usher::tidy::wrong_module_directions({path, "#include \"" + header + "\"\n"});

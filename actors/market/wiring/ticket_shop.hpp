@@ -7,10 +7,7 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/options.hpp"
-#include "actors/market/domain/events/service_token.hpp"
 #include "actors/market/domain/rejection.hpp"
-#include "actors/market/domain/tickets/door_staff.hpp"
-#include "actors/market/domain/tickets/ticket_keys.hpp"
 #include "actors/runtime/application.hpp"
 #include "actors/runtime/projections/replay.hpp"
 

@@ -3,7 +3,7 @@
 //   AddedField<std::string, 13> subtitle = {};
 //
 // `Since` is the link_version of the first release that has it. It is used like a std::optional,
-// and needs no new schema in a codec that is built on codec/versioned.hpp.
+// and needs no new schema in a codec that is built on actors/runtime/codec/versioned.hpp.
 #pragma once
 
 #include <cstdint>

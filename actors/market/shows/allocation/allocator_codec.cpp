@@ -41,7 +41,10 @@ USHER_COMMAND_CODEC(Allocator)
 
 static constexpr Waiter::Status last_of(Waiter::Status) { return Waiter::Status::left; }
 
-// A waiter's commands never leave the allocator.
+// A waiter's commands never leave the allocator, so no node accepts one.
+std::string encode_with(CommandCodec<Waiter>, const Waiter::Command& command) {
+  return write_versioned_command(command);
+}
 CommandCodec<Waiter>::Decoded decode_with(CommandCodec<Waiter>, std::string_view) {
   return tl::unexpected{CodecError::unknown_type};
 }
