@@ -69,7 +69,7 @@ TEST_CASE("the version outside is one less than the number of events") {
 
 // A restored backup counts on from where it was made: its version 7 is not what 7 was before.
 TEST_CASE("If-Match with a version of another history names none") {
-  constexpr History restored = 0xABCD, lost = 0x1234;
+  constexpr http::History restored = 0xABCD, lost = 0x1234;
   const auto wanted_by = [](const std::string& etag) {
     Request request;
     request.headers.add("If-Match", etag);
