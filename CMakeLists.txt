@@ -39,6 +39,7 @@ target_compile_features(usher_flags INTERFACE cxx_std_20)
 if(PROJECT_IS_TOP_LEVEL)  # other projects choose their own warnings
   target_compile_options(usher_flags INTERFACE
                          "$<BUILD_INTERFACE:-Wall;-Wextra;-Wshadow;-Wconversion>")
+  target_compile_definitions(usher_flags INTERFACE $<BUILD_INTERFACE:USHER_LEAN_HEADERS>)
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # GCC 12 reports maybe-uninitialized inside std::variant, std::optional and coroutine frames.

@@ -83,3 +83,8 @@ class FeedNames {
 };
 
 }  // namespace usher
+
+// Applications may rely on these includes. Usher's own build does not.
+#ifndef USHER_LEAN_HEADERS
+#include "actors/runtime/door.hpp"
+#endif

@@ -3,6 +3,7 @@
 
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/core/codec.hpp"
+#include "actors/market/domain/accounts/audit_entry.hpp"
 #include "actors/market/mail/mime.hpp"
 
 namespace {

@@ -6,6 +6,8 @@
 
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
+#include "actors/market/events/delivery/subscription_row_format.hpp"
+#include "actors/market/sales/order_queries.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/runtime/queries/log_pages.hpp"
 #include "actors/runtime/queries/query_frames.hpp"

@@ -337,7 +337,7 @@ void Clients::claim(Market& market) {
   claim.fingerprint.back() = static_cast<std::uint8_t>(dice_.below(2));
   const auto proposed = market.ids.new_order_id(0).bytes();
   std::copy(proposed.begin(), proposed.end(), claim.proposed.begin());
-  market.tickets.ask(
+  market.request_keys.ask(
       id, claim, options(market),
       ask<Seen<RequestKey>>("claim " + brief(id),
                             judge<RequestKey>(id, {}, [=, this](const Seen<RequestKey>& seen) {

@@ -144,13 +144,15 @@ inline Offences wrong_module_directions(const File& file) {
 }
 
 // The sources under `folders` that reach `header`, or any header with that prefix, through any
-// chain of includes. Each offence names the chain.
+// chain of includes that Usher's own build compiles. Each offence names the chain.
 inline Offences reaching(const std::vector<File>& files,
                          const std::vector<std::string_view>& folders, std::string_view header) {
   std::map<std::string, std::vector<std::string>> includers;
   for (const File& file : files)
     if (file.is_cpp() && !is_below(file.path, "tests") && !is_below(file.path, "bench"))
-      for (const Include& include : includes_of(file))
+      for (const Include& include :
+           includes_of({file.path,
+                        file.content.substr(0, file.content.find("#ifndef USHER_LEAN_HEADERS"))}))
         includers[include.name.starts_with(header) ? std::string{header} : include.name].push_back(
             file.path);
   std::vector<std::string> reached{std::string{header}};

@@ -6,9 +6,11 @@
 
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/events/delivery/subscription_door.hpp"
+#include "actors/market/events/delivery/subscription_row_format.hpp"
 #include "actors/market/listings/buyer_queries.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/checkout.hpp"
+#include "actors/market/sales/order_queries.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/runtime/queries/log_tail.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"

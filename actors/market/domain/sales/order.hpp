@@ -83,7 +83,7 @@ struct Order {
     PaymentId payment;  // new for each attempt; a repeat of a known one meets its first outcome
     UserId payer;
     std::string token;        // a card token or a payment method
-    PaymentTerms terms = {};  // set by Market::pay
+    PaymentTerms terms = {};  // set by OrderService::pay
     bool operator==(const StartPayment&) const = default;
   };
   struct Captured {

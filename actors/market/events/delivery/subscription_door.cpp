@@ -8,6 +8,7 @@
 #include "actors/market/events/delivery/remote_log.hpp"
 #include "actors/market/events/delivery/subscription_hosting.hpp"
 #include "actors/market/events/delivery/subscription_lists.hpp"
+#include "actors/market/events/delivery/subscription_row_format.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 
 namespace usher {
@@ -16,17 +17,6 @@ namespace {
 constexpr const char* reader_client = "subscriptions";
 
 }  // namespace
-
-static void put(ByteWriter& out, const SubscriptionRow& row) {
-  put_aggregate_row(out, row);
-  out.i64(row.oldest_at).varint(row.unsettled).varint(row.behind);
-}
-static void get(ByteReader& in, SubscriptionRow& row) {
-  get_aggregate_row<Subscription>(in, row);
-  row.oldest_at = in.i64();
-  row.unsettled = in.varint();
-  row.behind = in.varint();
-}
 
 namespace subscription_query {
 namespace {

@@ -21,7 +21,7 @@
 namespace usher {
 
 struct SubscriptionRow {
-  using HasOwnFormat = void;  // in subscription_door.cpp
+  using HasOwnFormat = void;  // in subscription_row_format.hpp
   SubscriptionId id;
   Subscription::State state;
   Version version = 0;
