@@ -133,8 +133,8 @@ struct QueriedShop : ShopCluster {
     PaymentService& money = entry().payments;
     for (const auto sort :
          {TicketSort::oldest, TicketSort::newest, TicketSort::cheapest, TicketSort::dearest}) {
-      all["for sale " + shown(sort)] = for_sale(sort);
-      all["search " + shown(sort)] = for_sale(sort, "cert");
+      all["for sale " + shown(static_cast<std::uint64_t>(sort))] = for_sale(sort);
+      all["search " + shown(static_cast<std::uint64_t>(sort))] = for_sale(sort, "cert");
     }
     all["mine"] =
         pages<TicketRow>(std::bind_front(&TicketService::tickets_of, &entry().tickets, the_seller));
