@@ -63,7 +63,7 @@ class Manual(unittest.TestCase):
         for folder, names in re.findall(r"(?m)^\| `([\w/]+)` \| `(.*\.hpp)` \|",
                                         prose(ROOT / "docs/your-own-application.md")):
             for name in names.split("`, `"):
-                headers = set((ROOT / folder).glob(name))
+                headers = set((ROOT / folder).glob(name.removeprefix(f"{folder}/")))
                 self.assertTrue(headers, f"{folder}/{name}")
                 listed |= headers
         included = {ROOT / header for source in (ROOT / "examples/blog").rglob("*.?pp")

@@ -19,10 +19,40 @@
 #include "actors/market/domain/sales/purchase.hpp"
 #include "actors/market/events/feed.hpp"
 #include "actors/market/market.hpp"
+#include "actors/market/sales/payment_service.hpp"
 #include "persistence/journal.hpp"
 #include "tests/support/test_node.hpp"
 
 namespace usher::test {
+
+class UnavailablePayments final : public PaymentService {
+  void refund(OrderId, RefundRequest, TimeMs, Callback<Seen<Order>> done) override {
+    done(failed_with(Failure::unavailable));
+  }
+  void sync(PaymentLocation, SyncTopic, TimeMs, Callback<Seen<Order>> done) override {
+    done(failed_with(Failure::unavailable));
+  }
+  void locate(std::string, TimeMs, Callback<PaymentLocation> done) override {
+    done(failed_with(Failure::unavailable));
+  }
+  void sales_of(UserId, PageRequest, Callback<Page<OrderRow>> done) override {
+    done(failed_with(Failure::unavailable));
+  }
+  void all_orders(PageRequest, Callback<Page<OrderRow>> done) override {
+    done(failed_with(Failure::unavailable));
+  }
+  void payout_account(UserId, TimeMs, Callback<PayoutAccount> done) override {
+    done(failed_with(Failure::unavailable));
+  }
+  void record_payout_account(UserId, std::string, bool, TimeMs,
+                             Callback<PayoutAccount> done) override {
+    done(failed_with(Failure::unavailable));
+  }
+  void run_paced(GatewayEndpoint, std::function<bool()>, TimeMs,
+                 Callback<std::monostate> done) override {
+    done(failed_with(Failure::unavailable));
+  }
+};
 
 class FakeMarket final : public IdSource,
                          public RequestKeys,
@@ -399,6 +429,7 @@ class FakeMarket final : public IdSource,
     early->advance_ms(1'000'000'000'000 - early->now_ms());
     return early;
   }
+  UnavailablePayments payments_;
   testing::TestNode empty_node_;
   Market& real_ = empty_node_.market();
   Market market_{*this,
@@ -412,7 +443,7 @@ class FakeMarket final : public IdSource,
                  real_.allocation,
                  real_.rooms,
                  *this,
-                 real_.payments,
+                 payments_,
                  real_.declines,
                  real_.admission,
                  *this,
