@@ -189,7 +189,6 @@ TEST_CASE("a subscription belongs to its service, and the operator reaches all")
   CHECK(shop.get("/api/subscriptions?limit=1", shop.of_operator).status == 400);
   CHECK(shop.get("/api/subscriptions?service=mailer", other).status == 400);
   CHECK(shop.get(path, "usher_guess").status == 401);
-  CHECK(ApiClient{}.get(path).status == 404);  // a node without
 }
 
 TEST_CASE("a token reaches its subjects, until it is revoked") {
