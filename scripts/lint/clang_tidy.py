@@ -19,7 +19,9 @@ def units_of(files: list[Path]) -> list[list[Path]]:
     """One unit for each top-level folder and for each program's entry point, largest first."""
     units = defaultdict(list)
     for file in files:
-        units[str(file) if ENTRY_POINT.search(file.read_text()) else file.parts[0]].append(file)
+        # The shop checks all field lists in its unit, and the runtime has partial ones.
+        folder = "market" if file.is_relative_to("actors/market") else file.parts[0]
+        units[str(file) if ENTRY_POINT.search(file.read_text()) else folder].append(file)
     return sorted(units.values(), key=len, reverse=True)
 
 
