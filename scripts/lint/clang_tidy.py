@@ -11,6 +11,9 @@ from pathlib import Path
 
 COMPILE_COMMANDS = Path("build/dev/compile_commands.json")
 ENTRY_POINT = re.compile(r"\bint (main|LLVMFuzzerTestOneInput)\(")
+# These cannot share a unit with the rest of their folder. The shop's codec rejects the partial
+# lists that the runtime has, and the runtime's tests define an application of their own.
+SEPARATE = {"actors/market": "shop", "actors/runtime/codec": "shop", "tests/runtime": "counters"}
 # A tenth of the analyzer's usual depth takes a quarter of the time.
 ANALYZER_DEPTH = ["-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000"]
 
@@ -19,8 +22,8 @@ def units_of(files: list[Path]) -> list[list[Path]]:
     """One unit for each top-level folder and for each program's entry point, largest first."""
     units = defaultdict(list)
     for file in files:
-        # The shop checks all field lists in its unit, and the runtime has partial ones.
-        folder = "market" if file.is_relative_to("actors/market") else file.parts[0]
+        folder = next((unit for prefix, unit in SEPARATE.items() if file.is_relative_to(prefix)),
+                      file.parts[0])
         units[str(file) if ENTRY_POINT.search(file.read_text()) else folder].append(file)
     return sorted(units.values(), key=len, reverse=True)
 
