@@ -17,8 +17,6 @@ function(fuzzed_sources folder)
     if(NOT found)
       message(FATAL_ERROR "${folder} has no ${pattern}.cpp")
     endif()
-    # No target calls these codecs, and they are slow to compile.
-    list(FILTER found EXCLUDE REGEX "/(allocator|delivery)_codec.cpp$")
     target_sources(usher_fuzzed PRIVATE ${found})
   endforeach()
 endfunction()
@@ -38,7 +36,8 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
                  sealed_tokens sealing seat_picker seat_plan stripe_amounts stripe_json
                  stripe_objects stripe_webhook ticket_code)
   fuzzed_sources(http/front accept ascii base64 errors etag fields framing json json_body message
-                 next_link public_event rate_limit text)
+                 next_link public_event rate_limit text bearer)
+  fuzzed_sources(service refusals)
   fuzzed_sources(http/requests auth email order_request refund_request shows/* validation)
   fuzzed_sources(http/routes listing)
   fuzzed_sources(http/views admission_view conditional json_views problem sale_view)
