@@ -1,11 +1,11 @@
 # How the sources of a layer become a library, and how they are grouped and optimised
 # (docs/decisions/0041-unity-builds.md).
 
-# usher_layer(NAME [FOLDERS folders...] [FILES patterns...] [EXCEPT regex] LINK libraries...)
+# usher_layer(NAME [FOLDERS folders...] [FILES patterns...] LINK libraries...)
 # FOLDERS takes the .cpp files directly in each folder, and FILES also searches subfolders. A file
 # belongs to the first layer that names it.
 function(usher_layer name)
-  cmake_parse_arguments(arg "" "EXCEPT" "FOLDERS;FILES;LINK" ${ARGN})
+  cmake_parse_arguments(arg "" "" "FOLDERS;FILES;LINK" ${ARGN})
   set(sources)
   foreach(folder IN LISTS arg_FOLDERS)
     file(GLOB found CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.cpp)
@@ -15,9 +15,6 @@ function(usher_layer name)
     file(GLOB_RECURSE found CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${pattern})
     list(APPEND sources ${found})
   endforeach()
-  if(arg_EXCEPT)
-    list(FILTER sources EXCLUDE REGEX ${arg_EXCEPT})
-  endif()
   list(REMOVE_ITEM sources ${usher_taken_sources})
   set(usher_taken_sources ${usher_taken_sources} ${sources} PARENT_SCOPE)
   add_library(${name} STATIC ${sources})
