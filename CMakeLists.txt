@@ -48,18 +48,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(usher_flags INTERFACE -Wno-maybe-uninitialized -Wno-mismatched-new-delete
                          $<$<CONFIG:Release>:-Wno-restrict>)
 endif()
-if(USHER_ASAN)
-  # CAF's headers trip -fsanitize=null.
-  set(san -fsanitize=address,undefined -fno-sanitize=null -fno-sanitize-recover=undefined
-      -fno-omit-frame-pointer)
-  target_compile_options(usher_flags INTERFACE ${san})
-  target_link_options(usher_flags INTERFACE ${san})
-endif()
-
-if(USHER_TSAN)
-  target_compile_options(usher_flags INTERFACE -fsanitize=thread -fno-omit-frame-pointer)
-  target_link_options(usher_flags INTERFACE -fsanitize=thread)
-endif()
+include(cmake/sanitizers.cmake)
 
 usher_layer(usher_base FOLDERS base LINK dep_expected dep_icu)
 usher_layer(usher_log FOLDERS base/log LINK usher_base dep_log)

@@ -74,8 +74,12 @@ step_long() {
 step_asan() {
   need_test_programs
   build asan
-  set_sanitizer_options
-  resume_ctest build/asan -j "${jobs:?}" --label-exclude '^long$' -E last_release
+  # A resumed step keeps the reports, because the tests that caused them may have passed.
+  [ -s "${step_record:?}.passed" ] || rm -rf "${sanitizer_reports:?}"
+  local failed=
+  resume_ctest build/asan -j "${jobs:?}" --label-exclude '^long$' -E last_release || failed=1
+  check_sanitizer_reports "$sanitizer_reports"
+  [ -z "$failed" ]
 }
 
 step_image() {

@@ -3,9 +3,16 @@
 
 selection=(--label-exclude '^long$')  # ctest arguments; --long clears them
 
-set_sanitizer_options() {
-  export ASAN_OPTIONS=${ASAN_OPTIONS:-detect_stack_use_after_return=1:strict_string_checks=1}
-  export UBSAN_OPTIONS=${UBSAN_OPTIONS:-print_stacktrace=1}
+# Every program of the asan preset writes its reports there (tests/support/sanitizer_hooks.cpp).
+readonly sanitizer_reports=build/asan/sanitizer-reports
+
+check_sanitizer_reports() {  # FOLDER: prints the reports, and fails if there are any
+  local reports
+  mapfile -t reports < <(grep -rlsE 'ERROR: [A-Za-z]+Sanitizer|runtime error:' "$1")
+  [ ${#reports[@]} -gt 0 ] || return 0
+  head -v -n 60 "${reports[@]}" >&2
+  say "the sanitizers reported errors in ${#reports[@]} processes; see $1"
+  return 1
 }
 
 test_deploy() {
@@ -66,7 +73,7 @@ test_all() {
   if [ "${1:-}" = --asan ]; then
     preset=asan
     shift
-    set_sanitizer_options
+    rm -rf "$sanitizer_reports"
   fi
   need build test
   need_cluster
@@ -101,6 +108,7 @@ test_all() {
   local failed=
   ctest --test-dir "build/$preset" --output-on-failure --no-tests=error -j $((2 * jobs + 1)) \
     "${selection[@]}" "$@" || failed=1
+  [ $preset != asan ] || check_sanitizer_reports "$sanitizer_reports" || failed=1
   [ -z "$web_failed" ] || die_of_beside "the web tests failed"
   [ -z "$failed" ] || return 1
   [ -z "$with_lint" ] || end_beside

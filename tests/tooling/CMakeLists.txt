@@ -1,4 +1,11 @@
 # Installing, use from another CMake project, the linters and the reporting of skipped tests.
+if(USHER_ASAN)
+  add_executable(tooling_sanitizer_fixture sanitizer_fixture.cpp)
+  target_link_libraries(tooling_sanitizer_fixture PRIVATE usher_flags Threads::Threads)
+  usher_add_test(tooling_sanitizers ${CMAKE_CURRENT_SOURCE_DIR}/sanitizer_test.sh TIMEOUT 30
+                 ARGS $<TARGET_FILE:tooling_sanitizer_fixture>)
+endif()
+
 find_package(Python3 COMPONENTS Interpreter)
 if(NOT Python3_FOUND OR USHER_ASAN OR USHER_TSAN)
   return()
