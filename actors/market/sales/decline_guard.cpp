@@ -76,7 +76,6 @@ void DeclineGuard::trim(TimeMs now) {
 
 std::optional<int> DeclineGuard::begin_attempt(const PaymentId& payment, const UserId& buyer,
                                                const std::string& address, TimeMs now) {
-  if (limits_.is_off()) return std::nullopt;
   trim(now);
   const TimeMs expired_at = now - limits_.window_ms;
   const auto longest_ms =
@@ -93,7 +92,6 @@ std::optional<int> DeclineGuard::begin_attempt(const PaymentId& payment, const U
 }
 
 void DeclineGuard::end_attempt(const PaymentId& payment, Outcome outcome, TimeMs now) {
-  if (limits_.is_off()) return;
   const auto attempt = open_.find(payment);
   if (attempt == open_.end()) return;
   buyers_.end(attempt->second.buyer, payment, outcome, now);
@@ -105,7 +103,7 @@ void DeclineGuard::settle(const PaymentId& payment) { end_attempt(payment, Outco
 
 void DeclineGuard::count(const PaymentId& payment, const UserId& buyer, std::string_view code,
                          TimeMs at) {
-  if (limits_.is_off() || !blames_the_card(code)) return;
+  if (!blames_the_card(code)) return;
   if (limits_.per_buyer_max > 0) buyers_.declined.add(buyer.text, payment, at);
   trim(at);
   const auto attempt = open_.extract(payment);
@@ -118,9 +116,11 @@ void DeclineGuard::count(const PaymentId& payment, const UserId& buyer, std::str
   if (tell_) tell_(std::string{decline_news} + payment.hex() + address);
 }
 
+bool is_decline_news(std::string_view news) { return news.starts_with(decline_news); }
+
 void DeclineGuard::hear(std::string_view news, TimeMs now) {
   constexpr std::size_t id_digits = 2 * PaymentId::size;
-  if (limits_.per_address_max == 0 || !news.starts_with(decline_news)) return;
+  if (limits_.per_address_max == 0 || !is_decline_news(news)) return;
   news.remove_prefix(decline_news.size());
   const auto payment = PaymentId::parse(news.substr(0, id_digits));
   if (!payment) return;

@@ -25,6 +25,8 @@ struct DeclineLimits {
   [[nodiscard]] bool is_off() const { return per_buyer_max == 0 && per_address_max == 0; }
 };
 
+[[nodiscard]] bool is_decline_news(std::string_view news);
+
 // The state of the actor in decline_limit.hpp.
 class DeclineGuard {
  public:

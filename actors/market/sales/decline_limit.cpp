@@ -90,6 +90,7 @@ void DeclineLimit::see(const Record& record) const {
 }
 
 void DeclineLimit::hear(const std::string& news) const {
+  if (!is_decline_news(news)) return;
   post([news, now = runtime_.clock.now_ms()](DeclineGuard& guard) { guard.hear(news, now); });
 }
 

@@ -5,6 +5,7 @@
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/sales/sales.hpp"
 #include "actors/market/search/list_readers.hpp"
+#include "actors/runtime/codec/members.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 
 namespace usher {
@@ -15,17 +16,6 @@ struct TicketChecked {
   R row;
   bool is_ticket_behind = false;  // the order has ended, and the ticket has not recorded that yet
 };
-
-template <class R>
-void put(ByteWriter& out, const TicketChecked<R>& checked) {
-  put(out, checked.row);
-  out.boolean(checked.is_ticket_behind);
-}
-template <class R>
-void get(ByteReader& in, TicketChecked<R>& checked) {
-  get(in, checked.row);
-  checked.is_ticket_behind = in.boolean();
-}
 
 inline void put(ByteWriter& out, const UnsettledRow& row) {
   put(out, row.order);

@@ -102,21 +102,17 @@ struct AfterMarks {
   }
 };
 
-struct WireQuestion {
-  Dispatcher::Question of;
-};
-
 struct NextInStreams {
   static constexpr QueryId id = QueryNumber::next_in_streams;
   using Item = WireEvent;  // none for a stream without a next event
   Header header;
   Filter filter;
-  std::vector<WireQuestion> questions = {};
+  std::vector<Dispatcher::Question> questions = {};
 
   bool read(const Journal& journal, const ShardSet& shards, std::vector<Item>& out) const {
-    for (const WireQuestion& question : questions) {
-      if (!has_shard(shards, question.of.shard)) continue;
-      const auto next = find_next(journal, filter.state, question.of);
+    for (const Dispatcher::Question& question : questions) {
+      if (!has_shard(shards, question.shard)) continue;
+      const auto next = find_next(journal, filter.state, question);
       if (!next) return false;
       if (*next) out.push_back({**next});
     }
@@ -277,12 +273,11 @@ void RemoteLog::find_next(const std::string& client, const Subscription::State& 
                           const std::vector<Dispatcher::Question>& questions,
                           Callback<NextEvents> done) const {
   using delivery_query::WireEvent;
-  delivery_query::NextInStreams query{{client, log_.start()}, {subscription}};
+  delivery_query::NextInStreams query{{client, log_.start()}, {subscription}, questions};
   std::map<std::string, std::optional<LoggedEvent>> next;
   for (const Dispatcher::Question& each : questions) {
     if (!query.header.need(each.shard, (each.below + 1) / 2))
       return done(failed_with(Failure::unavailable));
-    query.questions.push_back({each});
     next.try_emplace(each.stream);
   }
   auto by_stream = [next = std::move(next),
