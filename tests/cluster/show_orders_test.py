@@ -235,6 +235,19 @@ class ShowOrders(unittest.TestCase):
         self.refund(order)
         self.assertEqual(self.waiting("cem"), {"status": "waiting", "position": 2, "quantity": 1})
 
+    def test_nobody_is_offered_the_places_of_their_own_hold(self):
+        self.publish(standing(2) + [{"name": "Box", "price": 50, "capacity": 1}])
+        held, box = self.order("ann", Child=2), self.order("ben", Box=1)
+        self.waiting("ann", "POST", category="Adult", quantity=2)
+        self.waiting("ben", "POST", category="Adult")
+        self.on(box, "DELETE")
+        self.assertEqual(self.waiting("ben")["position"], 2)
+        self.on(held, "DELETE")
+        self.restart()
+        self.assertEqual(self.waiting("ann"), self.waiting("nobody"))
+        self.assertEqual(len(ids(self.offer_to("ben"))), 1)
+        self.assertEqual(self.available(), 2)
+
     def test_a_cancellation_refunds_and_mails_everyone_despite_a_crash(self):
         self.publish(standing(1000))
         bulk = [self.pay(self.order(Adult=100)) for _ in range(9)]

@@ -2,11 +2,13 @@
 import base64
 import csv
 import io
+import re
 import subprocess
 import sys
 import unittest
+from pathlib import Path
 
-from shop import OPERATOR, ROOT, SMALL, ShopTest, eventually, serve_cluster
+from shop import DETAILS, OPERATOR, ROOT, SMALL, ShopTest, eventually, serve_cluster
 
 ROWS = "row,seat,category\n" + "".join(f"{n // 20},{n % 20},Stalls\n" for n in range(400))
 
@@ -78,12 +80,46 @@ class Selling(ShopTest):
 
     def test_only_the_seller_sees_a_draft_or_changes_a_show(self):
         self.create(categories=family(3))
-        for path in ("", "/seats", "/plan", "/availability", "/calendar.ics"):
+        for path in ("", "/seats", "/plan", "/availability", "/calendar.ics", "/queue",
+                     "/waiting-list"):
             self.call("GET", path, expect=404, headers=self.buyer)
+        for method in ("POST", "DELETE"):
+            for path in ("/queue", "/waiting-list"):
+                self.call(method, path, expect=404, headers=self.buyer)
         self.call("POST", "/publish")
         for method, path in [("PUT", ""), ("PUT", "/seats"), ("POST", "/stop"), ("POST", "/cancel"),
                              ("POST", "/publish"), ("GET", "/sales"), ("GET", "/sales.csv")]:
             self.call(method, path, expect=401, headers=self.buyer)
+
+    def test_a_resale_cap_of_zero_forbids_resale(self):
+        self.assertEqual(self.publish(categories=family(3), resaleCapPercent=0)["resaleCapPercent"],
+                         0)
+        order = self.order(Adult=1)
+        self.pay(order)
+        path = f"/api/tickets/{order['tickets'][0]['id']}/resale"
+        answer = self.node.post(path, {"price": 1}, self.buyer, 400).json
+        self.assertEqual(answer["errors"][0]["code"], "resale_price_too_high")
+
+    def test_unsold_general_admission_takes_no_memory(self):
+        def resident_mib():
+            status = Path(f"/proc/{self.node.process.pid}/status").read_text()
+            return int(re.findall(r"VmRSS:\s*(\d+)", status)[0]) / 1024
+
+        self.publish(categories=family(250_000))
+        before = resident_mib()
+        for _ in range(50):
+            self.assertEqual(self.publish(categories=family(250_000))["available"], 250_000)
+            self.order(Child=2)
+        self.assertLess(resident_mib() - before, 150)  # a record for each place would take 430
+
+    def test_links_name_the_host_that_a_trusted_proxy_forwards(self):
+        for proxies, host in [("127.0.0.1", "shop.example"), ("10.0.0.1", "127.0.0.1")]:
+            with self.program.serve(host, SMALL | {"server.trusted_proxies": proxies}) as node:
+                seller = self.sign_up(node, "ann")
+                show = node.post("/api/shows", DETAILS, seller).json["id"]
+                calendar = node.get(f"/api/shows/{show}/calendar.ics",
+                                    seller | {"X-Forwarded-Host": "forged.example, shop.example"})
+                self.assertIn(f"http://{host}", calendar.text.replace("\r\n ", ""))
 
     def test_the_operator_cancels_only_with_a_reason(self):
         self.publish(categories=family(3))

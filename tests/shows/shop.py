@@ -10,7 +10,7 @@ sys.path.insert(0, str(ROOT / "tests/compat"))
 
 from program import OPERATOR, SMALL, Program, eventually, serve_cluster  # noqa: E402
 
-__all__ = ["OPERATOR", "ROOT", "SMALL", "ShopTest", "eventually", "serve_cluster"]
+__all__ = ["DETAILS", "OPERATOR", "ROOT", "SMALL", "ShopTest", "eventually", "serve_cluster"]
 
 STALLS = {"name": "Stalls", "price": 20}
 DETAILS = {"title": "Concert", "venue": "Hall", "startsAt": "2047-06-14T19:30",

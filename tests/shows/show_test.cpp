@@ -84,7 +84,7 @@ TEST_CASE_FIXTURE(Life, "places keep their numbers when a capacity changes") {
   REQUIRE(run(with_capacity(state, 5)));
   REQUIRE(run(with_capacity(state, 1)));
   CHECK(state.standing == std::vector<Show::StandingRange>{{0, 10, 3}, {0, 13, 2}});
-  CHECK(state.capacity_of(1) == 1);
+  CHECK(state.quotas()[1].capacity == 1);
   CHECK_FALSE(run(with_capacity(state, Show::places_max - 9)));
   CHECK(run(with_capacity(state, Show::places_max - 10)));
 }

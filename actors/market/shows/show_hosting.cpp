@@ -51,9 +51,10 @@ std::optional<SeatPlan> read_plan(const Journal& journal, const ShowId& id,
   auto plan = bytes.empty() ? std::optional{SeatPlan{}} : decode_plan(bytes);
   if (!plan) return std::nullopt;
 
+  const Show::CategoryIndex index{show.categories};
   std::vector<std::uint32_t> numbers;
   for (const std::string& name : plan->categories) {
-    const auto found = show.find_category(name);
+    const auto found = index.find(name);
     if (!found) return std::nullopt;
     numbers.push_back(static_cast<std::uint32_t>(*found));
   }

@@ -135,7 +135,7 @@ class ShowFormReader {
     }
     if (const JsonNode* node = body_.find("resaleCapPercent"))
       show.resale_cap_percent =
-          whole(*node, {node->key, "The resale cap"}, 1, ShowForm::resale_cap_percent_max);
+          whole(*node, {node->key, "The resale cap"}, 0, ShowForm::resale_cap_percent_max);
   }
 
   Show::Category category(const JsonNode& node, std::size_t index) {

@@ -89,10 +89,11 @@ Validated<SeatRange> read_range(const Request& request, std::size_t rows_max) {
 }
 
 Response seat_list(const ShowView& view, const SeatPlan& plan, SeatRange range) {
+  const Show::CategoryIndex index{view.show.categories};
   std::vector<std::string> prices;
   for (const std::string& name : plan.categories)
-    prices.push_back(to_decimal(view.show.categories[view.show.find_category(name).value()].price,
-                                view.currency));
+    prices.push_back(
+        to_decimal(view.show.categories[index.find(name).value()].price, view.currency));
   const std::uint64_t end = std::min<std::uint64_t>(range.first + range.limit, plan.seats.size());
   auto response = json_response(200, {});
   JsonWriter json{response.body};

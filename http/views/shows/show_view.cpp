@@ -26,15 +26,15 @@ std::uint64_t total_capacity(const Show::State& show) {
   return sum;
 }
 
-void write_show_category(JsonWriter& json, const ShowView& view, std::size_t number) {
+void write_show_category(JsonWriter& json, const ShowView& view, std::size_t number,
+                         Show::Quota quota) {
   const Show::Category& category = view.show.categories[number];
-  const bool is_standing = view.show.categories[view.show.quota_of(number)].capacity.has_value();
+  const Show::Category& owner = view.show.categories[quota.owner];
   json.begin_object().field("name", category.name);
   json.key("price").raw(to_decimal(category.price, view.currency));
   if (category.capacity) json.field("capacity", category.capacity);
-  if (!category.shares.empty())
-    json.field("sharesWith", view.show.categories[view.show.quota_of(number)].name);
-  if (!is_standing) json.field("seats", view.show.capacity_of(number));
+  if (!category.shares.empty()) json.field("sharesWith", owner.name);
+  if (!owner.capacity) json.field("seats", quota.capacity);
   if (view.availability) json.field("available", view.counts_of(number).free);
   json.end_object();
 }
@@ -72,8 +72,7 @@ QuotaCounts ShowView::counts_of(std::size_t category) const {
 Availability availability_of_draft(const Show::State& show) {
   Availability all;
   all.total.free = total_capacity(show);
-  for (std::size_t i = 0; i < show.categories.size(); ++i)
-    all.categories.push_back({show.capacity_of(i), 0, 0});
+  for (const Show::Quota& quota : show.quotas()) all.categories.push_back({quota.capacity, 0, 0});
   all.free_seats.assign((show.plan.seats() + 7) / 8, '\xff');
   return all;
 }
@@ -98,7 +97,8 @@ void write_show(JsonWriter& json, const ShowView& view) {
   if (show.stage == Show::Stage::cancelled)
     json.field("cancellationFinished", show.cancellation_finished);
   json.key("categories").begin_array();
-  for (std::size_t i = 0; i < show.categories.size(); ++i) write_show_category(json, view, i);
+  const auto quotas = show.quotas();
+  for (std::size_t i = 0; i < quotas.size(); ++i) write_show_category(json, view, i, quotas[i]);
   json.end_array().end_object();
 }
 
@@ -119,8 +119,9 @@ std::string show_schema_json(const ShowView& view, std::string_view url) {
       json.field("name", details.organizer).end_object();
     }
     json.key("offers").begin_array();
-    for (std::size_t i = 0; i < view.show.categories.size(); ++i)
-      if (view.show.capacity_of(i) > 0) write_schema_offer(json, view, i);
+    const auto quotas = view.show.quotas();
+    for (std::size_t i = 0; i < quotas.size(); ++i)
+      if (quotas[i].capacity > 0) write_schema_offer(json, view, i);
     json.end_array().end_object();
   });
 }

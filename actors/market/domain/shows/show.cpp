@@ -28,13 +28,13 @@ tl::unexpected<Objection> invalid(std::string message) {
 
 std::string about(const std::string& category) { return "Category \"" + category + "\" "; }
 
-std::optional<std::size_t> find_in(const Categories& categories, std::string_view name) {
-  for (std::size_t i = 0; i < categories.size(); ++i)
-    if (categories[i].name == name) return i;
-  const std::string wanted = folded(name);
-  for (std::size_t i = 0; i < categories.size(); ++i)
-    if (folded(categories[i].name) == wanted) return i;
-  return std::nullopt;
+// Stores each shared category's name as its owner spells it, so that reading needs no folding.
+Categories with_exact_shares(Categories categories) {
+  const Show::CategoryIndex index{categories};
+  for (Show::Category& category : categories)
+    if (const auto owner = category.shares.empty() ? std::nullopt : index.find(category.shares))
+      category.shares = categories[*owner].name;
+  return categories;
 }
 
 // Adds the places that the capacities need.
@@ -47,12 +47,13 @@ void extend_standing(Show::State& show) {
       show.standing.push_back({i, show.places(), wanted - existing[i]});
 }
 
-std::string fault_of_category(const Show::State& show, const Show::Category& category) {
+std::string fault_of_category(const Show::State& show, const Show::CategoryIndex& index,
+                              const Show::Category& category) {
   if (category.capacity > Show::places_max)
     return "A show can have at most " + std::to_string(Show::places_max) + " places";
   if (category.shares.empty()) return {};
   if (category.capacity) return about(category.name) + "cannot have a capacity and share another's";
-  const auto owner = show.find_category(category.shares);
+  const auto owner = index.find(category.shares);
   if (!owner || !show.categories[*owner].shares.empty())
     return about(category.name) + "must share with a category that has places of its own";
   return {};
@@ -64,13 +65,14 @@ std::string fault_of(Show::State show) {
     return "The sale must open before it closes";
   if (show.categories.size() > Show::categories_max)
     return "A show can have at most " + std::to_string(Show::categories_max) + " categories";
+  const Show::CategoryIndex index{show.categories};
   std::set<std::string> names;
   for (const auto& category : show.categories) {
     if (!names.insert(folded(category.name)).second) return about(category.name) + "appears twice";
-    if (auto fault = fault_of_category(show, category); !fault.empty()) return fault;
+    if (auto fault = fault_of_category(show, index, category); !fault.empty()) return fault;
   }
   for (const auto& group : show.plan.groups) {
-    const auto found = show.find_category(group.category);
+    const auto found = index.find(group.category);
     if (!found) return about(group.category) + "has seats, so the show must list it with a price";
     if (show.categories[*found].capacity || !show.categories[*found].shares.empty())
       return about(group.category) + "has seats, so it can neither have a capacity nor share one";
@@ -98,26 +100,31 @@ Outcome handle(const Show::State& show, const Show::Create& create, TimeMs) {
 Outcome handle(const Show::State& show, const Show::Edit& edit, TimeMs now) {
   if (!may(edit.by, Action::manage_show, show.seller)) return refused(Rejection::not_owner);
   if (show.stage == Stage::cancelled) return invalid("A cancelled show cannot be edited");
-  Categories ordered, added = edit.categories;
+  const Categories wanted = with_exact_shares(edit.categories);
+  const Show::CategoryIndex index{wanted};
+  std::vector<bool> is_added(wanted.size(), true);
+  Categories ordered;
   for (std::size_t i = 0; show.was_published && i < show.categories.size(); ++i) {  // S1
     const Show::Category& old = show.categories[i];
-    const auto found = find_in(added, old.name);
+    const auto found = index.find(old.name);
     if (!found) return invalid(about(old.name) + "cannot be removed or renamed once published");
-    const Show::Category& next = added[*found];
+    const Show::Category& next = wanted[*found];
     if (folded(next.shares) != folded(old.shares) || (old.capacity && !next.capacity))
       return invalid(about(old.name) + "must keep its kind of places once published");
     ordered.push_back(next);
-    added.erase(added.begin() + static_cast<std::ptrdiff_t>(*found));
+    is_added[*found] = false;
   }
-  ordered.insert(ordered.end(), added.begin(), added.end());
+  for (std::size_t i = 0; i < wanted.size(); ++i)
+    if (is_added[i]) ordered.push_back(wanted[i]);
   if (edit.details == show.details && ordered == show.categories) return Events{};
   return checked(&show, Show::Edited{edit.details, std::move(ordered), now});
 }
 
 Show::PlanAdopted adoption(Categories categories, std::vector<Show::SeatGroup> groups) {
+  const Show::CategoryIndex index{categories};
   for (const auto& group : groups) {
     if (!group.price) continue;
-    if (const auto found = find_in(categories, group.category))
+    if (const auto found = index.find(group.category))
       categories[*found].price = *group.price;
     else
       categories.push_back({group.category, *group.price, std::nullopt, {}});
@@ -172,7 +179,8 @@ Outcome outcome_of(const Show::State* show, const Show::Command& command, TimeMs
   if (show) return std::visit([&](const auto& each) { return handle(*show, each, now); }, command);
   const auto* create = std::get_if<Show::Create>(&command);
   if (!create) return refused(Rejection::not_found);
-  return checked(nullptr, Show::Created{create->seller, create->details, create->categories, now});
+  return checked(nullptr, Show::Created{create->seller, create->details,
+                                        with_exact_shares(create->categories), now});
 }
 
 void fold(Show::State& show, const Show::Created& event) {
@@ -250,24 +258,31 @@ std::uint64_t Show::State::places() const {
   return standing.empty() ? plan.seats() : standing.back().first + standing.back().count;
 }
 
-std::optional<std::size_t> Show::State::find_category(std::string_view name) const {
-  return show_rules::find_in(categories, name);
+std::optional<std::size_t> Show::CategoryIndex::find(std::string_view name) const {
+  const std::vector<Category>& categories = *categories_;
+  for (std::size_t i = 0; i < categories.size(); ++i)
+    if (categories[i].name == name) return i;
+  const std::string wanted = folded(name);
+  for (std::size_t i = 0; i < categories.size(); ++i) {
+    if (i == folded_.size()) folded_.push_back(folded(categories[i].name));
+    if (folded_[i] == wanted) return i;
+  }
+  return std::nullopt;
 }
 
-std::size_t Show::State::quota_of(std::size_t category) const {
-  const std::string& owner = categories[category].shares;
-  return owner.empty() ? category : find_category(owner).value_or(category);
-}
-
-std::uint64_t Show::State::capacity_of(std::size_t category) const {
-  const Category& quota = categories[quota_of(category)];
-  if (quota.capacity) return *quota.capacity;
+std::vector<Show::Quota> Show::State::quotas() const {
+  const CategoryIndex index{categories};
+  std::vector<std::uint64_t> seats(categories.size());
   for (const SeatGroup& group : plan.groups)
-    if (group.category == quota.name) return group.seats;
-  const std::string name = folded(quota.name);
-  for (const SeatGroup& group : plan.groups)
-    if (folded(group.category) == name) return group.seats;
-  return 0;
+    if (const auto found = index.find(group.category)) seats[*found] = group.seats;
+  std::vector<Quota> all;
+  all.reserve(categories.size());
+  for (const Category& category : categories) {
+    const auto shared = category.shares.empty() ? std::nullopt : index.find(category.shares);
+    const std::size_t owner = shared.value_or(all.size());
+    all.push_back({owner, categories[owner].capacity.value_or(seats[owner])});
+  }
+  return all;
 }
 
 TimeMs Show::State::sale_closes_at() const {

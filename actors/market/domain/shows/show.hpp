@@ -77,6 +77,22 @@ struct Show {
     std::uint64_t count = 0;
     bool operator==(const StandingRange&) const = default;
   };
+  struct Quota {
+    std::size_t owner = 0;       // the category that has the places
+    std::uint64_t capacity = 0;  // how many of its tickets may be held or sold
+  };
+  // Finds categories by name, ignoring letter case and accents. Folding a name is slow, so this
+  // folds each at most once, and none while the names are spelled exactly.
+  class CategoryIndex {
+   public:
+    // The categories must outlive the index and keep their names.
+    explicit CategoryIndex(const std::vector<Category>& categories) : categories_(&categories) {}
+    [[nodiscard]] std::optional<std::size_t> find(std::string_view name) const;
+
+   private:
+    const std::vector<Category>* categories_;
+    mutable std::vector<std::string> folded_;  // of the first categories
+  };
   enum class Stage : std::uint8_t { draft = 1, published, stopped, cancelled };
   // The stage together with the sale window.
   enum class Status { draft, scheduled, on_sale, stopped, ended, cancelled };
@@ -166,14 +182,10 @@ struct Show {
     Version version = 0;
     bool operator==(const State&) const = default;
 
-    // Of a published show. Lowering a capacity removes no place, so check capacity_of() too.
+    // Of a published show. Lowering a capacity removes no place, so check quotas() too.
     [[nodiscard]] std::uint64_t places() const;
-    // Ignores letter case and accents.
-    [[nodiscard]] std::optional<std::size_t> find_category(std::string_view name) const;
-    // The category that owns the places which `category` sells.
-    [[nodiscard]] std::size_t quota_of(std::size_t category) const;
-    // How many tickets of the category's quota may be held or sold.
-    [[nodiscard]] std::uint64_t capacity_of(std::size_t category) const;
+    // One for each category.
+    [[nodiscard]] std::vector<Quota> quotas() const;
     [[nodiscard]] TimeMs sale_closes_at() const;
     [[nodiscard]] Status status(TimeMs now) const;
   };

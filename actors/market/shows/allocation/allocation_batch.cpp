@@ -16,7 +16,7 @@ std::size_t AllocationBatch::tickets_in(const Allocator::Command& command) {
 }
 
 void AllocationBatch::run(Transaction::Done done) {
-  if (!stock_) {
+  if (!stock_ || !stock_->inventory.show().was_published) {
     for (Request& request : requests_) request.answer.emplace(refused_for(Rejection::not_found));
     return transaction_.commit(std::move(done));
   }
@@ -54,11 +54,14 @@ bool AllocationBatch::is_settled(const Allocator::Settle& settle) const {
 
 // A rejection means that a repeat has come after the ticket moved on.
 void AllocationBatch::stage_ticket(const TicketId& id, const Ticket::Command& command) {
-  const Version before = transaction_.seen<Ticket>(id).version;
+  const auto before = transaction_.seen<Ticket>(id);
   if (!transaction_.stage<Ticket>(id, command, now_)) return;
   const auto after = transaction_.seen<Ticket>(id);
-  if (after.version != before)
-    stock_->inventory.observe(after.state->seat.index, after.state.get());
+  if (after.version == before.version) return;
+  const Ticket::State& ticket = *after.state;
+  stock_->inventory.observe(ticket.seat.index, &ticket);
+  if (ticket.is_unsold() && before.state && !before.state->sale())
+    released_.emplace(ticket.buyer.text, stock_->inventory.quota_of(ticket.seat.category));
 }
 
 void AllocationBatch::settle_and_plan() {
@@ -150,6 +153,11 @@ void AllocationBatch::plan_offers() {
     const Waiter::Wish& wish = waiter.wish;
     offered += wish.quantity;
     const std::size_t category = *WaitingList::category_for(wish, inventory);
+    // Otherwise a buyer could turn a short hold into a long offer by cancelling it.
+    if (released_.contains({wish.buyer.text, inventory.quota_of(category)})) {
+      plan_leave(wish.buyer);
+      continue;
+    }
     const WantedItem item{show.categories[category].name, wish.quantity, /*together=*/false};
     const OrderId order{waiter.id.bytes()};
     auto picks = inventory.claim({order, wish.buyer, {item}, hold_ms}, now_);

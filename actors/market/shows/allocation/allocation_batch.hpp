@@ -6,6 +6,8 @@
 
 #include <memory>
 #include <optional>
+#include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -78,6 +80,7 @@ class AllocationBatch {
   std::vector<std::pair<WaiterId, Waiter::Command>> list_changes_;
   std::vector<TicketId> cancelled_tickets_;
   std::vector<OrderId> cancelled_orders_;
+  std::set<std::pair<std::string, std::size_t>> released_;  // buyer and quota of ended holds
   bool has_more_ = false;
   bool owes_offers_ = false;
 };

@@ -72,8 +72,11 @@ void check_allocations(const ReplayedStates<Show>& shows, const ReplayedStates<T
       if (show.cancellation_finished && !order.is_called_off)
         fault("has outlived its cancelled show");
       if (order.resale) continue;
-      const auto category = show.find_category(seat.category);
-      const auto& quota = category ? show.categories[show.quota_of(*category)].name : seat.category;
+      const Show::CategoryIndex index{show.categories};
+      auto owner = index.find(seat.category);
+      if (owner && !show.categories[*owner].shares.empty())
+        owner = index.find(show.categories[*owner].shares);
+      const auto& quota = owner ? show.categories[*owner].name : seat.category;
       quotas[{order.show->id, quota}].add(seat.capacity);
       const std::uint64_t limit = order.show->limit_per_buyer;
       buyers[{order.show->id, order.buyer.text}].add(

@@ -26,9 +26,7 @@ tl::unexpected<Refusal> refused_for(Rejection why, std::string message) {
 }
 
 Inventory::Inventory(ShowId id, Show::State show, SeatPlan plan)
-    : id_(id), plan_(std::move(plan)), picker_(plan_), places_(plan_.seats.size()) {
-  for (std::size_t seat = 0; seat < places_.size(); ++seat)
-    places_[seat].quota = static_cast<std::uint16_t>(plan_.seats[seat].category);
+    : id_(id), plan_(std::move(plan)), picker_(plan_) {
   const std::uint64_t seats = show.plan.seats();
   free_seats_.assign(seats / 8, '\xff');
   if (seats % 8 != 0) free_seats_.push_back(static_cast<char>((1U << (seats % 8)) - 1));
@@ -37,21 +35,23 @@ Inventory::Inventory(ShowId id, Show::State show, SeatPlan plan)
 
 void Inventory::update(Show::State show) {
   show_ = std::move(show);
-  categories_.resize(show_.categories.size());
-  for (std::size_t i = 0; i < categories_.size(); ++i) {
-    categories_[i].quota = show_.quota_of(i);
-    categories_[i].capacity = categories_[i].quota == i ? show_.capacity_of(i) : 0;
+  index_ = Show::CategoryIndex{show_.categories};
+  const auto quotas = show_.quotas();
+  categories_.resize(quotas.size());
+  for (std::size_t i = 0; i < quotas.size(); ++i) {
+    categories_[i].quota = quotas[i].owner;
+    categories_[i].capacity = quotas[i].owner == i ? quotas[i].capacity : 0;
   }
-  if (show_.stage == Show::Stage::draft) return;
-  const std::uint64_t known = places_.size();
-  places_.resize(show_.places());
-  for (const Show::StandingRange& range : show_.standing) {
-    for (auto index = range.first + range.count; index-- > std::max(range.first, known);) {
-      places_[index].quota = static_cast<std::uint16_t>(range.category);
-      places_[index].is_spare = true;
-      categories_[range.category].spare.push_back(static_cast<std::uint32_t>(index));
-    }
-  }
+  place_count_ = show_.stage == Show::Stage::draft ? plan_.seats.size() : show_.places();
+}
+
+std::size_t Inventory::quota_at(std::uint64_t place) const {
+  if (place < plan_.seats.size()) return plan_.seats[place].category;
+  const auto range =
+      std::partition_point(show_.standing.begin(), show_.standing.end(),
+                           [place](const auto& each) { return each.first + each.count <= place; });
+  INVARIANT(range != show_.standing.end());
+  return range->category;
 }
 
 void Inventory::mark_seat(std::uint64_t seat, bool is_free) {
@@ -63,12 +63,12 @@ void Inventory::mark_seat(std::uint64_t seat, bool is_free) {
 }
 
 void Inventory::occupy(const Pick& pick, Use use, const Taker& taker) {
-  Place& place = places_[pick.place];
+  Place& place = places_.edit(pick.place);
   INVARIANT(place.use == Use::free);
   place.use = use;
   place.category = static_cast<std::uint16_t>(pick.category);
   place.order = taker.order;
-  ++categories_[place.quota].taken;
+  ++categories_[quota_at(pick.place)].taken;
   if (pick.place < plan_.seats.size()) mark_seat(pick.place, false);
   if (use == Use::blocked) return;
   place.buyer = &*buyers_.try_emplace(taker.buyer.text).first;
@@ -81,14 +81,15 @@ void Inventory::occupy(const Pick& pick, Use use, const Taker& taker) {
 }
 
 void Inventory::vacate(std::uint64_t index) {
-  Place& place = places_[index];
+  Place& place = places_.edit(index);
   const Use use = std::exchange(place.use, Use::free);
   if (use == Use::free) return;
-  --categories_[place.quota].taken;
+  Category& quota = categories_[quota_at(index)];
+  --quota.taken;
   if (index < plan_.seats.size())
     mark_seat(index, true);
-  else if (!std::exchange(place.is_spare, true))
-    categories_[place.quota].spare.push_back(static_cast<std::uint32_t>(index));
+  else if (index < quota.fresh && !std::exchange(place.is_spare, true))
+    quota.spare.push_back(static_cast<std::uint32_t>(index));
   if (use == Use::blocked) return;
   --(use == Use::held ? categories_[place.category].held : categories_[place.category].sold);
   auto* buyer = std::exchange(place.buyer, nullptr);
@@ -100,8 +101,8 @@ void Inventory::vacate(std::uint64_t index) {
 }
 
 void Inventory::observe(std::uint64_t place, const Ticket::State* ticket) {
-  if (place >= places_.size()) return;
-  Place& known = places_[place];
+  if (place >= place_count_) return;
+  Place& known = places_.edit(place);
   const Ticket::Hold* sale = ticket ? ticket->sale() : nullptr;
   if (known.use == Use::held && sale && sale->order == known.order && !sale->voided) {
     known.use = Use::sold;  // the usual case, which need not touch the picker
@@ -113,7 +114,7 @@ void Inventory::observe(std::uint64_t place, const Ticket::State* ticket) {
     return;
   }
   vacate(place);
-  places_[place].has_ticket = ticket != nullptr;
+  known.has_ticket = ticket != nullptr;
   if (!ticket || (ticket->is_unsold() && ticket->listing.show == id_)) return;
   const Pick pick{place, ticket->seat.category};
   if (ticket->hold && !sale)
@@ -161,7 +162,7 @@ Answered<void> Inventory::check_limit(const UserId& buyer, std::uint64_t more) c
 Answered<std::size_t> Inventory::category_named(const std::string& name) const {
   if (name.empty() && categories_.size() == 1) return std::size_t{0};
   if (name.empty()) return refused_for(Rejection::invalid_order, "Each item must name a category");
-  if (const auto found = show_.find_category(name)) return *found;
+  if (const auto found = index_.find(name)) return *found;
   return refused_for(Rejection::invalid_order, "The show has no category \"" + name + '"');
 }
 
@@ -217,20 +218,20 @@ Answered<void> Inventory::take_items(const std::vector<WantedItem>& items, const
 
 Answered<Inventory::Pick> Inventory::chosen(const WantedItem& item) const {
   const auto index = place_of(id_, *item.ticket);
-  if (!index || *index >= places_.size()) return refused_for(Rejection::not_found);
-  const Place& place = places_[*index];
-  Pick pick{*index, place.quota};
+  if (!index || *index >= place_count_) return refused_for(Rejection::not_found);
+  const std::size_t quota = quota_at(*index);
+  Pick pick{*index, quota};
   if (!item.category.empty()) {
     const auto category = category_named(item.category);
     if (!category) return tl::unexpected(category.error());
-    if (categories_[*category].quota != place.quota)
+    if (categories_[*category].quota != quota)
       return refused_for(Rejection::invalid_order,
                          "Not sold as " + item.category + ": " + seat_text(describe(pick)));
     pick.category = *category;
   }
-  if (place.use != Use::free)
+  if (places_.get(*index).use != Use::free)
     return refused_for(Rejection::ticket_reserved, "Already taken: " + seat_text(describe(pick)));
-  if (free_in(place.quota) == 0) return too_few_left(show_.categories[pick.category].name, 0);
+  if (free_in(quota) == 0) return too_few_left(show_.categories[pick.category].name, 0);
   return pick;
 }
 
@@ -238,12 +239,21 @@ std::vector<std::uint32_t> Inventory::best(std::size_t quota, std::size_t count,
   if (!show_.categories[quota].capacity)
     return together ? picker_.take_together(quota, count) : picker_.take_any(quota, count);
   std::vector<std::uint32_t> found;
-  for (auto& spare = categories_[quota].spare; found.size() < count; spare.pop_back()) {
-    INVARIANT(!spare.empty());  // a quota has at least as many places as its capacity
-    Place& place = places_[spare.back()];
+  Category& owner = categories_[quota];
+  for (; found.size() < count && !owner.spare.empty(); owner.spare.pop_back()) {
+    Place& place = places_.edit(owner.spare.back());
     place.is_spare = false;
-    if (place.use == Use::free) found.push_back(spare.back());
+    if (place.use == Use::free) found.push_back(owner.spare.back());
   }
+  for (const Show::StandingRange& range : show_.standing) {
+    if (found.size() == count) break;
+    if (range.category != quota) continue;
+    owner.fresh = std::max(owner.fresh, range.first);
+    for (; found.size() < count && owner.fresh < range.first + range.count; ++owner.fresh)
+      if (places_.get(owner.fresh).use == Use::free)
+        found.push_back(static_cast<std::uint32_t>(owner.fresh));
+  }
+  INVARIANT(found.size() == count);  // a quota has at least as many places as its capacity
   return found;
 }
 
@@ -261,7 +271,7 @@ std::optional<TimeMs> Inventory::held_until(const OrderId& order) const {
 OrderedSeat Inventory::describe(const Pick& pick) const {
   const Show::Category& category = show_.categories[pick.category];
   OrderedSeat seat{ticket_at(id_, pick.place), category.price, category.name};
-  seat.capacity = categories_[places_[pick.place].quota].capacity;
+  seat.capacity = categories_[quota_at(pick.place)].capacity;
   if (pick.place >= plan_.seats.size()) return seat;
   const auto index = static_cast<SeatIndex>(pick.place);
   seat.section = plan_.section_of(index);

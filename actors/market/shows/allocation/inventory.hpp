@@ -1,5 +1,6 @@
 // Which places of a show are taken, and by whom. It enforces quotas and buyer limits, and no
-// operation on one order depends on the size of the show. Pure.
+// operation on one order depends on the size of the show. General admission takes memory only for
+// the places that were used. Pure.
 #pragma once
 
 #include <cstdint>
@@ -10,6 +11,7 @@
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
+#include "actors/market/shows/allocation/sparse_array.hpp"
 #include "actors/market/shows/seating/seat_picker.hpp"
 #include "actors/runtime/answers.hpp"
 
@@ -34,7 +36,7 @@ class Inventory {
   void update(Show::State show);
   // Adopts the state of a place's ticket; null if it does not exist.
   void observe(std::uint64_t place, const Ticket::State* ticket);
-  void note_ticket(std::uint64_t place) { places_[place].has_ticket = true; }
+  void note_ticket(std::uint64_t place) { places_.edit(place).has_ticket = true; }
   // Marks places for all items as held by the order, or changes nothing.
   [[nodiscard]] Answered<std::vector<Pick>> claim(const Allocator::Hold& hold, TimeMs now);
 
@@ -44,8 +46,12 @@ class Inventory {
 
   [[nodiscard]] const ShowId& id() const { return id_; }
   [[nodiscard]] const Show::State& show() const { return show_; }
-  [[nodiscard]] std::uint64_t places() const { return places_.size(); }
-  [[nodiscard]] bool has_ticket(std::uint64_t place) const { return places_[place].has_ticket; }
+  [[nodiscard]] std::uint64_t places() const { return place_count_; }
+  [[nodiscard]] bool has_ticket(std::uint64_t place) const { return places_.get(place).has_ticket; }
+  // The category that owns the places which `category` sells.
+  [[nodiscard]] std::size_t quota_of(std::size_t category) const {
+    return categories_[category].quota;
+  }
   [[nodiscard]] std::uint64_t free_in(std::size_t category) const;
   // Its deadline, until its tickets have recorded its end.
   [[nodiscard]] std::optional<TimeMs> held_until(const OrderId& order) const;
@@ -62,7 +68,6 @@ class Inventory {
   struct Place {
     Buyers::value_type* buyer = nullptr;  // if held or sold
     OrderId order;                        // if held
-    std::uint16_t quota = 0;
     std::uint16_t category = 0;
     Use use = Use::free;
     bool has_ticket = false;
@@ -75,7 +80,9 @@ class Inventory {
     // The rest is set only in the category that owns the quota.
     std::uint64_t capacity = 0;
     std::uint64_t taken = 0;
-    std::vector<std::uint32_t> spare;  // general admission: all free places, and maybe others
+    // General admission. Every free place below `fresh` is in `spare`, which may have others too.
+    std::uint64_t fresh = 0;
+    std::vector<std::uint32_t> spare;
   };
   struct LiveOrder {
     std::uint32_t tickets = 0;
@@ -87,6 +94,7 @@ class Inventory {
     TimeMs deadline;
   };
 
+  [[nodiscard]] std::size_t quota_at(std::uint64_t place) const;
   void occupy(const Pick& pick, Use use, const Taker& taker);
   void vacate(std::uint64_t index);
   void mark_seat(std::uint64_t seat, bool is_free);
@@ -97,9 +105,11 @@ class Inventory {
 
   ShowId id_;
   Show::State show_;
+  Show::CategoryIndex index_{show_.categories};
   SeatPlan plan_;
   SeatPicker picker_;
-  std::vector<Place> places_;
+  std::uint64_t place_count_ = 0;
+  SparseArray<Place> places_;
   std::vector<Category> categories_;
   std::string free_seats_;  // see Availability
   Buyers buyers_;

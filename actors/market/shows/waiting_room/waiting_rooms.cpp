@@ -44,8 +44,8 @@ auto WaitingRooms::enter(Invocation call, ShowId id, WaitingRoom::Action action,
   if (!show) co_return tl::unexpected{show.error()};
   Visited visited{show->state};
   const TimeMs now = call.market.now();
-  if (!has_room(*show->state, now)) co_return visited;
   if (!show->state->was_published) co_return rejected_as(Rejection::not_found);
+  if (!has_room(*show->state, now)) co_return visited;
 
   const RoomId room{id.bytes()};
   visited.visitor = visitor_id(options_.token_key, room, call.user());
