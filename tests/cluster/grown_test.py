@@ -226,6 +226,17 @@ class Commands(Case):
         wait_until_healthy(one, two, three)
         self.expect(one.cluster("replace", 3), 0, "nothing was changed")
 
+    def test_a_node_that_loses_its_disk_again_must_be_started_before_it_is_replaced(self):
+        one, two, three = self.grown()
+        for _ in range(2):
+            three.kill()
+            shutil.rmtree(three.data)
+            eventually(lambda: not one.status()["nodes"][2]["isConnected"])
+            self.expect(one.cluster("replace", 3), 1, "start it with an empty data directory")
+            three.start()
+            eventually(lambda: "will copy the data" in one.cluster("replace", 3)[1])
+            wait_until_healthy(one, two, three)
+
     def test_commands_report_what_happened(self):
         one, two, _, four, five = self.grown(5, replicas=5)
         self.expect(one.cluster("replace", 2), 0, "nothing was changed")

@@ -173,6 +173,7 @@ void Switchboard::end(Connection& connection, const std::string& why, How how) {
     return dial_later(node);
   }
   if (them.session.get() != &connection) return;
+  if (is_heard(node)) forget_join_request(node);
   them.session = nullptr;
   them.is_listening = false;
   state_->of(node).has_session = false;

@@ -399,6 +399,14 @@ void Switchboard::forget_newcomers() {
   if (std::erase_if(newcomers_, is_gone) > 0) look_at_nodes();
 }
 
+// The node has taken part with this store. If it is away now, its old request does not show that it
+// still has the store, so a replacement must wait for a new one.
+void Switchboard::forget_join_request(NodeNumber node) {
+  const StoreId store = store_at(founding_.own(), node);
+  if (peer(node).newcomer == store) peer(node).newcomer = 0;
+  std::erase_if(newcomers_, [store](const auto& one) { return one.second.store == store; });
+}
+
 void Switchboard::take_farewell(const Standing& theirs) {
   if (const auto now = founding_.farewell(theirs); now && keep(*now)) advance();
 }

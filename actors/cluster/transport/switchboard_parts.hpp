@@ -119,6 +119,7 @@ class Switchboard {
   void hear_newcomer(Connection& connection, const Greeting& theirs);
   void note_refused(const std::string& at, const std::string& why);
   void forget_newcomers();
+  void forget_join_request(NodeNumber node);
   void take_farewell(const Standing& theirs);
   [[nodiscard]] std::optional<Standing> next_standing() const;
   [[nodiscard]] bool keep(const Standing& standing);
