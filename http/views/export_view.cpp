@@ -28,7 +28,7 @@ std::string ExportView::lines_of(const FeedEntry& entry) {
   for (const auto& event : public_events(entry, currency_)) {
     lines += json_of([&](JsonWriter& json) {
       json.begin_object().field("seq", event.seq).field("subject", event.subject);
-      json.key("data").raw(event.data);
+      json.key("data").raw(event.data).field("currency", currency_.code);
       if (is_test) json.field("test", true);
       json.end_object();
     });

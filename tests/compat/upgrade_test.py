@@ -137,7 +137,9 @@ class EveryRelease(ReleaseCase):
                 self.replay(node)
             with self.program.serve(currency, settings) as node:
                 self.assertEqual(self.charges.amounts[self.pay(node, "reserved")], at_stripe)
-            self.assertIn('"title":"paid","price":1500,', self.program.run("export", currency))
+            exported = self.program.run("export", currency)
+            self.assertIn('"title":"paid","price":1500,', exported)
+            self.assertIn(f'"currency":"{currency}"', exported)
 
     @needs_raft
     def test_a_cluster_gives_the_same_answers_on_every_node(self):

@@ -129,6 +129,7 @@ TEST_CASE("the export marks test payments and leaves their data unchanged") {
     entry.what = Happened<Order>{{}, Order::Paid{{"bob"}, id, charge, 0}};
     const auto line = Json::parse(view.lines_of(entry));
     CHECK(line.at("data").size() == 3);
+    CHECK(line.at("currency") == "usd");
     return line.contains("test");
   };
   CHECK(is_marked(PaymentMode::test, "ch_1"));
