@@ -188,6 +188,11 @@ http::FrontOptions Shop::front_settings() {
                                        static_cast<double>(seen.duration_us) / us_per_second);
     if (logs) log_request(seen);
   };
+  settings.framing.may_upload = [this](const http::Headers& headers) {
+    http::Request head;
+    head.headers = headers;
+    return http::session_of(context_->options.auth, head, context_->market.now()).has_value();
+  };
   settings.on_refusal = [this](const http::Request& request, http::Response& response) {
     http::finish_refusal(*context_, request, response);
   };

@@ -32,6 +32,7 @@ struct Request {
   std::string id;       // request id: X-Request-Id when it is well-formed, else drawn
   bool secure = false;  // TLS here or at a trusted proxy
   std::vector<std::pair<std::string, std::string>> path_params;  // set by the router
+  std::string forwarded_host = {};  // a trusted proxy's X-Forwarded-Host, unchecked; or empty
 
   [[nodiscard]] std::string_view path_param(std::string_view name) const;
   [[nodiscard]] std::optional<std::string_view> query_param(std::string_view name) const;

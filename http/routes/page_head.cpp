@@ -83,7 +83,8 @@ std::string head(const Context& context, const About& about, const Request& requ
 
 std::string origin_of(const Context& context, const Request& request) {
   if (!context.options.public_url.empty()) return context.options.public_url;
-  const auto host = request.headers.find("Host").value_or("");
+  std::string_view host = request.forwarded_host;
+  if (host.empty()) host = request.headers.find("Host").value_or("");
   const auto is_of_a_host = [](char c) {
     return is_alpha(c) || is_digit(c) ||
            std::string_view{".-:[]"}.find(c) != std::string_view::npos;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/log/log.hpp"
+#include "base/text.hpp"
 #include "http/front/client_address.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/errors.hpp"
@@ -109,6 +110,9 @@ void identify(Request& request, const Asker& asker, IoThread& thread) {
         forwarded_client(request.headers, asker.peer, asker.tls, thread.state().trusted_proxies);
     request.client = client.address.to_string();
     request.secure = client.secure;
+    // Each proxy may append one, and only the last is the trusted proxy's own.
+    if (const auto hosts = request.headers.joined("X-Forwarded-Host"))
+      request.forwarded_host = trimmed(std::string_view{*hosts}.substr(hosts->rfind(',') + 1));
   } else {
     request.client = asker.peer_text;
     request.secure = asker.tls;

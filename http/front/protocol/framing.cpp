@@ -303,6 +303,9 @@ void Framing::on_head_end() {
   }
   is_upload_ = limits_->is_upload && limits_->is_upload(request_.method, request_.target);
   if (length_ > body_bytes_max()) return refuse(413, body_too_large);
+  const bool may_be_large = transfer_encoding_chunked_ || length_ > limits_->body_bytes_max;
+  if (is_upload_ && may_be_large && limits_->may_upload && !limits_->may_upload(request_.headers))
+    return refuse(401, "Not authorized");
 
   request_.keep_alive = !connection_close_ && (!request_.http_1_0 || connection_keep_alive_);
   if (transfer_encoding_chunked_) {

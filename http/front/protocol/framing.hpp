@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -27,6 +28,8 @@ struct FramingLimits {
   // Requests that this function selects have the following limit on their body instead.
   bool (*is_upload)(std::string_view method, std::string_view target) = nullptr;
   std::size_t upload_bytes_max = 0;
+  // Asked before an upload that may exceed body_bytes_max is read. False: 401. Empty: anybody may.
+  std::function<bool(const Headers&)> may_upload = {};
 };
 
 struct FramedRequest {
