@@ -77,7 +77,8 @@ usher_layer(usher_codec
 # Who has which event of a subscription: pure.
 usher_layer(usher_subscriptions FOLDERS actors/market/events/subscriptions LINK usher_codec)
 # Separate, so that only the server loads Pango and cairo.
-usher_layer(usher_mailer FOLDERS actors/market/mail/printing FILES actors/market/mail/mailer.cpp
+usher_layer(usher_mailer FOLDERS actors/market/mail/printing
+            FILES actors/market/mail/mailer.cpp actors/market/mail/printer_pool.cpp
             LINK usher_actors dep_asio dep_printing)
 usher_layer(usher_actors FILES actors/market/*.cpp
             LINK usher_runtime usher_subscriptions dep_crypto dep_cctz dep_csv dep_curl dep_json)

@@ -195,10 +195,13 @@ struct MailSettings {
   std::string smtp_user;
   std::string ca_file;
   std::string from = "usher@localhost";
+  std::string from_name;
+  std::string reply_to;
   std::string folder;
   std::int64_t timeout_ms = 30'000;
   std::size_t workers = 4;
   std::size_t per_address_max = 20;
+  std::size_t per_minute_max = 0;
   [[nodiscard]] bool is_on() const { return enabled && !(smtp_url.empty() && folder.empty()); }
 };
 

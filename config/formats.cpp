@@ -81,6 +81,8 @@ bool is_mail_sender(std::string_view text) {
          std::all_of(text.begin(), text.end(), [](char c) { return c > ' ' && c < 0x7f; });
 }
 
+bool is_reply_address(std::string_view text) { return text.empty() || is_mail_sender(text); }
+
 bool is_origin(std::string_view text) {
   return is_base_url(text) && !text.ends_with(text.starts_with("http:") ? ":80" : ":443");
 }

@@ -26,6 +26,8 @@ namespace usher {
 [[nodiscard]] bool is_smtp_url(std::string_view text);
 // A bare ASCII address, without a display name.
 [[nodiscard]] bool is_mail_sender(std::string_view text);
+// The same, or empty.
+[[nodiscard]] bool is_reply_address(std::string_view text);
 // A host and a port that is not 0.
 [[nodiscard]] bool is_peer_address(std::string_view text);
 [[nodiscard]] bool is_peer_address_or_empty(std::string_view text);

@@ -85,7 +85,7 @@ std::vector<Setting> all_settings() {
             "container's CPU limit."),
       list(SETTING(server, trusted_proxies), is_address_or_network,
            "addresses or networks, such as \"10.0.0.0/8\"",
-           "Proxies whose X-Forwarded-For and X-Forwarded-Proto headers are trusted."),
+           "Proxies whose X-Forwarded-For, -Host and -Proto headers are trusted."),
       text(SETTING(server, public_url), is_public_url,
            "a URL without a path, such as https://tickets.example.com, or empty",
            "Where users reach the shop, for links in mail, calendars and page metadata. Required "
@@ -411,6 +411,11 @@ std::vector<Setting> all_settings() {
            "Certificate authority of the mail server. Empty: the system's."),
       text(SETTING(mail, from), is_mail_sender, "an address, such as tickets@example.com",
            "Sender of all mail."),
+      text(SETTING(mail, from_name), is_one_line, "a name, such as Town Hall Tickets, or empty",
+           "Name that mail programs show for the sender."),
+      text(SETTING(mail, reply_to), is_reply_address,
+           "an address, such as help@example.com, or empty",
+           "Where replies go. Empty: to the sender."),
       text(SETTING(mail, folder), is_one_line, "a path, or empty",
            "Without smtp_url, write mail here as .eml files. Ignored with --production."),
       duration(SETTING(mail, timeout_ms), 100, 10 * minute, "Time limit for sending one mail."),
@@ -418,10 +423,12 @@ std::vector<Setting> all_settings() {
       count(SETTING(mail, per_address_max), 1, 1'000'000,
             "Mails of one kind per day to an unconfirmed address, and notices of sales or "
             "transfers per hour to a confirmed one. Further ones wait or are dropped, by kind."),
+      count(SETTING(mail, per_minute_max), 0, 1'000'000,
+            "Mails that the whole shop sends per minute; further ones wait. 0: no limit."),
 
       count(SETTING(pdf, workers), 1, 64, "Threads that render downloaded tickets."),
       count(SETTING(pdf, queue_max), 1, 10'000,
-            "Maximum downloads being rendered or waiting. Over the limit: 503 with Retry-After."),
+            "Maximum downloads waiting to be rendered. Over the limit: 503 with Retry-After."),
 
       count(SETTING(waiting_room, admissions_per_second), 1, 1'000'000,
             "Maximum admission rate of one show. The payment gateway's rate limit lowers it."),

@@ -129,6 +129,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot reconcile payments"
           action: "Run `usher payments reconcile` to see why."
+      - alert: UsherMailFails
+        expr: increase(usher_mail_failures_total[20m]) > 0 and increase(usher_mail_sent_total[20m]) == 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} cannot send mail"
+          action: "GET /api/admin/mail shows the mail server's reply. Waiting mail is kept for five days."
       - alert: UsherExceptions
         expr: increase(usher_jobs_failed_total[15m]) + increase(usher_jobs_given_up_total[15m]) + increase(usher_failures_total[15m]) > 0
         labels: {severity: ticket}

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/market/mail/mailer.hpp"
+#include "actors/market/mail/printer_pool.hpp"
 #include "actors/market/wiring/node.hpp"
 #include "base/host_port.hpp"
 #include "base/log/log.hpp"
@@ -33,12 +34,15 @@ MailerOptions mailer_options(const Config& config, const Secrets& secrets,
                        .timeout_ms = config.mail.timeout_ms,
                        .folder = config.mail.folder};
   options.from = config.mail.from;
+  options.from_name = config.mail.from_name;
+  options.reply_to = config.mail.reply_to;
   options.public_url =
       completed_url(config.server.public_url.empty() ? address : config.server.public_url);
   options.currency = currency_of(config);
   options.step_ms = config.actors.ask_deadline_ms;
   options.workers = config.mail.workers;
   options.per_address_max = config.mail.per_address_max;
+  options.per_minute_max = config.mail.per_minute_max;
   return options;
 }
 
@@ -72,28 +76,13 @@ struct Customers::Impl {
         secrets(keys),
         runtime(node.runtime()),
         market(node.market()),
-        printers(config.pdf.workers) {}
-
-  void print(std::vector<PrintedTicket> tickets, Callback<std::string> done) {
-    if (printing.fetch_add(1) >= config.pdf.queue_max) {
-      --printing;
-      return done(failed_with(Failure::overloaded));
-    }
-    asio::post(printers, [this, tickets = std::move(tickets), done = std::move(done)] {
-      std::string pdf = is_stopping ? "" : ticket_pdf(tickets);
-      --printing;
-      if (pdf.empty()) return done(failed_with(Failure::unavailable));
-      done(std::move(pdf));
-    });
-  }
+        printers(config.pdf.workers, config.pdf.queue_max) {}
 
   const Config& config;
   const Secrets& secrets;
   const Runtime& runtime;
   Market& market;
-  std::atomic<std::size_t> printing{0};
-  std::atomic<bool> is_stopping{false};
-  asio::thread_pool printers;
+  PrinterPool printers;
   MailGauges gauges;
   std::optional<Mailer> mailer;
 };
@@ -102,8 +91,9 @@ Customers::Customers(const Config& config, const Secrets& secrets, Node& node)
     : impl_(std::make_unique<Impl>(config, secrets, node)) {}
 Customers::~Customers() = default;
 
-void Customers::print(std::vector<PrintedTicket> tickets, Callback<std::string> done) {
-  impl_->print(std::move(tickets), std::move(done));
+void Customers::print(const UserId& user, std::vector<PrintedTicket> tickets,
+                      Callback<std::string> done) {
+  impl_->printers.print(user, std::move(tickets), std::move(done));
 }
 
 void Customers::start_mail(const std::string& key, const std::string& address) {
@@ -119,8 +109,7 @@ void Customers::start_mail(const std::string& key, const std::string& address) {
 }
 
 void Customers::stop() {
-  impl_->is_stopping = true;
-  impl_->printers.join();
+  impl_->printers.stop();
   if (impl_->mailer) impl_->mailer->stop();
 }
 

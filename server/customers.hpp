@@ -29,7 +29,7 @@ class Customers {
   Customers(const Config& config, const Secrets& secrets, Node& node);
   ~Customers();
 
-  void print(std::vector<PrintedTicket> tickets, Callback<std::string> done);
+  void print(const UserId& user, std::vector<PrintedTicket> tickets, Callback<std::string> done);
   // `address` is used in links if server.public_url is empty.
   void start_mail(const std::string& key, const std::string& address);
   // Before the node stops.

@@ -52,8 +52,8 @@ struct RouteServices {
   // The market's gateway. May be null unless RouteOptions::connect is set.
   PaymentGateway* gateway = nullptr;
   Reconciler* reconciler = nullptr;  // null: this node cannot reconcile
-  // Makes a PDF on a worker. Null: this node cannot print.
-  std::function<void(std::vector<PrintedTicket>, Callback<std::string>)> print = {};
+  // Makes a PDF for a user on a worker. Null: this node cannot print.
+  std::function<void(const UserId&, std::vector<PrintedTicket>, Callback<std::string>)> print = {};
 };
 
 // Of a request: the user whom the client acts for, percent-encoded. 401 when the session is

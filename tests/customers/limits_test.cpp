@@ -41,16 +41,44 @@ TEST_CASE("of two password changes that checked the same password only the first
   CHECK(Account::decide(&account, change, 2).error() == Rejection::stale_version);
 }
 
-TEST_CASE("a mailbox has one budget per kind across its spellings") {
+TEST_CASE("a mailbox has one budget per kind") {
   MailBudget budget{1};
   CHECK(budget.take("ann@example.com", false, MailKind::sale, 0));
-  CHECK_FALSE(budget.take("a.nn+x@example.com", false, MailKind::sale, 24 * hour - 1));
+  CHECK_FALSE(budget.take("ann@example.com", false, MailKind::sale, 24 * hour - 1));
   CHECK(budget.take("ann@example.com", false, MailKind::confirmation, 0));
   CHECK(budget.take("ann@example.com", true, MailKind::confirmation, 0));
   CHECK(budget.take("ann@example.com", true, MailKind::sale, hour));
   CHECK_FALSE(budget.take("ann@example.com", true, MailKind::sale, hour));
   budget.give_back("ann@example.com", MailKind::sale);
   CHECK(budget.take("ann@example.com", true, MailKind::sale, hour));
+}
+
+TEST_CASE("aliases share a budget, and cannot use up that of the plain address") {
+  for (const MailKind kind : {MailKind::reset_password, MailKind::confirm_address}) {
+    MailBudget budget{1};
+    const auto takes = [&](const std::string& name) { return budget.take(name, false, kind, 0); };
+    for (std::size_t i = 0; i < MailBudget::links_max; ++i) {
+      CHECK(takes("owner+" + std::to_string(i) + "@example.com"));
+      CHECK(takes("o.wner@example.com"));
+      CHECK(takes("owner@gmail.com"));
+    }
+    CHECK_FALSE(takes("o.wner+x@example.com"));
+    CHECK_FALSE(takes("o.wner@googlemail.com"));
+    CHECK(takes("owner@example.com"));
+  }
+}
+
+TEST_CASE("the sending rate holds at any polling interval, after a burst of one second") {
+  for (const std::size_t per_minute : {1U, 45U, 600U, 100'000U}) {
+    for (const DurationMs poll_ms : {1, 500}) {
+      MailRate rate{per_minute};
+      CHECK(rate.take(1'000'000, 0) == (per_minute + 59) / 60);
+      std::size_t sent = 0;
+      for (TimeMs now = poll_ms; now <= 120'000; now += poll_ms) sent += rate.take(1'000'000, now);
+      CHECK(sent == 2 * per_minute);
+    }
+  }
+  CHECK(MailRate{0}.take(1'000'000, 0) == 1'000'000);
 }
 
 TEST_CASE("retries slow down to a limit and end with the first outcome") {

@@ -24,7 +24,7 @@ class Mail:
     subject: str
     text: str
     pdf: bytes
-    headers: list[str]
+    headers: dict[str, str]
 
 
 def parse(raw: bytes, recipient: str = "") -> Mail:
@@ -32,7 +32,8 @@ def parse(raw: bytes, recipient: str = "") -> Mail:
     message = parse_bytes(raw, policy=email.policy.strict)
     pdf = b"".join(part.get_content() for part in message.iter_attachments())
     return Mail(recipient or str(message["To"]), str(message["Subject"]),
-                message.get_body().get_content(), pdf, message.keys())
+                message.get_body().get_content(), pdf,
+                {name: str(value) for name, value in message.items()})
 
 
 class MailServer:
@@ -42,7 +43,9 @@ class MailServer:
         self.silent = False  # accept connections and say nothing
         self.refusals: list[str] = []  # replies to the next messages
         self.connections = 0
-        self._options = options
+        self.recipients: list[str] = []  # also the refused ones
+        self.sessions: list[Any] = []
+        self._options = {"enable_SMTPUTF8": True} | options
         self._loop = asyncio.new_event_loop()
         self._server = self._loop.run_until_complete(
             self._loop.create_server(self._connect, "127.0.0.1", 0))
@@ -53,11 +56,19 @@ class MailServer:
         self.connections += 1
         if self.silent:
             return asyncio.Protocol()
-        return SMTP(self, hostname="localhost", enable_SMTPUTF8=True, loop=self._loop,
-                    **self._options)
+        self.sessions.append(SMTP(self, hostname="localhost", loop=self._loop, **self._options))
+        return self.sessions[-1]
+
+    def with_each_connection(self, act: Callable[[asyncio.Transport], None]) -> None:
+        async def visit() -> None:
+            for session in self.sessions:
+                if session.transport:
+                    act(session.transport)
+        asyncio.run_coroutine_threadsafe(visit(), self._loop).result()
 
     async def handle_RCPT(self, server: Any, session: Any, envelope: Any, address: str,
                           options: Any) -> str:
+        self.recipients.append(address)
         if address.startswith("unknown"):
             return f"550 {address} does not exist"
         if address.startswith("remote"):

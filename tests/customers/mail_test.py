@@ -1,6 +1,7 @@
 """Mail and PDFs, against aiosmtpd and zbar."""
 import ssl
 import subprocess
+import time
 import unittest
 import urllib.error
 from concurrent.futures import ThreadPoolExecutor
@@ -121,6 +122,82 @@ class Mails(ShopCase):
         self.assertEqual(self.mails(self.sign_up("unknown@example.com")), [])
         self.assertEqual(self.server.connections, 1)
         self.assertNotIn("unknown@", self.node.log())
+        self.assertIn("550 [address] does not exist", self.node.log())
+
+    def test_mail_waits_while_the_senders_quota_is_used_up(self):
+        self.start()
+        seller, buyer = self.people()
+        self.drain()
+        self.server.refusals = ["554 Daily quota of <shop@example.com> exceeded"] * 1000
+        for _ in range(5):
+            self.buy(buyer, ticketId=self.offer(seller))
+        failed = eventually("a failure",
+                            lambda: [mail for mail in self.outbox()["next"] if "error" in mail])
+        self.assertEqual(failed[0]["error"],
+                         "The mail server answered 554 Daily quota of [address] exceeded")
+        self.assertEqual(self.outbox()["waiting"], 10)
+        self.server.refusals = []
+        self.assertEqual(len(self.mails(buyer, "Your ticket")), 5)
+
+    def test_a_connection_is_reused_and_reopened_and_never_delays_a_stop(self):
+        self.start({"mail.workers": "1", "mail.timeout": "10m"})
+        for number in range(6):
+            self.sign_up(f"user{number}@example.com")
+        self.drain()
+        self.assertEqual((len(self.server.mails), self.server.connections), (6, 1))
+        self.server.with_each_connection(lambda connection: connection.close())
+        self.assertEqual(len(self.mails(self.sign_up("late@example.com"))), 1)
+        self.server.with_each_connection(lambda connection: connection.pause_reading())
+        self.node.process.terminate()
+        self.assertEqual(self.node.process.wait(60), 0)
+
+    def test_mail_over_the_sending_rate_waits(self):
+        self.start({"mail.per_minute_max": "1"})
+        began = time.monotonic()
+        for number in range(4):
+            self.sign_up(f"user{number}@example.com")
+        eventually("the first mail", lambda: self.server.mails)
+        time.sleep(1.5)  # three polls of the outbox
+        self.assertLessEqual(len(self.server.mails), 1 + (time.monotonic() - began + 1) // 60)
+        self.kill()
+        self.start()
+        self.drain()
+        self.assertEqual(len({mail.to for mail in self.server.mails}), 4)
+
+    def test_the_sender_has_a_name_and_a_reply_address(self):
+        for number, (name, shown) in enumerate([
+                ("Hall, Box Office", '"Hall, Box Office"'), ("Théâtre Łódź", "Théâtre Łódź"),
+                ('The "Old" Hall', r'"The \"Old\" Hall"')]):
+            self.start({"mail.from": "shop@example.com", "mail.from_name": name,
+                        "mail.reply_to": "help@example.com"})
+            [mail] = self.mails(self.sign_up(f"user{number}@example.com"))
+            self.assertEqual(mail.headers["From"], f"{shown} <shop@example.com>")
+            self.assertEqual(mail.headers["Reply-To"], "help@example.com")
+            self.kill()
+
+    def test_an_address_that_is_not_ascii_waits_for_a_server_with_smtputf8(self):
+        self.start_mail_server(enable_SMTPUTF8=False)
+        self.start()
+        self.assertEqual(len(self.mails(self.sign_up("ann@example.com"))), 1)
+        zoe = self.sign_up("zoë@example.com")
+        self.assertIn("lacks SMTPUTF8",
+                      eventually("a failure", lambda: self.outbox()["next"][0].get("error")))
+        self.assertEqual(self.server.recipients, ["ann@example.com"])
+        self.kill()
+        self.start_mail_server()
+        self.start()
+        self.assertEqual(len(self.mails(zoe)), 1)
+
+    def test_aliases_do_not_use_up_the_links_of_the_plain_address(self):
+        self.start()
+        for number in range(6):
+            alias = self.sign_up(f"owner+{number}@example.com")
+            self.node.post("/api/users/password-reset", {"email": alias.email}, expect=202)
+        self.drain()
+        owner = self.sign_up("owner@example.com")
+        self.node.post("/api/users/password-reset", {"email": owner.email}, expect=202)
+        self.assertEqual(sorted(mail.subject for mail in self.mails(owner)),
+                         ["Confirm your e-mail address", "Reset your password"])
 
     def test_a_refusal_to_relay_keeps_the_mail(self):
         self.start()
@@ -187,6 +264,28 @@ class Mails(ShopCase):
         eventually("the warning", lambda: "passwords cannot be reset" in self.node.log())
         self.assertFalse(self.node.get("/api/users/password-reset").json["available"])
         self.node.post("/api/users/password-reset", {"email": "ann@example.com"}, expect=409)
+
+    def test_users_take_turns_at_downloads(self):
+        self.start({"mail.enabled": "false"})
+        seller, greedy = self.people()
+        modest = self.sign_up("modest@example.com")
+        show = self.publish(seller)
+        orders = {user.email: self.buy(user, showId=show,
+                                       items=[{"category": "Floor", "quantity": quantity}])
+                  for user, quantity in [(greedy, 30), (modest, 1)]}
+        finished = []
+
+        def download(user):
+            self.download(f"/api/orders/{orders[user.email]}/tickets.pdf", user)
+            finished.append(user)
+
+        with ThreadPoolExecutor(20) as pool:
+            large = [pool.submit(download, greedy) for _ in range(20)]
+            eventually("the first download", lambda: finished)
+            download(modest)
+            for each in large:
+                each.result()
+        self.assertLess(finished.index(modest), 15)  # in one queue it would come last
 
     def test_downloads_over_the_limits_are_refused(self):
         self.start({"pdf.queue_max": "1", "mail.enabled": "false"})

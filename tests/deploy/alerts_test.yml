@@ -325,3 +325,19 @@ tests:
             exp_annotations:
               summary: "a cannot reconcile payments"
               action: "Run `usher payments reconcile` to see why."
+
+  - interval: 1m
+    input_series:
+      - {series: 'usher_mail_failures_total{instance="a"}', values: '0+2x10'}
+      - {series: 'usher_mail_sent_total{instance="a"}', values: '7x10'}
+      - {series: 'usher_mail_failures_total{instance="sending"}', values: '0+2x10'}
+      - {series: 'usher_mail_sent_total{instance="sending"}', values: '0+1x10'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: UsherMailFails, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UsherMailFails
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: a}
+            exp_annotations:
+              summary: "a cannot send mail"
+              action: "GET /api/admin/mail shows the mail server's reply. Waiting mail is kept for five days."

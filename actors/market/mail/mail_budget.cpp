@@ -5,12 +5,19 @@
 
 namespace usher {
 
-// Many providers deliver a.b+tag@host to ab@host, so these spellings share their counters.
+// Many providers deliver a.b+tag@host to ab@host, so all tagged spellings share their counters.
+// The address without a tag has its own, because anybody can register a tagged one and use those
+// up. Without a tag, dots count except at Gmail, which is known to ignore them.
 MailBudget::Counter& MailBudget::counter_of(std::string_view account_name, MailKind kind) {
   const auto at = std::min(account_name.rfind('@'), account_name.size());
-  std::string key{account_name.substr(0, std::min(at, account_name.find('+')))};
-  std::erase_if(key, [](char c) { return c == '.' || c == '"' || c == '\\'; });
-  key.append(account_name.substr(at)).push_back(static_cast<char>(kind));
+  const std::string_view domain = account_name.substr(at);
+  const auto tag = std::min(at, account_name.find('+'));
+  const bool is_gmail = domain == "@gmail.com" || domain == "@googlemail.com";
+  std::string key{account_name.substr(0, tag)};
+  std::erase_if(key, [](char c) { return c == '"' || c == '\\'; });
+  if (tag < at || is_gmail) std::erase(key, '.');
+  key.append(tag < at ? "+" : "").append(is_gmail ? "@gmail.com" : domain);
+  key.push_back(static_cast<char>(kind));
 
   if (const auto found = recent_.find(key); found != recent_.end()) return found->second;
   const auto old = older_.extract(key);
@@ -36,6 +43,17 @@ bool MailBudget::take(std::string_view account_name, bool is_confirmed, MailKind
 
 void MailBudget::give_back(std::string_view account_name, MailKind kind) {
   if (Counter& counter = counter_of(account_name, kind); counter.count > 0) --counter.count;
+}
+
+std::size_t MailRate::take(std::size_t wanted, TimeMs now) {
+  constexpr std::int64_t minute_ms = 60'000, burst_ms = 1'000;
+  if (per_minute_ == 0) return wanted;
+  const std::int64_t elapsed_ms = std::min(now - std::exchange(counted_at_, now), minute_ms);
+  // What has accrued towards the next mail is kept, so that polling does not lower the rate.
+  credit_ = std::min(credit_ + elapsed_ms * per_minute_, minute_ms - 1 + burst_ms * per_minute_);
+  const std::size_t allowed = std::min(wanted, static_cast<std::size_t>(credit_ / minute_ms));
+  credit_ -= static_cast<std::int64_t>(allowed) * minute_ms;
+  return allowed;
 }
 
 }  // namespace usher

@@ -1,7 +1,9 @@
-// Limits how much mail one mailbox receives. Pure: time is an argument.
+// Limits how much mail one mailbox receives, and how fast the shop sends. Pure: time is an
+// argument.
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -34,6 +36,21 @@ class MailBudget {
 
   const std::size_t notices_max_;
   std::unordered_map<std::string, Counter> recent_, older_;
+};
+
+// A token bucket that holds one second of mail, rounded up.
+class MailRate {
+ public:
+  // 0: no limit.
+  explicit MailRate(std::size_t per_minute) : per_minute_(static_cast<std::int64_t>(per_minute)) {}
+
+  // Counts and returns as many of the wanted mails as may be sent now.
+  [[nodiscard]] std::size_t take(std::size_t wanted, TimeMs now);
+
+ private:
+  const std::int64_t per_minute_;
+  std::int64_t credit_ = 0;  // a mail costs as much as a minute has milliseconds
+  TimeMs counted_at_ = -60'000;
 };
 
 }  // namespace usher

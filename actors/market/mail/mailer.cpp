@@ -47,7 +47,8 @@ Mailer::Mailer(Market& market, MailerOptions options, MailGauges& gauges)
       gauges_(gauges),
       transport_(options_.transport),
       workers_(options_.workers),
-      budget_(options_.per_address_max) {
+      budget_(options_.per_address_max),
+      rate_(options_.per_minute_max) {
   thread_ = std::thread{[this] {
     const auto until_stopped = asio::make_work_guard(loop_);
     run()([this](const Answered<std::monostate>&) { loop_.stop(); });
@@ -97,10 +98,12 @@ Mailer::Step Mailer::run() {
     co_await refill();
     const bool is_idle = due_.empty();
     if (is_idle) failures_in_a_row_ = 0;
+    const std::size_t allowed = rate_.take(due_.size(), mailer_steady_ms());
+    due_.erase(due_.begin() + static_cast<std::ptrdiff_t>(allowed), due_.end());
     draining_ = std::min(due_.size(), failures_in_a_row_ > 0 ? 1 : options_.workers);
     for (std::size_t left = draining_; left > 0; --left) drain()(on_drained);
     while (draining_ > 0) co_await sleep(outbox_poll_ms);
-    if (is_stopping_ || (!is_idle && failures_in_a_row_ == 0)) continue;
+    if (is_stopping_ || (allowed > 0 && failures_in_a_row_ == 0)) continue;
     const DurationMs pause =
         std::min(outbox_poll_ms << std::min(failures_in_a_row_ / 2, 8U), mail_backoff_ms_max);
     co_await sleep(pause);
@@ -198,7 +201,11 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   const auto delivered = co_await on_loop(std::move(delivering));
   const Result& error = *delivered;
   if (!error) co_return finished(MailOutcome::sent);
-  if (error->is_permanent) co_return finished(MailOutcome::rejected);
+  if (error->is_permanent) {
+    log::warn("the recipient of a mail was refused",
+              {{"mail", mail.id.hex()}, {"why", error->what}});
+    co_return finished(MailOutcome::rejected);
+  }
   if (error->is_about_recipient) failures_in_a_row_ = 0;  // a full mailbox is no outage
   budget_.give_back(account->id.text, request.kind);
   const Mail::Command retry = Mail::Defer{error->what};
@@ -227,8 +234,14 @@ MailMessage Mailer::compose(const MailRow& mail, const Account::State& account, 
       options_.public_url, amount_with_currency(request.amount, options_.currency),
       link_token(options_.link_key, request.kind, link_for(account), request.until), has_pdf};
   MailText text = mail_text(request, details);
-  return {mail.id.hex(),        options_.from,           std::move(address),
-          mail.state.queued_at, std::move(text.subject), std::move(text.body)};
+  return {.id = mail.id.hex(),
+          .from = options_.from,
+          .to = std::move(address),
+          .date = mail.state.queued_at,
+          .subject = std::move(text.subject),
+          .text = std::move(text.body),
+          .from_name = options_.from_name,
+          .reply_to = options_.reply_to};
 }
 
 std::optional<MailError> Mailer::deliver(MailMessage message,

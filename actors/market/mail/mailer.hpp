@@ -25,12 +25,15 @@ namespace usher {
 struct MailerOptions {
   MailTransportOptions transport;
   std::string from;
+  std::string from_name;
+  std::string reply_to;
   std::string public_url;
   std::string link_key;  // seals the tokens in links
   Currency currency = usd;
   DurationMs step_ms = 0;  // for each read and write of the shop
   std::size_t workers = 1;
   std::size_t per_address_max = 0;
+  std::size_t per_minute_max = 0;  // 0: no limit
   std::function<bool()> is_leader;
 };
 
@@ -79,6 +82,7 @@ class Mailer {
   // Only the loop's thread uses these.
   asio::steady_timer wake_{loop_}, give_up_{loop_};
   MailBudget budget_;
+  MailRate rate_;
   std::deque<MailRow> due_;
   std::map<MailId, Mail::Command> unrecorded_;  // results that could not be written yet
   std::size_t draining_ = 0;

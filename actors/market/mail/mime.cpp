@@ -13,6 +13,7 @@ namespace mime {
 namespace {
 
 constexpr std::size_t subject_characters_max = 250;
+constexpr std::size_t name_characters_max = 100;
 constexpr std::size_t line_bytes_max = 998;
 constexpr std::size_t base64_line_bytes = 57;   // 76 characters
 constexpr std::size_t encoded_word_bytes = 39;  // keeps "Subject: " and a word within 76
@@ -36,9 +37,8 @@ std::string base64_body(std::string_view bytes) {
   return out;
 }
 
-// RFC 2047. Text that looks like an encoded word is encoded too, so that no reader decodes it.
-std::string header_text(std::string_view text) {
-  if (is_ascii(text) && text.find("=?") == std::string_view::npos) return std::string{text};
+// RFC 2047.
+std::string encoded_words(std::string_view text) {
   std::string out;
   while (!text.empty()) {
     std::size_t size = std::min(text.size(), encoded_word_bytes);
@@ -48,6 +48,22 @@ std::string header_text(std::string_view text) {
     text.remove_prefix(size);
   }
   return out;
+}
+
+// Text that looks like an encoded word is encoded too, so that no reader decodes it.
+bool needs_encoding(std::string_view text) {
+  return !is_ascii(text) || text.find("=?") != std::string_view::npos;
+}
+
+std::string header_text(std::string_view text) {
+  return needs_encoding(text) ? encoded_words(text) : std::string{text};
+}
+
+std::string mailbox(const std::string& name, const std::string& address) {
+  if (name.empty()) return address;
+  const std::string line = single_line(name, name_characters_max);
+  const bool is_plain = !needs_encoding(line) && line.find_first_of("\"\\") == std::string::npos;
+  return (is_plain ? '"' + line + '"' : encoded_words(line) + "\r\n") + " <" + address + '>';
 }
 
 // Left readable if it is ASCII with short lines, none of which could be a boundary.
@@ -104,7 +120,8 @@ std::string to_mime(const MailMessage& message) {
     out.append(name).append(": ").append(value).append("\r\n");
   };
   header("Date", mime::date_text(message.date));
-  header("From", message.from);
+  header("From", mime::mailbox(message.from_name, message.from));
+  if (!message.reply_to.empty()) header("Reply-To", message.reply_to);
   header("To", message.to);
   header("Subject", mime::header_text(single_line(message.subject, mime::subject_characters_max)));
   header("Message-ID", "<" + message.id + message.from.substr(message.from.find('@')) + ">");

@@ -18,6 +18,8 @@ struct MailMessage {
   std::string subject;  // any UTF-8
   std::string text;     // any UTF-8; lines end with \n
   std::string pdf = {};
+  std::string from_name = {};  // any UTF-8; may be empty
+  std::string reply_to = {};   // like `from`; may be empty
 };
 
 [[nodiscard]] std::string to_mime(const MailMessage& message);

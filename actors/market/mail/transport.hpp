@@ -2,10 +2,14 @@
 #pragma once
 
 #include <atomic>
+#include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "actors/market/mail/mime.hpp"
+#include "actors/market/mail/smtp_reply.hpp"
 
 namespace usher {
 
@@ -19,15 +23,10 @@ struct MailTransportOptions {
   std::string folder;
 };
 
-struct MailError {
-  std::string what;                 // never contains an address
-  bool is_permanent = false;        // the server refused this recipient or this message
-  bool is_about_recipient = false;  // so the server itself works
-};
-
 class MailTransport {
  public:
   explicit MailTransport(MailTransportOptions options);
+  ~MailTransport();
 
   // Any thread. nullopt: delivered.
   [[nodiscard]] std::optional<MailError> deliver(const MailMessage& message);
@@ -35,11 +34,15 @@ class MailTransport {
   void abort() { is_aborted_ = true; }
 
  private:
+  class Connection;
+
   [[nodiscard]] std::optional<MailError> send(const MailMessage& message);
   [[nodiscard]] std::optional<MailError> write(const MailMessage& message) const;
 
   const MailTransportOptions options_;
   std::atomic<bool> is_aborted_{false};
+  std::mutex mutex_;                               // guards idle_
+  std::vector<std::unique_ptr<Connection>> idle_;  // at most one for each worker
 };
 
 }  // namespace usher

@@ -30,7 +30,7 @@ asio::awaitable<Response> download(Context& context, const Request& request) {
         "There is no valid ticket to print: it is unpaid, refunded, transferred or resold");
 
   std::function<void(Callback<std::string>)> start =
-      std::bind_front(context.services.print, *std::move(tickets));
+      std::bind_front(context.services.print, session->user, *std::move(tickets));
   auto printing = answer_of<std::string>(std::move(start));
   auto pdf = co_await std::move(printing);
   if (!pdf) co_return problem(pdf.error());

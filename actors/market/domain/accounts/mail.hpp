@@ -63,7 +63,7 @@ struct MailRequest {
 // Persisted: never renumber.
 enum class MailOutcome : std::uint8_t {
   sent = 1,
-  rejected,    // the server refused it permanently
+  rejected,    // the server does not know the recipient
   expired,     // it could not be delivered in time
   suppressed,  // the address has reached its limit
   obsolete,    // the account is closed or never existed
@@ -82,7 +82,7 @@ struct Mail {
 
   // An attempt has failed.
   struct Defer {
-    std::string error;  // without the server's text, which may quote the address
+    std::string error;  // with addresses masked
     bool operator==(const Defer&) const = default;
   };
   struct Finish {

@@ -1,0 +1,35 @@
+#include "actors/market/mail/printer_pool.hpp"
+
+#include <asio/post.hpp>
+#include <utility>
+
+namespace usher {
+
+PrinterPool::PrinterPool(std::size_t workers, std::size_t queue_max)
+    : waiting_({.at_once = workers, .queue_max = queue_max}), workers_(workers) {}
+
+void PrinterPool::print(const UserId& user, std::vector<PrintedTicket> tickets,
+                        Callback<std::string> done) {
+  std::unique_lock lock{mutex_};
+  const auto refused = waiting_.push(user.text, {std::move(tickets), std::move(done)});
+  lock.unlock();
+  // A refusal leaves the number of waiting jobs as it was, and each of them has a task.
+  if (refused) return refused->done(failed_with(Failure::overloaded));
+  asio::post(workers_, [this] { print_next(); });
+}
+
+void PrinterPool::print_next() {
+  std::unique_lock lock{mutex_};
+  const Job job = waiting_.next().value();
+  lock.unlock();
+  std::string pdf = is_stopping_ ? "" : ticket_pdf(job.tickets);
+  if (pdf.empty()) return job.done(failed_with(Failure::unavailable));
+  job.done(std::move(pdf));
+}
+
+void PrinterPool::stop() {
+  is_stopping_ = true;
+  workers_.join();
+}
+
+}  // namespace usher

@@ -1,0 +1,40 @@
+// Renders the PDFs that users download. Users take turns, so a small download waits for at most
+// one PDF of each other user.
+#pragma once
+
+#include <asio/thread_pool.hpp>
+#include <atomic>
+#include <mutex>
+#include <string>
+#include <vector>
+
+#include "actors/market/core/answers.hpp"
+#include "actors/market/mail/printing/ticket_pdf.hpp"
+#include "actors/runtime/scheduling/fair_queue.hpp"
+
+namespace usher {
+
+class PrinterPool {
+ public:
+  PrinterPool(std::size_t workers, std::size_t queue_max);
+
+  // Any thread. If the queue is full, the newest job of the user with the most fails as overloaded.
+  void print(const UserId& user, std::vector<PrintedTicket> tickets, Callback<std::string> done);
+  // Fails the waiting jobs, and returns when the running ones have finished.
+  void stop();
+
+ private:
+  struct Job {
+    std::vector<PrintedTicket> tickets;
+    Callback<std::string> done;
+  };
+
+  void print_next();
+
+  std::mutex mutex_;  // guards waiting_
+  FairQueue<Job> waiting_;
+  std::atomic<bool> is_stopping_{false};
+  asio::thread_pool workers_;
+};
+
+}  // namespace usher
