@@ -1833,6 +1833,15 @@ paths:
       security: [{session: []}, {bearer: []}]
       parameters:
         - {name: preview, in: query, description: 'Read the file without storing it.', schema: {type: boolean}}
+        - {name: columnsOnly, in: query, description: 'Return only the columns of a CSV file, even if it cannot be imported. Stores nothing.', schema: {type: boolean}}
+        - {name: sectionColumn, in: query, description: 'Title of the CSV column with the section. Empty: none.', schema: {type: string}}
+        - {name: rowColumn, in: query, description: 'Title of the CSV column with the row. Empty: none.', schema: {type: string}}
+        - {name: seatColumn, in: query, description: 'Title of the CSV column with the seat. Empty: none.', schema: {type: string}}
+        - {name: categoryColumn, in: query, description: 'Title of the CSV column with the category. Empty: none.', schema: {type: string}}
+        - {name: priceColumn, in: query, description: 'Title of the CSV column with the price. Empty: none.', schema: {type: string}}
+        - {name: xColumn, in: query, description: 'Title of the CSV column with the x position. Empty: none.', schema: {type: string}}
+        - {name: yColumn, in: query, description: 'Title of the CSV column with the y position. Empty: none.', schema: {type: string}}
+        - {name: aisles, in: query, description: 'Where to add aisles: `all` for every warning, or up to 200 IDs of warnings, separated by commas.', schema: {type: string}}
       requestBody:
         required: true
         content:
@@ -1842,10 +1851,10 @@ paths:
             schema: {type: object}
       responses:
         '200':
-          description: The show, or the preview.
+          description: The show, the preview, or the columns.
           content:
             application/json:
-              schema: {anyOf: [{$ref: '#/components/schemas/Show'}, {$ref: '#/components/schemas/SeatPreview'}]}
+              schema: {anyOf: [{$ref: '#/components/schemas/Show'}, {$ref: '#/components/schemas/SeatPreview'}, {$ref: '#/components/schemas/SeatColumns'}]}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
@@ -3968,12 +3977,43 @@ components:
         name: {type: string}
         seats: {type: integer}
         price: {type: number}
+    SeatColumns:
+      type: object
+      required: [titles, used, ignored, ignoredCount]
+      properties:
+        titles: {type: array, maxItems: 256, items: {type: string}, description: 'In file order, cut to 100 bytes. A third column without a title is "Column 3".'}
+        used:
+          type: object
+          description: The title of the column that each field is read from.
+          properties:
+            section: {type: string}
+            row: {type: string}
+            seat: {type: string}
+            category: {type: string}
+            price: {type: string}
+            x: {type: string}
+            'y': {type: string}
+        ignored: {type: array, maxItems: 256, items: {type: string}}
+        ignoredCount: {type: integer, description: 'Includes those that are not listed.'}
+    SeatWarning:
+      type: object
+      required: [id, code, message, section, row, seats]
+      properties:
+        id: {type: integer, description: 'For the parameter `aisles`. It stays the same for one file and column mapping.'}
+        code: {type: string, description: '`number_gap`: the numbers of two neighbours suggest an aisle. New codes may come.'}
+        message: {type: string}
+        section: {type: string}
+        row: {type: string}
+        seats: {type: array, items: {type: string}, description: 'The two neighbours.'}
     SeatPreview:
       type: object
-      required: [seats, categories, plan]
+      required: [seats, categories, warnings, warningCount, plan]
       properties:
         seats: {type: integer}
         categories: {type: array, items: {$ref: '#/components/schemas/PreviewCategory'}}
+        warnings: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/SeatWarning'}}
+        warningCount: {type: integer, description: 'Includes those that are not listed.'}
+        columns: {$ref: '#/components/schemas/SeatColumns'}
         plan: {$ref: '#/components/schemas/SeatPlan'}
     ShowAvailability:
       type: object

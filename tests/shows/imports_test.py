@@ -1,17 +1,21 @@
 """Seats from CSV files and pretix plans, through the real program."""
 import json
 import math
+import mmap
 import os
+import re
 import socket
 import unittest
+from pathlib import Path
 
-from shop import ROOT, ShopTest
+from shop import ROOT, SMALL, ShopTest
 
 CLEAN = ("section,row,seat,category,price\n"
          "Süd,A,01,Stalls,12.50\nSüd,A,02,Stalls,12.50\nSüd,B,1,Café,1200.00\n")
 GERMAN = CLEAN.replace(",", ";").replace(".", ",")
 SEATS = [("Süd", "A", "01", "Stalls", 12.5), ("Süd", "A", "02", "Stalls", 12.5),
          ("Süd", "B", "1", "Café", 1200)]
+MIB = 1 << 20
 
 
 def pretix(**rows):
@@ -21,14 +25,34 @@ def pretix(**rows):
         for row, seats in rows.items()], "name": "Floor"}]}
 
 
+def one_row(numbers):
+    return "row,seat,price\n" + "".join(f"A,{number},5\n" for number in numbers.split())
+
+
+def arc(places):
+    """Seats on a circle that has room for 16, from a dictionary of their numbers and places."""
+    return [(number, 90 * math.cos(place * math.pi / 8), 90 * math.sin(place * math.pi / 8))
+            for number, place in places.items()]
+
+
 class Imports(ShopTest):
     def seats(self):
         return [tuple(seat[name] for name in ("section", "row", "seat", "category", "price"))
                 for seat in self.get("/seats")]
 
-    def layout(self, file):
+    def preview(self, file, query=""):
+        return self.upload(file, query="?preview=true" + query)
+
+    def status_of_head(self, path, *headers):
+        """Sends no body."""
+        lines = [f"PUT /api/shows/{self.id}{path} HTTP/1.1", "Host: a", *headers, "", ""]
+        with socket.create_connection(("127.0.0.1", self.node.port), 60) as connection:
+            connection.sendall("\r\n".join(lines).encode())
+            return int(connection.recv(100).split()[1])
+
+    def layout(self, file, query=""):
         self.create()
-        self.upload(file)
+        self.upload(file, query=query)
         return "".join((" " if seat["nextToPrevious"] else "|") + seat["seat"]
                        for seat in self.get("/seats"))
 
@@ -85,6 +109,148 @@ class Imports(ShopTest):
         self.assertEqual(preview["categories"], [{"name": "Box", "seats": 2}])
         self.assertEqual(self.get(), before)
 
+    def test_common_column_names_are_known(self):
+        for header in ["Sector,Row,Number,Category,Price", "Area,Row,No.,Price Level,Cost",
+                       "Bereich,Reihe,Platz-Nr.,Kategorie,Preis (€)",
+                       "Sector,Row,Seat,Category,Price",
+                       "Secteur,Rang,Siège,Catégorie,Prix", "Level,Row Label,#,Category,Price"]:
+            with self.subTest(header):
+                self.create()
+                self.upload(header + CLEAN[CLEAN.index("\n"):])
+                self.assertEqual(self.seats(), SEATS)
+
+    def test_an_alias_does_not_change_a_file_with_standard_names(self):
+        self.create()
+        for title in ["Number", "Area", "Level", "Reihe", "Cost", "Kategorie", "Seat ID"]:
+            with self.subTest(title):
+                file = f"{title},Row,Seat,Price\n7,A,1,5\n8,A,2,5"
+                self.assertEqual(self.preview(file)["columns"]["ignored"], [title])
+                self.assertEqual(self.preview(file)["plan"], self.preview(one_row("1 2"))["plan"])
+        for file, sections in [("Sector,Block,Row,Seat,Price\nN,B,A,1,5", ["B"]),
+                               ("Sector,Row,Seat,Price\nN,A,1,5\n,A,2,5", [""]),
+                               ("Reihe,Platz,Preis\nZone,Row,Seat,Price\nN,A,1,5", ["N"])]:
+            self.assertEqual(self.preview(file)["plan"]["sections"], sections)
+
+    def test_an_area_is_the_section_if_seats_repeat_without_it(self):
+        self.create()
+        file = "Area,Row,Seat,Price\nLeft,A,1,5\nRight,A,1,5\n"
+        self.assertEqual(self.preview(file)["plan"]["sections"], ["Left", "Right"])
+        self.assert_error(self.upload(file + "Right,A,2,x", 400), "^Line 4: the price")
+
+    def test_columns_can_be_mapped(self):
+        self.create()
+        file = "Our hall\nWing;Line;Chair ref;;Seat;Fee\nWest;A;1;x;soft;5\n"
+        self.assert_error(self.upload(file, 400), "^Line 2: .*no column row")
+        self.assertEqual(self.upload(file, query="?columnsOnly=true"), {
+            "titles": ["Wing", "Line", "Chair ref", "Column 4", "Seat", "Fee"],
+            "used": {"seat": "Seat"}, "ignoredCount": 5,
+            "ignored": ["Wing", "Line", "Chair ref", "Column 4", "Fee"]})
+        query = ("sectionColumn=Wing&rowColumn=line&seatColumn=Chair%20ref&priceColumn=Fee"
+                 "&categoryColumn=Wing")
+        columns = self.preview(file, "&" + query)["columns"]
+        self.assertEqual(columns["ignored"], ["Column 4", "Seat"])
+        self.upload(file, query="?" + query)
+        self.assertEqual(self.seats(), [("West", "A", "1", "West", 5)])
+        self.assertEqual(self.preview(CLEAN, "&sectionColumn=")["columns"]["ignored"], ["section"])
+        self.assert_error(self.upload(CLEAN, 400, "?rowColumn=Line"), 'no column "Line"')
+        self.assert_error(self.upload(pretix(A=[(1, 0, 0)]), 400, "?rowColumn=A"), "Only a CSV")
+
+    def test_at_most_256_columns_are_listed_with_100_bytes_each(self):
+        self.create()
+        for count in (256, 257):
+            columns = self.preview("row,seat,price" + f",{'€' * 34}" * count + "\nA,1,5")["columns"]
+            self.assertEqual((len(columns["titles"]), columns["ignored"], columns["ignoredCount"]),
+                             (256, ["€" * 33] * 256, count))
+
+    def test_the_preview_warns_of_gaps_in_the_numbers(self):
+        self.create()
+        for numbers, gaps in [
+                ("11 12 13 21 22 23", ["13 21"]), ("23 22 21 13 12 11", ["21 13"]),
+                ("A1 A2 A4 A5", ["A2 A4"]), ("1 3 5 11 13", ["5 11"]), ("L1 L2 R1 R2", ["L2 R1"]),
+                ("5 3 1 101 102 103 2 4", ["1 101", "103 2"]), ("1.0 2.0 9.0", ["2 9"]),
+                ("7 5 3 1 2 4 6 8", []), ("1 3 5 7 8 6 4 2", []), ("1 3 5 7 9 6 4 2", []),
+                ("3 1 2", []), ("2 4", []), ("10 20 30", []), ("11 12 12a 13", []), ("A B D", []),
+                ("4 W5 6", []), ("12 13 aisle 21 22", [])]:
+            with self.subTest(numbers):
+                warnings = self.preview(one_row(numbers))["warnings"]
+                self.assertEqual([" ".join(each["seats"]) for each in warnings], gaps)
+
+    def test_a_warning_can_become_an_aisle(self):
+        self.create()
+        file = one_row("11 12 21 22 31")
+        self.assertEqual([each["id"] for each in self.preview(file)["warnings"]], [2, 4])
+        self.assertEqual([each["id"] for each in self.preview(file, "&aisles=2")["warnings"]], [4])
+        self.assertEqual(self.preview(file, "&aisles=all")["plan"],
+                         self.preview(one_row("11 12 aisle 21 22 aisle 31"))["plan"])
+        self.assertEqual(self.layout(file), "|11 12 21 22 31")
+        self.assertEqual(self.layout(file, "?aisles=4"), "|11 12 21 22|31")
+        self.assert_error(self.upload(file, 400, "?aisles=1"), "no warning with the ID 1")
+        for bad in ["2,", "-2", "some"]:
+            self.assert_error(self.upload(file, 400, "?aisles=" + bad), "Aisles must be")
+        plan = pretix(A=[(12, 0, 0), (13, 30, 0), (21, 60, 0)])
+        self.assertEqual(self.layout(plan, "?aisles=all"), "|12 13|21")
+
+    def test_at_most_100_warnings_are_listed_and_200_chosen(self):
+        self.create()
+        file = one_row(" ".join(f"{n}1 {n}2" for n in range(1, 302)))
+        ids = [str(2 * n) for n in range(1, 301)]
+        for chosen, listed, count in [(0, 100, 300), (199, 100, 101), (200, 100, 100)]:
+            preview = self.preview(file, "&aisles=" + ",".join(ids[:chosen]))
+            self.assertEqual((len(preview["warnings"]), preview["warningCount"]), (listed, count))
+        self.assertEqual(self.preview(file, "&aisles=all")["warningCount"], 0)
+        self.assert_error(self.upload(file, 400, "?aisles=" + ",".join(ids[:201])), "at most 200")
+
+    def test_neighbours_follow_a_curve_in_any_order(self):
+        odd_and_even = arc({n: 7 + (-(n // 2) if n % 2 else n // 2) for n in range(1, 13)})
+        self.assertIn(self.layout(pretix(A=odd_and_even)),
+                      ["|11 9 7 5 3 1 2 4 6 8 10 12", "|12 10 8 6 4 2 1 3 5 7 9 11"])
+        self.assertEqual(self.preview(pretix(A=odd_and_even))["warnings"], [])
+        table = pretix(A=arc({n: n for n in range(16)}))
+        self.assertEqual(self.preview(table)["warnings"], [])
+
+    def test_rows_of_up_to_500_seats_are_traced(self):
+        for count, is_one_run in [(500, True), (501, False)]:
+            seats = [(n, 900 * math.cos(n / 90), 900 * math.sin(n / 90)) for n in range(count)]
+            layout = self.layout(pretix(A=seats[::2] + seats[1::2]))
+            self.assertEqual(layout.count("|") == 1, is_one_run)
+
+    def test_pieces_of_a_row_join_only_where_they_touch(self):
+        def in_pieces(*pieces):
+            rows = [pretix(A=piece)["zones"][0]["rows"][0] for piece in pieces]
+            return {"zones": [{"rows": rows}]}
+
+        plan = in_pieces(*(arc({n: n for n in piece})
+                           for piece in [(1, 2, 3, 4), (13, 12, 11, 10), (8, 7, 6, 5)]))
+        self.assertEqual(self.layout(plan), "|1 2 3 4 5 6 7 8|10 11 12 13")
+        plan = in_pieces([(1, 0, 0), (2, 0, 0)], [(3, 0, 0), (4, 0, 0)])
+        for row in plan["zones"][0]["rows"]:
+            for seat in row["seats"]:
+                del seat["position"]
+        self.assertEqual(self.layout(plan), "|1 2|3 4")
+
+    def test_wide_seats_are_neighbours_up_to_three_usual_distances(self):
+        for distance, expected in [(30, "|1 2 3"), (31, "|1|2|3")]:
+            plan = pretix(A=[(n, 10 * n, 0) for n in range(1, 6)],
+                          B=[(n, distance * n, 20) for n in range(1, 4)])
+            self.assertEqual(self.layout(plan), "|1 2 3 4 5" + expected)
+
+    def test_characters_survive_the_conversion_in_pieces(self):
+        self.create()
+        file = "row,seat,price\n" + "".join(f"{'🎭' * 20},{n},5\r\n" for n in range(1000))
+        self.assertEqual(self.preview(file.encode("utf-16")), self.preview(file))
+
+    def test_unknown_members_of_a_plan_may_be_large(self):
+        plan = pretix(A=[(1, 0, 0), (2, 30, 0)])
+        extras = {"image": "a" * 2 * MIB, "k" * 2 * MIB: [[]] * 200_000}
+        self.assertEqual(self.layout(extras | plan), "|1 2")
+
+    def test_kept_text_is_cut_at_64_kib_and_limited_to_1_mib(self):
+        self.create()
+        for size, status in [(64 << 10, 200), ((64 << 10) + 1, 400)]:
+            self.upload(pretix(A=[(1, "1".rjust(size), 0)]), status)
+        for count, cause in [(15, "list of objects"), (17, "too many")]:
+            self.assert_error(self.upload({"zones": ["a" * (64 << 10)] * count}, 400), cause)
+
     def test_neighbours_follow_positions(self):
         column = [(2, 0, 25), (1, 0, 0), (4, 0, 100), (3, 0, 50)]
         self.assertEqual(self.layout(pretix(A=column, B=[(1, 30, 0), (2, 30, 100)])),
@@ -118,12 +284,18 @@ class Imports(ShopTest):
 
     def test_only_seats_may_have_a_large_body(self):
         self.create()
-        for path, size, status in [("/seats", 96 << 20, b"100"), ("/seats", (96 << 20) + 1, b"413"),
-                                   ("", 1 << 20, b"413"), ("?/seats", 1 << 20, b"413")]:
-            with socket.create_connection(("127.0.0.1", self.node.port), 60) as connection:
-                connection.sendall(f"PUT /api/shows/{self.id}{path} HTTP/1.1\r\nHost: a\r\nExpect: "
-                                   f"100-continue\r\nContent-Length: {size}\r\n\r\n".encode())
-                self.assertEqual(connection.recv(100).split()[1], status)
+        for path, size, status in [("/seats", 96 * MIB, 100), ("/seats", 96 * MIB + 1, 413),
+                                   ("", MIB, 413), ("?/seats", MIB, 413)]:
+            headers = [f"Cookie: {self.seller['Cookie']}", "Expect: 100-continue",
+                       f"Content-Length: {size}"]
+            self.assertEqual(self.status_of_head(path, *headers), status)
+
+    def test_a_signed_out_upload_is_refused_before_its_body(self):
+        self.create()
+        for framing in [f"Content-Length: {63 * MIB}", "Transfer-Encoding: chunked"]:
+            with self.subTest(framing):
+                status = self.status_of_head("/seats", "Content-Type: text/csv", framing)
+                self.assertEqual(status, 401)
 
     def test_the_pretix_sample(self):
         sample = ROOT / os.environ.get("USHER_SAMPLES", "../shared/samples") / "seating-plan.json"
@@ -134,6 +306,37 @@ class Imports(ShopTest):
         self.assertEqual(self.upload(plan)["seats"], 1057)
         starts = [seat["seat"] for seat in self.get("/seats") if not seat["nextToPrevious"]]
         self.assertEqual(starts[:5], ["1-1", "1-4", "1-14", "1-24", "2-1"])
+
+
+class Memory(ShopTest):
+    def peak_bytes(self):
+        status = Path(f"/proc/{self.node.process.pid}/status").read_text()
+        return int(re.search(r"VmHWM:\s*(\d+) kB", status)[1]) * 1024
+
+    def has_address_sanitizer(self):
+        with self.program.binary.open("rb") as file:
+            with mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as binary:
+                return binary.find(b"__asan_init") >= 0
+
+    def test_a_bad_file_takes_at_most_three_times_its_size(self):
+        is_bounded = not self.has_address_sanitizer()
+        plan, csv, seats = "application/json", "text/csv", b'{"zones":[{"rows":[{"seats":['
+        long_seat = b'{"seat_number":"' + b"1" * 60_000 + b'"},'
+        for number, (kind, start, repeated, end, mib) in enumerate([
+                (plan, b"[", b"\n", b"x", 60), (plan, b'{"a":[', b"[],", b"x", 60),
+                (plan, b'["', b"a", b"\n", 60), (plan, b'{"', b"a", b'"x', 60),
+                (plan, b"[", b"1", b"x", 60), (plan, b"[", b'"' + b"a" * 1000 + b'",', b"x", 60),
+                (plan, seats, long_seat, b"x", 60), (plan, b'["', b"\x80", b"", 60),
+                (csv, b"", b"\x80", b"", 96), (csv, b"\xff\xfe", b"\xac\x20", b"", 96),
+                (csv, b"\xef\xbb\xbf", b"\x80", b"", 60)]):
+            file = start + repeated * (mib * MIB // len(repeated) - 2) + end
+            with self.subTest(file[:40]), self.program.serve(f"fresh{number}", SMALL) as self.node:
+                self.seller = self.sign_up(self.node, "ann")
+                self.create()
+                before = self.peak_bytes()
+                self.upload(file, 400, kind=kind)
+                if is_bounded:
+                    self.assertLessEqual(self.peak_bytes() - before, 3 * len(file))
 
 
 if __name__ == "__main__":

@@ -2,8 +2,8 @@
 #include <csv.h>
 
 #include <algorithm>
-#include <array>
 #include <functional>
+#include <utility>
 
 #include "base/text.hpp"
 #include "http/front/text.hpp"
@@ -20,12 +20,19 @@ constexpr std::size_t lines_max = 1U << 21U;  // twice the rows of a spreadsheet
 
 using Cells = std::vector<std::string>;
 
-// With its end, which may be LF, CRLF or CR.
-std::string_view take_line(std::string_view& text) {
-  std::size_t size = 0;
-  while (size < text.size() && text[size] != '\n' && text[size] != '\r') ++size;
-  const std::string_view line = text.substr(0, size + (text.substr(size, 2) == "\r\n" ? 2 : 1));
-  text.remove_prefix(line.size());
+// With its end, which may be LF, CRLF or CR. A line that is too long is cut, but stays too long.
+std::string take_line(TextCursor& text) {
+  std::string line;
+  for (auto piece = text.piece(); !piece.empty(); piece = text.piece()) {
+    const auto end =
+        std::find_if(piece.begin(), piece.end(), [](char c) { return c == '\n' || c == '\r'; });
+    const auto size = static_cast<std::size_t>(end - piece.begin());
+    line += piece.substr(0, std::min(size, record_bytes_max + 1 - line.size()));
+    text.skip(size);
+    if (end != piece.end()) break;
+  }
+  if (text.take('\r')) line += '\r';
+  if (text.take('\n')) line += '\n';
   return line;
 }
 
@@ -43,11 +50,11 @@ class Records {
   Records& operator=(const Records&) = delete;
 
   // Visits each record that has a value, without its trailing empty cells.
-  ImportStep read(std::string_view text, std::size_t line, const Visit& visit) {
+  ImportStep read(TextCursor& text, std::size_t line, const Visit& visit) {
     constexpr const char* unclosed = "a quote opens here and is not closed";
-    for (std::size_t first = line, bytes = 0; !text.empty(); ++line) {
+    for (std::size_t first = line, bytes = 0; !text.piece().empty(); ++line) {
       if (line > lines_max) return error_in_line(line, "the file has too many lines");
-      const std::string_view part = take_line(text);
+      const std::string part = take_line(text);
       bytes += part.size();
       if (bytes > record_bytes_max)
         return error_in_line(first, line > first ? unclosed : "the line is too long");
@@ -55,7 +62,7 @@ class Records {
         return error_in_line(
             first, line > first ? unclosed
                                 : "a quote stands inside a value: double it and quote the value");
-      if (text.empty() && csv_fini(&parser_, on_cell, on_end, this) != 0)
+      if (text.piece().empty() && csv_fini(&parser_, on_cell, on_end, this) != 0)
         return error_in_line(first, unclosed);
       if (!std::exchange(has_ended_, false)) continue;
       while (!cells_.empty() && cells_.back().empty()) cells_.pop_back();
@@ -80,78 +87,46 @@ class Records {
   bool has_ended_ = false;
 };
 
-enum class Column : std::size_t { section, row, seat, category, price, x, y, count };
-
-// "Seat No.", "seat_number" and "Price (EUR)" name columns too.
-std::optional<Column> column_named(const std::string& title) {
-  static const std::map<std::string, Column> columns = {{"section", Column::section},
-                                                        {"zone", Column::section},
-                                                        {"block", Column::section},
-                                                        {"row", Column::row},
-                                                        {"seat", Column::seat},
-                                                        {"category", Column::category},
-                                                        {"pricecategory", Column::category},
-                                                        {"price", Column::price},
-                                                        {"x", Column::x},
-                                                        {"y", Column::y}};
-  if (title.size() > label_bytes_max) return std::nullopt;
-  std::string name = folded(title.substr(0, title.find_first_of("([")));
-  std::erase_if(name,
-                [](char c) { return std::string_view{" _-.:#"}.find(c) != std::string::npos; });
-  for (const std::string_view suffix : {"number", "no", "name"})
-    if (name.ends_with(suffix)) name.resize(name.size() - suffix.size());
-  const auto found = columns.find(name);
-  return found == columns.end() ? std::nullopt : std::optional{found->second};
-}
-
 struct Header {
   std::size_t line = 0;
   char separator = ',';
-  std::size_t width = 0;
-  std::array<std::optional<std::size_t>, static_cast<std::size_t>(Column::count)> places = {};
-  std::string repeated = {};
+  SeatHeader fields;
 
-  void take(const Cells& titles) {
-    width = titles.size();
-    for (std::size_t i = 0; i < width; ++i)
-      if (const auto column = column_named(titles[i]))
-        if (std::exchange(places[static_cast<std::size_t>(*column)], i)) repeated = titles[i];
-  }
-  [[nodiscard]] bool has(Column column) const {
-    return places[static_cast<std::size_t>(column)].has_value();
-  }
-  [[nodiscard]] std::string_view cell(const Cells& cells, Column column) const {
-    const std::size_t place = places[static_cast<std::size_t>(column)].value_or(cells.size());
+  [[nodiscard]] std::string_view cell(const Cells& cells, SeatField field) const {
+    const std::size_t place = fields.place_of(field).value_or(cells.size());
     return place < cells.size() ? std::string_view{cells[place]} : std::string_view{};
+  }
+  // Of a line that is not a complete header. One known name may be a word in a title or a value.
+  [[nodiscard]] std::pair<std::size_t, std::size_t> likelihood() const {
+    return {std::max<std::size_t>(fields.field_count(), 1), fields.width()};
   }
 };
 
-// Takes everything up to and including the header off `text`.
-tl::expected<Header, std::string> take_header(std::string_view& text) {
-  auto error = error_in_line(
-      1, "expected a header with the columns section, row, seat, and category or price");
-  for (std::size_t line = 1; line <= header_line_max && !text.empty(); ++line) {
-    const std::string_view titles = take_line(text);
+// The first line that is complete with standard names, or else with aliases, or else the most
+// likely one.
+tl::expected<Header, std::string> find_header(const EncodedText& file,
+                                              const ColumnMapping& mapping) {
+  std::optional<Header> best;
+  TextCursor text{file};
+  for (std::size_t line = 1; line <= header_line_max && !text.piece().empty(); ++line) {
+    const std::string titles = take_line(text);
     for (const char separator : {',', ';', '\t', '|'}) {
-      Header header{line, separator};
-      const auto read = Records{separator}.read(titles, line, [&](std::size_t, const Cells& cells) {
-        header.take(cells);
+      std::optional<Header> header;
+      TextCursor cursor{titles};
+      const auto read = Records{separator}.read(cursor, line, [&](std::size_t, const Cells& cells) {
+        header = Header{line, separator, {cells, mapping}};
         return ImportStep{};
       });
-      if (!read || (!header.has(Column::row) && !header.has(Column::seat))) continue;
-      if (!header.has(Column::row) || !header.has(Column::seat))
-        error = error_in_line(line, std::string{"the header has no column "} +
-                                        (header.has(Column::row) ? "seat" : "row"));
-      else if (!header.has(Column::category) && !header.has(Column::price))
-        error = error_in_line(line, "the header needs a column category or price");
-      else if (!header.repeated.empty())
-        return error_in_line(line,
-                             "two columns have the meaning of " + quoted_cell(header.repeated));
-      else
-        return header;
+      if (!read || !header) continue;
+      const bool is_complete = header->fields.is_complete();
+      if (is_complete && !header->fields.needs_aliases()) return std::move(*header);
+      if (best && best->fields.is_complete()) continue;
+      if (!best || is_complete || header->likelihood() > best->likelihood())
+        best = std::move(header);
     }
   }
-  return error;
+  if (!best) return error_in_line(1, SeatHeader{{}, {}}.fault());
+  return std::move(*best);
 }
 
 bool has_digit(const Cells& cells) {
@@ -166,16 +141,16 @@ class Table {
       : header_(header), rules_(rules), seats_(rules) {}
 
   ImportStep add(std::size_t line, const Cells& cells) {
-    const auto cell = [&](Column column) { return header_.cell(cells, column); };
-    SeatEntry entry{line, cell(Column::section), cell(Column::row), cell(Column::seat),
-                    cell(Column::category)};
+    const auto cell = [&](SeatField field) { return header_.cell(cells, field); };
+    SeatEntry entry{line, cell(SeatField::section), cell(SeatField::row), cell(SeatField::seat),
+                    cell(SeatField::category)};
     if (folded(entry.seat) == "aisle") {
       follows_aisle_ = true;
       return {};
     }
     const bool names_units = line == header_.line + 1 && entry.row.empty() && !has_digit(cells);
     if (names_units || is_total(cells, entry)) return {};
-    if (cells.size() > header_.width)
+    if (cells.size() > header_.fields.width())
       return error_in_line(
           line, "there are more values than columns: quote a value that contains the separator");
     // Merged cells are saved like this, and their seats would land in a section without a name.
@@ -183,18 +158,18 @@ class Table {
       return error_in_line(line, "either every seat has a section, or none");
     has_sections_ = !entry.section.empty();
 
-    if (const auto text = cell(Column::price); !text.empty()) {
+    if (const auto text = cell(SeatField::price); !text.empty()) {
       const auto price = read_price_cell(text, rules_.limits);
       if (!price)
         return error_in_line(line, "the price " + quoted_cell(text) + ' ' + price.error());
       entry.price = *price;
     }
-    for (const Column axis : {Column::x, Column::y}) {
+    for (const SeatField axis : {SeatField::x, SeatField::y}) {
       if (cell(axis).empty()) continue;
       const auto value = read_coordinate(cell(axis));
       if (!value)
         return error_in_line(line, "the position " + quoted_cell(cell(axis)) + " is not a number");
-      (axis == Column::x ? entry.x : entry.y) = value;
+      (axis == SeatField::x ? entry.x : entry.y) = value;
     }
     entry.follows_aisle = std::exchange(follows_aisle_, false);
     return seats_.add(entry);
@@ -217,17 +192,48 @@ class Table {
   bool follows_aisle_ = false;
 };
 
+struct Attempt {
+  SeatImport seats;
+  std::size_t lines_accepted = 0;
+};
+
+Attempt read_seats(const EncodedText& file, const Header& header, const ImportRules& rules) {
+  TextCursor text{file};
+  for (std::size_t line = 1; line <= header.line; ++line) take_line(text);
+  Table table{header, rules};
+  std::size_t accepted = 0;
+  const auto read = Records{header.separator}.read(
+      text, header.line + 1, [&](std::size_t line, const Cells& cells) {
+        return table.add(line, cells).map([&] { accepted = line; });
+      });
+  if (!read) return {tl::unexpected{read.error()}, accepted};
+  Attempt attempt{std::move(table).finish(), accepted};
+  if (attempt.seats) attempt.seats->columns = header.fields.columns();
+  return attempt;
+}
+
 }  // namespace
 }  // namespace seat_csv
 
-SeatImport import_csv(std::string_view text, const ImportRules& rules) {
-  const auto header = seat_csv::take_header(text);
+SeatImport import_csv(const EncodedText& text, const ImportRules& rules) {
+  auto header = seat_csv::find_header(text, rules.columns);
   if (!header) return tl::unexpected{header.error()};
-  seat_csv::Table table{*header, rules};
-  const auto read = seat_csv::Records{header->separator}.read(
-      text, header->line + 1, std::bind_front(&seat_csv::Table::add, &table));
-  if (!read) return tl::unexpected{read.error()};
-  return std::move(table).finish();
+  if (const std::string fault = header->fields.fault(); !fault.empty())
+    return error_in_line(header->line, fault);
+  auto first = seat_csv::read_seats(text, *header, rules);
+  auto other = first.seats ? std::nullopt : header->fields.with_other_section();
+  if (!other) return std::move(first.seats);
+  // The reading that gets further is the right one, and has the error that the seller must fix.
+  header->fields = std::move(*other);
+  auto second = seat_csv::read_seats(text, *header, rules);
+  return std::move(second.lines_accepted > first.lines_accepted ? second.seats : first.seats);
+}
+
+tl::expected<SeatColumns, std::string> columns_of_csv(const EncodedText& text,
+                                                      const ColumnMapping& mapping) {
+  return seat_csv::find_header(text, mapping).map([](const seat_csv::Header& header) {
+    return header.fields.columns();
+  });
 }
 
 }  // namespace usher::http

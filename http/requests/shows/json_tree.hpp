@@ -10,11 +10,16 @@
 #include <tl/expected.hpp>
 #include <vector>
 
+#include "http/requests/shows/text_cursor.hpp"
+
 namespace usher::http {
 
 struct JsonNode {
   static constexpr std::size_t depth_max = 32;
-  static constexpr std::size_t kept_max = 100'000;  // nodes at one time
+  static constexpr std::size_t kept_max = 100'000;            // nodes at one time
+  static constexpr std::size_t kept_bytes_max = 1024 * 1024;  // of their keys and texts
+  // A longer key, string or number is cut and ends with an ellipsis. No field allows this length.
+  static constexpr std::size_t text_bytes_max = 64 * 1024;
 
   enum class Kind { null, boolean, number, string, array, object };
   Kind kind = Kind::null;
@@ -33,7 +38,9 @@ struct JsonNode {
 // the node stays in the tree, or an error that ends the parse.
 using JsonFilter = std::function<tl::expected<bool, std::string>(std::span<const JsonNode> path)>;
 
-[[nodiscard]] tl::expected<JsonNode, std::string> parse_json_tree(std::string_view text,
-                                                                  const JsonFilter& filter = {});
+[[nodiscard]] tl::expected<JsonNode, std::string> parse_json_tree(std::string_view text);
+// Members whose key is not in `keys` are checked for their syntax only, and take no memory.
+[[nodiscard]] tl::expected<JsonNode, std::string> parse_json_tree(
+    TextCursor& text, std::span<const std::string_view> keys, const JsonFilter& filter);
 
 }  // namespace usher::http

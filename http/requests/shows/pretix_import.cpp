@@ -1,6 +1,8 @@
 // Seats from a pretix seating plan: zones of rows of seats, each placed relative to its parent.
 // Members come in any order, so seats wait until their row and zone are complete.
+#include <deque>
 #include <functional>
+#include <utility>
 
 #include "http/requests/shows/cells.hpp"
 #include "http/requests/shows/json_tree.hpp"
@@ -9,6 +11,9 @@
 namespace usher::http {
 namespace pretix_plan {
 namespace {
+
+constexpr std::string_view keys[] = {"zones",       "name",     "rows",     "row_number", "seats",
+                                     "seat_number", "category", "position", "x",          "y"};
 
 struct Point {
   double x = 0;
@@ -22,6 +27,14 @@ tl::expected<std::optional<Point>, std::string> position_of(const JsonNode& node
              y = read_coordinate(position->text_of("y"));
   if (!x || !y) return error_in_line(position->line, "a position needs the numbers x and y");
   return Point{*x, *y};
+}
+
+// Checked before it is stored, so that waiting seats take little memory.
+tl::expected<std::string, std::string> label_of(const JsonNode& node, std::string_view key,
+                                                const std::string& name) {
+  return read_label(node.text_of(key)).map_error([&](const std::string& cause) {
+    return error_in_line(node.line, "the " + name + ' ' + cause).value();
+  });
 }
 
 class Reader {
@@ -44,7 +57,7 @@ class Reader {
     const Point origin = position->value_or(Point{});
     ImportStep step;
     if (level == 1) step = end_zone(node, origin);
-    if (level == 2) end_row(node, origin);
+    if (level == 2) step = end_row(node, origin);
     if (level == 3) step = end_seat(node, *position);
     if (!step) return tl::unexpected{step.error()};
     return false;
@@ -67,44 +80,55 @@ class Reader {
 
   ImportStep end_seat(const JsonNode& seat, std::optional<Point> position) {
     if (++count_ > Show::places_max) return too_many_seats(seat.line);
-    seats_.push_back({seat.line, rows_.size(), std::string{seat.text_of("seat_number")},
-                      std::string{seat.text_of("category")}, position});
+    auto number = label_of(seat, "seat_number", "seat");
+    if (!number) return tl::unexpected{number.error()};
+    if (number->empty()) return error_in_line(seat.line, "the seat number is missing");
+    auto category = label_of(seat, "category", "category");
+    if (!category) return tl::unexpected{category.error()};
+    seats_.push_back({seat.line, rows_.size(), std::move(*number), std::move(*category), position});
     return {};
   }
 
-  void end_row(const JsonNode& row, Point origin) {
-    if (!seats_.empty() && seats_.back().row == rows_.size())
-      rows_.push_back({std::string{row.text_of("row_number")}, origin});
+  ImportStep end_row(const JsonNode& row, Point origin) {
+    if (seats_.empty() || seats_.back().row != rows_.size()) return {};
+    auto number = label_of(row, "row_number", "row");
+    if (!number) return tl::unexpected{number.error()};
+    rows_.push_back({std::move(*number), origin});
+    return {};
   }
 
   ImportStep end_zone(const JsonNode& zone, Point origin) {
     const std::string_view name = zone.text_of("name");
-    for (const Seat& seat : seats_) {
+    for (std::size_t previous_row = rows_.size(); !seats_.empty(); seats_.pop_front()) {
+      const Seat& seat = seats_.front();
       const Row& row = rows_[seat.row];
       SeatEntry entry{seat.line, name, row.number, seat.number, seat.category};
+      // Rows with one number are pieces of one row.
+      entry.follows_aisle = std::exchange(previous_row, seat.row) != seat.row;
       if (seat.position) {
         entry.x = origin.x + row.origin.x + seat.position->x;
         entry.y = origin.y + row.origin.y + seat.position->y;
       }
       if (auto step = collector_.add(entry); !step) return step;
     }
-    seats_.clear();
     rows_.clear();
     return {};
   }
 
   SeatCollector collector_;
-  std::vector<Seat> seats_;  // of the current zone
-  std::vector<Row> rows_;
+  std::deque<Seat> seats_;  // of the current zone
+  std::deque<Row> rows_;
   std::size_t count_ = 0;
 };
 
 }  // namespace
 }  // namespace pretix_plan
 
-SeatImport import_pretix(std::string_view text, const ImportRules& rules) {
+SeatImport import_pretix(const EncodedText& text, const ImportRules& rules) {
   pretix_plan::Reader reader{rules};
-  const auto root = parse_json_tree(text, std::bind_front(&pretix_plan::Reader::filter, &reader));
+  TextCursor cursor{text};
+  const auto root = parse_json_tree(cursor, pretix_plan::keys,
+                                    std::bind_front(&pretix_plan::Reader::filter, &reader));
   if (!root) return tl::unexpected{root.error()};
   if (!root->find("zones"))
     return error_in_line(root->line, "a pretix seating plan needs a list of zones");

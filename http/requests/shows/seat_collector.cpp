@@ -22,6 +22,18 @@ bool may_have_seats(const Show::Category& category) {
   return !category.capacity && category.shares.empty();
 }
 
+// Moves seats as a line "aisle" does. Without positions, the draft has the order of the plan.
+void make_room_for(const std::vector<SeatIndex>& aisles, PlanDraft& draft) {
+  SeatIndex index = 0;
+  for (auto& row : draft.rows) {
+    double shift = 0;
+    for (auto& seat : row.seats) {
+      if (std::binary_search(aisles.begin(), aisles.end(), index++)) ++shift;
+      seat.x += shift;
+    }
+  }
+}
+
 }  // namespace
 
 tl::unexpected<std::string> error_in_line(std::size_t line, const std::string& cause) {
@@ -129,10 +141,29 @@ ImportStep SeatCollector::add(const SeatEntry& entry) {
 
 SeatImport SeatCollector::finish() && {
   if (seat_lines_.empty()) return tl::unexpected<std::string>{"The file has no seats"};
+  seat_lines_.clear();  // the plan can use its memory
   for (const auto& group : groups_) draft_.categories.push_back(group.category);
-  ImportedSeats imported{lay_out(std::move(draft_)), std::move(groups_)};
   if (has_float_labels_)
-    for (auto& seat : imported.plan.seats) seat.label.resize(seat.label.size() - 2);
+    for (auto& row : draft_.rows)
+      for (auto& seat : row.seats) seat.label.resize(seat.label.size() - 2);
+  const bool has_positions = !draft_.counts_seats;
+  ImportedSeats imported{lay_out(draft_), std::move(groups_)};
+
+  const auto gaps = find_number_gaps(imported.plan, has_positions);
+  const std::vector<SeatIndex>& aisles = rules_.aisles.is_all ? gaps : rules_.aisles.gaps;
+  for (const SeatIndex aisle : aisles)
+    if (!std::binary_search(gaps.begin(), gaps.end(), aisle))
+      return tl::unexpected{"The file has no warning with the ID " + std::to_string(aisle) +
+                            ": preview it again"};
+  for (const SeatIndex gap : gaps)
+    if (!std::binary_search(aisles.begin(), aisles.end(), gap) &&
+        ++imported.gap_count <= ImportedSeats::gaps_listed_max)
+      imported.gaps.push_back(gap);
+  if (!has_positions && !aisles.empty()) {
+    make_room_for(aisles, draft_);
+    imported.plan = lay_out(std::move(draft_));
+  }
+  for (const SeatIndex aisle : aisles) imported.plan.seats[aisle].joins_previous = false;
   return imported;
 }
 

@@ -20,7 +20,7 @@ bool is_seat_upload(std::string_view method, std::string_view target) {
          equal_without_case(path.substr(prefix.size() + id_size), suffix);
 }
 
-tl::expected<std::string, std::string> decode_seat_file(std::string bytes, std::string charset) {
+tl::expected<EncodedText, std::string> decode_seat_file(std::string bytes, std::string charset) {
   using Error = tl::unexpected<std::string>;
   if (bytes.starts_with("PK\x03\x04") || bytes.starts_with("\xd0\xcf\x11\xe0"))
     return Error{"This is a workbook or an archive: save the sheet as CSV"};
@@ -30,13 +30,12 @@ tl::expected<std::string, std::string> decode_seat_file(std::string bytes, std::
     charset = bytes[0] == '\xfe' || bytes[0] == '\0' ? "utf-16be" : "utf-16le";
   else if (charset.empty() || equal_without_case(charset, "utf-8"))
     charset = is_utf8(bytes) ? "" : "windows-1252";
-  if (!charset.empty()) {
-    const auto text = to_utf8(bytes, charset);
-    if (!text) return Error{"The charset " + quoted_cell(charset) + " is not known"};
-    bytes = without_bom(*text);
-  }
-  if (without_blanks(bytes).empty()) return Error{"The file is empty"};
-  return bytes;
+  if (!charset.empty() && !Utf8Converter::open(bytes, charset))
+    return Error{"The charset " + quoted_cell(charset) + " is not known"};
+  EncodedText text{std::move(bytes), std::move(charset)};
+  for (TextCursor cursor{text}; !cursor.piece().empty(); cursor.skip(cursor.piece().size()))
+    if (!without_blanks(cursor.piece()).empty()) return text;
+  return Error{"The file is empty"};
 }
 
 }  // namespace usher::http

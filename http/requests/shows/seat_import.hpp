@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
@@ -9,7 +10,10 @@
 
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
+#include "http/requests/shows/number_gaps.hpp"
+#include "http/requests/shows/seat_columns.hpp"
 #include "http/requests/shows/seat_file.hpp"
+#include "http/requests/shows/text_cursor.hpp"
 #include "http/requests/validation.hpp"
 
 namespace usher::http {
@@ -18,22 +22,32 @@ struct ImportRules {
   ValidationLimits limits;
   std::vector<Show::Category> categories;  // the show's
   bool allows_unpriced = false;            // new categories without a price, for a preview
+  ColumnMapping columns = {};
+  AisleChoice aisles = {};
 };
 
 struct ImportedSeats {
+  static constexpr std::size_t gaps_listed_max = 100;
+
   SeatPlan plan;
-  std::vector<Show::SeatGroup> groups;  // one for each category of the plan
+  std::vector<Show::SeatGroup> groups;      // one for each category of the plan
+  std::vector<SeatIndex> gaps = {};         // the first number gaps that have no aisle
+  std::size_t gap_count = 0;                // all of them
+  std::optional<SeatColumns> columns = {};  // of a CSV file
 };
 
 // The error names the line and the cause.
 using SeatImport = tl::expected<ImportedSeats, std::string>;
 
-// To UTF-8, by the byte order mark or else by `charset`. If that is empty or UTF-8, a file that is
-// not UTF-8 counts as Windows-1252.
-[[nodiscard]] tl::expected<std::string, std::string> decode_seat_file(std::string bytes,
+// Finds the encoding, by the byte order mark or else by `charset`. If that is empty or UTF-8, a
+// file that is not UTF-8 counts as Windows-1252. The importers convert the text as they read it.
+[[nodiscard]] tl::expected<EncodedText, std::string> decode_seat_file(std::string bytes,
                                                                       std::string charset);
-// Both take UTF-8.
-[[nodiscard]] SeatImport import_csv(std::string_view text, const ImportRules& rules);
-[[nodiscard]] SeatImport import_pretix(std::string_view text, const ImportRules& rules);
+[[nodiscard]] SeatImport import_csv(const EncodedText& text, const ImportRules& rules);
+[[nodiscard]] SeatImport import_pretix(const EncodedText& text, const ImportRules& rules);
+
+// The columns of the most likely header, even if the file cannot be imported.
+[[nodiscard]] tl::expected<SeatColumns, std::string> columns_of_csv(const EncodedText& text,
+                                                                    const ColumnMapping& mapping);
 
 }  // namespace usher::http

@@ -12,11 +12,46 @@
 namespace usher::http {
 namespace {
 
+void write_titles(JsonWriter& json, std::string_view key, const std::vector<std::string>& titles) {
+  json.key(key).begin_array();
+  for (const std::string& title : titles) json.text(title);
+  json.end_array();
+}
+
+void write_columns(JsonWriter& json, const SeatColumns& columns) {
+  json.begin_object();
+  write_titles(json, "titles", columns.titles);
+  json.key("used").begin_object();
+  for (std::size_t field = 0; field < seat_field_names.size(); ++field)
+    if (const auto& title = columns.used[field]) json.field(seat_field_names[field], *title);
+  json.end_object();
+  write_titles(json, "ignored", columns.ignored);
+  json.field("ignoredCount", columns.ignored_count).end_object();
+}
+
+void write_gap_warning(JsonWriter& json, const SeatPlan& plan, SeatIndex gap) {
+  const std::string &section = plan.section_of(gap), &row = plan.row_of(gap).label;
+  const std::string &before = plan.seats[gap - 1].label, &after = plan.seats[gap].label;
+  json.begin_object().field("id", gap).field("code", "number_gap");
+  json.field("message", (section.empty() ? "Row " : section + ", row ") + row + ": seats " +
+                            before + " and " + after + " will be sold as neighbours");
+  json.field("section", section).field("row", row);
+  json.key("seats").begin_array().text(before).text(after).end_array().end_object();
+}
+
+struct SeatQuery {
+  bool is_preview = false;
+  bool is_columns_only = false;
+  ColumnMapping columns = {};
+  AisleChoice aisles = {};
+};
+
 // Owns its input, because the worker may outlive the request.
 struct SeatUpload {
   ShowId show;
   ImportRules rules;
   bool is_json = false;
+  bool is_columns_only = false;
   std::string charset;
   std::string file;
 
@@ -41,8 +76,20 @@ struct SeatUpload {
            type == "application/vnd.ms-excel";
   }
 
+  void list_columns() {
+    const auto columns =
+        decode_seat_file(std::move(file), charset).and_then([&](const EncodedText& text) {
+          return columns_of_csv(text, rules.columns);
+        });
+    if (columns)
+      result = json_of([&](JsonWriter& json) { write_columns(json, *columns); });
+    else
+      error = columns.error();
+  }
+
   void parse() {
-    auto seats = decode_seat_file(std::move(file), charset).and_then([&](const std::string& text) {
+    if (is_columns_only) return list_columns();
+    auto seats = decode_seat_file(std::move(file), charset).and_then([&](const EncodedText& text) {
       return is_json ? import_pretix(text, rules) : import_csv(text, rules);
     });
     if (!seats) {
@@ -50,12 +97,13 @@ struct SeatUpload {
       return;
     }
     groups = std::move(seats->groups);
-    result = rules.allows_unpriced ? preview_of(seats->plan) : encode_plan(seats->plan);
+    result = rules.allows_unpriced ? preview_of(*seats) : encode_plan(seats->plan);
     const auto hash = fingerprint_of({result});
     digest.assign(hash.begin(), hash.end());
   }
 
-  [[nodiscard]] std::string preview_of(const SeatPlan& plan) const {
+  [[nodiscard]] std::string preview_of(const ImportedSeats& seats) const {
+    const SeatPlan& plan = seats.plan;
     return json_of([&](JsonWriter& json) {
       json.begin_object().field("seats", plan.seats.size()).key("categories").begin_array();
       for (const Show::SeatGroup& group : groups) {
@@ -63,7 +111,11 @@ struct SeatUpload {
         if (group.price) json.key("price").raw(to_decimal(*group.price, rules.limits.currency));
         json.end_object();
       }
-      json.end_array().key("plan").raw(plan_json(show, plan)).end_object();
+      json.end_array().key("warnings").begin_array();
+      for (const SeatIndex gap : seats.gaps) write_gap_warning(json, plan, gap);
+      json.end_array().field("warningCount", seats.gap_count);
+      if (seats.columns) write_columns(json.key("columns"), *seats.columns);
+      json.key("plan").raw(plan_json(show, plan)).end_object();
     });
   }
 };
@@ -84,13 +136,30 @@ asio::awaitable<Response> store_plan(Context& context, const Request& request, F
   co_return co_await std::move(answering);
 }
 
-Validated<bool> wants_preview(const Request& request) {
-  Complaints complaints = unknown_parameters(request, {"preview"});
-  const auto value = request.query_param("preview").value_or("false");
-  if (value != "true" && value != "false")
-    complaints.push_back({code::invalid_parameter, "Preview must be true or false", "preview"});
+Validated<SeatQuery> read_seat_query(const Request& request) {
+  Complaints complaints = unknown_parameters(
+      request, {"preview", "columnsOnly", "aisles", "sectionColumn", "rowColumn", "seatColumn",
+                "categoryColumn", "priceColumn", "xColumn", "yColumn"});
+  const auto flag = [&](const std::string& name, const std::string& subject) {
+    const auto value = request.query_param(name).value_or("false");
+    if (value != "true" && value != "false")
+      complaints.push_back({code::invalid_parameter, subject + " must be true or false", name});
+    return value == "true";
+  };
+  SeatQuery query{flag("preview", "Preview"), flag("columnsOnly", "columnsOnly")};
+  for (std::size_t field = 0; field < seat_field_names.size(); ++field)
+    if (const auto title = request.query_param(std::string{seat_field_names[field]} + "Column"))
+      query.columns[field] = std::string{*title};
+  if (auto aisles = read_aisle_choice(request.query_param("aisles").value_or("")))
+    query.aisles = std::move(*aisles);
+  else
+    complaints.push_back({code::invalid_parameter,
+                          "Aisles must be \"all\", or at most " +
+                              std::to_string(AisleChoice::listed_max) +
+                              " IDs of warnings, separated by commas",
+                          "aisles"});
   if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
-  return value == "true";
+  return query;
 }
 
 asio::awaitable<Response> put_seats(Context& context, const Request& request) {
@@ -99,16 +168,20 @@ asio::awaitable<Response> put_seats(Context& context, const Request& request) {
   if (!show) co_return show.error();
   if (show->state->stage != Show::Stage::draft)
     co_return error_response(400, code::invalid_show, "Only the seats of a draft can be changed");
-  const auto is_preview = wants_preview(request);
-  if (!is_preview) co_return problem(is_preview.error());
+  const auto query = read_seat_query(request);
+  if (!query) co_return problem(query.error());
   const auto upload = std::make_shared<SeatUpload>();
   if (!upload->read_content_type(request.headers.joined("Content-Type").value_or("")))
     co_return error_response(415, code::unsupported_media_type,
                              "Send seats as text/csv, or a pretix plan as application/json");
   if (request.headers.find("Content-Encoding").value_or("identity") != "identity")
     co_return error_response(415, code::unsupported_encoding, "The body must not be compressed");
+  if (upload->is_json && (query->is_columns_only || query->columns != ColumnMapping{}))
+    co_return error_response(400, code::invalid_parameter, "Only a CSV file has columns");
+  upload->is_columns_only = query->is_columns_only;
   upload->show = show->id;
-  upload->rules = {context.options.validation, show->state->categories, *is_preview};
+  upload->rules = {context.options.validation, show->state->categories, query->is_preview,
+                   query->columns, query->aisles};
   upload->file = request.body;
 
   auto parsing = result_of(context.market.shows, &ShowService::compute, client_key(request.client),
@@ -116,7 +189,8 @@ asio::awaitable<Response> put_seats(Context& context, const Request& request) {
   const auto parsed = co_await std::move(parsing);
   if (!parsed) co_return problem(parsed.error());
   if (!upload->error.empty()) co_return error_response(400, code::invalid_seats, upload->error);
-  if (*is_preview) co_return json_response(200, std::move(upload->result));
+  if (query->is_preview || query->is_columns_only)
+    co_return json_response(200, std::move(upload->result));
   auto storing = store_plan(context, request, *show, *upload);
   co_return co_await std::move(storing);
 }

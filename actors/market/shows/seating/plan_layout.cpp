@@ -1,10 +1,12 @@
 #include "actors/market/shows/seating/plan_layout.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <limits>
 #include <numeric>
 #include <set>
+#include <tuple>
 #include <utility>
 
 namespace usher {
@@ -18,6 +20,9 @@ constexpr double row_distance = 1.2;
 constexpr double section_distance = 5;
 constexpr double extent_max = 10'000'000;
 constexpr double hall_width_min = 40;
+constexpr double wide_seat_max = 3;  // seats that are further apart stand alone
+
+constexpr std::size_t traced_seats_max = 500;  // in a row; tracing takes quadratic time
 
 struct Box {
   double left = std::numeric_limits<double>::max(), right = -left, top = left, bottom = -left;
@@ -68,11 +73,85 @@ void put_in_order(Seats& seats) {
   if (length_of(sorted) <= length_of(seats) * 1.001) seats = std::move(sorted);
 }
 
+using Links = std::vector<std::vector<std::size_t>>;  // for each seat, at most two others
+
+double squared_distance(const PlanDraft::Seat& a, const PlanDraft::Seat& b) {
+  return (a.x - b.x) * (a.x - b.x) + (a.y - b.y) * (a.y - b.y);
+}
+
+// Links seats to their two nearest, shortest link first, into chains without branches or loops.
+Links chains_of(const Seats& seats) {
+  using Link = std::tuple<double, std::size_t, std::size_t>;
+  std::vector<Link> candidates;
+  for (std::size_t a = 0; a < seats.size(); ++a) {
+    std::array<Link, 2> nearest;
+    nearest.fill({std::numeric_limits<double>::max(), a, a});
+    for (std::size_t b = 0; b < seats.size(); ++b) {
+      const double distance = squared_distance(seats[a], seats[b]);
+      if (b == a || distance >= std::get<0>(nearest[1])) continue;
+      nearest[1] = {distance, a, b};
+      if (nearest[1] < nearest[0]) std::swap(nearest[0], nearest[1]);
+    }
+    candidates.insert(candidates.end(), nearest.begin(), nearest.end());
+  }
+  std::sort(candidates.begin(), candidates.end());
+
+  Links links(seats.size());
+  std::vector<std::size_t> other_end(seats.size());  // valid for the ends of chains
+  std::iota(other_end.begin(), other_end.end(), std::size_t{0});
+  for (const auto& [distance, a, b] : candidates) {
+    if (a == b || links[a].size() == 2 || links[b].size() == 2 || other_end[a] == b) continue;
+    links[a].push_back(b);
+    links[b].push_back(a);
+    const std::size_t first = other_end[a], last = other_end[b];
+    other_end[first] = last;
+    other_end[last] = first;
+  }
+  return links;
+}
+
+// Follows each chain to its end, and goes on at the nearest end of another.
+Seats traced(const Seats& seats) {
+  const Links links = chains_of(seats);
+  std::vector<bool> is_taken(seats.size());
+  Seats path;
+  while (path.size() < seats.size()) {
+    const PlanDraft::Seat& from = path.empty() ? seats.front() : path.back();
+    std::size_t at = seats.size();
+    for (std::size_t i = 0; i < seats.size(); ++i)
+      if (!is_taken[i] && links[i].size() < 2 &&
+          (at == seats.size() ||
+           squared_distance(from, seats[i]) < squared_distance(from, seats[at])))
+        at = i;
+    while (!is_taken[at]) {
+      is_taken[at] = true;
+      path.push_back(seats[at]);
+      const auto& next = links[at];
+      if (!next.empty()) at = is_taken[next.front()] ? next.back() : next.front();
+    }
+  }
+  return path;
+}
+
+// A row that bends back follows neither an axis nor, if it is listed by number or in pieces, the
+// file. The traced order replaces the present one only if it finds more neighbours.
+void follow_curve(Seats& seats) {
+  if (seats.size() < 3 || seats.size() > traced_seats_max) return;
+  Seats path = traced(seats);
+  const double aisle = PlanDraft::aisle_ratio * typical_gap(gaps_of(path));
+  const auto neighbours_in = [aisle](const Seats& order) {
+    const auto gaps = gaps_of(order);
+    return std::count_if(gaps.begin(), gaps.end(), [aisle](double gap) { return gap < aisle; });
+  };
+  if (neighbours_in(path) > neighbours_in(seats)) seats = std::move(path);
+}
+
 // Makes the typical distance between neighbours 1.
 void normalize(PlanDraft& draft) {
   std::vector<double> gaps;
   for (auto& row : draft.rows) {
     put_in_order(row.seats);
+    if (draft.has_y) follow_curve(row.seats);
     for (const double gap : gaps_of(row.seats)) gaps.push_back(gap);
   }
   const double unit = draft.counts_seats ? 1 : typical_gap(std::move(gaps));
@@ -117,11 +196,24 @@ void separate_sections(PlanDraft& draft) {
     }
 }
 
-// A row of wider seats has its own typical distance, unless it is too short to show one or has
-// neighbours at the hall's.
-double aisle_width(const PlanDraft& draft, const std::vector<double>& gaps) {
+// For each section, the greatest distance that its rows may have between neighbours.
+std::vector<double> widest_seats(const PlanDraft& draft) {
+  std::vector<std::vector<double>> gaps(draft.sections.size());
+  for (const auto& row : draft.rows)
+    for (const double gap : gaps_of(row.seats)) gaps[row.section].push_back(gap);
+  std::vector<double> widest;
+  widest.reserve(gaps.size());
+  for (auto& each : gaps)
+    widest.push_back(wide_seat_max * std::max(typical_gap(std::move(each)), 1.0));
+  return widest;
+}
+
+// A row of wider seats has its own typical distance, unless it is too short to show one, has
+// neighbours at the hall's, or consists of single seats.
+double aisle_width(const PlanDraft& draft, const std::vector<double>& gaps, double widest_seat) {
   if (draft.counts_seats || gaps.size() < 2) return PlanDraft::aisle_ratio;
   const double narrowest = *std::min_element(gaps.begin(), gaps.end());
+  if (narrowest > widest_seat) return PlanDraft::aisle_ratio;
   return PlanDraft::aisle_ratio * std::min(typical_gap(gaps), std::max(narrowest, 1.0));
 }
 
@@ -137,6 +229,7 @@ SeatPlan lay_out(PlanDraft draft) {
   plan_layout::separate_sections(draft);
   plan_layout::Box hall;
   for (const auto& row : draft.rows) hall.cover(row.seats);
+  const auto widest = plan_layout::widest_seats(draft);
 
   SeatPlan plan{draft.categories, draft.sections, {}, {}};
   for (auto& row : draft.rows) {
@@ -144,7 +237,7 @@ SeatPlan lay_out(PlanDraft draft) {
     plan.rows.push_back({row.section, row.label, static_cast<SeatIndex>(plan.seats.size()),
                          static_cast<std::uint32_t>(row.seats.size())});
     const auto gaps = plan_layout::gaps_of(row.seats);
-    const double aisle = plan_layout::aisle_width(draft, gaps);
+    const double aisle = plan_layout::aisle_width(draft, gaps, widest[row.section]);
     for (std::size_t i = 0; i < row.seats.size(); ++i) {
       auto& seat = row.seats[i];
       plan.seats.push_back({std::move(seat.label), number, seat.category,
