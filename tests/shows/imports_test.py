@@ -152,6 +152,8 @@ class Imports(ShopTest):
         self.upload(file, query="?" + query)
         self.assertEqual(self.seats(), [("West", "A", "1", "West", 5)])
         self.assertEqual(self.preview(CLEAN, "&sectionColumn=")["columns"]["ignored"], ["section"])
+        preview = self.preview("Area,Row,Ref,Price\nWest,A,1,5", "&seatColumn=Ref")
+        self.assertEqual(preview["plan"]["sections"], ["West"])
         self.assert_error(self.upload(CLEAN, 400, "?rowColumn=Line"), 'no column "Line"')
         self.assert_error(self.upload(pretix(A=[(1, 0, 0)]), 400, "?rowColumn=A"), "Only a CSV")
 
@@ -238,6 +240,17 @@ class Imports(ShopTest):
         self.create()
         file = "row,seat,price\n" + "".join(f"{'🎭' * 20},{n},5\r\n" for n in range(1000))
         self.assertEqual(self.preview(file.encode("utf-16")), self.preview(file))
+
+    def test_a_plan_must_be_valid_json(self):
+        self.create()
+        number = 'é€🎭"\\'
+        self.upload(json.dumps(pretix(A=[(number, -1.5e-30, 0)])), kind="application/json")
+        self.assertEqual(self.seats()[0][2], number)
+        for value in ['"\\ud83c"', '"\\udfad"', '"\\x"', '"\t"', "01", "1.", "-", "1e", "nul",
+                      "[1,]", "[1 2]", '{"a"}', "{}}"]:
+            with self.subTest(value):
+                answer = self.upload('{\n"unknown": ' + value + "}", 400, kind="application/json")
+                self.assert_error(answer, "^Line 2: this is not valid JSON")
 
     def test_unknown_members_of_a_plan_may_be_large(self):
         plan = pretix(A=[(1, 0, 0), (2, 30, 0)])

@@ -1,10 +1,6 @@
 #include "http/requests/shows/json_tree.hpp"
 
-#include <unicode/utf16.h>
-#include <unicode/utf8.h>
-
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <cstdint>
 #include <cstdlib>
@@ -17,6 +13,18 @@
 namespace usher::http {
 namespace json_tree {
 namespace {
+
+bool is_continuation(char byte) { return (byte & 0xC0) == 0x80; }
+bool is_lead_surrogate(std::uint32_t unit) { return unit >= 0xD800 && unit <= 0xDBFF; }
+bool is_trail_surrogate(std::uint32_t unit) { return unit >= 0xDC00 && unit <= 0xDFFF; }
+
+std::string utf8_of(std::uint32_t code) {
+  constexpr std::uint32_t lead_bits[] = {0, 0xC0, 0xE0, 0xF0};
+  std::uint32_t rest = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
+  std::string bytes(1, static_cast<char>(lead_bits[rest] | (code >> (6 * rest))));
+  while (rest-- > 0) bytes += static_cast<char>(0x80U | ((code >> (6 * rest)) & 0x3FU));
+  return bytes;
+}
 
 // The text of one key, string or number, up to JsonNode::text_bytes_max.
 class Token {
@@ -34,7 +42,7 @@ class Token {
       return;
     }
     std::size_t size = JsonNode::text_bytes_max - text_.size();
-    while (size > 0 && U8_IS_TRAIL(characters[size])) --size;
+    while (size > 0 && is_continuation(characters[size])) --size;
     text_.append(characters.substr(0, size)).append("…");
   }
   [[nodiscard]] const std::string& text() const { return text_; }
@@ -151,14 +159,12 @@ class Parser {
       return true;
     }
     auto code = text_.take('u') ? code_unit() : std::nullopt;
-    if (code && U16_IS_LEAD(*code) && text_.take('\\') && text_.take('u'))
-      if (const std::uint32_t trail = code_unit().value_or(0); U16_IS_TRAIL(trail))
-        code = U16_GET_SUPPLEMENTARY(*code, trail);
-    if (!code || U_IS_SURROGATE(*code)) return invalid("a string has an invalid escape");
-    std::array<char, U8_MAX_LENGTH> bytes{};
-    std::size_t size = 0;
-    U8_APPEND_UNSAFE(bytes, size, *code);
-    token_.append({bytes.data(), size});
+    if (code && is_lead_surrogate(*code) && text_.take('\\') && text_.take('u'))
+      if (const std::uint32_t trail = code_unit().value_or(0); is_trail_surrogate(trail))
+        code = 0x10000 + ((*code - 0xD800) << 10U) + (trail - 0xDC00);
+    if (!code || is_lead_surrogate(*code) || is_trail_surrogate(*code))
+      return invalid("a string has an invalid escape");
+    token_.append(utf8_of(*code));
     return true;
   }
 

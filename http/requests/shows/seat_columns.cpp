@@ -89,6 +89,14 @@ std::optional<Name> name_of(const std::string& title) {
   return std::nullopt;
 }
 
+bool has_required(const PerSeatField<std::size_t>& places) {
+  const auto has = [&](SeatField field) {
+    return places[static_cast<std::size_t>(field)].has_value();
+  };
+  return has(SeatField::row) && has(SeatField::seat) &&
+         (has(SeatField::category) || has(SeatField::price));
+}
+
 std::string title_of(std::string_view cell, std::size_t place) {
   if (cell.empty()) return "Column " + std::to_string(place + 1);
   std::string_view title = cell.substr(0, SeatColumns::title_bytes_max);
@@ -100,17 +108,20 @@ std::string title_of(std::string_view cell, std::size_t place) {
 }  // namespace seat_columns
 
 SeatHeader::SeatHeader(const std::vector<std::string>& cells, const ColumnMapping& mapping) {
+  using seat_columns::has_required;
   using seat_columns::Match;
   for (const std::string& cell : cells)
     titles_.push_back(seat_columns::title_of(cell, titles_.size()));
   use_mapping(mapping);
 
+  PerSeatField<std::size_t> standard = {};
   PerSeatField<std::pair<seat_columns::Name, std::size_t>> aliases;
   for (std::size_t place = 0; place < cells.size(); ++place) {
     const auto name = seat_columns::name_of(cells[place]);
-    if (!name || is_used(place)) continue;
+    if (!name) continue;
     const auto field = static_cast<std::size_t>(name->field);
-    if (mapping[field]) continue;
+    if (name->match == Match::standard) standard[field] = place;
+    if (mapping[field] || is_used(place)) continue;
     auto& best = aliases[field];
     if (name->match != Match::standard) {
       if (!best || name->rank < best->first.rank) best.emplace(*name, place);
@@ -121,7 +132,8 @@ SeatHeader::SeatHeader(const std::vector<std::string>& cells, const ColumnMappin
     }
   }
 
-  needs_aliases_ = !has_required();
+  // Mapping one column does not turn off the aliases of the others.
+  needs_aliases_ = !has_required(standard) || !has_required(places_);
   for (std::size_t field = 0; field < aliases.size(); ++field) {
     const auto& alias = aliases[field];
     if (!alias || places_[field]) continue;
@@ -155,12 +167,7 @@ bool SeatHeader::is_used(std::size_t place) const {
   return std::find(places_.begin(), places_.end(), place) != places_.end();
 }
 
-bool SeatHeader::has_required() const {
-  return has(SeatField::row) && has(SeatField::seat) &&
-         (has(SeatField::category) || has(SeatField::price));
-}
-
-bool SeatHeader::is_complete() const { return has_required() && !missing_; }
+bool SeatHeader::is_complete() const { return seat_columns::has_required(places_) && !missing_; }
 
 std::size_t SeatHeader::field_count() const {
   return places_.size() -
@@ -173,7 +180,8 @@ std::string SeatHeader::fault() const {
     return "expected a header with the columns section, row, seat, and category or price";
   if (!has(SeatField::row)) return "the header has no column row: rename or map one";
   if (!has(SeatField::seat)) return "the header has no column seat: rename or map one";
-  if (!has_required()) return "the header needs a column category or price: rename or map one";
+  if (!seat_columns::has_required(places_))
+    return "the header needs a column category or price: rename or map one";
   if (repeated_)
     return "two columns have the meaning of " + quoted_cell(*repeated_) + ": rename or map one";
   return {};

@@ -59,7 +59,6 @@ class SeatHeader {
  private:
   void use_mapping(const ColumnMapping& mapping);
   [[nodiscard]] bool is_used(std::size_t place) const;
-  [[nodiscard]] bool has_required() const;
 
   std::vector<std::string> titles_;
   PerSeatField<std::size_t> places_ = {};

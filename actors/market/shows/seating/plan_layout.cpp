@@ -137,6 +137,9 @@ Seats traced(const Seats& seats) {
 // file. The traced order replaces the present one only if it finds more neighbours.
 void follow_curve(Seats& seats) {
   if (seats.size() < 3 || seats.size() > traced_seats_max) return;
+  const auto present = gaps_of(seats);
+  const auto [narrowest, widest] = std::minmax_element(present.begin(), present.end());
+  if (*widest < PlanDraft::aisle_ratio * *narrowest) return;
   Seats path = traced(seats);
   const double aisle = PlanDraft::aisle_ratio * typical_gap(gaps_of(path));
   const auto neighbours_in = [aisle](const Seats& order) {
