@@ -2697,9 +2697,41 @@ export interface components {
             seats: number;
             price?: number;
         };
+        SeatColumns: {
+            /** @description In file order, cut to 100 bytes. A third column without a title is "Column 3". */
+            titles: string[];
+            /** @description The title of the column that each field is read from. */
+            used: {
+                section?: string;
+                row?: string;
+                seat?: string;
+                category?: string;
+                price?: string;
+                x?: string;
+                y?: string;
+            };
+            ignored: string[];
+            /** @description Includes those that are not listed. */
+            ignoredCount: number;
+        };
+        SeatWarning: {
+            /** @description For the parameter `aisles`. It stays the same for one file and column mapping. */
+            id: number;
+            /** @description `number_gap`: the numbers of two neighbours suggest an aisle. New codes may come. */
+            code: string;
+            message: string;
+            section: string;
+            row: string;
+            /** @description The two neighbours. */
+            seats: string[];
+        };
         SeatPreview: {
             seats: number;
             categories: components["schemas"]["PreviewCategory"][];
+            warnings: components["schemas"]["SeatWarning"][];
+            /** @description Includes those that are not listed. */
+            warningCount: number;
+            columns?: components["schemas"]["SeatColumns"];
             plan: components["schemas"]["SeatPlan"];
         };
         ShowAvailability: {
@@ -6166,6 +6198,24 @@ export interface operations {
             query?: {
                 /** @description Read the file without storing it. */
                 preview?: boolean;
+                /** @description Return only the columns of a CSV file, even if it cannot be imported. Stores nothing. */
+                columnsOnly?: boolean;
+                /** @description Title of the CSV column with the section. Empty: none. */
+                sectionColumn?: string;
+                /** @description Title of the CSV column with the row. Empty: none. */
+                rowColumn?: string;
+                /** @description Title of the CSV column with the seat. Empty: none. */
+                seatColumn?: string;
+                /** @description Title of the CSV column with the category. Empty: none. */
+                categoryColumn?: string;
+                /** @description Title of the CSV column with the price. Empty: none. */
+                priceColumn?: string;
+                /** @description Title of the CSV column with the x position. Empty: none. */
+                xColumn?: string;
+                /** @description Title of the CSV column with the y position. Empty: none. */
+                yColumn?: string;
+                /** @description Where to add aisles: `all` for every warning, or up to 200 IDs of warnings, separated by commas. */
+                aisles?: string;
             };
             header?: never;
             path: {
@@ -6181,13 +6231,13 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The show, or the preview. */
+            /** @description The show, the preview, or the columns. */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Show"] | components["schemas"]["SeatPreview"];
+                    "application/json": components["schemas"]["Show"] | components["schemas"]["SeatPreview"] | components["schemas"]["SeatColumns"];
                 };
             };
             400: components["responses"]["BadRequest"];

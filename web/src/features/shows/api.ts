@@ -10,6 +10,7 @@ export type ShowCategory = Schemas['ShowCategory'];
 export type ShowSales = Schemas['ShowSales'];
 export type SeatPlan = Schemas['SeatPlan'];
 export type SeatPreview = Schemas['SeatPreview'];
+export type SeatColumns = Schemas['SeatColumns'];
 export type AvailabilityUpdate = Schemas['ShowAvailability'];
 
 /** Signing out forgets everything under this key, which includes drafts and takings. */

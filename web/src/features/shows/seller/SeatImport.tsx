@@ -15,6 +15,8 @@ import css from '../shows.module.css';
 import { counted } from '../texts';
 import { BlockForm } from './BlockForm';
 import { type Block, csvOf } from './blocks';
+import { AisleChoices, ColumnChoices } from './SeatChoices';
+import { type Reading, readSeats, type SeatFile, seatsPath } from './seatFile';
 import { sellerTexts } from './texts';
 import { upload } from './upload';
 
@@ -24,31 +26,50 @@ const allFree = (): SeatState => 'free';
 export function SeatImport({ show }: { show: Show }) {
   const current = useQuery(planQuery(show)).data;
   const [share, setShare] = useState(0);
-  const preview = useMutation({
-    mutationFn: async (source: File | Block[]) => {
-      const file = source instanceof File ? source : new File([csvOf(source)], 'seats.csv');
-      return { file, found: await upload<SeatPreview>(`/api/shows/${show.id}/seats?preview=true`, file, setShare) };
-    },
-  });
+  const [source, setSource] = useState<SeatFile>();
+  // The last reading stays on the page while a changed choice is previewed.
+  const [{ found, columns, error }, setReading] = useState<Reading>({});
+  const preview = useMutation({ mutationFn: (next: SeatFile) => readSeats(show.id, next, setShare) });
+  const change = (next: SeatFile) => {
+    setSource(next);
+    preview.mutate(next, { onSuccess: setReading });
+  };
+  const close = () => {
+    preview.reset();
+    setReading({});
+  };
+  const open = (file: File, isUploaded: boolean) => {
+    setReading({});
+    change({ file, isUploaded, mapping: {}, aisles: [] });
+  };
+  const openBlocks = (blocks: Block[]) => {
+    try {
+      open(new File([csvOf(blocks)], 'seats.csv'), false);
+    } catch (invalid) {
+      preview.reset();
+      setReading({ error: invalid });
+    }
+  };
   const choose = (input: HTMLInputElement) => {
-    if (input.files?.[0]) preview.mutate(input.files[0]);
+    if (input.files?.[0]) open(input.files[0], true);
     input.value = ''; // so that the corrected file can be chosen again
   };
   return (
-    <>
-      {preview.data && <Preview show={show} {...preview.data} onClose={preview.reset} />}
+    <div className={css.stack}>
+      {source?.isUploaded && columns && <ColumnChoices columns={columns} source={source} onChange={change} />}
+      {source && found && <Preview show={show} source={source} found={found} isStale={preview.isPending} onChange={change} onClose={close} />}
       {/* Stays mounted, so that discarding a preview keeps what was typed. */}
-      <div hidden={preview.isSuccess}>
+      <div hidden={found !== undefined}>
         <div className={css.stack}>
           <p role="status">{show.seats > 0 ? words.current(show.seats) : words.none}</p>
           {current && <PlanMap plan={current} />}
           <Field type="file" accept=".csv,.tsv,.txt,.json" label={words.file} hint={words.fileHint} onChange={(event) => choose(event.target)} />
-          {preview.isPending && <Progress share={share} />}
-          <ErrorNotice error={preview.error} />
-          <BlockForm category={show.categories.find((each) => each.seats !== undefined && !each.sharesWith)?.name} onPreview={preview.mutate} />
+          {preview.isPending && !found && <Progress share={share} />}
+          <ErrorNotice error={error} />
+          <BlockForm category={show.categories.find((each) => each.seats !== undefined && !each.sharesWith)?.name} onPreview={openBlocks} />
         </div>
       </div>
-    </>
+    </div>
   );
 }
 
@@ -66,19 +87,29 @@ function Progress({ share }: { share: number }) {
   );
 }
 
-function Preview({ show, file, found, onClose }: { show: Show; file: File; found: SeatPreview; onClose: () => void }) {
+interface PreviewProps {
+  show: Show;
+  source: SeatFile;
+  found: SeatPreview;
+  /** The preview does not show the latest choice yet. */
+  isStale: boolean;
+  onChange: (source: SeatFile) => void;
+  onClose: () => void;
+}
+
+function Preview({ show, source, found, isStale, onChange, onClose }: PreviewProps) {
   const client = useQueryClient();
   const currency = useCurrency();
   const [share, setShare] = useState(0);
-  const [typed, setTyped] = useState<Record<number, string>>({});
+  const [typed, setTyped] = useState<ReadonlyMap<string, string>>(new Map());
   const known = found.categories.map(({ name, price }) => price ?? show.categories.find((each) => isSameName(each.name, name))?.price);
   const store = useMutation({
     mutationFn: async () => {
-      const added = found.categories.flatMap(({ name }, i) => (known[i] === undefined ? { name, price: readPrice(typed[i] ?? '', currency) } : []));
+      const added = found.categories.flatMap(({ name }, i) => (known[i] === undefined ? { name, price: readPrice(typed.get(name) ?? '', currency) } : []));
       const unpriced = added.find(({ price }) => price === null);
       if (unpriced) throw new Error(words.badPrice(unpriced.name));
       if (added.length > 0) await command('PUT', `/api/shows/${show.id}`, { body: { categories: [...show.categories, ...added] } });
-      return upload<Show>(`/api/shows/${show.id}/seats`, file, setShare);
+      return upload<Show>(seatsPath(show.id, source), source.file, setShare);
     },
     onSuccess: (stored) => {
       client.setQueryData(showKey(show.id), stored);
@@ -86,8 +117,9 @@ function Preview({ show, file, found, onClose }: { show: Show; file: File; found
     },
   });
   return (
-    <Form label={words.preview} error={store.error} onSubmit={store.mutate}>
+    <Form label={words.preview} error={store.error} onSubmit={() => !isStale && store.mutate()}>
       <h3 {...outcomeProps}>{words.found(found.seats, found.plan.rows.length)}</h3>
+      <AisleChoices found={found} source={source} onChange={onChange} />
       <PlanMap plan={found.plan} />
       <div className={css.fields}>
         {found.categories.map(({ name, seats }, i) => (
@@ -98,15 +130,15 @@ function Preview({ show, file, found, onClose }: { show: Show; file: File; found
             affix={signOf(currency)}
             inputMode="decimal"
             readOnly={known[i] !== undefined}
-            value={known[i]?.toFixed(currency.decimals) ?? typed[i] ?? ''}
-            onChange={(event) => setTyped({ ...typed, [i]: event.target.value })}
+            value={known[i]?.toFixed(currency.decimals) ?? typed.get(name) ?? ''}
+            onChange={(event) => setTyped(new Map(typed).set(name, event.target.value))}
           />
         ))}
       </div>
       {store.isPending && <Progress share={share} />}
       <ErrorNotice error={store.error} />
       <div className={css.row}>
-        <Button type="submit" look="primary" busy={store.isPending}>
+        <Button type="submit" look="primary" busy={store.isPending || isStale}>
           {words.import(found.seats)}
         </Button>
         <Button disabled={store.isPending} onClick={onClose}>

@@ -6,9 +6,11 @@ import { sellerTexts } from './texts';
 const file_bytes_max = 96 * 1024 * 1024;
 const upload_ms_max = 600_000;
 
+export const isPlan = async (file: File) => /\.json$/i.test(file.name) || /^\s*\{/.test(await file.slice(0, 100).text());
+
 export async function upload<T>(path: string, file: File, onProgress: (share: number) => void): Promise<T> {
   if (file.size > file_bytes_max) throw new Error(sellerTexts.seats.tooLarge);
-  const isJson = /\.json$/i.test(file.name) || /^\s*\{/.test(await file.slice(0, 100).text());
+  const isJson = await isPlan(file);
   const request = new XMLHttpRequest();
   request.open('PUT', path);
   request.setRequestHeader('Content-Type', isJson ? 'application/json' : 'text/csv');

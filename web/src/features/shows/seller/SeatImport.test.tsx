@@ -1,0 +1,66 @@
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import { render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, test, vi } from 'vitest';
+import { ApiError } from '@/lib/api';
+import type { SeatColumns, SeatPreview, Show } from '../api';
+import { SeatImport } from './SeatImport';
+import { upload } from './upload';
+
+vi.mock('./upload', () => ({ upload: vi.fn(), isPlan: () => Promise.resolve(false) }));
+vi.mock('../map/SeatMap', () => ({ SeatMap: () => null }));
+vi.mock('@/lib/session', () => ({ useCurrency: () => ({ code: 'usd', decimals: 2 }) }));
+
+const show = { id: 's', status: 'draft', version: 1, seats: 0, categories: [] } as unknown as Show;
+const plan = { firstTicketId: '0'.repeat(24), categories: ['Stalls'], sections: [''], rows: [] };
+const columns: SeatColumns = { titles: ['Row', 'Ref', 'Price', 'Note'], used: { row: 'Row', price: 'Price' }, ignored: ['Ref', 'Note'], ignoredCount: 2 };
+const preview: SeatPreview = { seats: 9, categories: [{ name: 'Stalls', seats: 9, price: 5 }], warnings: [], warningCount: 0, plan };
+
+async function choose(answer: (query: URLSearchParams) => unknown) {
+  vi.mocked(upload).mockImplementation((path) => Promise.resolve(new URLSearchParams(path.split('?')[1])).then(answer));
+  render(
+    <QueryClientProvider client={new QueryClient()}>
+      <SeatImport show={show} />
+    </QueryClientProvider>,
+  );
+  await userEvent.upload(screen.getByLabelText(/CSV file/), new File(['x'], 'seats.csv'));
+}
+
+const press = async (name: string) => userEvent.click((await screen.findAllByRole('button', { name }))[0] as HTMLElement);
+const lastPath = () => vi.mocked(upload).mock.lastCall?.[0];
+
+test('the columns of a refused file can be mapped, and the import uses the mapping', async () => {
+  await choose((query) => {
+    if (query.has('columnsOnly')) return columns;
+    if (!query.has('seatColumn')) throw new ApiError(400, [{ message: 'Line 1: the header has no column seat' }], 0);
+    return query.has('preview') ? { ...preview, columns: { ...columns, ignored: ['Note'], ignoredCount: 3 } } : show;
+  });
+  await screen.findByText(/no column seat/);
+  await userEvent.selectOptions(screen.getByLabelText('Seat column'), 'Ref');
+  await screen.findByText('Ignored: Note and 2 more.');
+  await press('Import 9 seats');
+  expect(lastPath()).toBe('/api/shows/s/seats?rowColumn=Row&priceColumn=Price&seatColumn=Ref');
+});
+
+test('aisles are added singly or all at once, and can be removed', async () => {
+  await choose((query) => {
+    const warnings = [3, 6].filter((id) => !['all', `${id}`].includes(query.get('aisles') ?? '')).map((id) => ({ id, message: `Gap ${id}` }));
+    return query.has('preview') ? { ...preview, warnings, warningCount: warnings.length } : show;
+  });
+  await press('Add an aisle');
+  await screen.findByText('The seat numbers suggest 1 missing aisle');
+  expect(lastPath()).toBe('/api/shows/s/seats?preview=true&aisles=3');
+  await press('Remove the added aisles');
+  await press('Add all 2 aisles');
+  await vi.waitFor(() => expect(screen.queryByText('Gap 6')).toBeNull());
+  await press('Import 9 seats');
+  expect(lastPath()).toBe('/api/shows/s/seats?aisles=all');
+});
+
+test('a mistake in the form of rows and seats is shown', async () => {
+  await choose(() => preview);
+  await press('Discard');
+  await userEvent.clear(screen.getByLabelText('Rows'));
+  await press('Preview');
+  await screen.findByText(/must be whole numbers/);
+});

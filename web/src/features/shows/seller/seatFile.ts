@@ -1,0 +1,37 @@
+// A file of seats, the seller's choices for reading it, and what the server makes of both.
+import { hasStatus } from '@/lib/api';
+import type { SeatColumns, SeatPreview } from '../api';
+import { isPlan, upload } from './upload';
+
+export interface SeatFile {
+  file: File;
+  /** False for the file that the form of rows and seats makes. */
+  isUploaded: boolean;
+  mapping: SeatColumns['used'];
+  /** IDs of warnings. */
+  aisles: number[] | 'all';
+}
+
+export interface Reading {
+  found?: SeatPreview;
+  columns?: SeatColumns | undefined;
+  error?: unknown;
+}
+
+export function seatsPath(showId: string, { mapping, aisles }: SeatFile, flag?: 'preview' | 'columnsOnly'): string {
+  const query = new URLSearchParams(flag && { [flag]: 'true' });
+  for (const [field, title] of Object.entries(mapping)) query.set(`${field}Column`, title);
+  if (aisles.length > 0) query.set('aisles', String(aisles));
+  return `/api/shows/${showId}/seats?${query}`.replace(/\?$/, '');
+}
+
+/** A refused CSV file still has columns, so that the seller can map them. */
+export async function readSeats(showId: string, source: SeatFile, onProgress: (share: number) => void): Promise<Reading> {
+  try {
+    const found = await upload<SeatPreview>(seatsPath(showId, source, 'preview'), source.file, onProgress);
+    return { found, columns: found.columns };
+  } catch (error) {
+    if (!hasStatus(error, 400) || !source.isUploaded || (await isPlan(source.file))) return { error };
+    return { error, columns: await upload<SeatColumns>(seatsPath(showId, source, 'columnsOnly'), source.file, onProgress).catch(() => undefined) };
+  }
+}
