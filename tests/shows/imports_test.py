@@ -256,6 +256,12 @@ class Imports(ShopTest):
         plan = pretix(A=[(1, 0, 0), (2, 30, 0)])
         extras = {"image": "a" * 2 * MIB, "k" * 2 * MIB: [[]] * 200_000}
         self.assertEqual(self.layout(extras | plan), "|1 2")
+        for padding in range(13):  # the text is cut at each position of an escape or a character
+            for is_ascii in (True, False):
+                notes = {"notes": "a" * padding + '🎭"\\' * 100_000}
+                file = json.dumps(notes | plan, ensure_ascii=is_ascii)
+                self.assertEqual(self.upload(file, kind="application/json")["seats"], 2)
+        self.assert_error(self.upload({"areas": [[]] * 300_000} | plan, 400), "too many")
 
     def test_kept_text_is_cut_at_64_kib_and_limited_to_1_mib(self):
         self.create()
