@@ -1,6 +1,7 @@
-// Events, states and names of streams as they lie in the journal. Any bytes: they are refused, or
-// they are exactly what the writer writes for the value that was read.
-// An input is a record type and a schema version (two bytes each), then the payload.
+// Events, states and stream names in the journal, and commands and states between nodes. Any bytes
+// are refused, or they are exactly what the writer writes for the value that was read, unless their
+// schema is an older one. An input is a record type or command number and a schema version (two
+// bytes each), then the payload. It is also tried as a state and as a name.
 #include <cstdint>
 #include <cstdlib>
 
@@ -16,6 +17,9 @@
 #include "actors/market/domain/shows/waiter.hpp"
 #include "actors/market/domain/tickets/door_staff.hpp"
 #include "actors/market/domain/tickets/ticket_keys.hpp"
+#include "actors/market/events/delivery/delivery.hpp"
+#include "actors/market/events/subscriptions/position.hpp"
+#include "actors/market/shows/allocation/allocator.hpp"
 #include "actors/runtime/codec/versioned.hpp"
 #include "base/bytes.hpp"
 
@@ -40,13 +44,58 @@ bool check_event(std::uint16_t type, std::uint16_t schema, std::string_view payl
   return true;
 }
 
+// A state starts with its schema.
+void check_rewritten_state(std::string_view bytes, std::string_view again) {
+  demand(ByteReader{again}.u8() >= ByteReader{bytes}.u8());
+  if (again.front() == bytes.front()) demand(again == bytes);
+}
+
 template <class A>
 void check_state(std::string_view bytes) {
   const auto state = decode_state<A>(bytes);
   if (!state) return;
   const auto again = encode_state(*state);
-  if (again.front() == bytes.front()) demand(again == bytes);
+  check_rewritten_state(bytes, again);
   demand(decode_state<A>(again) == state);
+}
+
+void check_position(std::string_view bytes) {
+  const auto position = decode_position(bytes);
+  if (!position) return;
+  const auto again = encode(*position);
+  check_rewritten_state(bytes, again);
+  demand(decode_position(again) == position);
+}
+
+// For states that cannot be compared: the rewritten form is a fixed point.
+template <class A>
+std::optional<std::string> rewritten_state(std::string_view bytes) {
+  const auto state = decode_state<A>(bytes);
+  if (!state) return std::nullopt;
+  const auto again = encode_state(*state);
+  const auto same = decode_state<A>(again);
+  demand(same && encode_state(*same) == again);
+  return again;
+}
+
+void check_answers(std::string_view bytes) {
+  if (const auto again = rewritten_state<Delivery>(bytes)) check_rewritten_state(bytes, *again);
+  // An allocator's answer embeds an order's state, whose own schema may be an older one.
+  if (const auto again = rewritten_state<Allocator>(bytes))
+    demand(*again == bytes || decode_state<Allocator>(bytes)->order);
+}
+
+template <class A>
+void check_command(std::uint16_t number, std::uint16_t schema, std::string_view bytes) {
+  const auto command = decode_command<A>(bytes);
+  if (!command) return;
+  const std::string again = encode_command(*command);
+  ByteReader head{again};
+  demand(head.u16() == number);
+  const std::uint16_t new_schema = head.u16();
+  demand(new_schema > schema || again == bytes);
+  const auto same = decode_command<A>(again);
+  demand(same && encode_command(*same) == again);
 }
 
 template <class A>
@@ -63,6 +112,7 @@ void check_all(std::uint16_t type, std::uint16_t schema, std::string_view payloa
   demand((check_event<As>(type, schema, payload) + ...) <= 1);
   demand((check_name<As>(bytes) + ...) <= 1);
   (check_state<As>(bytes), ...);
+  (check_command<As>(type, schema, bytes), ...);
 }
 
 // Added fields, nested in every way that the codec supports.
@@ -87,6 +137,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::string_view payload = reader.rest();
   check_all<Ticket, Order, Account, RequestKey, Show, Seller, Waiter, DoorStaff, TicketKeys,
             Subscription, ServiceToken, Mail, AuditEntry>(type, schema, payload, bytes);
+  check_command<Allocator>(type, schema, bytes);
+  check_command<Delivery>(type, schema, bytes);
+  check_answers(bytes);
+  check_position(bytes);
   if (const auto whole = read_versioned_state<Whole>(bytes))
     demand(write_versioned_state(*whole) == bytes);
   return 0;

@@ -61,21 +61,49 @@ struct Earlier<Order::StartPayment>
 // A value that uses none of the later members is still written in the schema that every node reads.
 // The content decides, not `cluster_version`: a leader may learn of the new version later than the
 // node that sends it a command, and must not drop the terms.
+//
+// Every release that knows a later schema has chosen it by these rules. The readers therefore
+// refuse a later schema whose content does not need it, so that a value has one encoding. Changing
+// a rule would make stored records unreadable.
+
+// The readers check the content before added fields are applied to it.
+static_assert(!has_added_fields<PaymentTerms> && !has_added_fields<Intent>,
+              "compare only the members that are not added fields");
+
+static bool is_plain(const Order::Placed& event) { return !event.show && !event.resale; }
+static bool is_plain(const Order::PaymentStarted& event) { return event.terms == PaymentTerms{}; }
+static bool is_plain(const Order::StartPayment& command) { return command.terms == PaymentTerms{}; }
 
 static std::uint8_t put_schema(ByteWriter& out, const Order::Placed& event) {
-  if (event.show || event.resale) return put_declared_schema(out, event);
+  if (!is_plain(event)) return put_declared_schema(out, event);
   put_first(plain_members::placed, out, event);
   return 1;
 }
 static std::uint8_t put_schema(ByteWriter& out, const Order::PaymentStarted& event) {
-  if (event.terms != PaymentTerms{}) return put_declared_schema(out, event);
+  if (!is_plain(event)) return put_declared_schema(out, event);
   put_first(plain_members::payment_started, out, event);
   return 1;
 }
 static std::uint8_t put_schema(ByteWriter& out, const Order::StartPayment& command) {
-  if (command.terms != PaymentTerms{}) return put_declared_schema(out, command);
+  if (!is_plain(command)) return put_declared_schema(out, command);
   put_first(plain_members::start_payment, out, command);
   return 1;
+}
+
+template <class T>
+static bool get_plain_or_later(int schema, ByteReader& in, T& value) {
+  if (!get_declared_schema(schema, in, value)) return false;
+  if (schema > 1 && is_plain(value)) in.fail();
+  return true;
+}
+static bool get_schema(int schema, ByteReader& in, Order::Placed& event) {
+  return get_plain_or_later(schema, in, event);
+}
+static bool get_schema(int schema, ByteReader& in, Order::PaymentStarted& event) {
+  return get_plain_or_later(schema, in, event);
+}
+static bool get_schema(int schema, ByteReader& in, Order::StartPayment& command) {
+  return get_plain_or_later(schema, in, command);
 }
 
 static bool is_plain_payment(const Order::Payment& payment) {
@@ -83,18 +111,31 @@ static bool is_plain_payment(const Order::Payment& payment) {
          payment.disputes.empty() && payment.reversed == Money{} && payment.recheck_at == 0;
 }
 
-static std::uint8_t put_schema(ByteWriter& out, const Order::State& state) {
+static_assert(newest_schema<Order::State> == 4, "give the new schema a rule below");
+// The oldest schema that holds the state, from 2 on.
+static int schema_for(const Order::State& state) {
+  if (state.show || state.resale || !state.resold.empty() || state.is_called_off) return 4;
   const auto& payments = state.payments;
-  if (state.show || state.resale || !state.resold.empty() || state.is_called_off)
-    return put_declared_schema(out, state);
-  if (!state.returns.empty() || !std::all_of(payments.begin(), payments.end(), is_plain_payment)) {
+  const bool are_plain = std::all_of(payments.begin(), payments.end(), is_plain_payment);
+  return are_plain && state.returns.empty() ? 2 : 3;
+}
+
+static std::uint8_t put_schema(ByteWriter& out, const Order::State& state) {
+  const int schema = schema_for(state);
+  if (schema == 4) return put_declared_schema(out, state);
+  if (schema == 3) {
     put_first(plain_members::state_with_returns, out, state);
     return 3;
   }
   put_first(plain_members::state_before_payments, out, state);
-  out.varint(payments.size());
-  for (const auto& payment : payments) put_first(plain_members::payment, out, payment);
+  out.varint(state.payments.size());
+  for (const auto& payment : state.payments) put_first(plain_members::payment, out, payment);
   return 2;
+}
+static bool get_schema(int schema, ByteReader& in, Order::State& state) {
+  if (!get_declared_schema(schema, in, state)) return false;
+  if (schema > schema_for(state)) in.fail();
+  return true;
 }
 
 USHER_CODEC(Order)
