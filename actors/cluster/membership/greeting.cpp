@@ -45,12 +45,13 @@ Standing read_standing(ByteReader& in) {
   for (std::uint64_t i = 0; i < stores && in.ok(); ++i) standing.stores.push_back(in.u64());
   standing.contents = in.text(text_bytes_max);
   const std::uint64_t replaced = in.varint();
-  if (replaced > places_max) in.fail();
+  if (replaced > nodes_max) in.fail();
   for (std::uint64_t i = 0; i < replaced && in.ok(); ++i) {
     Placement& one = standing.places.emplace_back();
     one.node = in.u16();
     one.count = in.u32();
     one.store = in.u64();
+    if (one.node == 0 || one.node > nodes_max) in.fail();
   }
   return standing;
 }
