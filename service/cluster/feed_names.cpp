@@ -51,6 +51,7 @@ std::optional<ShardPlaces> unpacked(std::string_view bytes) {
     for (; waiting < width; waiting += byte_bits) bits = (bits << byte_bits) | in.u8();
     waiting -= width;
     places.push_back(least + ((bits >> waiting) & ((std::uint64_t{1} << width) - 1)));
+    if (places.back() < least) return std::nullopt;  // the sum overflowed
   }
   return places;
 }
