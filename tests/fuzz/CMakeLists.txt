@@ -8,7 +8,7 @@ if(USHER_ASAN)
   set(input_seconds 10)
 endif()
 # Parsers of text also get inputs as large as a request body.
-set(with_large_inputs config cookie_jwt ids_cursors json_body seats)
+set(with_large_inputs config cookie_jwt ids_cursors json_body seats subscriptions)
 
 # fuzzed_sources(FOLDER PATTERN...): instruments each PATTERN.cpp, wherever it is below FOLDER.
 function(fuzzed_sources folder)
@@ -28,24 +28,30 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   fuzzed_sources(base charset currency hex host_port ids read_file text trace)
   fuzzed_sources(config *)
   fuzzed_sources(consensus *)
-  fuzzed_sources(persistence acked_file checksum record_codec)
+  fuzzed_sources(persistence acked_file checksum record_codec redo)
   fuzzed_sources(actors/runtime codec/* model/* ask_frames log_pages query_frames replica_frames)
-  fuzzed_sources(actors/cluster layout)
+  fuzzed_sources(actors/cluster founding frames greeting layout membership past_file small_file)
   fuzzed_sources(actors/market/domain mail money permission order* purchase rejection show ticket*)
   fuzzed_sources(actors/market *codec currency_scale local_time mime plan_layout
                  sealed_tokens sealing seat_picker seat_plan stripe_amounts stripe_json
                  stripe_objects stripe_webhook ticket_code)
+  fuzzed_sources(actors/market dispatcher https_call position public_address webhook)
   fuzzed_sources(http/front accept ascii base64 errors etag fields framing json json_body message
-                 next_link public_event rate_limit text bearer)
-  fuzzed_sources(service refusals)
-  fuzzed_sources(http/requests auth email order_request refund_request shows/* validation)
+                 next_link public_event rate_limit text bearer client_address parser router
+                 stream_answer)
+  fuzzed_sources(service feed_names refusals)
+  fuzzed_sources(http/requests auth cross_origin email idempotency order_request origin
+                 refund_request shows/* subscriptions validation)
   fuzzed_sources(http/routes listing)
   fuzzed_sources(http/views admission_view conditional json_views problem sale_view)
   target_compile_options(usher_fuzzed PUBLIC -fsanitize=fuzzer-no-link,address,undefined
                          -fno-sanitize-recover=undefined)
   target_link_options(usher_fuzzed PUBLIC -fsanitize=fuzzer,address,undefined)
   target_link_libraries(usher_fuzzed PUBLIC usher_flags dep_expected dep_icu dep_json dep_crypto dep_toml
-                        dep_cctz dep_csv Threads::Threads ${CMAKE_DL_LIBS})
+                        dep_asio dep_cctz dep_csv dep_curl Threads::Threads ${CMAKE_DL_LIBS})
+  # Clang 14 needs these to read headers that declare coroutines, as in .clang-tidy.
+  target_compile_definitions(usher_fuzzed PUBLIC __cpp_impl_coroutine=201902L ASIO_HAS_CO_AWAIT=1
+                             ASIO_HAS_STD_COROUTINE=1)
   set(fuzzed usher_fuzzed)
 else()
   set(fuzzed usher_http usher_config usher_consensus)
@@ -78,3 +84,9 @@ foreach(source IN LISTS fuzzers)
   add_test(NAME fuzz_${name} COMMAND ${target} ${arguments})
   set_tests_properties(fuzz_${name} PROPERTIES TIMEOUT 120)
 endforeach()
+
+if(TARGET usher_fuzzed)
+  # feed_names.cpp also has code that calls the actor runtime, which is not built here. The cursor
+  # parser never reaches that code, and the ordinary build links this target completely.
+  target_link_options(feed_cursor_fuzz PRIVATE -Wl,--unresolved-symbols=ignore-all)
+endif()

@@ -82,6 +82,8 @@ void check_keys(std::string_view bytes) {
     demand(keys::reminders_from(shard, reminder->due) <= bytes);
   }
   if (const auto seq = keys::read_feed_key(bytes)) demand(keys::feed(*seq) == bytes);
+  if (const auto row = keys::read_row_key(bytes))
+    demand(keys::row(row->view, row->key, row->shard) == bytes);
 }
 
 void check_values(std::string_view bytes) {
@@ -91,6 +93,10 @@ void check_values(std::string_view bytes) {
   if (const auto format = keys::read_format_value(bytes))
     demand(keys::format_value(*format) == bytes);
   if (const auto tail = keys::read_tail_value(bytes)) demand(keys::tail_value(*tail) == bytes);
+  if (const auto promise = keys::read_promise_value(0, bytes))
+    demand(keys::promise_value(*promise) == bytes);
+  if (const auto part = keys::read_copied_part(keys::copied_part(0), bytes))
+    demand(keys::copied_part_value(*part) == bytes);
   if (const auto snapshot = keys::read_snapshot_value(bytes))
     demand(keys::snapshot_value(snapshot->version, snapshot->state) == bytes);
   if (const auto slot = decode_slot(bytes); slot && slot->second.newest) {
