@@ -87,6 +87,7 @@ class Mails(ShopCase):
         seller, buyer = self.people()
         self.drain()
         self.server.silent = True
+        self.server.with_each_connection(lambda connection: connection.close())
         before = self.server.connections
         order = self.buy(buyer, ticketId=self.offer(seller))
         eventually("an attempt", lambda: self.server.connections > before)
