@@ -567,7 +567,8 @@ def run_alone(podman):
         wait_for("it starts again", lambda: "usher_feed_end" in fetch(address, "/metrics")[1])
         check("usher_feed_end 0\n" not in fetch(address, "/metrics")[1], "its data is there")
     except AssertionError as error:
-        raise AssertionError(f"{error}\n{podman('logs', name)}") from error
+        subprocess.run([*podman.command, "logs", name], env=podman.environment, check=False)
+        raise AssertionError(f"{error}\n{podman('ps', '--all')}") from error
 
 
 # ---- docker-compose.yml: three nodes; one is killed, one cut off, and the shop goes on

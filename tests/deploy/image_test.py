@@ -1,25 +1,30 @@
 """Builds every stage of deploy/Dockerfile from source, and uses the shop in the image.
 
-This compiles Usher again, so only `./dev test --release` runs it.
+This takes several minutes even with a warm compiler cache, so only `./dev test --release` runs it.
 """
 import os
+import shutil
 import subprocess
 import tempfile
 from pathlib import Path
 
-from deploy_test import DEPLOY, SOURCE, Podman, run_alone
+from deploy_test import DEPLOY, SOURCE, Podman, run, run_alone
 
 
 def dockerfile_options(folder):
-    """Lets npm in the page's stage trust the same extra authorities as npm on this machine."""
-    original, copy = DEPLOY / "Dockerfile", folder / "Dockerfile"
-    bundle = os.environ.get("NODE_EXTRA_CA_CERTS")
-    if not bundle:
-        return ["--file", original]
-    # In Podman 4.3, --env does not reach that stage's commands.
-    copy.write_text(original.read_text().replace(
-        " AS page\n", " AS page\nENV NODE_EXTRA_CA_CERTS=/extra-ca.crt\n"))
-    return ["--file", copy, "--volume", f"{bundle}:/extra-ca.crt:ro"]
+    """Shares this machine's compiler cache and npm's extra authorities with the stages."""
+    text, options = (DEPLOY / "Dockerfile").read_text(), []
+    # In Podman 4.3, --env does not reach the commands of these stages.
+    if bundle := os.environ.get("NODE_EXTRA_CA_CERTS"):
+        text = text.replace(" AS page\n", " AS page\nENV NODE_EXTRA_CA_CERTS=/extra-ca.crt\n")
+        options += ["--volume", f"{bundle}:/extra-ca.crt:ro"]
+    cache = shutil.which("ccache") and run("ccache", "--get-config", "cache_dir").strip()
+    if cache and Path(cache).is_dir():
+        text = text.replace(" AS build\n",
+                            " AS build\nENV CCACHE_DIR=/ccache CCACHE_BASEDIR=/usher\n")
+        options += ["--volume", f"{cache}:/ccache"]
+    (folder / "Dockerfile").write_text(text)
+    return ["--file", folder / "Dockerfile", *options]
 
 
 def main():
