@@ -33,13 +33,13 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   fuzzed_sources(actors/cluster founding frames greeting layout membership past_file small_file)
   fuzzed_sources(actors/market/domain mail money permission order* purchase rejection show ticket*)
   fuzzed_sources(actors/market *codec currency_scale local_time mime plan_layout
-                 sealed_tokens sealing seat_picker seat_plan stripe_amounts stripe_json
+                 sealed_tokens sealing seat_picker seat_plan smtp_reply stripe_amounts stripe_json
                  stripe_objects stripe_webhook ticket_code)
   fuzzed_sources(actors/market dispatcher https_call position public_address webhook)
   fuzzed_sources(http/front accept ascii base64 errors etag fields framing json json_body message
                  next_link public_event rate_limit text bearer client_address parser router
                  stream_answer)
-  fuzzed_sources(service feed_names refusals)
+  fuzzed_sources(service feed_cursor refusals)
   fuzzed_sources(http/requests auth cross_origin email idempotency order_request origin
                  refund_request shows/* subscriptions validation)
   fuzzed_sources(http/routes listing)
@@ -84,9 +84,3 @@ foreach(source IN LISTS fuzzers)
   add_test(NAME fuzz_${name} COMMAND ${target} ${arguments})
   set_tests_properties(fuzz_${name} PROPERTIES TIMEOUT 120)
 endforeach()
-
-if(TARGET usher_fuzzed)
-  # feed_names.cpp also has code that calls the actor runtime, which is not built here. The cursor
-  # parser never reaches that code, and the ordinary build links this target completely.
-  target_link_options(feed_cursor_fuzz PRIVATE -Wl,--unresolved-symbols=ignore-all)
-endif()

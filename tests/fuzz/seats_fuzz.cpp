@@ -1,11 +1,14 @@
 // Files of seats, stored plans and show forms: any bytes give a readable error or a sound result.
+#include <algorithm>
 #include <cstdint>
 #include <cstdlib>
+#include <nlohmann/json.hpp>
 #include <string>
 
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/seating/seat_picker.hpp"
 #include "http/front/text.hpp"
+#include "http/requests/shows/json_tree.hpp"
 #include "http/requests/shows/seat_import.hpp"
 #include "http/requests/shows/show_form.hpp"
 
@@ -27,15 +30,28 @@ void check_import(const http::SeatImport& seats) {
     demand(!seat.label.empty() && http::is_utf8(seat.label) && seat.x >= 0 && seat.y >= 0);
 }
 
+// What the bounded input leaves out must not change whether a text is valid.
+void check_json(const std::string& bytes) {
+  if (bytes.size() > http::JsonNode::text_bytes_max) return;
+  const auto tree = http::parse_json_tree(bytes);
+  if (!tree && tree.error().ends_with("nested too deeply")) return;
+  demand(tree.has_value() == nlohmann::json::accept(bytes));
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string bytes{reinterpret_cast<const char*>(data), size};
   if (const auto text = http::decode_seat_file(bytes, "")) {
-    const http::ImportRules rules{{}, {}, /*allows_unpriced=*/true};
+    http::ImportRules rules{{}, {}, /*allows_unpriced=*/true};
+    rules.aisles.is_all = size % 2 == 0;
     check_import(http::import_csv(*text, rules));
     check_import(http::import_pretix(*text, rules));
   }
+  check_json(bytes);
+  if (const auto aisles = http::read_aisle_choice(bytes))
+    demand(aisles->gaps.size() <= http::AisleChoice::listed_max &&
+           std::is_sorted(aisles->gaps.begin(), aisles->gaps.end()));
   if (const auto plan = decode_plan(bytes)) demand(encode_plan(*plan) == bytes);
   if (const auto form = http::read_show_form(bytes, nullptr, {})) {
     const Show::Details& show = form->details;
