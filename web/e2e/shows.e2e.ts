@@ -120,6 +120,26 @@ test.runIf(process.env.USHER_TEST_LONG)('a seller in another zone enters rows on
   expect(await api.send('GET', `/api/shows/${id}`)).toMatchObject({ saleOpensAtUtc: '2047-03-01T04:30:00.000Z' });
 });
 
+test('a seller maps a column and adds an aisle where the numbers jump', async () => {
+  const [seller, api] = await house.signedIn('seller', phone);
+  const { page } = seller;
+  const { id } = await api.send('POST', '/api/shows', { ...details, categories: [{ name: 'Stalls', price: 9 }] });
+  const lines = [11, 12, 13, 21, 22, 23].map((seat) => `Left,A,${seat},9,none`);
+  await seller.goto(`/shows/${id}/manage`);
+  await page.getByLabel('CSV file').setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.from(['Sector,Row,Chair ref,Price,Remark', ...lines].join('\n')) });
+  await sees(page, 'the header has no column seat');
+  await page.getByLabel('Seat column').selectOption('Chair ref');
+  await sees(page, 'Left, row A: seats 13 and 21 will be sold as neighbours');
+  await sees(page, 'Ignored: Remark.');
+  await inspect(page, 'phone-columns');
+  await press(page, 'Add an aisle');
+  await sees(page, 'The preview includes the aisles that you added.');
+  await page.getByText('will be sold as neighbours').waitFor({ state: 'detached' });
+  await press(page, 'Import 6 seats');
+  await sees(page, 'This show has 6 seats');
+  expect(await api.send('GET', `/api/shows/${id}/seats`)).toMatchObject([false, true, true, false, true, true].map((nextToPrevious) => ({ section: 'Left', nextToPrevious })));
+});
+
 test('among 80,000 seats one chooses by touch, keyboard or list, and sees others buy', { timeout: 400_000 }, async () => {
   const seller = await house.person();
   const seats = Array.from({ length: 80_000 }, (_, i) => `Block ${Math.floor(i / 2_000) + 1},${(Math.floor(i / 50) % 40) + 1},${(i % 50) + 1},${i < 40_000 ? 'Lower' : 'Upper'},10`);
