@@ -30,7 +30,7 @@ test.skipIf(forReadme)('pictures of what passes soon', async () => {
     ['list-empty', async () => {
       await stranger.context.setOffline(false);
       await stranger.goto('/');
-      await stranger.page.getByText('Nothing is for sale').waitFor();
+      await stranger.page.getByText('No single tickets are listed').waitFor();
       return stranger.page;
     }],
     ['order-expired', async () => {

@@ -140,6 +140,46 @@ test('a seller maps a column and adds an aisle where the numbers jump', async ()
   expect(await api.send('GET', `/api/shows/${id}/seats`)).toMatchObject([false, true, true, false, true, true].map((nextToPrevious) => ({ section: 'Left', nextToPrevious })));
 });
 
+test('nothing is published while the page shows unsaved details or seats', async () => {
+  const [seller, api] = await house.signedIn('seller');
+  const { page } = seller;
+  const { id } = await api.send('POST', '/api/shows', { ...details, categories: [{ name: 'Floor', price: 9, capacity: 50 }] });
+  await seller.goto(`/shows/${id}/manage`);
+  await fill(page, { 'Sale opens': '2047-03-01T10:00', 'Waiting room': '20' });
+  await press(page, 'Publish');
+  await sees(page, 'Save your changes to the details first.');
+  await inspect(page, 'unsaved');
+  await press(page, 'Save changes');
+  await sees(page, 'Saved.');
+  await page.getByLabel('CSV file').setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.from('row,seat,price\nA,1,5\nA,2,5') });
+  await sees(page, '2 seats in 1 row');
+  await press(page, 'Publish');
+  await sees(page, 'Import or discard the previewed seats first.');
+  expect(await api.send('GET', `/api/shows/${id}`)).toMatchObject({ status: 'draft' });
+  await press(page, 'Discard');
+  await press(page, 'Publish');
+  await sees(page, 'On sale soon');
+  expect(await api.send('GET', `/api/shows/${id}`)).toMatchObject({ status: 'scheduled', waitingRoom: 20, seats: 0 });
+});
+
+test('a buyer who holds the last places is led to the order, and then to resale instead of a new listing', async () => {
+  const id = await publish(await house.person(), { title: 'Last Call', categories: [{ name: 'Floor', price: 5, capacity: 2 }] });
+  const [buyer, api] = await house.signedIn('buyer');
+  const { page } = buyer;
+  const order = await api.send('POST', '/api/orders', { showId: id, items: [{ category: 'Floor', quantity: 2 }] });
+  await buyer.goto(`/shows/${id}`);
+  await sees(page, 'You are holding 2 tickets');
+  await inspect(page, 'held');
+  expect(await page.getByRole('link', { name: 'Go to the order' }).getAttribute('href')).toBe(`/orders/${order.id}`);
+  await api.send('POST', '/api/payments', { orderId: order.id, token: 'tok_visa' });
+  for (const path of ['/my-tickets', '/tickets/new']) {
+    await buyer.goto(path);
+    await page.getByRole('link', { name: 'Resell one of my tickets' }).click();
+    await page.waitForURL('**/wallet');
+    await sees(page, 'Last Call');
+  }
+});
+
 test('among 80,000 seats one chooses by touch, keyboard or list, and sees others buy', { timeout: 400_000 }, async () => {
   const seller = await house.person();
   const seats = Array.from({ length: 80_000 }, (_, i) => `Block ${Math.floor(i / 2_000) + 1},${(Math.floor(i / 50) % 40) + 1},${(i % 50) + 1},${i < 40_000 ? 'Lower' : 'Upper'},10`);

@@ -13,7 +13,7 @@ export const mineTexts = {
     allOrders: 'All my orders',
     nothingBought: 'You have not bought a ticket yet',
     empty: 'You are not selling anything yet',
-    emptyBody: 'Have a ticket you cannot use? Someone else may want it.',
+    emptyBody: 'Have a ticket from this shop that you cannot use? Offer it for resale, and its buyer gets a code that works.',
     forSale: 'For sale',
     held: 'On hold',
     sold: 'Sold',

@@ -3,6 +3,8 @@ export const sellingTexts = {
   listing: {
     sellTitle: 'Sell a ticket',
     sellLead: 'It goes on sale the moment you list it, and it can only be sold once.',
+    ownEvent: 'This form is for tickets that you honour yourself. It cannot pass on a ticket that you bought here: its buyer would be refused at the door.',
+    resell: 'Resell one of my tickets',
     editTitle: 'Change your ticket',
     editTitleFor: (title: string) => `Change your ticket: ${title}`,
     title: 'What is it for?',

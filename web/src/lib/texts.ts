@@ -78,8 +78,8 @@ export const texts = {
     loadingMore: 'Loading more…',
     end: 'That is all there is.',
     results: (count: string, more: boolean) => `${more ? 'More than ' : ''}${count} for sale`,
-    empty: 'Nothing is for sale',
-    emptyBody: 'A ticket appears here the moment it is listed, or becomes available again.',
+    empty: 'No single tickets are listed',
+    emptyBody: 'Tickets for shows are on each show’s page. A single ticket appears here the moment it is listed.',
     emptyAction: 'Sell a ticket',
     noMatch: ['Nothing matches “', '”'], // around what was searched for
     noMatchBody: 'Try a shorter search. New tickets that match will show up by themselves.',

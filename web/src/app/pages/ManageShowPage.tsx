@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { Page, PageHead, Section } from '@/components/Page';
 import { Payouts } from '@/features/sales/Payouts';
 import type { Show } from '@/features/shows/api';
@@ -39,20 +40,23 @@ export function ManageShowPage({ id }: { id?: string }) {
 
 function Controls({ show }: { show: Show }) {
   const user = useCurrentUser();
+  const [hasUnsavedSeats, setUnsavedSeats] = useState(false);
+  const [hasUnsavedDetails, setUnsavedDetails] = useState(false);
+  const unsaved = [hasUnsavedSeats ? sellerTexts.stage.unsavedSeats : [], hasUnsavedDetails ? sellerTexts.stage.unsavedDetails : []].flat();
   if (user?.id !== show.userId) return <Redirect to={`/shows/${show.id}`} />;
   return (
     <>
-      <StageControls show={show} />
+      <StageControls show={show} unsaved={unsaved} />
       {show.status === 'draft' ? (
         <Section title={sellerTexts.seats.title}>
-          <SeatImport show={show} />
+          <SeatImport show={show} onUnsaved={setUnsavedSeats} />
         </Section>
       ) : (
         <SalesView show={show} />
       )}
       {show.status !== 'cancelled' && (
         <Section title={sellerTexts.form.title}>
-          <ShowForm show={show} />
+          <ShowForm show={show} onUnsaved={setUnsavedDetails} />
         </Section>
       )}
     </>

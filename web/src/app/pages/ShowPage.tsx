@@ -1,4 +1,7 @@
+import { useQuery } from '@tanstack/react-query';
+import { ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
+import { myOrdersQuery } from '@/features/orders/api';
 import { hasPlaces, type Show } from '@/features/shows/api';
 import { useAvailability } from '@/features/shows/availability';
 import { BuyTickets } from '@/features/shows/BuyTickets';
@@ -53,7 +56,21 @@ function Sale({ show }: { show: Show }) {
           {status === 'scheduled' && show.saleOpensAt ? words.opens(venueTime(show.saleOpensAt, show.timeZone)) : status === 'cancelled' && words.cancelled}
         </Notice>
       )}
+      {status === 'on_sale' && soldOut.length > 0 && <OwnHolds showId={show.id} />}
       {isSelling && show.waitingRoom ? <WaitingRoom showId={show.id}>{tickets}</WaitingRoom> : tickets}
     </>
   );
+}
+
+/** The buyer's own unpaid orders may be why a category is sold out. The waiting list shows its offers itself. */
+function OwnHolds({ showId }: { showId: string }) {
+  const user = useCurrentUser();
+  const orders = useQuery({ ...myOrdersQuery, enabled: Boolean(user) }).data ?? [];
+  return orders
+    .filter((order) => order.showId === showId && !order.offer && (order.status === 'created' || order.status === 'awaiting:payment'))
+    .map(({ id, tickets }) => (
+      <Notice key={id} tone="good" title={words.held(tickets?.length ?? 1)} actions={<ButtonLink to={`/orders/${id}`}>{words.toOrder}</ButtonLink>}>
+        {words.heldBody}
+      </Notice>
+    ));
 }

@@ -28,6 +28,9 @@ export const showTexts = {
     by: (organizer: string) => `Presented by ${organizer}`,
     opens: (when: string) => `The sale opens on ${when}.`,
     cancelled: 'All buyers are refunded.',
+    held: (count: number) => `You are holding ${counted(count, 'ticket')}`,
+    heldBody: 'They are yours once you pay. Nobody else can buy them meanwhile, so they do not count as available below.',
+    toOrder: 'Go to the order',
   },
   buy: {
     title: 'Tickets',

@@ -30,9 +30,12 @@ export function MyTickets() {
       <Empty
         title={mineTexts.mine.empty}
         action={
-          <ButtonLink look="primary" to="/tickets/new">
-            {sellingTexts.listing.sellTitle}
-          </ButtonLink>
+          <>
+            <ButtonLink look="primary" to="/wallet">
+              {sellingTexts.listing.resell}
+            </ButtonLink>
+            <ButtonLink to="/tickets/new">{sellingTexts.listing.sellTitle}</ButtonLink>
+          </>
         }
       >
         {mineTexts.mine.emptyBody}

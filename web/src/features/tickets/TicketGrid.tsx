@@ -104,10 +104,10 @@ function NothingFor({ search, onClear }: { search: TicketSearch; onClear: () => 
       title={texts.list.empty}
       action={
         <>
-          <ButtonLink look="primary" to="/tickets/new">
-            {texts.list.emptyAction}
+          <ButtonLink look="primary" to="/shows">
+            {texts.nav.browseShows}
           </ButtonLink>
-          <ButtonLink to="/shows">{texts.nav.browseShows}</ButtonLink>
+          <ButtonLink to="/tickets/new">{texts.list.emptyAction}</ButtonLink>
         </>
       }
     >

@@ -19,17 +19,19 @@ import { AisleChoices, ColumnChoices } from './SeatChoices';
 import { type Reading, readSeats, type SeatFile, seatsPath } from './seatFile';
 import { sellerTexts } from './texts';
 import { upload } from './upload';
+import { type OnUnsaved, useUnsaved } from './useUnsaved';
 
 const words = sellerTexts.seats;
 const allFree = (): SeatState => 'free';
 
-export function SeatImport({ show }: { show: Show }) {
+export function SeatImport({ show, onUnsaved }: { show: Show; onUnsaved?: OnUnsaved }) {
   const current = useQuery(planQuery(show)).data;
   const [share, setShare] = useState(0);
   const [source, setSource] = useState<SeatFile>();
   // The last reading stays on the page while a changed choice is previewed.
   const [{ found, columns, error }, setReading] = useState<Reading>({});
   const preview = useMutation({ mutationFn: (next: SeatFile) => readSeats(show.id, next, setShare) });
+  useUnsaved(found !== undefined || preview.isPending, onUnsaved);
   const change = (next: SeatFile) => {
     setSource(next);
     preview.mutate(next, { onSuccess: setReading });

@@ -16,6 +16,7 @@ import { type Show, showKey } from '../api';
 import css from '../shows.module.css';
 import { type CategoryDraft, CategoryFields } from './CategoryFields';
 import { sellerTexts } from './texts';
+import { type OnUnsaved, useUnsaved } from './useUnsaved';
 
 const words = sellerTexts.form;
 type Name = keyof typeof words.labels;
@@ -30,11 +31,12 @@ const draftsOf = (show: Show, currency: Currency): CategoryDraft[] =>
     isFixed: show.status !== 'draft' || (Boolean(seats) && !sharesWith),
   }));
 
-export function ShowForm({ show }: { show?: Show }) {
+export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsaved }) {
   const client = useQueryClient();
   const currency = useCurrency();
   const id = useId();
   const [edits, setEdits] = useState<Edits>(show ? {} : { timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone });
+  useUnsaved(Object.keys(edits).length > 0, onUnsaved);
   const categories = edits.categories ?? (show ? draftsOf(show, currency) : []);
   const save = useMutation({
     mutationFn: (sent: Edits) => {

@@ -11,9 +11,12 @@ import { sellerTexts } from './texts';
 const words = sellerTexts.stage;
 type Action = 'publish' | 'stop' | 'cancel';
 
-export function StageControls({ show }: { show: Show }) {
+/** `unsaved` says what the seller must finish before the sale can start. */
+export function StageControls({ show, unsaved }: { show: Show; unsaved: string[] }) {
   const client = useQueryClient();
   const [isAsking, setAsking] = useState(false);
+  const [wasRefused, setRefused] = useState(false);
+  if (wasRefused && unsaved.length === 0) setRefused(false);
   const move = useMutation({
     mutationFn: (action: Action) => command<Show>('POST', `/api/shows/${show.id}/${action}`, {}),
     onSuccess: (moved) => {
@@ -22,7 +25,7 @@ export function StageControls({ show }: { show: Show }) {
     },
   });
   const button = (action: Action, label: string) => (
-    <Button look={action === 'stop' ? 'plain' : 'primary'} busy={move.isPending} onClick={() => move.mutate(action)}>
+    <Button look={action === 'stop' ? 'plain' : 'primary'} busy={move.isPending} onClick={() => (action === 'publish' && unsaved.length > 0 ? setRefused(true) : move.mutate(action))}>
       {label}
     </Button>
   );
@@ -51,6 +54,11 @@ export function StageControls({ show }: { show: Show }) {
       {isAsking && (
         <Notice tone="bad" title={words.sure} actions={confirmation}>
           {status !== 'draft' && words.consequence}
+        </Notice>
+      )}
+      {wasRefused && (
+        <Notice tone="bad" title={words.notStarted}>
+          {unsaved.join(' ')}
         </Notice>
       )}
       <ErrorNotice error={move.error} />

@@ -29,7 +29,7 @@ export const sellerTexts = {
       limitPerBuyer: 'Tickets. Empty: no limit.',
       waitingRoom: 'How many may shop at once. Empty: no waiting room.',
       offerMinutes: 'Minutes for which an offer is held. Empty: a day.',
-      resaleCapPercent: 'Percent of the original price. Optional.',
+      resaleCapPercent: 'Percent of the original price. Empty: no cap. 0 forbids resale.',
     } as Record<string, string>,
     categories: 'Categories and prices',
     categoriesHint: 'For general admission, add a category with a capacity. Seated categories can also come with the seats. A price of 0 makes tickets free.',
@@ -91,6 +91,9 @@ export const sellerTexts = {
   stage: {
     publish: 'Publish',
     resume: 'Resume selling',
+    notStarted: 'The sale has not started',
+    unsavedSeats: 'Import or discard the previewed seats first.',
+    unsavedDetails: 'Save your changes to the details first.',
     stop: 'Stop selling',
     cancel: 'Cancel the show',
     discard: 'Discard the draft',
