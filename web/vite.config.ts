@@ -41,7 +41,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0, // the Content-Security-Policy allows no data: fonts
     reportCompressedSize: false,
-    rollupOptions: { output: { experimentalMinChunkSize: 300 } }, // bytes; a smaller file costs more than it saves
+    rollupOptions: { output: { experimentalMinChunkSize: 700 } }, // bytes; a smaller file costs more than it saves
   },
   server: {
     proxy: { '/api': process.env.USHER_URL ?? 'http://127.0.0.1:3000' },

@@ -79,7 +79,7 @@ export const texts = {
     end: 'That is all there is.',
     results: (count: string, more: boolean) => `${more ? 'More than ' : ''}${count} for sale`,
     empty: 'No single tickets are listed',
-    emptyBody: 'Tickets for shows are on each show’s page. A single ticket appears here the moment it is listed.',
+    emptyBody: 'Each show sells its tickets on its own page.',
     emptyAction: 'Sell a ticket',
     noMatch: ['Nothing matches “', '”'], // around what was searched for
     noMatchBody: 'Try a shorter search. New tickets that match will show up by themselves.',
