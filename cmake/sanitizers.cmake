@@ -6,7 +6,7 @@ if(USHER_ASAN)
   target_compile_options(usher_flags INTERFACE ${sanitizers})
   target_link_options(usher_flags INTERFACE ${sanitizers})
 
-  add_library(sanitizer_hooks OBJECT ${PROJECT_SOURCE_DIR}/tests/support/sanitizer_hooks.cpp)
+  add_library(sanitizer_hooks OBJECT ${PROJECT_SOURCE_DIR}/cmake/sanitizer_hooks.cpp)
   target_compile_definitions(sanitizer_hooks PRIVATE
                              USHER_REPORT_FOLDER="${PROJECT_BINARY_DIR}/sanitizer-reports")
   target_link_libraries(usher_flags INTERFACE $<BUILD_INTERFACE:$<TARGET_OBJECTS:sanitizer_hooks>>)
