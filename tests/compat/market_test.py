@@ -22,8 +22,15 @@ def without_tokens(mails):
     return [mail | {"text": re.sub(r"#token=\w+", "#token", mail["text"])} for mail in mails]
 
 
+# Wrong results of a release that docs/upgrading.md lists. Each request must now get the response
+# that was recorded for another one.
+CORRECTED = {(caller, f"GET /shows/$show_draft/{path}"): (caller, "GET /shows/$show_draft")
+             for caller in ("stranger", "buyer") for path in ("queue", "waiting-list")}
+
+
 class Replaying(unittest.TestCase):
     maxDiff = None
+    has_former_nodes = False  # which still give the wrong results
 
     def releases(self, name):
         self.assertTrue(RELEASES)
@@ -39,6 +46,12 @@ class Replaying(unittest.TestCase):
 
     def changed(self, node, old):
         new = response_of(self.client(node).send(*old["request"]))
+        model = CORRECTED.get(tuple(old["request"][:2]))
+        if model and not (self.has_former_nodes and new["status"] == old["response"]["status"]):
+            right = next(each for each in self.recorded["reads"]
+                         if tuple(each["request"][:2]) == model)
+            self.assertEqual(right["response"]["status"], 404)
+            old = right | {"request": old["request"]}
         return [f"{old['request']} {path}: was {was!r}, is {now!r}"
                 for path, (was, now) in differences(old["response"], new, old["varies"]).items()]
 
@@ -97,6 +110,8 @@ class Replay(Replaying):
 
 
 class Mixed(Replaying):
+    has_former_nodes = True
+
     @needs_raft
     @unittest.skipUnless("USHER_FORMER" in os.environ, "USHER_FORMER is not set")
     def test_nodes_of_this_and_the_last_release_answer_each_other(self):

@@ -86,6 +86,8 @@ class Selling(ShopTest):
         for method in ("POST", "DELETE"):
             for path in ("/queue", "/waiting-list"):
                 self.call(method, path, expect=404, headers=self.buyer)
+        self.assertEqual((self.get("/queue"), self.get("/waiting-list")),
+                         ({"status": "open"}, {"status": "none"}))
         self.call("POST", "/publish")
         for method, path in [("PUT", ""), ("PUT", "/seats"), ("POST", "/stop"), ("POST", "/cancel"),
                              ("POST", "/publish"), ("GET", "/sales"), ("GET", "/sales.csv")]:

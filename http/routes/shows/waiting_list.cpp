@@ -5,6 +5,7 @@
 #include "http/requests/order_request.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sessions.hpp"
+#include "http/routes/shows/show_access.hpp"
 #include "http/routes/shows/waiting_room.hpp"
 #include "http/views/problem.hpp"
 
@@ -49,9 +50,10 @@ asio::awaitable<Response> use_waiting_list(Context& context, const Request& requ
   auto asking_who = signed_in(context, request);
   const auto session = co_await std::move(asking_who);
   if (!session) co_return session.error();
-  const auto show = ShowId::parse(request.path_param("id"));
-  if (!show) co_return not_found();
-  auto task = waiting_list_task(context, request, *show, session->user);
+  auto finding = visible_show(context, request);
+  const auto show = co_await std::move(finding);
+  if (!show) co_return show.error();
+  auto task = waiting_list_task(context, request, show->id, session->user);
   if (!task) co_return task.error();
   const bool joins = request.method == "POST";
   auto asking = result_of(*std::move(task));

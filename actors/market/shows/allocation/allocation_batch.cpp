@@ -16,7 +16,7 @@ std::size_t AllocationBatch::tickets_in(const Allocator::Command& command) {
 }
 
 void AllocationBatch::run(Transaction::Done done) {
-  if (!stock_ || !stock_->inventory.show().was_published) {
+  if (!stock_) {
     for (Request& request : requests_) request.answer.emplace(refused_for(Rejection::not_found));
     return transaction_.commit(std::move(done));
   }

@@ -1,6 +1,6 @@
 // The protocol of a show's allocator: the actor through which every hold, sale and release of the
 // show's tickets passes. It has no events of its own. It is asked like an aggregate, and `State` is
-// its answer. Every command is rejected as not_found unless the show was published.
+// its answer. Every command is rejected as not_found if the show does not exist.
 #pragma once
 
 #include <cstddef>

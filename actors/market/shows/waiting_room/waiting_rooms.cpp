@@ -1,6 +1,7 @@
 #include "actors/market/shows/waiting_room/waiting_rooms.hpp"
 
 #include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/domain/permission.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/market/shows/waiting_room/room_host.hpp"
@@ -44,8 +45,11 @@ auto WaitingRooms::enter(Invocation call, ShowId id, WaitingRoom::Action action,
   if (!show) co_return tl::unexpected{show.error()};
   Visited visited{show->state};
   const TimeMs now = call.market.now();
-  if (!show->state->was_published) co_return rejected_as(Rejection::not_found);
+  const bool is_draft = !show->state->was_published;
+  if (is_draft && !may(call.caller, Action::view_draft, show->state->seller))
+    co_return rejected_as(Rejection::not_found);
   if (!has_room(*show->state, now)) co_return visited;
+  if (is_draft) co_return rejected_as(Rejection::not_found);
 
   const RoomId room{id.bytes()};
   visited.visitor = visitor_id(options_.token_key, room, call.user());
