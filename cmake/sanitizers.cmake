@@ -5,11 +5,6 @@ if(USHER_ASAN)
       -fno-omit-frame-pointer)
   target_compile_options(usher_flags INTERFACE ${sanitizers})
   target_link_options(usher_flags INTERFACE ${sanitizers})
-
-  add_library(sanitizer_hooks OBJECT ${PROJECT_SOURCE_DIR}/cmake/sanitizer_hooks.cpp)
-  target_compile_definitions(sanitizer_hooks PRIVATE
-                             USHER_REPORT_FOLDER="${PROJECT_BINARY_DIR}/sanitizer-reports")
-  target_link_libraries(usher_flags INTERFACE $<BUILD_INTERFACE:$<TARGET_OBJECTS:sanitizer_hooks>>)
 endif()
 
 if(USHER_TSAN)

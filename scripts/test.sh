@@ -3,7 +3,7 @@
 
 selection=(--label-exclude '^long$')  # ctest arguments; --long clears them
 
-# Every program of the asan preset writes its reports there (cmake/sanitizer_hooks.cpp).
+# Every program of the asan preset writes its reports there (tests/support/sanitizer_hooks.cpp).
 readonly sanitizer_reports=build/asan/sanitizer-reports
 
 check_sanitizer_reports() {  # FOLDER: prints the reports, and fails if there are any

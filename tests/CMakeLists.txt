@@ -6,6 +6,13 @@ if(MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 
+if(USHER_ASAN)  # every program gets these, also the servers
+  add_library(sanitizer_hooks OBJECT support/sanitizer_hooks.cpp)
+  target_compile_definitions(sanitizer_hooks PRIVATE
+                             USHER_REPORT_FOLDER="${PROJECT_BINARY_DIR}/sanitizer-reports")
+  target_link_libraries(usher_flags INTERFACE $<BUILD_INTERFACE:$<TARGET_OBJECTS:sanitizer_hooks>>)
+endif()
+
 add_library(usher_test_main OBJECT support/main.cpp support/source_folder.cpp)
 target_link_libraries(usher_test_main PUBLIC usher_flags dep_doctest)
 set_source_files_properties(support/source_folder.cpp PROPERTIES COMPILE_DEFINITIONS
