@@ -6,10 +6,11 @@ if(MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 
-if(USHER_ASAN)  # every program gets these, also the servers
-  add_library(sanitizer_hooks OBJECT support/sanitizer_hooks.cpp)
-  target_compile_definitions(sanitizer_hooks PRIVATE
-                             USHER_REPORT_FOLDER="${PROJECT_BINARY_DIR}/sanitizer-reports")
+# Defined in every preset, so that the linter finds its flags.
+add_library(sanitizer_hooks OBJECT EXCLUDE_FROM_ALL support/sanitizer_hooks.cpp)
+target_compile_definitions(sanitizer_hooks PRIVATE
+                           USHER_REPORT_FOLDER="${PROJECT_BINARY_DIR}/sanitizer-reports")
+if(USHER_ASAN)  # every program gets them, also the servers
   target_link_libraries(usher_flags INTERFACE $<BUILD_INTERFACE:$<TARGET_OBJECTS:sanitizer_hooks>>)
 endif()
 
