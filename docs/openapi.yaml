@@ -4007,7 +4007,7 @@ components:
         seats: {type: array, items: {type: string}, description: 'The two neighbours.'}
     SeatPreview:
       type: object
-      required: [seats, categories, warnings, warningCount, plan]
+      required: [seats, categories, plan]
       properties:
         seats: {type: integer}
         categories: {type: array, items: {$ref: '#/components/schemas/PreviewCategory'}}

@@ -2728,9 +2728,9 @@ export interface components {
         SeatPreview: {
             seats: number;
             categories: components["schemas"]["PreviewCategory"][];
-            warnings: components["schemas"]["SeatWarning"][];
+            warnings?: components["schemas"]["SeatWarning"][];
             /** @description Includes those that are not listed. */
-            warningCount: number;
+            warningCount?: number;
             columns?: components["schemas"]["SeatColumns"];
             plan: components["schemas"]["SeatPlan"];
         };

@@ -38,7 +38,7 @@ export function ColumnChoices({ columns, source, onChange }: Props & { columns: 
   );
 }
 
-export function AisleChoices({ found: { warnings, warningCount }, source, onChange }: Props & { found: SeatPreview }) {
+export function AisleChoices({ found: { warnings = [], warningCount = 0 }, source, onChange }: Props & { found: SeatPreview }) {
   const choose = (aisles: SeatFile['aisles']) => onChange({ ...source, aisles });
   const add = (id: number) => choose(source.aisles === 'all' ? 'all' : [...source.aisles, id]);
   return (
