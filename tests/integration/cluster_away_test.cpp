@@ -73,7 +73,7 @@ TEST_CASE("a node that was away while its cluster changed has everything when it
   constexpr int away = 3, leaver = 2;
   const Arguments short_holds{"--set", "orders.lifetime=3s",  "--set", "cluster.spread_leads_at=0",
                               "--set", "cluster.replicas=all"};
-  Shop shop;
+  Shop shop{short_holds};
   for (const int node : all_nodes) shop.start(node, short_holds);
   REQUIRE(shop.becomes_ready());
   const auto held = Client{shop.port(away), "seller"}.offer();

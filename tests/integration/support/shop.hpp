@@ -26,8 +26,9 @@ class Shop {
   // The first ones found it, the others join.
   explicit Shop(int founders) : founders_(founders) {}
   // Three stopped nodes. With USHER_TEST_GROWN they already are a cluster that grew from node 1.
-  Shop() : Shop(std::getenv("USHER_TEST_GROWN") ? 1 : 3) {
-    if (founders_ == 1) grow();
+  // That node was first started with `founding`, for settings that count only then.
+  explicit Shop(const Arguments& founding = {}) : Shop(std::getenv("USHER_TEST_GROWN") ? 1 : 3) {
+    if (founders_ == 1) grow(founding);
   }
 
   void start(int node, Arguments more = {}, const Environment& environment = test_secrets()) {
@@ -71,7 +72,7 @@ class Shop {
   }
 
  private:
-  void grow();
+  void grow(const Arguments& founding);
   static std::size_t index(int node) { return static_cast<std::size_t>(node - 1); }
 
   const int founders_;
@@ -114,8 +115,8 @@ inline bool add_node(Shop& shop, int node, const Arguments& more = {},
   return added.get();
 }
 
-inline void Shop::grow() {
-  start(1);
+inline void Shop::grow(const Arguments& founding) {
+  start(1, founding);
   for (const int node : {2, 3}) {
     const auto has_joined = [&] { return shown((*this)[1], node).value("state", "") == "member"; };
     if (!add_node(*this, node) || !testing::eventually(has_joined))
