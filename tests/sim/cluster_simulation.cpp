@@ -493,7 +493,7 @@ class ClusterSimulation {
     cluster_weather_.changes = cluster_weather_.lost_disks = 0;
     if (plan_.nodes == 1) cluster_weather_.jumps = 0;  // whose clock would be right?
     if (plan_.seed % 2 == 0)
-      for (auto& member : members_) member->version = link_version - 1;
+      for (auto& member : members_) member->version = older_link_version;
     const auto stop = [this](Member& member) {
       stop_abruptly(member);
       member.back_at = network_.step + 1;

@@ -292,7 +292,7 @@ void Operators::begin() {
       operation.node = 0;
       // Back again, too: two neighbouring versions run side by side.
       operation.version = at(free.front()).version == link_version
-                              ? static_cast<std::uint16_t>(link_version - 1)
+                              ? older_link_version
                               : link_version;
       break;
     case Kind::restore:

@@ -113,7 +113,7 @@ std::optional<Standing> Switchboard::next_standing() const {
     // The replication factor travels with the version, so the first revision cannot miss it.
     if (founds && next->phase == Phase::founded && options_.replicas != replicas_all &&
         newer_version(*next) >= link_version_of_metadata_log) {
-      next->version = link_version_of_metadata_log;
+      next->version = *newer_version(*next);
       next->layout.replicas = options_.replicas;
     }
     return founds && founds_from_ms_ != 0 ? std::nullopt : next;
