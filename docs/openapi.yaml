@@ -37,14 +37,16 @@ info:
     is older than the restore and version 3 was written after it. Always send the value of the
     `ETag` header. The ETag of an order that has not ended is weak, because `expiresInMs` runs
     on while the version stays; If-Match ignores the weakness.
-    PUT and DELETE honour `If-None-Match` as well (412). A change under a
-    condition that its operation does not support (`If-Unmodified-Since`, or any condition on a POST)
+    Every PUT and DELETE takes `If-Match`, and so do the POSTs that change a ticket or a show.
+    Changes of tickets and orders honour `If-None-Match` as well (412). A change under a
+    condition that its operation does not support (`If-Unmodified-Since`, or a condition on any other POST)
     is 400, and is not applied. So is one with `Content-Range`. Resources have no modification
     date, so reads ignore date conditions.
 
-    **Idempotency**: POST of tickets, orders and payments, PUT of tickets and signing up take an
-    `Idempotency-Key`. A repeat that asks for the same, in whatever spelling of its JSON, gets the
-    first answer, also after a crash; another request under the same key is 422.
+    **Idempotency**: every write accepts an `Idempotency-Key`. A repeat that asks for the same, in
+    whatever spelling of its JSON, changes nothing and gets the first status, also after a crash.
+    Its body may show the present state. Another request under the same key is 422. The operations
+    that do not list the header are safe to repeat, and ignore it.
     A request that was refused may be repeated under its key. Only a declined payment stays declined:
     another try with the same card is another request, with a key of its own.
 
@@ -166,9 +168,12 @@ paths:
     delete:
       tags: [users]
       operationId: closeAccount
-      summary: Close the account and withdraw its unsold listings.
+      summary: Close the account, withdraw its unsold listings and leave its waiting lists.
       description: Refused while it has an open order, a reserved listing or an upcoming show.
       security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
       requestBody:
         required: true
         content:
@@ -186,6 +191,8 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -195,13 +202,18 @@ paths:
       operationId: exportAccount
       summary: Download the account's data.
       security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/After'}
       responses:
         '200':
-          description: Up to 10,000 rows of each list.
+          description: One part, with up to 10,000 rows of each list. If `truncated` is true, `Link` leads to the next part.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AccountData'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '410': {$ref: '#/components/responses/Gone'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -211,6 +223,8 @@ paths:
       operationId: changePassword
       summary: Change the password and end all other sessions.
       security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
         content:
@@ -231,6 +245,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -252,6 +267,8 @@ paths:
       tags: [users]
       operationId: requestPasswordReset
       summary: Mail a reset link, at most three times an hour.
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
         content:
@@ -271,6 +288,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -279,6 +297,8 @@ paths:
       tags: [users]
       operationId: resetPassword
       summary: Set a new password with the token of a reset link.
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
         content:
@@ -298,6 +318,7 @@ paths:
               schema: {$ref: '#/components/schemas/User'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '403': {$ref: '#/components/responses/ForeignPage'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -307,6 +328,8 @@ paths:
       operationId: requestConfirmation
       summary: Mail another confirmation link, at most three times an hour.
       security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '202':
           description: Accepted.
@@ -316,6 +339,7 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -324,6 +348,8 @@ paths:
       tags: [users]
       operationId: confirmAddress
       summary: Confirm an address with the token of its link.
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
         content:
@@ -342,6 +368,7 @@ paths:
               schema: {type: object, maxProperties: 0}
         '400': {$ref: '#/components/responses/BadRequest'}
         '403': {$ref: '#/components/responses/ForeignPage'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -435,6 +462,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Id'
         - $ref: '#/components/parameters/QueueToken'
+        - {$ref: '#/components/parameters/IfMatchETag'}
       responses:
         '200':
           description: The caller is outside.
@@ -444,6 +472,7 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -481,10 +510,15 @@ paths:
     post:
       tags: [operations]
       operationId: blockAccount
-      summary: Block an account and end its sessions.
+      summary: Block an account and stop all that it has under way.
+      description: |
+        Ends its sessions, stops its shows, suspends its listings, withdraws its resales, cancels the
+        unpaid orders of all these and its own, leaves its waiting lists and revokes its staff links.
+        After a 503, repeat the request to finish the work.
       security: [{operator: []}]
       parameters:
         - $ref: '#/components/parameters/Id'
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
         content:
@@ -505,6 +539,7 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -512,10 +547,11 @@ paths:
     post:
       tags: [operations]
       operationId: unblockAccount
-      summary: Let a blocked account sign in again.
+      summary: Let a blocked account sign in again, and put its suspended listings back on sale.
       security: [{operator: []}]
       parameters:
         - $ref: '#/components/parameters/Id'
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
         content:
@@ -536,6 +572,7 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -548,6 +585,8 @@ paths:
       security: [{operator: []}]
       parameters:
         - $ref: '#/components/parameters/Id'
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatch'}
       requestBody:
         required: true
         content:
@@ -565,6 +604,41 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/shows/{id}:
+    delete:
+      tags: [operations]
+      operationId: takeDownShow
+      summary: Cancel a show and remove its text. It is then 404 to everybody but its seller.
+      description: The reason may be sent as `?reason=` instead.
+      security: [{operator: []}]
+      parameters:
+        - $ref: '#/components/parameters/Id'
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatch'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [reason]
+              properties:
+                reason: {type: string}
+            example: {reason: Reported as fraud}
+      responses:
+        '204':
+          description: Taken down. Its orders are refunded in the background.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -572,7 +646,7 @@ paths:
     get:
       tags: [operations]
       operationId: listAudit
-      summary: The operator's look-ups, blocks and takedowns, newest first.
+      summary: The operator's look-ups, blocks, takedowns and cancellations, newest first.
       security: [{operator: []}]
       parameters:
         - $ref: '#/components/parameters/Limit'
@@ -592,7 +666,7 @@ paths:
     get:
       tags: [operations]
       operationId: getOutbox
-      summary: Mail that waits to be sent.
+      summary: Mail that waits to be sent, and the newest that has failed.
       security: [{operator: []}]
       responses:
         '200':
@@ -601,6 +675,50 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Outbox'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/mail/failed:
+    get:
+      tags: [operations]
+      operationId: listFailedMail
+      summary: Mail that was refused or has expired, newest first.
+      security: [{operator: []}]
+      parameters:
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/After'
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Mail'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/mail/{id}/resend:
+    post:
+      tags: [operations]
+      operationId: resendMail
+      summary: Put a failed mail back into the outbox, or make a waiting one due now.
+      security: [{operator: []}]
+      parameters:
+        - $ref: '#/components/parameters/Id'
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204':
+          description: The mail is due.
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          description: "`mail_not_resendable`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -757,7 +875,11 @@ paths:
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
+        '202':
+          description: "The caller offers this ticket for resale, and a buyer has reserved it. The offer ends with that order, unless it is paid."
+          content: {application/json: {schema: {type: object, maxProperties: 0}}}
         '204':
           description: "Done."
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -765,9 +887,10 @@ paths:
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
-          description: "`resale_in_progress`: the caller offers this ticket for resale, and a buyer has reserved it."
+          description: "`resale_in_progress`, instead of 202 until all nodes of a cluster run 0.4.0."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
         '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -811,7 +934,7 @@ paths:
         - {$ref: '#/components/parameters/IfNoneMatch'}
       responses:
         '200':
-          description: Orders.
+          description: Orders. A page also ends once it has 20,000 tickets.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Link: {$ref: '#/components/headers/Link'}
@@ -836,6 +959,9 @@ paths:
 
         The ticket is held until `expiresAt`; then the order becomes cancelled, unless it was paid
         or is being paid. Reserved or sold already: 400 "Ticket is already reserved".
+
+        The shop may limit a buyer's unpaid tickets (400 `too_many_unpaid_places`) and orders that
+        ended unpaid (429 `too_many_holds`).
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -899,8 +1025,10 @@ paths:
       tags: [orders]
       operationId: joinWaitingList
       summary: Wait for returned tickets.
-      description: A repeat keeps the position. A different request moves the caller to the end.
+      description: A repeat keeps the position. A different request moves the caller to the end. The limits on unpaid orders apply as in createOrder.
       security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         content:
           application/json:
@@ -920,6 +1048,8 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
     delete:
@@ -927,11 +1057,16 @@ paths:
       operationId: leaveWaitingList
       summary: Leave the waiting list. To decline an offer, cancel its order.
       security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
       responses:
         '204': {description: The caller is not on the list.}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/orders/{id}:
@@ -967,6 +1102,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204': {description: Cancelled.}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -974,6 +1110,37 @@ paths:
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/hold:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    delete:
+      tags: [orders]
+      operationId: endHold
+      summary: Cancel a buyer's unpaid order, as its seller or the operator.
+      description: |
+        The buyer is told by mail. A complete order gets 400, and so does one whose payment is in
+        flight. The operator must give a `reason` for the audit log, in the body or as `?reason=`.
+        A resale's hold can be ended by the original seller, but not by the reseller.
+      security: [{session: []}, {bearer: []}, {operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatch'}
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, properties: {reason: {type: string}}}
+      responses:
+        '204': {description: 'Cancelled, now or earlier.'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/orders/{id}/history:
@@ -1177,10 +1344,14 @@ paths:
     post:
       tags: [payments]
       operationId: createRefund
-      summary: Refund a paid order.
+      summary: Refund a paid order, or give free tickets back.
       description: |
         For the seller and the operator. A ticket is refunded at most once. The order stays
         `complete`.
+
+        The holder of a free ticket may give it back, unless it is used or a buyer has reserved it. It
+        then goes back on sale, whatever `relist` says. Without `ticketIds`, the holder gives back all
+        tickets of the order that they hold, and gets 401 if one of them is not free.
       security: [{session: []}, {bearer: []}, {operator: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
@@ -1207,8 +1378,11 @@ paths:
               schema: {$ref: '#/components/schemas/Refund'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Unconfirmed'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          description: "`ticket_used` or `resale_in_progress`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -1275,12 +1449,14 @@ paths:
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatch'}
       responses:
         '200':
           description: "The ticket afterwards."
           content: {application/json: {schema: {$ref: '#/components/schemas/Pass'}}}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Unconfirmed'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           description: "`ticket_used`, `resale_in_progress` or `too_many_reissues`."
@@ -1288,6 +1464,8 @@ paths:
         '410':
           description: "`ticket_void`."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1296,9 +1474,14 @@ paths:
       tags: [admission]
       operationId: transferTicket
       summary: Give the ticket to another account.
+      description: |
+        With `tickets.transfer_needs_confirmation`, the recipient gets no code until their address is
+        confirmed. If the shop also sends no mail, an unconfirmed recipient is 400 `address_unconfirmed`.
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatch'}
       requestBody:
         content:
           application/json:
@@ -1313,7 +1496,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Pass'}}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Unconfirmed'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           description: "`ticket_used`, `resale_in_progress` or `too_many_reissues`."
@@ -1321,6 +1504,8 @@ paths:
         '410':
           description: "`ticket_void`."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1332,6 +1517,8 @@ paths:
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatch'}
       requestBody:
         content:
           application/json:
@@ -1346,7 +1533,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Pass'}}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Unconfirmed'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           description: "`ticket_used`, `resale_in_progress` or `too_many_reissues`."
@@ -1354,6 +1541,8 @@ paths:
         '410':
           description: "`ticket_void`."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1364,19 +1553,26 @@ paths:
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatch'}
       responses:
         '200':
           description: "The ticket afterwards."
           content: {application/json: {schema: {$ref: '#/components/schemas/Pass'}}}
+        '202':
+          description: "A buyer has reserved the ticket. The offer ends with that order, unless it is paid."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Pass'}}}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Unconfirmed'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
-          description: "`ticket_used`, `resale_in_progress` or `too_many_reissues`."
+          description: "`resale_in_progress`, instead of 202 until all nodes of a cluster run 0.4.0."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
         '410':
           description: "`ticket_void`."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1388,6 +1584,8 @@ paths:
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatch'}
       requestBody:
         content:
           application/json:
@@ -1403,6 +1601,8 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1412,6 +1612,8 @@ paths:
       operationId: checkIn
       summary: Admit a ticket once.
       security: [{session: []}, {bearer: []}, {staff: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         content:
           application/json:
@@ -1448,6 +1650,7 @@ paths:
         '410':
           description: "`code_replaced`, `ticket_void` or `code_key_revoked`."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1460,6 +1663,8 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/Id'}
         - {name: scanId, in: query, description: Undo only this scan., schema: {$ref: '#/components/schemas/Id'}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatch'}
       responses:
         '204':
           description: "Done."
@@ -1467,6 +1672,8 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1534,6 +1741,8 @@ paths:
       operationId: createStaffLink
       summary: Create a link that can only check tickets in.
       security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         content:
           application/json:
@@ -1544,7 +1753,7 @@ paths:
                 showId: {$ref: '#/components/schemas/Id', description: "Limits the link to this show."}
       responses:
         '201':
-          description: "The only response with the token."
+          description: "Only this response and its repeats have the token."
           content: {application/json: {schema: {$ref: '#/components/schemas/StaffLink'}}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
@@ -1553,6 +1762,7 @@ paths:
         '409':
           description: "`too_many_staff_links`."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1564,12 +1774,16 @@ paths:
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
       responses:
         '204':
           description: "Done."
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1591,6 +1805,8 @@ paths:
       operationId: rotateTicketKey
       summary: Add a key for new codes. Existing codes stay valid.
       security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '201':
           description: "The keys afterwards."
@@ -1600,6 +1816,7 @@ paths:
         '409':
           description: "`too_many_keys`."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1611,6 +1828,8 @@ paths:
       security: [{operator: []}]
       parameters:
         - {name: id, in: path, required: true, description: "The key's `kid`.", schema: {type: string}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
       responses:
         '200':
           description: "The keys afterwards."
@@ -1621,6 +1840,8 @@ paths:
         '409':
           description: "`key_in_use`."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1632,7 +1853,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
-        - {name: q, in: query, description: 'Words of the title, venue or description.', schema: {type: string}}
+        - {name: q, in: query, description: 'Words of the title, venue, address or description.', schema: {type: string}}
         - {name: from, in: query, description: 'First date at the venue, such as 2027-06-14, or an instant. By default 24 hours ago.', schema: {type: string}}
         - {name: to, in: query, description: 'Last date at the venue, or an instant.', schema: {type: string}}
       responses:
@@ -1669,6 +1890,9 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
+        '409':
+          description: "`too_many_shows`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
         '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1683,7 +1907,7 @@ paths:
         - {$ref: '#/components/parameters/After'}
       responses:
         '200':
-          description: One page, without `available`.
+          description: One page, without `available`. It also ends once it has about 4 MiB.
           headers: {Link: {$ref: '#/components/headers/Link'}}
           content:
             application/json:
@@ -1699,7 +1923,7 @@ paths:
     get:
       tags: [shows]
       operationId: getShow
-      summary: One show. Only its seller sees a draft.
+      summary: One show. Only its seller sees a draft or a show that was taken down.
       responses:
         '200':
           description: The show.
@@ -1715,10 +1939,14 @@ paths:
       summary: Change the given fields.
       description: |
         `categories` is the whole list, matched by name. A published show keeps its categories, but
-        their prices and capacities may change. Existing orders are not affected.
+        their prices and capacities may change. Existing orders keep their prices.
+
+        Tickets, resales and waiting-list offers follow the change in the background. If the title,
+        venue, address or times change, the current holders get a mail with a new PDF.
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
         content:
@@ -1735,6 +1963,7 @@ paths:
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/shows/{id}/publish:
@@ -1745,6 +1974,9 @@ paths:
       operationId: publishShow
       summary: Put a draft on sale, or resume a stopped sale.
       security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatch'}
       responses:
         '200':
           description: Done. A repeat changes nothing.
@@ -1755,6 +1987,8 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/shows/{id}/stop:
@@ -1763,8 +1997,11 @@ paths:
     post:
       tags: [shows]
       operationId: stopShow
-      summary: Stop selling. Sold tickets stay valid.
+      summary: Stop selling and reselling. Sold tickets stay valid.
       security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatch'}
       responses:
         '200':
           description: Done. A repeat changes nothing.
@@ -1775,6 +2012,8 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/shows/{id}/cancel:
@@ -1786,6 +2025,9 @@ paths:
       summary: Cancel the show for good, and refund and notify its buyers in the background.
       description: The operator must send a JSON body with a `reason` for the audit log.
       security: [{session: []}, {bearer: []}, {operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatch'}
       requestBody:
         content:
           application/json:
@@ -1800,6 +2042,8 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/shows/{id}/seats:
@@ -1842,6 +2086,8 @@ paths:
         - {name: xColumn, in: query, description: 'Title of the CSV column with the x position. Empty: none.', schema: {type: string}}
         - {name: yColumn, in: query, description: 'Title of the CSV column with the y position. Empty: none.', schema: {type: string}}
         - {name: aisles, in: query, description: 'Where to add aisles: `all` for every warning, or up to 200 IDs of warnings, separated by commas.', schema: {type: string}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatch'}
       requestBody:
         required: true
         content:
@@ -1859,6 +2105,8 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/Stale'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/shows/{id}/plan:
@@ -1949,6 +2197,31 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/holds:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [shows]
+      operationId: listHolds
+      summary: The show's unpaid orders by ID, for its seller and the operator.
+      description: Includes waiting-list offers and reserved resales.
+      security: [{session: []}, {bearer: []}, {operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Hold'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/Gone'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/seller/sales:
@@ -2155,6 +2428,9 @@ paths:
         `from` says where it begins: `start`, `now`, or a cursor of `GET /api/events`: an event's `id`, or the one of its `Link`. An existing subscription keeps its position; a different `from` is 409, unless a replay has moved it since. New `subjects` apply to what happens from now on. Unknown and
         response-only fields are 400.
       security: [{operator: []}, {service: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
       requestBody:
         required: true
         content:
@@ -2177,6 +2453,8 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '410': {$ref: '#/components/responses/Gone'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
     delete:
@@ -2184,6 +2462,9 @@ paths:
       operationId: deleteSubscription
       summary: Delete a subscription. The leases of its members are void.
       security: [{operator: []}, {service: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
       responses:
         '204':
           description: Deleted.
@@ -2191,6 +2472,8 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/WrongScope'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/subscriptions/{id}/next:
@@ -2260,6 +2543,8 @@ paths:
         A successful response means the acknowledgements are durable and the events are not
         redelivered. 409 lists each lease that has ended; the others are acknowledged.
       security: [{operator: []}, {service: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
         content:
@@ -2276,6 +2561,7 @@ paths:
         '403': {$ref: '#/components/responses/WrongScope'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/subscriptions/{id}/nack:
@@ -2289,6 +2575,8 @@ paths:
       description: |
         They are delivered again after the pause. After `deliveriesMax` failed deliveries an event is a dead letter.
       security: [{operator: []}, {service: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
         content:
@@ -2305,6 +2593,7 @@ paths:
         '403': {$ref: '#/components/responses/WrongScope'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/subscriptions/{id}/extend:
@@ -2318,6 +2607,8 @@ paths:
       description: >-
         The extension is capped by the maximum lease time. The response gives the time granted.
       security: [{operator: []}, {service: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
         content:
@@ -2334,6 +2625,7 @@ paths:
         '403': {$ref: '#/components/responses/WrongScope'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/subscriptions/{id}/replay:
@@ -2348,6 +2640,8 @@ paths:
         Leased events are redelivered once their leases end. Waiting consumers get an empty
         response.
       security: [{operator: []}, {service: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: false
         content:
@@ -2361,6 +2655,7 @@ paths:
         '403': {$ref: '#/components/responses/WrongScope'}
         '404': {$ref: '#/components/responses/NotFound'}
         '410': {$ref: '#/components/responses/Gone'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/subscriptions/{id}/letters:
@@ -2395,6 +2690,8 @@ paths:
       description: |
         Later events of its ticket or order that wait behind it are delivered.
       security: [{operator: []}, {service: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
         content:
@@ -2407,6 +2704,7 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/WrongScope'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/subscriptions/{id}/rotate:
@@ -2419,6 +2717,8 @@ paths:
       summary: Rotate a webhook's secret.
       description: During the overlap, events are also signed with the previous secret.
       security: [{operator: []}, {service: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: false
         content:
@@ -2437,6 +2737,7 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/WrongScope'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/subscriptions/{id}/attempts:
@@ -2480,6 +2781,8 @@ paths:
       operationId: resendDeadLetter
       summary: Deliver a dead letter once more.
       security: [{operator: []}, {service: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
         content:
@@ -2494,6 +2797,7 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/WrongScope'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/admin/tokens:
@@ -2524,6 +2828,8 @@ paths:
       description: >-
         The token is returned only once.
       security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
         content:
@@ -2538,6 +2844,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/admin/tokens/{id}:
@@ -2552,11 +2859,16 @@ paths:
       operationId: revokeServiceToken
       summary: Revoke a token and close its streams.
       security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
       responses:
         '204':
           description: Revoked.
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/config:
@@ -2648,6 +2960,7 @@ paths:
       security: [{operator: []}]
       parameters:
         - $ref: '#/components/parameters/Id'
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
         content:
@@ -2672,6 +2985,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/admin/cluster:
@@ -2793,12 +3107,15 @@ paths:
       operationId: removeNode
       summary: Remove a node permanently, even if it is down.
       security: [{operator: []}, {service: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IfMatchETag'}
       responses:
         '200': {$ref: '#/components/responses/NodeChanged'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/NodeUnchanged'}
+        '412': {$ref: '#/components/responses/OtherETag'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/admin/cluster/nodes/{node}/drain:
@@ -2822,12 +3139,15 @@ paths:
       operationId: undrainNode
       summary: Allow the node to lead shards again.
       security: [{operator: []}, {service: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IfMatchETag'}
       responses:
         '200': {$ref: '#/components/responses/NodeChanged'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/NodeUnchanged'}
+        '412': {$ref: '#/components/responses/OtherETag'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/admin/cluster/nodes/{node}/replace:
@@ -2888,12 +3208,15 @@ paths:
       operationId: unbalanceLeads
       summary: Let one node lead all shards until it is busy, and undo all moves.
       security: [{operator: []}, {service: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IfMatchETag'}
       responses:
         '200': {$ref: '#/components/responses/LeadsChanged'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/NodeUnchanged'}
+        '412': {$ref: '#/components/responses/OtherETag'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/admin/cluster/shards/{shard}/move:
@@ -2930,12 +3253,15 @@ paths:
       operationId: unmoveShard
       summary: Return the shard to automatic placement.
       security: [{operator: []}, {service: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IfMatchETag'}
       responses:
         '200': {$ref: '#/components/responses/LeadsChanged'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/NodeUnchanged'}
+        '412': {$ref: '#/components/responses/OtherETag'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/admin/cluster/force:
@@ -2967,6 +3293,8 @@ paths:
       operationId: makeBackup
       summary: Back up the running node.
       security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '201':
           description: Created.
@@ -2987,6 +3315,7 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/ForeignPage'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /openapi.yaml:
@@ -3141,14 +3470,22 @@ components:
       in: header
       description: >-
         A unique key of visible ASCII characters, chosen by the client for each operation. Keys are
-        scoped to the user, but sign-up keys share one namespace, so use random values.
+        scoped to the caller and the route, but all callers without a session share one namespace,
+        so use random values.
       schema: {type: string, minLength: 1, maxLength: 255}
     IfMatch:
       name: If-Match
       in: header
-      description: The version that the change is based on, in quotes; `*` for any.
+      description: The ETag of the ticket, order or show that the change is based on; `*` for any.
       schema: {type: string}
       example: '"3"'
+    IfMatchETag:
+      name: If-Match
+      in: header
+      description: >-
+        The ETag of a GET of the same path, which is compared just before the write. If the path has
+        no GET, only `*` matches.
+      schema: {type: string}
     IfNoneMatch:
       name: If-None-Match
       in: header
@@ -3221,6 +3558,12 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/Errors'}
           example: {errors: [{message: Requests of other sites' pages are not accepted, code: forbidden}]}
+    Unconfirmed:
+      description: The ticket was transferred to the caller, whose address is not confirmed. Or the request comes from a page of another site.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Errors'}
+          example: {errors: [{message: Confirm your e-mail address to use this ticket, code: address_unconfirmed}]}
     NotAuthorized:
       description: Not signed in, or not the owner.
       headers: {WWW-Authenticate: {schema: {type: string, const: Bearer}}}
@@ -3301,6 +3644,12 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/StaleErrors'}
           example: {errors: [{message: The resource was changed by another request, code: stale_version}], version: 4}
+    OtherETag:
+      description: If-Match does not name the current ETag.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Errors'}
+          example: {errors: [{message: If-Match does not name the current ETag, code: stale_version}]}
     GatewayMismatch:
       description: The gateway's reply is malformed or does not match the payment.
       content:
@@ -3533,7 +3882,7 @@ components:
         - `too_many_subscriptions`: The subscription limit is reached.
         - `subscription_differs`: The subscription exists with a different start position, or its subjects were changed too often.
         - `lease_ended`: Another member has the event by now, or it is acknowledged. Nothing has changed.
-        - `stale_version`: The resource has changed; the response has the current version.
+        - `stale_version`: The resource has changed. For a ticket, order or show, the response has the current version.
         - `no_free_id`: No unused id was found; try again.
         - `ticket_reserved`: Somebody holds the ticket, or has bought it.
         - `ticket_locked`: A ticket that is held can't be edited.
@@ -3572,6 +3921,8 @@ components:
         - `invalid_event`: The body is not a valid Stripe event.
         - `account_blocked`: The operator has blocked the account.
         - `account_in_use`: Open orders, reserved listings or upcoming shows prevent closing.
+        - `address_unconfirmed`: A transferred ticket needs its recipient's address to be confirmed.
+        - `mail_not_resendable`: The mail was sent, is not needed, or has a link or offer that has expired.
         - `invalid_link`: The token of a mailed link is damaged, expired or used.
         - `mail_disabled`: The shop sends no mail.
         - `nothing_to_print`: The caller has no valid ticket there.
@@ -3586,6 +3937,9 @@ components:
         - `no_seats_together`: Enough seats are free, but not next to each other.
         - `buyer_limit`: The order would exceed the show's limit per buyer.
         - `not_sold_out`: The tickets can be ordered, so there is no need to wait for them.
+        - `too_many_unpaid_places`: The order would exceed the shop's limit on a buyer's unpaid tickets.
+        - `too_many_holds`: Too many of the buyer's recent orders were not paid; see `Retry-After`.
+        - `too_many_shows`: The account has reached its limit of drafts and upcoming shows.
         - `idempotency_key_reused`: The key was used for another request.
         - `timed_out`: The request timed out before it was processed; nothing was done.
         - `overloaded`: The service is busy; nothing was done.
@@ -3640,17 +3994,19 @@ components:
               title: {type: string}
               description: {type: string}
               venue: {type: string}
+              address: {type: string}
+              timeZone: {type: string}
               startsAtUtc: {type: string, format: date-time}
               status: {type: string}
         payoutAccount: {type: string}
-        truncated: {type: boolean}
+        truncated: {type: boolean, description: A list has more rows.}
     AuditEntry:
       type: object
       required: [id, at, action, target, reason, client]
       properties:
         id: {type: string}
         at: {type: string, format: date-time}
-        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show]}
+        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold]}
         target: {type: string}
         reason: {type: string}
         client: {type: string, description: The operator's network address.}
@@ -3660,18 +4016,26 @@ components:
       properties:
         transport: {type: string, enum: [smtp, folder, 'off']}
         waiting: {type: integer, description: Counted up to 100000.}
-        next:
-          type: array
-          items:
-            type: object
-            required: [id, kind, userId, queuedAt, attempts]
-            properties:
-              id: {type: string}
-              kind: {type: string}
-              userId: {type: string}
-              queuedAt: {type: string, format: date-time}
-              attempts: {type: integer}
-              error: {type: string}
+        next: {type: array, items: {$ref: '#/components/schemas/Mail'}}
+        failed: {type: array, items: {$ref: '#/components/schemas/Mail'}, description: The newest 20.}
+    Mail:
+      type: object
+      required: [id, kind, userId, queuedAt, attempts]
+      properties:
+        id: {type: string}
+        kind:
+          type: string
+          description: >-
+            One of confirm_address, reset_password, password_changed, confirmation, sale, refund,
+            show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed,
+            hold_ended, ticket_voided and resale_ended. New kinds may come.
+        userId: {type: string}
+        queuedAt: {type: string, format: date-time}
+        attempts: {type: integer}
+        error: {type: string, description: "The server's last reply, with addresses masked."}
+        outcome: {type: string, enum: [rejected, expired], description: Only failed mail has this field and the next two.}
+        failedAt: {type: string, format: date-time}
+        canResend: {type: boolean, description: False once its link or offer has expired.}
     QueuePlace:
       type: object
       required: [status]
@@ -3716,7 +4080,7 @@ components:
         version: {$ref: '#/components/schemas/Version'}
         orderId: {$ref: '#/components/schemas/Id', description: Only while reserved or sold.}
         id: {$ref: '#/components/schemas/Id'}
-        status: {type: string, enum: [on_resale, void, withdrawn, taken_down], description: Absent otherwise.}
+        status: {type: string, enum: [on_resale, suspended, void, withdrawn, taken_down], description: "Absent otherwise. `suspended`: its seller is blocked, or it is on resale and its show's sale is stopped."}
         resaleCap: {type: number}
         showId: {$ref: '#/components/schemas/Id'}
         section: {type: string}
@@ -3735,6 +4099,14 @@ components:
         category: {type: string}
         quantity: {type: integer}
         orderId: {$ref: '#/components/schemas/Id'}
+        expiresAt: {type: string, format: date-time}
+    Hold:
+      type: object
+      required: [orderId, userId, quantity, expiresAt]
+      properties:
+        orderId: {$ref: '#/components/schemas/Id'}
+        userId: {type: string}
+        quantity: {type: integer}
         expiresAt: {type: string, format: date-time}
     OrderedTicket:
       type: object
@@ -3765,6 +4137,7 @@ components:
         disputeStatus: {$ref: '#/components/schemas/DisputeStatus'}
         ticketStatus: {type: string, enum: [void, relisted, resold], description: Present once the buyer no longer has `ticket`.}
         showId: {$ref: '#/components/schemas/Id'}
+        show: {$ref: '#/components/schemas/ShowFacts'}
         total: {type: number, description: Present with `tickets`.}
         tickets:
           type: array
@@ -3814,8 +4187,8 @@ components:
         ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
         source:
           type: string
-          enum: [seller, operator, gateway, automatic]
-          description: "gateway: made in Stripe's dashboard; automatic: the money arrived too late."
+          enum: [seller, operator, holder, gateway, automatic]
+          description: "holder: a free ticket was given back; gateway: made in Stripe's dashboard; automatic: the show was cancelled, the ticket was resold, or the money arrived too late."
         createdAt: {type: string, format: date-time}
         reason: {type: string, description: Why it failed.}
     Sale:
@@ -3840,6 +4213,7 @@ components:
               price: {type: number}
               status: {type: string, enum: [unpaid, valid, void, relisted, resold]}
         showId: {$ref: '#/components/schemas/Id'}
+        show: {$ref: '#/components/schemas/ShowFacts'}
         operatorRefunds: {type: boolean, description: Present for a resale that only the operator may refund.}
         total: {type: number}
         refunded: {type: number, description: Pending and succeeded refunds.}
@@ -3871,6 +4245,25 @@ components:
               amount: {type: number}
               reason: {type: string}
     ShowStatus: {type: string, enum: [draft, scheduled, on_sale, stopped, ended, cancelled]}
+    ShowFacts:
+      type: object
+      description: >-
+        What, when and where a show is now. It is absent from histories and the door's lists, and
+        while the show cannot be read.
+      required: [id, title, venue, address, timeZone, when, startsAt, startsAtUtc, doorsAt, doorsAtUtc, endsAt, endsAtUtc]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        title: {type: string}
+        venue: {type: string}
+        address: {type: string, description: May be empty.}
+        timeZone: {type: string}
+        when: {type: string, description: 'The start at the venue, for people.'}
+        startsAt: {type: string, description: Local time.}
+        startsAtUtc: {type: string, format: date-time}
+        doorsAt: {type: [string, 'null']}
+        doorsAtUtc: {type: [string, 'null'], format: date-time}
+        endsAt: {type: string}
+        endsAtUtc: {type: string, format: date-time}
     CategoryForm:
       type: object
       required: [name, price]
@@ -3885,15 +4278,18 @@ components:
         title: {type: string}
         description: {type: string}
         venue: {type: string}
+        address: {type: string}
         organizer: {type: string}
         timeZone: {type: string, description: 'An IANA name.'}
         startsAt: {type: string, description: 'Local time such as 2027-06-14T19:30. One that occurs twice needs its UTC offset.'}
+        doorsAt: {type: [string, 'null'], description: 'Not after the start. If an edit leaves it out, it moves with the start.'}
+        endsAt: {type: [string, 'null'], description: 'By default three hours after the start. If an edit leaves it out, it moves with the start.'}
         saleOpensAt: {type: [string, 'null'], description: 'By default on publication.'}
         saleClosesAt: {type: [string, 'null'], description: 'By default at the start.'}
         limitPerBuyer: {type: [integer, string, 'null']}
         waitingRoom: {type: [integer, string, boolean, 'null'], description: 'How many may shop at once. True means 500.'}
         offerMinutes: {type: [integer, string, 'null'], description: 'How long a waiting-list offer lasts. By default a day.'}
-        resaleCapPercent: {type: [integer, string, 'null']}
+        resaleCapPercent: {type: [integer, string, 'null'], description: 'Of the original price. 0 forbids resale.'}
         categories: {type: array, items: {$ref: '#/components/schemas/CategoryForm'}}
     ShowCategory:
       type: object
@@ -3920,6 +4316,12 @@ components:
         timeZone: {type: string}
         startsAt: {type: string}
         startsAtUtc: {type: string}
+        address: {type: string, description: May be empty.}
+        doorsAt: {type: [string, 'null']}
+        doorsAtUtc: {type: [string, 'null']}
+        endsAt: {type: string}
+        endsAtUtc: {type: string}
+        hasDefaultEnd: {type: boolean, description: 'The seller has set no end, so it is three hours after the start.'}
         saleOpensAt: {type: [string, 'null']}
         saleOpensAtUtc: {type: [string, 'null']}
         saleClosesAt: {type: [string, 'null']}
@@ -3931,6 +4333,8 @@ components:
         seats: {type: integer}
         capacity: {type: integer, description: 'Seats and general admission places.'}
         available: {type: integer, description: 'Free places. A shared quota counts once.'}
+        soldOut: {type: boolean, description: 'No place is free. Unpaid orders may still return some.'}
+        takenDown: {type: boolean, description: 'Present if the operator has taken it down.'}
         cancellationFinished: {type: boolean}
         categories: {type: array, items: {$ref: '#/components/schemas/ShowCategory'}}
     ShowSeat:
@@ -4110,10 +4514,12 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         orderId: {$ref: '#/components/schemas/Id'}
         code: {type: string, description: Only while the caller holds the ticket.}
-        status: {type: string, enum: [valid, admitted, on_resale, void, transferred, resold]}
+        reference: {type: string, description: 'Present with `code`, and as private. The door finds a guest by it.', examples: [K7Q2-M9XD]}
+        status: {type: string, enum: [valid, admitted, on_resale, void, transferred, resold, unconfirmed], description: "`unconfirmed`: it has no code until the caller confirms the account's address."}
         title: {type: string}
         price: {type: number}
         showId: {$ref: '#/components/schemas/Id'}
+        show: {$ref: '#/components/schemas/ShowFacts'}
         section: {type: string}
         row: {type: string}
         seat: {type: string}
@@ -4122,6 +4528,7 @@ components:
         when: {type: string}
         admittedAt: {type: string, format: date-time}
         received: {type: boolean, description: It came by a transfer.}
+        withdrawalPending: {type: boolean, description: Present if the resale offer ends with the order that has reserved it.}
         resalePaidBy: {type: string, enum: [payout, refund]}
         resaleLimit: {type: number}
     DoorTicket:
@@ -4131,9 +4538,11 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         orderId: {$ref: '#/components/schemas/Id'}
         codeId: {$ref: '#/components/schemas/Id'}
+        reference: {type: string, description: "As on the holder's ticket. Absent if the ticket is void."}
         title: {type: string}
         status: {type: string, enum: [valid, admitted, on_resale, void]}
         showId: {$ref: '#/components/schemas/Id'}
+        show: {$ref: '#/components/schemas/ShowFacts'}
         section: {type: string}
         row: {type: string}
         seat: {type: string}
@@ -4173,7 +4582,7 @@ components:
       properties:
         version: {$ref: '#/components/schemas/Version'}
         at: {type: string, format: date-time}
-        event: {type: string, enum: [created, edited, reserved, released, sold, on_resale, void, withdrawn, taken_down, updated]}
+        event: {type: string, enum: [created, edited, reserved, released, sold, on_resale, suspended, void, withdrawn, taken_down, updated]}
         ticket: {$ref: '#/components/schemas/Ticket', description: The ticket after the event.}
     OrderHistoryEntry:
       type: object
@@ -4185,11 +4594,12 @@ components:
           type: string
           enum: [placed, payment_started, payment_declined, paid, cancelled, refund_due, refunded,
                  refund_refused, settled_by_operator, intent_changed, refund_changed, dispute_changed,
-                 transfer_reversed, ticket_returned, recheck_scheduled, ticket_resold, show_cancelled]
+                 transfer_reversed, ticket_returned, recheck_scheduled, ticket_resold, show_cancelled,
+                 deadline_moved, show_changed]
         status: {type: string, description: The new status of the refund or dispute.}
         reason:
           type: string
-          description: "payment_declined: the gateway's words; cancelled: by_buyer, expired, payment_unclear or show_cancelled."
+          description: "payment_declined: the gateway's words; cancelled: by_buyer, by_seller, by_operator, expired, payment_unclear or show_cancelled."
         code:
           type: string
           description: "payment_declined: the same in one word, as the error's `code`."
@@ -4364,7 +4774,7 @@ components:
             userId: {type: string}
             orderId: {$ref: '#/components/schemas/Id', description: Only while reserved or sold.}
             showId: {$ref: '#/components/schemas/Id'}
-            status: {type: string, enum: [on_resale, void, withdrawn, taken_down], description: On the event that sets it.}
+            status: {type: string, enum: [on_resale, suspended, void, withdrawn, taken_down], description: On the event that sets it.}
     OrderCreatedEvent:
       type: object
       required: [seq, subject, data]

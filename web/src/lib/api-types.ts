@@ -81,7 +81,7 @@ export interface paths {
         put?: never;
         post?: never;
         /**
-         * Close the account and withdraw its unsold listings.
+         * Close the account, withdraw its unsold listings and leave its waiting lists.
          * @description Refused while it has an open order, a reserved listing or an upcoming show.
          */
         delete: operations["closeAccount"];
@@ -275,7 +275,12 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Block an account and end its sessions. */
+        /**
+         * Block an account and stop all that it has under way.
+         * @description Ends its sessions, stops its shows, suspends its listings, withdraws its resales, cancels the
+         *     unpaid orders of all these and its own, leaves its waiting lists and revokes its staff links.
+         *     After a 503, repeat the request to finish the work.
+         */
         post: operations["blockAccount"];
         delete?: never;
         options?: never;
@@ -292,7 +297,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Let a blocked account sign in again. */
+        /** Let a blocked account sign in again, and put its suspended listings back on sale. */
         post: operations["unblockAccount"];
         delete?: never;
         options?: never;
@@ -320,6 +325,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/admin/shows/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Cancel a show and remove its text. It is then 404 to everybody but its seller.
+         * @description The reason may be sent as `?reason=` instead.
+         */
+        delete: operations["takeDownShow"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/admin/audit": {
         parameters: {
             query?: never;
@@ -327,7 +352,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The operator's look-ups, blocks and takedowns, newest first. */
+        /** The operator's look-ups, blocks, takedowns and cancellations, newest first. */
         get: operations["listAudit"];
         put?: never;
         post?: never;
@@ -344,10 +369,44 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Mail that waits to be sent. */
+        /** Mail that waits to be sent, and the newest that has failed. */
         get: operations["getOutbox"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/mail/failed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Mail that was refused or has expired, newest first. */
+        get: operations["listFailedMail"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/mail/{id}/resend": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Put a failed mail back into the outbox, or make a waiting one due now. */
+        post: operations["resendMail"];
         delete?: never;
         options?: never;
         head?: never;
@@ -472,6 +531,9 @@ export interface paths {
          *
          *     The ticket is held until `expiresAt`; then the order becomes cancelled, unless it was paid
          *     or is being paid. Reserved or sold already: 400 "Ticket is already reserved".
+         *
+         *     The shop may limit a buyer's unpaid tickets (400 `too_many_unpaid_places`) and orders that
+         *     ended unpaid (429 `too_many_holds`).
          */
         post: operations["createOrder"];
         delete?: never;
@@ -495,7 +557,7 @@ export interface paths {
         put?: never;
         /**
          * Wait for returned tickets.
-         * @description A repeat keeps the position. A different request moves the caller to the end.
+         * @description A repeat keeps the position. A different request moves the caller to the end. The limits on unpaid orders apply as in createOrder.
          */
         post: operations["joinWaitingList"];
         /** Leave the waiting list. To decline an offer, cancel its order. */
@@ -525,6 +587,31 @@ export interface paths {
          *     order: 400. While a payment is being made: 400 with `Retry-After`.
          */
         delete: operations["cancelOrder"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/hold": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Cancel a buyer's unpaid order, as its seller or the operator.
+         * @description The buyer is told by mail. A complete order gets 400, and so does one whose payment is in
+         *     flight. The operator must give a `reason` for the audit log, in the body or as `?reason=`.
+         *     A resale's hold can be ended by the original seller, but not by the reseller.
+         */
+        delete: operations["endHold"];
         options?: never;
         head?: never;
         patch?: never;
@@ -662,9 +749,13 @@ export interface paths {
         get: operations["listRefunds"];
         put?: never;
         /**
-         * Refund a paid order.
+         * Refund a paid order, or give free tickets back.
          * @description For the seller and the operator. A ticket is refunded at most once. The order stays
          *     `complete`.
+         *
+         *     The holder of a free ticket may give it back, unless it is used or a buyer has reserved it. It
+         *     then goes back on sale, whatever `relist` says. Without `ticketIds`, the holder gives back all
+         *     tickets of the order that they hold, and gets 401 if one of them is not free.
          */
         post: operations["createRefund"];
         delete?: never;
@@ -734,7 +825,11 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Give the ticket to another account. */
+        /**
+         * Give the ticket to another account.
+         * @description With `tickets.transfer_needs_confirmation`, the recipient gets no code until their address is
+         *     confirmed. If the shop also sends no mail, an unconfirmed recipient is 400 `address_unconfirmed`.
+         */
         post: operations["transferTicket"];
         delete?: never;
         options?: never;
@@ -979,12 +1074,15 @@ export interface paths {
             };
             cookie?: never;
         };
-        /** One show. Only its seller sees a draft. */
+        /** One show. Only its seller sees a draft or a show that was taken down. */
         get: operations["getShow"];
         /**
          * Change the given fields.
          * @description `categories` is the whole list, matched by name. A published show keeps its categories, but
-         *     their prices and capacities may change. Existing orders are not affected.
+         *     their prices and capacities may change. Existing orders keep their prices.
+         *
+         *     Tickets, resales and waiting-list offers follow the change in the background. If the title,
+         *     venue, address or times change, the current holders get a mail with a new PDF.
          */
         put: operations["editShow"];
         post?: never;
@@ -1026,7 +1124,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Stop selling. Sold tickets stay valid. */
+        /** Stop selling and reselling. Sold tickets stay valid. */
         post: operations["stopShow"];
         delete?: never;
         options?: never;
@@ -1174,6 +1272,29 @@ export interface paths {
         };
         /** The held and sold tickets, for the seller. */
         get: operations["exportShowSales"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/holds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /**
+         * The show's unpaid orders by ID, for its seller and the operator.
+         * @description Includes waiting-list offers and reserved resales.
+         */
+        get: operations["listHolds"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2244,7 +2365,7 @@ export interface components {
          *     - `too_many_subscriptions`: The subscription limit is reached.
          *     - `subscription_differs`: The subscription exists with a different start position, or its subjects were changed too often.
          *     - `lease_ended`: Another member has the event by now, or it is acknowledged. Nothing has changed.
-         *     - `stale_version`: The resource has changed; the response has the current version.
+         *     - `stale_version`: The resource has changed. For a ticket, order or show, the response has the current version.
          *     - `no_free_id`: No unused id was found; try again.
          *     - `ticket_reserved`: Somebody holds the ticket, or has bought it.
          *     - `ticket_locked`: A ticket that is held can't be edited.
@@ -2283,6 +2404,8 @@ export interface components {
          *     - `invalid_event`: The body is not a valid Stripe event.
          *     - `account_blocked`: The operator has blocked the account.
          *     - `account_in_use`: Open orders, reserved listings or upcoming shows prevent closing.
+         *     - `address_unconfirmed`: A transferred ticket needs its recipient's address to be confirmed.
+         *     - `mail_not_resendable`: The mail was sent, is not needed, or has a link or offer that has expired.
          *     - `invalid_link`: The token of a mailed link is damaged, expired or used.
          *     - `mail_disabled`: The shop sends no mail.
          *     - `nothing_to_print`: The caller has no valid ticket there.
@@ -2297,6 +2420,9 @@ export interface components {
          *     - `no_seats_together`: Enough seats are free, but not next to each other.
          *     - `buyer_limit`: The order would exceed the show's limit per buyer.
          *     - `not_sold_out`: The tickets can be ordered, so there is no need to wait for them.
+         *     - `too_many_unpaid_places`: The order would exceed the shop's limit on a buyer's unpaid tickets.
+         *     - `too_many_holds`: Too many of the buyer's recent orders were not paid; see `Retry-After`.
+         *     - `too_many_shows`: The account has reached its limit of drafts and upcoming shows.
          *     - `idempotency_key_reused`: The key was used for another request.
          *     - `timed_out`: The request timed out before it was processed; nothing was done.
          *     - `overloaded`: The service is busy; nothing was done.
@@ -2337,11 +2463,14 @@ export interface components {
                 title: string;
                 description: string;
                 venue: string;
+                address?: string;
+                timeZone?: string;
                 /** Format: date-time */
                 startsAtUtc: string;
                 status: string;
             }[];
             payoutAccount?: string;
+            /** @description A list has more rows. */
             truncated: boolean;
         };
         AuditEntry: {
@@ -2349,7 +2478,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show";
+            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show" | "take_down_show" | "end_hold";
             target: string;
             reason: string;
             /** @description The operator's network address. */
@@ -2360,15 +2489,29 @@ export interface components {
             transport: "smtp" | "folder" | "off";
             /** @description Counted up to 100000. */
             waiting: number;
-            next: {
-                id: string;
-                kind: string;
-                userId: string;
-                /** Format: date-time */
-                queuedAt: string;
-                attempts: number;
-                error?: string;
-            }[];
+            next: components["schemas"]["Mail"][];
+            /** @description The newest 20. */
+            failed?: components["schemas"]["Mail"][];
+        };
+        Mail: {
+            id: string;
+            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided and resale_ended. New kinds may come. */
+            kind: string;
+            userId: string;
+            /** Format: date-time */
+            queuedAt: string;
+            attempts: number;
+            /** @description The server's last reply, with addresses masked. */
+            error?: string;
+            /**
+             * @description Only failed mail has this field and the next two.
+             * @enum {string}
+             */
+            outcome?: "rejected" | "expired";
+            /** Format: date-time */
+            failedAt?: string;
+            /** @description False once its link or offer has expired. */
+            canResend?: boolean;
         };
         QueuePlace: {
             /**
@@ -2421,10 +2564,10 @@ export interface components {
             orderId?: components["schemas"]["Id"];
             id: components["schemas"]["Id"];
             /**
-             * @description Absent otherwise.
+             * @description Absent otherwise. `suspended`: its seller is blocked, or it is on resale and its show's sale is stopped.
              * @enum {string}
              */
-            status?: "on_resale" | "void" | "withdrawn" | "taken_down";
+            status?: "on_resale" | "suspended" | "void" | "withdrawn" | "taken_down";
             resaleCap?: number;
             showId?: components["schemas"]["Id"];
             section?: string;
@@ -2442,6 +2585,13 @@ export interface components {
             orderId?: components["schemas"]["Id"];
             /** Format: date-time */
             expiresAt?: string;
+        };
+        Hold: {
+            orderId: components["schemas"]["Id"];
+            userId: string;
+            quantity: number;
+            /** Format: date-time */
+            expiresAt: string;
         };
         /** @description The ticket as it was when it was reserved. */
         OrderedTicket: {
@@ -2489,6 +2639,7 @@ export interface components {
              */
             ticketStatus?: "void" | "relisted" | "resold";
             showId?: components["schemas"]["Id"];
+            show?: components["schemas"]["ShowFacts"];
             /** @description Present with `tickets`. */
             total?: number;
             /** @description Present for a show; `ticket` is the first. General admission has null labels. */
@@ -2525,10 +2676,10 @@ export interface components {
             amount: number;
             ticketIds: components["schemas"]["Id"][];
             /**
-             * @description gateway: made in Stripe's dashboard; automatic: the money arrived too late.
+             * @description holder: a free ticket was given back; gateway: made in Stripe's dashboard; automatic: the show was cancelled, the ticket was resold, or the money arrived too late.
              * @enum {string}
              */
-            source: "seller" | "operator" | "gateway" | "automatic";
+            source: "seller" | "operator" | "holder" | "gateway" | "automatic";
             /** Format: date-time */
             createdAt: string;
             /** @description Why it failed. */
@@ -2555,6 +2706,7 @@ export interface components {
                 status: "unpaid" | "valid" | "void" | "relisted" | "resold";
             }[];
             showId?: components["schemas"]["Id"];
+            show?: components["schemas"]["ShowFacts"];
             /** @description Present for a resale that only the operator may refund. */
             operatorRefunds?: boolean;
             total: number;
@@ -2590,6 +2742,27 @@ export interface components {
         };
         /** @enum {string} */
         ShowStatus: "draft" | "scheduled" | "on_sale" | "stopped" | "ended" | "cancelled";
+        /** @description What, when and where a show is now. It is absent from histories and the door's lists, and while the show cannot be read. */
+        ShowFacts: {
+            id: components["schemas"]["Id"];
+            title: string;
+            venue: string;
+            /** @description May be empty. */
+            address: string;
+            timeZone: string;
+            /** @description The start at the venue, for people. */
+            when: string;
+            /** @description Local time. */
+            startsAt: string;
+            /** Format: date-time */
+            startsAtUtc: string;
+            doorsAt: string | null;
+            /** Format: date-time */
+            doorsAtUtc: string | null;
+            endsAt: string;
+            /** Format: date-time */
+            endsAtUtc: string;
+        };
         CategoryForm: {
             name: string;
             /** @description May be 0. */
@@ -2603,11 +2776,16 @@ export interface components {
             title?: string;
             description?: string;
             venue?: string;
+            address?: string;
             organizer?: string;
             /** @description An IANA name. */
             timeZone?: string;
             /** @description Local time such as 2027-06-14T19:30. One that occurs twice needs its UTC offset. */
             startsAt?: string;
+            /** @description Not after the start. If an edit leaves it out, it moves with the start. */
+            doorsAt?: string | null;
+            /** @description By default three hours after the start. If an edit leaves it out, it moves with the start. */
+            endsAt?: string | null;
             /** @description By default on publication. */
             saleOpensAt?: string | null;
             /** @description By default at the start. */
@@ -2617,6 +2795,7 @@ export interface components {
             waitingRoom?: number | string | boolean | null;
             /** @description How long a waiting-list offer lasts. By default a day. */
             offerMinutes?: number | string | null;
+            /** @description Of the original price. 0 forbids resale. */
             resaleCapPercent?: number | string | null;
             categories?: components["schemas"]["CategoryForm"][];
         };
@@ -2642,6 +2821,14 @@ export interface components {
             timeZone: string;
             startsAt: string;
             startsAtUtc: string;
+            /** @description May be empty. */
+            address?: string;
+            doorsAt?: string | null;
+            doorsAtUtc?: string | null;
+            endsAt?: string;
+            endsAtUtc?: string;
+            /** @description The seller has set no end, so it is three hours after the start. */
+            hasDefaultEnd?: boolean;
             saleOpensAt: string | null;
             saleOpensAtUtc: string | null;
             saleClosesAt: string | null;
@@ -2655,6 +2842,10 @@ export interface components {
             capacity: number;
             /** @description Free places. A shared quota counts once. */
             available?: number;
+            /** @description No place is free. Unpaid orders may still return some. */
+            soldOut?: boolean;
+            /** @description Present if the operator has taken it down. */
+            takenDown?: boolean;
             cancellationFinished?: boolean;
             categories: components["schemas"]["ShowCategory"][];
         };
@@ -2813,11 +3004,20 @@ export interface components {
             orderId: components["schemas"]["Id"];
             /** @description Only while the caller holds the ticket. */
             code?: string;
-            /** @enum {string} */
-            status: "valid" | "admitted" | "on_resale" | "void" | "transferred" | "resold";
+            /**
+             * @description Present with `code`, and as private. The door finds a guest by it.
+             * @example K7Q2-M9XD
+             */
+            reference?: string;
+            /**
+             * @description `unconfirmed`: it has no code until the caller confirms the account's address.
+             * @enum {string}
+             */
+            status: "valid" | "admitted" | "on_resale" | "void" | "transferred" | "resold" | "unconfirmed";
             title: string;
             price: number;
             showId?: components["schemas"]["Id"];
+            show?: components["schemas"]["ShowFacts"];
             section?: string;
             row?: string;
             seat?: string;
@@ -2828,6 +3028,8 @@ export interface components {
             admittedAt?: string;
             /** @description It came by a transfer. */
             received?: boolean;
+            /** @description Present if the resale offer ends with the order that has reserved it. */
+            withdrawalPending?: boolean;
             /** @enum {string} */
             resalePaidBy?: "payout" | "refund";
             resaleLimit?: number;
@@ -2836,10 +3038,13 @@ export interface components {
             id: components["schemas"]["Id"];
             orderId: components["schemas"]["Id"];
             codeId: components["schemas"]["Id"];
+            /** @description As on the holder's ticket. Absent if the ticket is void. */
+            reference?: string;
             title: string;
             /** @enum {string} */
             status: "valid" | "admitted" | "on_resale" | "void";
             showId?: components["schemas"]["Id"];
+            show?: components["schemas"]["ShowFacts"];
             section?: string;
             row?: string;
             seat?: string;
@@ -2875,7 +3080,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            event: "created" | "edited" | "reserved" | "released" | "sold" | "on_resale" | "void" | "withdrawn" | "taken_down" | "updated";
+            event: "created" | "edited" | "reserved" | "released" | "sold" | "on_resale" | "suspended" | "void" | "withdrawn" | "taken_down" | "updated";
             /** @description The ticket after the event. */
             ticket: components["schemas"]["Ticket"];
         };
@@ -2884,10 +3089,10 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            event: "placed" | "payment_started" | "payment_declined" | "paid" | "cancelled" | "refund_due" | "refunded" | "refund_refused" | "settled_by_operator" | "intent_changed" | "refund_changed" | "dispute_changed" | "transfer_reversed" | "ticket_returned" | "recheck_scheduled" | "ticket_resold" | "show_cancelled";
+            event: "placed" | "payment_started" | "payment_declined" | "paid" | "cancelled" | "refund_due" | "refunded" | "refund_refused" | "settled_by_operator" | "intent_changed" | "refund_changed" | "dispute_changed" | "transfer_reversed" | "ticket_returned" | "recheck_scheduled" | "ticket_resold" | "show_cancelled" | "deadline_moved" | "show_changed";
             /** @description The new status of the refund or dispute. */
             status?: string;
-            /** @description payment_declined: the gateway's words; cancelled: by_buyer, expired, payment_unclear or show_cancelled. */
+            /** @description payment_declined: the gateway's words; cancelled: by_buyer, by_seller, by_operator, expired, payment_unclear or show_cancelled. */
             reason?: string;
             /** @description payment_declined: the same in one word, as the error's `code`. */
             code?: string;
@@ -3083,7 +3288,7 @@ export interface components {
                  * @description On the event that sets it.
                  * @enum {string}
                  */
-                status?: "on_resale" | "void" | "withdrawn" | "taken_down";
+                status?: "on_resale" | "suspended" | "void" | "withdrawn" | "taken_down";
             };
         };
         OrderCreatedEvent: {
@@ -3310,6 +3515,25 @@ export interface components {
                 "application/json": components["schemas"]["Errors"];
             };
         };
+        /** @description The ticket was transferred to the caller, whose address is not confirmed. Or the request comes from a page of another site. */
+        Unconfirmed: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                /**
+                 * @example {
+                 *       "errors": [
+                 *         {
+                 *           "message": "Confirm your e-mail address to use this ticket",
+                 *           "code": "address_unconfirmed"
+                 *         }
+                 *       ]
+                 *     }
+                 */
+                "application/json": components["schemas"]["Errors"];
+            };
+        };
         /** @description Not signed in, or not the owner. */
         NotAuthorized: {
             headers: {
@@ -3508,6 +3732,25 @@ export interface components {
                 "application/json": components["schemas"]["StaleErrors"];
             };
         };
+        /** @description If-Match does not name the current ETag. */
+        OtherETag: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                /**
+                 * @example {
+                 *       "errors": [
+                 *         {
+                 *           "message": "If-Match does not name the current ETag",
+                 *           "code": "stale_version"
+                 *         }
+                 *       ]
+                 *     }
+                 */
+                "application/json": components["schemas"]["Errors"];
+            };
+        };
         /** @description The gateway's reply is malformed or does not match the payment. */
         GatewayMismatch: {
             headers: {
@@ -3618,13 +3861,15 @@ export interface components {
         QueueToken: string;
         /** @description Only events of a greater version. */
         AfterVersion: number;
-        /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
+        /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
         IdempotencyKey: string;
         /**
-         * @description The version that the change is based on, in quotes; `*` for any.
+         * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
          * @example "3"
          */
         IfMatch: string;
+        /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+        IfMatchETag: string;
         IfNoneMatch: string;
     };
     requestBodies: {
@@ -3671,7 +3916,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -3782,7 +4027,12 @@ export interface operations {
     closeAccount: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -3810,6 +4060,8 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             409: components["responses"]["Conflict"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -3817,23 +4069,29 @@ export interface operations {
     };
     exportAccount: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
             header?: never;
             path?: never;
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description Up to 10,000 rows of each list. */
+            /** @description One part, with up to 10,000 rows of each list. If `truncated` is true, `Link` leads to the next part. */
             200: {
                 headers: {
+                    Link: components["headers"]["Link"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["AccountData"];
                 };
             };
+            400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
+            410: components["responses"]["Gone"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -3842,7 +4100,10 @@ export interface operations {
     changePassword: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -3873,6 +4134,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -3906,7 +4168,10 @@ export interface operations {
     requestPasswordReset: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -3935,6 +4200,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             403: components["responses"]["ForeignPage"];
             409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -3943,7 +4209,10 @@ export interface operations {
     resetPassword: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -3973,6 +4242,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             403: components["responses"]["ForeignPage"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -3981,7 +4251,10 @@ export interface operations {
     requestConfirmation: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -3999,6 +4272,7 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -4007,7 +4281,10 @@ export interface operations {
     confirmAddress: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -4035,6 +4312,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             403: components["responses"]["ForeignPage"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -4168,6 +4446,8 @@ export interface operations {
             header?: {
                 /** @description The last `token`, for clients without cookies. It restores the place after a node fails. */
                 "Usher-Queue-Token"?: components["parameters"]["QueueToken"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
             };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
@@ -4189,6 +4469,7 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -4237,7 +4518,10 @@ export interface operations {
     blockAccount: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -4270,6 +4554,7 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -4278,7 +4563,10 @@ export interface operations {
     unblockAccount: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -4311,6 +4599,7 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -4319,7 +4608,15 @@ export interface operations {
     takeDownTicket: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -4350,6 +4647,57 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    takeDownShow: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "reason": "Reported as fraud"
+                 *     }
+                 */
+                "application/json": {
+                    reason: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Taken down. Its orders are refunded in the background. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -4404,6 +4752,78 @@ export interface operations {
                 };
             };
             401: components["responses"]["NotAuthorized"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listFailedMail: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Mail"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            410: components["responses"]["Gone"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    resendMail: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The mail is due. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            /** @description `mail_not_resendable`. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -4469,7 +4889,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -4561,10 +4981,10 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
                 /**
-                 * @description The version that the change is based on, in quotes; `*` for any.
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
                  * @example "3"
                  */
                 "If-Match"?: components["parameters"]["IfMatch"];
@@ -4603,10 +5023,12 @@ export interface operations {
             query?: never;
             header?: {
                 /**
-                 * @description The version that the change is based on, in quotes; `*` for any.
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
                  * @example "3"
                  */
                 "If-Match"?: components["parameters"]["IfMatch"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
@@ -4616,6 +5038,15 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
+            /** @description The caller offers this ticket for resale, and a buyer has reserved it. The offer ends with that order, unless it is paid. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Record<string, never>;
+                };
+            };
             /** @description Done. */
             204: {
                 headers: {
@@ -4627,7 +5058,7 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
-            /** @description `resale_in_progress`: the caller offers this ticket for resale, and a buyer has reserved it. */
+            /** @description `resale_in_progress`, instead of 202 until all nodes of a cluster run 0.4.0. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -4637,6 +5068,7 @@ export interface operations {
                 };
             };
             412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -4695,7 +5127,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Orders. */
+            /** @description Orders. A page also ends once it has 20,000 tickets. */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4718,7 +5150,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -4797,7 +5229,10 @@ export interface operations {
     joinWaitingList: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -4834,6 +5269,8 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -4841,7 +5278,12 @@ export interface operations {
     leaveWaitingList: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -4860,6 +5302,8 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -4900,11 +5344,13 @@ export interface operations {
             query?: never;
             header?: {
                 /**
-                 * @description The version that the change is based on, in quotes; `*` for any.
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
                  * @example "3"
                  */
                 "If-Match"?: components["parameters"]["IfMatch"];
                 "If-None-Match"?: components["parameters"]["IfNoneMatch"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
@@ -4926,6 +5372,51 @@ export interface operations {
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
             412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    endHold: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": {
+                    reason?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Cancelled, now or earlier. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -4972,7 +5463,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -5168,7 +5659,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -5199,8 +5690,17 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Unconfirmed"];
             404: components["responses"]["NotFound"];
+            /** @description `ticket_used` or `resale_in_progress`. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
             422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
@@ -5301,7 +5801,15 @@ export interface operations {
     replaceTicketCode: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -5320,7 +5828,7 @@ export interface operations {
                 };
             };
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Unconfirmed"];
             404: components["responses"]["NotFound"];
             /** @description `ticket_used`, `resale_in_progress` or `too_many_reissues`. */
             409: {
@@ -5340,6 +5848,8 @@ export interface operations {
                     "application/json": components["schemas"]["Errors"];
                 };
             };
+            412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -5348,7 +5858,15 @@ export interface operations {
     transferTicket: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -5374,7 +5892,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Unconfirmed"];
             404: components["responses"]["NotFound"];
             /** @description `ticket_used`, `resale_in_progress` or `too_many_reissues`. */
             409: {
@@ -5394,6 +5912,8 @@ export interface operations {
                     "application/json": components["schemas"]["Errors"];
                 };
             };
+            412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -5402,7 +5922,15 @@ export interface operations {
     offerResale: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -5428,7 +5956,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Unconfirmed"];
             404: components["responses"]["NotFound"];
             /** @description `ticket_used`, `resale_in_progress` or `too_many_reissues`. */
             409: {
@@ -5448,6 +5976,8 @@ export interface operations {
                     "application/json": components["schemas"]["Errors"];
                 };
             };
+            412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -5456,7 +5986,15 @@ export interface operations {
     endResale: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -5474,10 +6012,19 @@ export interface operations {
                     "application/json": components["schemas"]["Pass"];
                 };
             };
+            /** @description A buyer has reserved the ticket. The offer ends with that order, unless it is paid. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Pass"];
+                };
+            };
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Unconfirmed"];
             404: components["responses"]["NotFound"];
-            /** @description `ticket_used`, `resale_in_progress` or `too_many_reissues`. */
+            /** @description `resale_in_progress`, instead of 202 until all nodes of a cluster run 0.4.0. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -5495,6 +6042,8 @@ export interface operations {
                     "application/json": components["schemas"]["Errors"];
                 };
             };
+            412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -5503,7 +6052,15 @@ export interface operations {
     capResale: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -5530,6 +6087,8 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -5538,7 +6097,10 @@ export interface operations {
     checkIn: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -5608,6 +6170,7 @@ export interface operations {
                     "application/json": components["schemas"]["Errors"];
                 };
             };
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -5619,7 +6182,15 @@ export interface operations {
                 /** @description Undo only this scan. */
                 scanId?: components["schemas"]["Id"];
             };
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -5639,6 +6210,8 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -5738,7 +6311,10 @@ export interface operations {
     createStaffLink: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -5752,7 +6328,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The only response with the token. */
+            /** @description Only this response and its repeats have the token. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -5774,6 +6350,7 @@ export interface operations {
                     "application/json": components["schemas"]["Errors"];
                 };
             };
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -5782,7 +6359,12 @@ export interface operations {
     revokeStaffLink: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -5801,6 +6383,8 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -5832,7 +6416,10 @@ export interface operations {
     rotateTicketKey: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -5858,6 +6445,7 @@ export interface operations {
                     "application/json": components["schemas"]["Errors"];
                 };
             };
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -5866,7 +6454,12 @@ export interface operations {
     revokeTicketKey: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
             path: {
                 /** @description The key's `kid`. */
                 id: string;
@@ -5896,6 +6489,8 @@ export interface operations {
                     "application/json": components["schemas"]["Errors"];
                 };
             };
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -5908,7 +6503,7 @@ export interface operations {
                 limit?: components["parameters"]["Limit"];
                 /** @description Cursor from a `Link` header. */
                 after?: components["parameters"]["After"];
-                /** @description Words of the title, venue or description. */
+                /** @description Words of the title, venue, address or description. */
                 q?: string;
                 /** @description First date at the venue, such as 2027-06-14, or an instant. By default 24 hours ago. */
                 from?: string;
@@ -5941,7 +6536,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the user, but sign-up keys share one namespace, so use random values. */
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -5965,6 +6560,15 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
+            /** @description `too_many_shows`. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
             422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -5984,7 +6588,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description One page, without `available`. */
+            /** @description One page, without `available`. It also ends once it has about 4 MiB. */
             200: {
                 headers: {
                     Link: components["headers"]["Link"];
@@ -6032,10 +6636,12 @@ export interface operations {
             query?: never;
             header?: {
                 /**
-                 * @description The version that the change is based on, in quotes; `*` for any.
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
                  * @example "3"
                  */
                 "If-Match"?: components["parameters"]["IfMatch"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
@@ -6063,6 +6669,7 @@ export interface operations {
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
             412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -6070,7 +6677,15 @@ export interface operations {
     publishShow: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -6092,6 +6707,8 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -6099,7 +6716,15 @@ export interface operations {
     stopShow: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -6121,6 +6746,8 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -6128,7 +6755,15 @@ export interface operations {
     cancelShow: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -6156,6 +6791,8 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -6217,7 +6854,15 @@ export interface operations {
                 /** @description Where to add aisles: `all` for every warning, or up to 200 IDs of warnings, separated by commas. */
                 aisles?: string;
             };
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
+                 * @example "3"
+                 */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -6244,6 +6889,8 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["Stale"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -6384,6 +7031,41 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             404: components["responses"]["NotFound"];
             429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listHolds: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Hold"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
+            410: components["responses"]["Gone"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -6619,7 +7301,12 @@ export interface operations {
                 /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
             path: {
                 /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
@@ -6656,6 +7343,8 @@ export interface operations {
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
             410: components["responses"]["Gone"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -6666,7 +7355,12 @@ export interface operations {
                 /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
             path: {
                 /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
@@ -6686,6 +7380,8 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["WrongScope"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -6766,7 +7462,10 @@ export interface operations {
                 /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path: {
                 /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
@@ -6793,6 +7492,7 @@ export interface operations {
             403: components["responses"]["WrongScope"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -6803,7 +7503,10 @@ export interface operations {
                 /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path: {
                 /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
@@ -6830,6 +7533,7 @@ export interface operations {
             403: components["responses"]["WrongScope"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -6840,7 +7544,10 @@ export interface operations {
                 /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path: {
                 /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
@@ -6867,6 +7574,7 @@ export interface operations {
             403: components["responses"]["WrongScope"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -6877,7 +7585,10 @@ export interface operations {
                 /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path: {
                 /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
@@ -6902,6 +7613,7 @@ export interface operations {
             403: components["responses"]["WrongScope"];
             404: components["responses"]["NotFound"];
             410: components["responses"]["Gone"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -6944,7 +7656,10 @@ export interface operations {
                 /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path: {
                 /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
@@ -6970,6 +7685,7 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["WrongScope"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -6980,7 +7696,10 @@ export interface operations {
                 /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path: {
                 /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
@@ -7011,6 +7730,7 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["WrongScope"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -7063,7 +7783,10 @@ export interface operations {
                 /** @description For the operator: the service that owns the subscription. Defaults to the operator's own subscriptions. */
                 service?: components["parameters"]["Service"];
             };
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path: {
                 /** @description Subscription name, unique within a service. */
                 id: components["parameters"]["SubscriptionName"];
@@ -7089,6 +7812,7 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["WrongScope"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -7127,7 +7851,10 @@ export interface operations {
     createServiceToken: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -7149,6 +7876,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -7156,7 +7884,12 @@ export interface operations {
     revokeServiceToken: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
             path: {
                 /** @description Its id, 64 hex digits. */
                 id: string;
@@ -7174,6 +7907,8 @@ export interface operations {
             };
             401: components["responses"]["NotAuthorized"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -7304,7 +8039,10 @@ export interface operations {
     settlePayment: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path: {
                 /** @description 24 hex digits; anything else is 404. */
                 id: components["parameters"]["Id"];
@@ -7340,6 +8078,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -7486,7 +8225,10 @@ export interface operations {
     removeNode: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
             path: {
                 /** @description Node number. */
                 node: components["parameters"]["Node"];
@@ -7500,6 +8242,7 @@ export interface operations {
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["NodeUnchanged"];
+            412: components["responses"]["OtherETag"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -7528,7 +8271,10 @@ export interface operations {
     undrainNode: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
             path: {
                 /** @description Node number. */
                 node: components["parameters"]["Node"];
@@ -7542,6 +8288,7 @@ export interface operations {
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["NodeUnchanged"];
+            412: components["responses"]["OtherETag"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -7614,7 +8361,10 @@ export interface operations {
     unbalanceLeads: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -7625,6 +8375,7 @@ export interface operations {
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["NodeUnchanged"];
+            412: components["responses"]["OtherETag"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -7660,7 +8411,10 @@ export interface operations {
     unmoveShard: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
             path: {
                 /** @description Shard number (from 0), or the id of a ticket or order in the shard. */
                 shard: string;
@@ -7674,6 +8428,7 @@ export interface operations {
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["NodeUnchanged"];
+            412: components["responses"]["OtherETag"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
@@ -7707,7 +8462,10 @@ export interface operations {
     makeBackup: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -7732,6 +8490,7 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
