@@ -18,6 +18,7 @@ import { useWhoIsHere } from './useWhoIsHere';
 const ticket = () => import('./pages/TicketPage');
 const selling = () => import('./pages/selling');
 const ordering = () => import('./pages/ordering');
+const outcome = () => import('@/features/orders/Outcome');
 const mine = () => import('./pages/mine');
 const account = () => import('./pages/account');
 const notice = () => import('./SessionNotice');
@@ -105,7 +106,7 @@ export function App({ client }: { client: QueryClient }) {
 }
 
 /** What the list does not need: for when the browser has nothing better to do. */
-export const fetchPages = () => void Promise.allSettled([ticket, ordering, account, selling, mine, notice].map((load) => patiently<unknown>(load)));
+export const fetchPages = () => void Promise.allSettled([ticket, ordering, outcome, account, selling, mine, notice].map((load) => patiently<unknown>(load)));
 
 function Frame() {
   const { turn, elsewhere } = useWhoIsHere();

@@ -21,6 +21,7 @@ interface Props {
   hero?: boolean;
   fresh?: boolean; // it has just come in by the feed
   note?: ReactNode; // beside the serial number
+  occasion?: ReactNode; // under the title: a show's date and venue
   children?: ReactNode; // on the stub, under the price
 }
 
@@ -35,7 +36,7 @@ const lengthOf = (title: string) => lengths.find(([, most]) => title.length <= m
 const isTall = (title: string) => /[^\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}\p{sc=Common}]|[Ạ-ỹ]|\p{Extended_Pictographic}/u.test(title);
 
 export function TicketPaper(props: Props) {
-  const { id, title, price, state = 'open', stamp, to, hero = false, fresh, note, children } = props;
+  const { id, title, price, state = 'open', stamp, to, hero = false, fresh, note, occasion, children } = props;
   const names = [css.ticket, hero && css.hero, to && css.linked, fresh && css.fresh];
   const Heading = hero ? 'h1' : 'h2';
   return (
@@ -59,6 +60,7 @@ export function TicketPaper(props: Props) {
             >
               {to ? <Link to={to}>{title}</Link> : title}
             </Heading>
+            {occasion && <p>{occasion}</p>}
           </div>
         </div>
         <div className={css.stub}>

@@ -17,11 +17,11 @@ export class ApiError extends Error {
 
 export class Unreachable extends Error {}
 
-/** The server could not do it now; asking again may help. */
+/** The server could not do it now; asking again may help. A limit on holds is a refusal with its own message. */
 export function isTransient(error: unknown): boolean {
   return (
     error instanceof Unreachable ||
-    (error instanceof ApiError && (error.status >= 500 || error.status === 429))
+    (error instanceof ApiError && (error.status >= 500 || (error.status === 429 && error.errors[0]?.code !== 'too_many_holds')))
   );
 }
 
@@ -44,9 +44,9 @@ export const isStale = (error: unknown): error is ApiError => isRefusal(error, '
 
 /** What a person is told, one entry for each thing that is wrong. */
 export function errorEntries(error: unknown): ErrorEntry[] {
+  if (error instanceof ApiError && !isTransient(error)) return error.errors;
   if (hasStatus(error, 429) && error.retryAfterMs) return [{ message: texts.errors.tooOften(durationText(error.retryAfterMs)) }];
   if (isTransient(error)) return [{ message: texts.errors.unreachable }];
-  if (error instanceof ApiError) return error.errors;
   return [{ message: error instanceof Error ? error.message : texts.errors.unknown }];
 }
 

@@ -22,8 +22,10 @@ export const mineTexts = {
     since: { held: (time: string) => `since ${time}`, sold: (time: string) => `on ${time}` },
   },
 
-  status: { on_resale: 'Sold, and offered again by its holder', void: 'Refunded and void', withdrawn: 'Withdrawn', taken_down: 'Taken down' },
+  status: { on_resale: 'Sold, and offered again by its holder', void: 'Refunded and void', withdrawn: 'Withdrawn', suspended: 'Suspended: not for sale at the moment', taken_down: 'Taken down' },
   withdraw: { open: 'Withdraw', about: 'Nobody can buy it afterwards. This cannot be undone.', submit: 'Withdraw the listing', done: 'The listing is withdrawn.' },
+  withdrawalPending: 'A buyer has it on hold. It is withdrawn when the hold ends, unless they pay first.',
+  hold: { open: 'End the hold', about: 'The buyer’s unpaid order is cancelled, and the ticket goes back on sale.', submit: 'Cancel the buyer’s order', done: 'The hold has ended.' },
   cap: { open: 'Resale cap', label: 'Highest resale price', about: 'Leave it empty for no cap. 0 forbids resale.', submit: 'Save the cap', done: 'The cap is saved.' },
 
   orders: {

@@ -5,6 +5,7 @@ type Schemas = components['schemas'];
 
 export type Ticket = Schemas['Ticket'];
 export type Order = Schemas['Order'];
+export type Occasion = NonNullable<Order['show']>;
 export type OrderStatus = Schemas['OrderStatus'];
 export type TicketHistoryEntry = Schemas['TicketHistoryEntry'];
 export type OrderHistoryEntry = Schemas['OrderHistoryEntry'];

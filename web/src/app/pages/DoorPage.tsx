@@ -1,16 +1,22 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { Page, PageHead } from '@/components/Page';
 import { Scanner } from '@/features/admission/Scanner';
+import { ShowChoice } from '@/features/admission/ShowChoice';
 import { StaffLinks } from '@/features/admission/StaffLinks';
 import { doorTexts } from '@/lib/admissionTexts';
-import { Redirect, useLocation, wayIn } from '@/lib/router';
+import { Link, navigate, Redirect, useLocation, wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
 
 const tokenInAddress = (): string | undefined => /^#(door_\w+)/.exec(window.location.hash)?.[1];
 
+// The choice is part of the address, so that a reload without a connection opens the same scanner.
+const addressFor = (show: string): string => `/door?show=${show}${window.location.hash}`;
+const choose = (show: string): void => navigate(addressFor(show), { replace: true });
+
 export function DoorPage(): ReactNode {
   const user = useCurrentUser();
-  const showId = /^[0-9a-f]{24}$/.exec(useLocation().search.get('show') ?? '')?.[0];
+  const chosen = useLocation().search.get('show');
+  const showId = /^[0-9a-f]{24}$/.exec(chosen ?? '')?.[0];
   const [token, setToken] = useState(tokenInAddress);
   useEffect(() => {
     const follow = (): void => setToken((before) => tokenInAddress() ?? before);
@@ -21,7 +27,11 @@ export function DoorPage(): ReactNode {
   return (
     <Page narrow title={doorTexts.title}>
       <PageHead title={doorTexts.title} lead={doorTexts.lead} />
-      <Scanner key={`${showId} ${token}`} showId={showId} token={token} />
+      {showId || chosen === 'standalone' ? (
+        <Scanner key={`${showId} ${token}`} showId={showId} token={token} change={<Link to={addressFor('')}>{doorTexts.choice.change}</Link>} />
+      ) : (
+        <ShowChoice key={token} token={token} skipsIfEmpty={chosen === null} onChoose={choose} />
+      )}
       {!token && user && <StaffLinks userId={user.id} showId={showId} />}
     </Page>
   );

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { Page, PageHead, Section } from '@/components/Page';
+import { SellerHolds } from '@/features/holds/Holds';
 import { Payouts } from '@/features/sales/Payouts';
 import type { Show } from '@/features/shows/api';
 import { SalesView } from '@/features/shows/seller/SalesView';
@@ -54,6 +55,7 @@ function Controls({ show }: { show: Show }) {
       ) : (
         <SalesView show={show} />
       )}
+      {show.status !== 'draft' && show.status !== 'cancelled' && <SellerHolds showId={show.id} />}
       {show.status !== 'cancelled' && (
         <Section title={sellerTexts.form.title}>
           <ShowForm show={show} onUnsaved={setUnsavedDetails} />

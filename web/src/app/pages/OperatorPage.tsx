@@ -1,4 +1,5 @@
 import { Page, PageHead } from '@/components/Page';
+import { OperatorHolds } from '@/features/holds/Holds';
 import { Moderation } from '@/features/moderation/Moderation';
 import { ControlRoom } from '@/features/operator/ControlRoom';
 import { OperatorPayments } from '@/features/sales/OperatorPayments';
@@ -12,7 +13,9 @@ export function OperatorPage() {
         tools={(token) => (
           <>
             <OperatorPayments token={token} />
-            <Moderation token={token} />
+            <Moderation token={token}>
+              <OperatorHolds token={token} />
+            </Moderation>
           </>
         )}
       />

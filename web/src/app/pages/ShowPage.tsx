@@ -7,11 +7,12 @@ import { useAvailability } from '@/features/shows/availability';
 import { BuyTickets } from '@/features/shows/BuyTickets';
 import { ShowFrame } from '@/features/shows/ShowFrame';
 import css from '@/features/shows/shows.module.css';
-import { showTexts, venueTime } from '@/features/shows/texts';
+import { showTexts } from '@/features/shows/texts';
 import { WaitingList } from '@/features/waitingList/WaitingList';
 import { WaitingRoom } from '@/features/waitingRoom/WaitingRoom';
 import { Link } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
+import { venueTime } from '@/lib/venueTime';
 
 const words = showTexts.page;
 
@@ -53,7 +54,7 @@ function Sale({ show }: { show: Show }) {
       )}
       {status !== 'on_sale' && (
         <Notice tone="wait" title={showTexts.status[status]}>
-          {status === 'scheduled' && show.saleOpensAt ? words.opens(venueTime(show.saleOpensAt, show.timeZone)) : status === 'cancelled' && words.cancelled}
+          {status === 'scheduled' && show.saleOpensAt ? words.opens(venueTime(show.saleOpensAt, show.timeZone)) : status === 'cancelled' && (show.takenDown ? words.takenDown : words.cancelled)}
         </Notice>
       )}
       {status === 'on_sale' && soldOut.length > 0 && <OwnHolds showId={show.id} />}

@@ -48,9 +48,10 @@ function Situation({ ticket, state, buy }: Props) {
   const order = useOwnOrder(ticket);
   const price = money(ticket.price, useCurrency());
   const { open, ...spoken } = ticketTexts.ticketPage.spoken;
-  const news = { open: open(price), taken: null, ...spoken }[state.is];
+  const unavailable = ticket.status === 'suspended' ? ticketTexts.ticketPage.suspended : spoken.void;
+  const news = { open: open(price), taken: null, ...spoken, void: unavailable }[state.is];
   useAnnounced(order === null && !buy.isPending ? news : null); // what others do under one's eyes
-  if (state.is === 'void') return <Notice title={spoken.void} />;
+  if (state.is === 'void') return <Notice title={unavailable} />;
   return (
     <>
       <BuyNotice ticket={ticket} buy={buy} order={order} />
@@ -80,7 +81,7 @@ function Standing({ ticket, state, order }: { ticket: Ticket; state: TicketState
   }
   if (state.is === 'held') return <HeldNotice since={state.since} />;
   if (state.is === 'sold') return user?.id === ticket.userId ? <Notice tone="good" title={ticketTexts.ticketPage.soldByYou} /> : <SoldNotice />;
-  if (ticket.status) return <Notice>{ticketTexts.ticketPage.resale}</Notice>;
+  if (ticket.status === 'on_resale') return <Notice>{ticketTexts.ticketPage.resale}</Notice>;
   if (state.is === 'open' && user?.id === ticket.userId) {
     return (
       <Notice

@@ -8,6 +8,7 @@ import { send } from '@/lib/api';
 import type { components } from '@/lib/api-types';
 import { navigate } from '@/lib/router';
 import { becomes, useCurrentUser } from '@/lib/session';
+import { exportAccount } from './exportAccount';
 import { useNewPasswordField, useSendsMail } from './Recovery';
 import { words } from './settingsTexts';
 
@@ -48,7 +49,7 @@ export function Settings(): ReactNode {
       </Section>
       <Section title={words.data.title}>
         <p>{words.data.body}</p>
-        <p><a href="/api/users/me/export" download>{words.data.action}</a></p>
+        <CommandForm label={words.data.action} look="plain" fields={[]} run={() => exportAccount(user?.id)} done={words.data.done} />
       </Section>
       <Section title={words.close.title}>
         <p>{words.close.body}</p>

@@ -4,13 +4,13 @@ export const words = {
   currentPassword: 'Current password',
   confirm: {
     title: 'Confirm your address',
-    needed: 'Until you open the link that we mailed you, we send only a few mails a day.',
+    needed: 'Until you open the link that we mailed you, we send only a few mails a day, and tickets that are given to you may have no code.',
     resend: 'Send the link again',
     sent: 'Check your inbox. We send at most three links an hour.',
     done: 'Your address is confirmed.',
   },
   change: { title: 'Password', action: 'Change password', done: 'Your password is changed, and other devices are signed out.' },
-  data: { title: 'Your data', body: 'Your account, orders, payments, listings and shows, as a JSON file.', action: 'Download your data' },
+  data: { title: 'Your data', body: 'Your account, orders, payments, listings and shows, as a JSON file.', action: 'Download your data', done: 'The file is complete.' },
   close: {
     title: 'Close the account',
     body: 'This cannot be undone. Unsold listings are withdrawn. Tickets that you hold stay valid, but you can no longer open them here, so download them first.',

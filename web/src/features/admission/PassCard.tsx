@@ -4,15 +4,17 @@ import { type ReactNode, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
-import { ErrorNotice, fieldErrors, outcomeProps } from '@/components/Notice';
+import { ErrorNotice, fieldErrors, Notice, outcomeProps } from '@/components/Notice';
 import { passTexts } from '@/lib/admissionTexts';
 import { announce } from '@/lib/announce';
 import { isRefusal, send } from '@/lib/api';
 import { formatDateTime, money, serial } from '@/lib/format';
+import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
 import { tidyPrice } from '@/lib/price';
-import type { Pass } from '@/lib/schema';
+import type { Pass, Ticket } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
+import { timeBeside } from '@/lib/venueTime';
 import css from './admission.module.css';
 import { QrCode } from './QrCode';
 import { seatText } from './saved';
@@ -28,9 +30,19 @@ export function PassCard({ pass }: { pass: Pass }): ReactNode {
     mutationFn: () => send('DELETE', `/api/tickets/${pass.id}/resale`),
     onSettled: () => client.invalidateQueries({ queryKey: keys.orders }),
   });
+  const endHold = useMutation({
+    mutationFn: async () => {
+      const { orderId } = (await send<Ticket>('GET', `/api/tickets/${pass.id}`, { fresh: true })).data;
+      if (orderId && orderId !== pass.orderId) await send('DELETE', `/api/orders/${orderId}/hold`);
+    },
+    onSettled: () => client.invalidateQueries({ queryKey: keys.orders }),
+  });
   const isOffered = pass.status === 'on_resale';
   const actions: Action[] = isOffered || pass.resaleLimit === 0 ? ['transfer', 'code'] : ['transfer', 'resale', 'code'];
-  const facts = [pass.when, pass.venue, pass.category, seatText(pass), passTexts.number(serial(pass.id))].filter(Boolean);
+  if (pass.status === 'valid' && pass.price === 0) actions.push('giveBack');
+  const { show } = pass;
+  const doors = show?.doorsAt && passTexts.doors(timeBeside(show.doorsAt, show.startsAt));
+  const facts = [pass.when, doors, pass.venue, show?.address, pass.category, seatText(pass), passTexts.number(serial(pass.id))].filter(Boolean);
   const close = (): void => {
     setAction(null);
     setWasChanged(true);
@@ -48,14 +60,25 @@ export function PassCard({ pass }: { pass: Pass }): ReactNode {
               <bdi>{fact}</bdi>
             </p>
           ))}
+          {pass.reference && <p>{passTexts.reference(pass.reference)}</p>}
         </div>
         <p {...(wasChanged ? outcomeProps : {})}>
           {isOffered && <strong>{money(pass.price, currency)} </strong>}
-          {passTexts.status[pass.status]} {pass.admittedAt && formatDateTime(new Date(pass.admittedAt))}
+          {!pass.withdrawalPending && passTexts.status[pass.status]} {pass.admittedAt && formatDateTime(new Date(pass.admittedAt))}
         </p>
+        {pass.status === 'unconfirmed' && (
+          <div className={css.buttons}>
+            <ButtonLink to="/account">{passTexts.confirm}</ButtonLink>
+          </div>
+        )}
+        {pass.withdrawalPending && (
+          <Notice tone="wait" outcome actions={<Button busy={endHold.isPending} onClick={() => endHold.mutate()}>{passTexts.endHold}</Button>}>
+            {passTexts.withdrawalPending}
+          </Notice>
+        )}
         {pass.code && <a href={`/api/tickets/${pass.id}/ticket.pdf`}>{passTexts.pdf}</a>}
-        <ErrorNotice error={endResale.error} />
-        {(isOffered || pass.status === 'valid') && (
+        <ErrorNotice error={endHold.error ?? endResale.error} />
+        {(isOffered || pass.status === 'valid') && !pass.withdrawalPending && (
           <div className={css.buttons}>
             {isOffered && (
               <Button busy={endResale.isPending} onClick={() => endResale.mutate()}>
@@ -82,8 +105,11 @@ function ActionForm({ pass, action, close }: { pass: Pass; action: Action; close
   const words = passTexts.actions[action];
   const bodies = { transfer: { email: text.trim() }, resale: { price: tidyPrice(text, currency) }, code: {} };
   const { mutate, error, isPending } = useMutation({
-    // Not retried: after a lost response, the reloaded ticket shows what happened.
-    mutationFn: () => send('POST', `/api/tickets/${pass.id}/${action}`, { body: bodies[action] }),
+    mutationFn: async () => {
+      if (action === 'giveBack') await once(`give-back:${pass.orderId}:${pass.id}`, `/api/orders/${pass.orderId}/refunds`, { ticketIds: [pass.id] });
+      // Not retried: after a lost response, the reloaded ticket shows what happened.
+      else await send('POST', `/api/tickets/${pass.id}/${action}`, { body: bodies[action] });
+    },
     onSettled: () => void client.invalidateQueries({ queryKey: keys.orders }),
     onSuccess: () => {
       announce(passTexts.done[action]);

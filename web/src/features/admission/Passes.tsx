@@ -65,7 +65,7 @@ export function OrderTickets({ orderId, version, onLoaded }: { orderId: string; 
 
 /** Tickets that came by a transfer, which no order of the user's shows. */
 export function ReceivedTickets({ title }: { title: string }): ReactNode {
-  const passes = usePasses().data?.filter((pass) => pass.received) ?? [];
+  const passes = usePasses().data?.filter((pass) => pass.received || pass.status === 'unconfirmed') ?? [];
   if (passes.length === 0) return null;
   return (
     <Section title={title}>

@@ -6,10 +6,11 @@ import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { Section } from '@/components/Page';
-import { doorTexts } from '@/lib/admissionTexts';
+import { doorTexts, passTexts } from '@/lib/admissionTexts';
 import { formatCount } from '@/lib/format';
 import type { DoorTicket } from '@/lib/schema';
 import { readStored, writeStored } from '@/lib/storage';
+import { dateAndVenue } from '@/lib/venueTime';
 import css from './admission.module.css';
 import { Camera } from './Camera';
 import { Door, isWaiting, randomId, type Scan, timeText } from './door';
@@ -21,7 +22,7 @@ const device_storage = 'usher:scanner';
 
 const admits = ({ state }: Scan): boolean => state === 'admitted' || state === 'queued';
 
-export function Scanner({ showId, token }: { showId: string | undefined; token: string | undefined }): ReactNode {
+export function Scanner({ showId, token, change }: { showId: string | undefined; token: string | undefined; change: ReactNode }): ReactNode {
   const [door] = useState(() => new Door(showId, token));
   useSyncExternalStore(door.subscribe, door.revision);
   const [device, setDevice] = useState(() => readStored<string>('local', device_storage) ?? doorTexts.defaultDevice(randomId().slice(0, 4)));
@@ -48,12 +49,17 @@ export function Scanner({ showId, token }: { showId: string | undefined; token: 
   return (
     <>
       <div className={css.stack}>
-        {list?.show && <p className={css.name}>{list.show.title}</p>}
+        <div>
+          <p className={css.name} dir="auto">
+            {showId ? list?.show?.title : doorTexts.choice.standalone}
+          </p>
+          {list?.show && <p>{dateAndVenue(list.show)}</p>}
+          {change}
+        </div>
         <p className="soft">
           <strong>{line === 'offline' ? doorTexts.offline : doorTexts.online}</strong>
           {waiting > 0 && ` · ${doorTexts.waiting(waiting)}`} · {list ? doorTexts.list(formatCount(list.tickets.filter(({ status }) => status !== 'void').length), timeText(list.at)) : doorTexts.noList}
         </p>
-        {!showId && !token && <p className="soft">{doorTexts.noShows}</p>}
         {line === 'unauthorized' && <Notice tone="bad">{doorTexts.unauthorized}</Notice>}
         {hasCamera && <Camera onCode={(code) => check({ code })} />}
         <div role="alert">{shown && <Verdict key={shown.scanId} scan={shown} undo={undo} admit={() => setLast(door.admitAnyway(shown))} />}</div>
@@ -162,7 +168,7 @@ function LookUp({ door, check, undo }: { door: Door; check: (what: Parameters<Do
           ?.slice(0, rows_shown)
           .map((ticket) => door.current(ticket))
           .map((ticket) => (
-            <Row key={ticket.id} lines={[door.labelOf(ticket), doorTexts.states[ticket.status]]}>
+            <Row key={ticket.id} lines={[door.labelOf(ticket), ticket.reference && passTexts.reference(ticket.reference), doorTexts.states[ticket.status]]}>
               {ticket.status === 'admitted' && <Button onClick={() => undo(scanOf(ticket))}>{doorTexts.undo}</Button>}
               {(ticket.status === 'valid' || ticket.status === 'on_resale') && <Button onClick={() => check({ ticketId: ticket.id, codeId: ticket.codeId })}>{doorTexts.admit}</Button>}
             </Row>
@@ -176,7 +182,7 @@ export function Row({ lines, children }: { lines: (string | undefined)[]; childr
   return (
     <li>
       <div>
-        {lines.map((line, index) => (
+        {lines.filter(Boolean).map((line, index) => (
           <p key={index} className={index > 0 ? 'soft' : undefined} dir="auto">
             {line}
           </p>

@@ -1,10 +1,12 @@
 // One scanner. Online, the server decides. Offline, the saved list decides, and the scan waits in
 // a stored queue until the server has given a definite answer. Its ID makes a repeat harmless.
 import { doorTexts, passTexts } from '@/lib/admissionTexts';
-import { hasStatus, send } from '@/lib/api';
+import { hasStatus, isTransient, send } from '@/lib/api';
 import { serial } from '@/lib/format';
-import type { DoorTicket, ErrorEntry, TicketKeys } from '@/lib/schema';
+import { occasionText } from '@/lib/occasion';
+import type { DoorTicket, ErrorEntry, Ticket, TicketKeys } from '@/lib/schema';
 import { readStored, writeStored } from '@/lib/storage';
+import { dateAndVenue, type Dated } from '@/lib/venueTime';
 import { hex, readCode } from './code';
 import { seatText } from './saved';
 
@@ -26,7 +28,7 @@ interface List {
   at: number;
   tickets: DoorTicket[];
   keys: TicketKeys['keys'];
-  show?: { title: string; categories: { name: string }[] };
+  show?: Dated & { title: string; categories: { name: string }[] };
 }
 
 interface Reply {
@@ -44,6 +46,9 @@ export const randomId = (): string => hex(crypto.getRandomValues(new Uint8Array(
 export const timeText = (at: number | string): string => new Date(at).toLocaleString(undefined, { dateStyle: 'short', timeStyle: 'medium' });
 export const isWaiting = ({ state }: Scan): boolean => state === 'queued' || state === 'undoing';
 
+/** A token starts with its seller, so a new link takes over what a revoked one has stored. */
+export const doorOwner = (token: string | undefined): string => token?.slice(0, 29) ?? 'own';
+
 export class Door {
   line: 'online' | 'offline' | 'unauthorized' = 'online';
   list: List | undefined;
@@ -60,8 +65,7 @@ export class Door {
     readonly showId: string | undefined,
     readonly token: string | undefined,
   ) {
-    // A token starts with its seller, so a new link takes over the queue of a revoked one.
-    this.name = `usher:door:${showId ?? token?.slice(0, 29) ?? 'own'}`;
+    this.name = `usher:door:${showId ?? doorOwner(token)}`;
     this.turn = this.restoreList().catch(() => undefined);
   }
 
@@ -78,7 +82,8 @@ export class Door {
 
   labelOf(ticket: DoorTicket): string {
     const category = this.list?.show?.categories[ticket.categoryIndex ?? -1]?.name;
-    return [ticket.title, category, seatText(ticket), passTexts.number(serial(ticket.id))].filter(Boolean).join(' · ');
+    const date = occasionText(ticket.show) ?? (this.list?.show && dateAndVenue(this.list.show));
+    return [ticket.title, date, category, seatText(ticket), passTexts.number(serial(ticket.id))].filter(Boolean).join(' · ');
   }
 
   /** The ticket with this device's later scans applied. */
@@ -120,14 +125,15 @@ export class Door {
   async lookUp(query: string): Promise<DoorTicket[]> {
     if (query.includes('@')) {
       const { data } = await send<DoorTicket[]>('POST', '/api/door/look-up', { body: { email: query.trim() }, bearer: this.token, own: false });
-      const found = data.filter((ticket) => !this.showId || ticket.showId === this.showId);
+      const found = data.filter((ticket) => ticket.showId === this.showId);
       for (const ticket of found) this.tickets.set(ticket.id, ticket);
       return found;
     }
-    const compact = (text: string): string => text.toLowerCase().replace(/[\s,.]/g, '');
+    const compact = (text: string): string => text.toLowerCase().replace(/[\s,.-]/g, '');
     const wanted = compact(query);
     const matches = (ticket: DoorTicket): boolean =>
-      (wanted.length > 5 && `${ticket.id} ${ticket.orderId}`.includes(wanted)) ||
+      compact(ticket.reference ?? '') === wanted ||
+      (wanted.length > 5 && ticket.id.includes(wanted)) ||
       compact(`${ticket.section ?? ''}${ticket.row ?? ''}${ticket.seat ?? ''}`).endsWith(wanted) ||
       compact(ticket.title + seatText(ticket)).includes(wanted);
     return [...this.tickets.values()].filter(matches);
@@ -154,10 +160,29 @@ export class Door {
     if (read?.fault === 'malformed') return { ...scan, state: 'refused', reason: doorTexts.reasons.malformed };
     const known = read ? { ...scan, ticketId: read.ticketId, codeId: read.codeId } : scan;
     const isPending = this.scans.some((earlier) => isWaiting(earlier) && earlier.ticketId === known.ticketId);
+    const otherShow = await this.otherShowOf(known.ticketId ?? '');
+    if (otherShow) return { ...known, state: 'refused', reason: doorTexts.reasons.otherShow, label: otherShow };
     const reply = this.line === 'offline' || isPending ? null : await this.post(known);
     if (this.line === 'unauthorized') return { ...known, state: 'refused', reason: doorTexts.unauthorized };
     const decided = reply ? this.answered(known, reply, 'refused') : this.decideOffline(known);
     return decided.state === 'refused' ? decided : this.store(decided);
+  }
+
+  /**
+   * Names the show of a ticket that is not for this door. Without a show ID the server admits to
+   * all of the seller's shows, so this has to be known before the scan is sent.
+   */
+  private async otherShowOf(ticketId: string): Promise<string | null> {
+    if (this.line === 'offline' || this.tickets.has(ticketId)) return null;
+    const read = async <T>(path: string): Promise<T> => (await send<T>('GET', path, { patience_ms: answer_ms_max })).data;
+    try {
+      const { showId, title } = await read<Ticket>(`/api/tickets/${ticketId}`);
+      if (!showId || showId === this.showId) return null;
+      return await read<Dated>(`/api/shows/${showId}`).then((show) => `${title} · ${dateAndVenue(show)}`, () => title);
+    } catch (error) {
+      if (isTransient(error)) this.setLine('offline');
+      return null;
+    }
   }
 
   private decideOffline(scan: Scan): Scan {

@@ -1,39 +1,28 @@
 // The operator's look-ups, blocks and takedowns, with the audit log and the mail outbox.
-import { useQuery, type UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { CommandForm } from '@/components/CommandForm';
 import { Section } from '@/components/Page';
 import { send } from '@/lib/api';
 import type { components } from '@/lib/api-types';
 import { formatDateTime } from '@/lib/format';
+import { idIn } from '@/lib/idIn';
+import { occasionText } from '@/lib/occasion';
+import { instantAtVenue } from '@/lib/venueTime';
 import css from './moderation.module.css';
+import { Outbox } from './Outbox';
+import { Row } from './Row';
 import { words } from './texts';
+import { useAdmin } from './useAdmin';
 
 type Schemas = components['schemas'];
 type Values = Record<string, string>;
 
-const poll_ms = 5_000;
 const reason_field = { name: 'reason', label: words.reason, hint: words.reasonHint, autoComplete: 'off' };
 const when = (at: string): string => formatDateTime(new Date(at));
 
-function idIn(text: string): string {
-  const id = /\b[\da-f]{24}\b/i.exec(text)?.[0];
-  if (!id) throw new Error(words.invalidId);
-  return id;
-}
-
-function useAdmin<T>(path: string, bearer: string): UseQueryResult<T> {
-  return useQuery({
-    queryKey: ['admin', path],
-    queryFn: async ({ signal }) => (await send<T>('GET', `/api/admin/${path}`, { bearer, fresh: true, signal })).data,
-    gcTime: 0,
-    refetchInterval: poll_ms,
-  });
-}
-
-export function Moderation({ token }: { token: string }): ReactNode {
+/** `children` are further tools, which stand before the audit log. */
+export function Moderation({ token, children }: { token: string; children?: ReactNode }): ReactNode {
   const audit = useAdmin<Schemas['AuditEntry'][]>('audit?limit=20', token);
-  const { data: outbox } = useAdmin<Schemas['Outbox']>('mail', token);
   const [found, setFound] = useState<Schemas['AccountData']>();
   const account = found?.account;
 
@@ -57,13 +46,16 @@ export function Moderation({ token }: { token: string }): ReactNode {
   async function cancelShow({ show = '', reason = '' }: Values): Promise<void> {
     await act('POST', `shows/${idIn(show)}/cancel`, { reason });
   }
+  async function takeShowDown({ show = '', reason = '' }: Values): Promise<void> {
+    await act('DELETE', `admin/shows/${idIn(show)}`, { reason });
+  }
 
   return (
     <div className={css.tools}>
       <Section title={words.lookUp.title}>
         <CommandForm label={words.lookUp.action} look="plain" fields={[{ name: 'query', label: words.lookUp.query }, reason_field]} run={lookUp} />
         {found && <Found data={found} />}
-        {account?.blocked && <p className="soft">{words.stillOnSale}</p>}
+        {account?.blocked && <p className="soft">{words.stopped}</p>}
         {account && !account.closed && (
           <CommandForm label={account.blocked ? words.unblock : words.block} look="danger" fields={[reason_field]} run={toggleBlock} />
         )}
@@ -86,6 +78,17 @@ export function Moderation({ token }: { token: string }): ReactNode {
           done={words.cancelShow.done}
         />
       </Section>
+      <Section title={words.takeShowDown.title}>
+        <p className="soft">{words.takeShowDown.about}</p>
+        <CommandForm
+          label={words.takeShowDown.action}
+          look="danger"
+          fields={[{ name: 'show', label: words.cancelShow.show }, reason_field]}
+          run={takeShowDown}
+          done={words.takeShowDown.done}
+        />
+      </Section>
+      {children}
       <Section title={words.audit.title}>
         {audit.data?.length === 0 && <p className="soft">{words.audit.empty}</p>}
         <ul className={css.rows}>
@@ -94,16 +97,7 @@ export function Moderation({ token }: { token: string }): ReactNode {
           ))}
         </ul>
       </Section>
-      {outbox && (
-        <Section title={words.mail.title}>
-          <p>{words.mail.transports[outbox.transport]} {words.mail.waiting(outbox.waiting)}</p>
-          <ul className={css.rows}>
-            {outbox.next.map(({ id, kind, userId, queuedAt, attempts, error }) => (
-              <Row key={id} text={kind.replaceAll('_', ' ')} details={[userId, when(queuedAt), error && words.mail.failed(attempts, error)]} />
-            ))}
-          </ul>
-        </Section>
-      )}
+      <Outbox token={token} />
     </div>
   );
 }
@@ -113,19 +107,12 @@ function Found({ data: { account, orders, listings, shows, truncated } }: { data
   return (
     <ul className={css.rows}>
       {account && <Row text={account.email ?? account.id} details={[standing, account.id, when(account.createdAt)]} />}
-      {orders.map(({ id, ticket, status }) => <Row key={id} text={ticket.title} details={[words.order, id, status]} />)}
+      {orders.map(({ id, ticket, show, status }) => <Row key={id} text={ticket.title} details={[words.order, occasionText(show), id, status]} />)}
       {listings.map(({ id, title }) => <Row key={id} text={title} details={[words.listing, id]} />)}
-      {shows.map(({ id, title, status }) => <Row key={id} text={title} details={[words.show, id, status]} />)}
+      {shows.map(({ id, title, startsAtUtc, timeZone = 'UTC', venue, status }) => (
+        <Row key={id} text={title} details={[words.show, instantAtVenue(startsAtUtc, timeZone), venue, id, status]} />
+      ))}
       {truncated && <li>{words.truncated}</li>}
     </ul>
-  );
-}
-
-function Row({ text, details }: { text: string; details: (string | undefined)[] }): ReactNode {
-  return (
-    <li>
-      <bdi>{text}</bdi>
-      <small>{details.filter(Boolean).join(' · ')}</small>
-    </li>
   );
 }

@@ -80,7 +80,7 @@ export function BuyNotice({ ticket, buy, order }: Props & { order: Order | null 
   // Without a code, a 400 means that. It counts for as long as somebody else has the ticket.
   const isLate = isRefusal(buy.error, 'ticket_reserved', 400);
   if (isLate && taken) return order === null ? <Notice tone="bad" outcome title={ticketTexts.ticketPage.faster} /> : null;
-  const hasTooMany = isRefusal(buy.error, 'too_many_reservations', 400);
+  const hasTooMany = isRefusal(buy.error, 'too_many_reservations', 400) || isRefusal(buy.error, 'too_many_unpaid_places', 400);
   if (buy.error && !isLate) return <ErrorNotice outcome error={buy.error} actions={hasTooMany && <ButtonLink to="/my-tickets">{texts.nav.mine}</ButtonLink>} />;
   if (buy.data && buy.data.id === ticket.orderId && !isAsSeen(buy.data, buy.variables)) {
     const { repriced, renamed, changedBody } = ticketTexts.ticketPage;

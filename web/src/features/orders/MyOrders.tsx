@@ -8,6 +8,7 @@ import { useRemaining } from '@/lib/clock';
 import { clockText } from '@/lib/format';
 import type { Order } from '@/lib/schema';
 import { mineTexts } from '@/lib/mineTexts';
+import { occasionText } from '@/lib/occasion';
 import { orderTexts } from '@/lib/orderTexts';
 import { saleTexts } from '@/lib/saleTexts';
 import { myOrdersQuery } from './api';
@@ -80,6 +81,7 @@ function Row({ order }: { order: Order }) {
       <TicketPaper
         id={id}
         title={title}
+        occasion={occasionText(order.show)}
         price={totalOf(order)}
         {...(order.tickets && { note: orderTexts.seats.count(order.tickets.length) })}
         to={`/orders/${order.id}`}

@@ -1,8 +1,7 @@
 // One order from hold to ticket: time left, payment, and how it ended.
 import { useQuery } from '@tanstack/react-query';
 import { lazy, type ReactNode, Suspense, useState } from 'react';
-import { ButtonLink } from '@/components/Button';
-import { Notice } from '@/components/Notice';
+import { outcomeProps } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
 import { Receipt } from '@/components/Receipt';
 import { type PaperState, TicketPaper } from '@/components/TicketPaper';
@@ -10,16 +9,19 @@ import { useAnnounced } from '@/lib/announce';
 import { serverNow } from '@/lib/clock';
 import { useDocumentTitle } from '@/lib/documentTitle';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
+import { occasionText } from '@/lib/occasion';
 import { orderTexts } from '@/lib/orderTexts';
 import { patiently } from '@/lib/patiently';
 import { texts } from '@/lib/texts';
 import { orderHistoryQuery, orderQuery } from './api';
 import { OrderSeats } from './OrderSeats';
+import type { OutcomeProps } from './Outcome';
 import { PaymentPanel } from './PaymentPanel';
-import { handoverOf, hasNoTicketLeft, lossOf, totalOf } from './summary';
+import { hasNoTicketLeft, lossOf, totalOf } from './summary';
 import css from './OrderView.module.css';
 
 const AfterSale = lazy(async () => ({ default: (await patiently(() => import('./AfterSale'))).AfterSale }));
+const Outcome = lazy(async () => ({ default: (await patiently(() => import('./Outcome'))).Outcome }));
 
 export function OrderView({ id, codes }: { id: string; codes?: (order: Order, onLoaded: (passes: Pass[]) => void) => ReactNode }) {
   const [passes, setPasses] = useState<Pass[]>([]);
@@ -43,6 +45,7 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
         hero
         id={order.ticket.id}
         title={order.ticket.title}
+        occasion={occasionText(order.show)}
         price={totalOf(order)}
         state={paperOf(order)}
         stamp={stampOf(order, expired)}
@@ -83,49 +86,23 @@ function outcomeOf(order: Order, expired: boolean): string | null {
   }
 }
 
-function Stage({ order, expired, history, passes }: { order: Order; expired: boolean; history: OrderHistoryEntry[]; passes: Pass[] }) {
-  const change = hasNoTicketLeft(order) ? lossOf(order) : handoverOf(passes);
+function Stage(props: OutcomeProps) {
+  const { order, expired, history } = props;
   const last = history.findLast(({ event }) => event === 'payment_started' || event === 'payment_declined');
   useAnnounced(outcomeOf(order, expired));
-  switch (order.status) {
-    case 'created':
-    case 'awaiting:payment':
-      return (
-        <Panel>
-          <PaymentPanel order={order} declined={last?.event === 'payment_declined' && last.reason ? { reason: last.reason, code: last.code } : null} />
-        </Panel>
-      );
-    case 'complete':
-      if (change) return <Notice outcome title={change.title}>{change.body}</Notice>;
-      return (
-        <Notice tone="good" outcome title={order.tickets ? orderTexts.seats.booked(order.tickets.length) : orderTexts.order.paid} actions={<ButtonLink to="/my-tickets">{texts.nav.mine}</ButtonLink>}>
-          {order.test ? orderTexts.order.testBody : orderTexts.order.paidBody}
-        </Notice>
-      );
-    case 'cancelled': {
-      if (order.showCancelled) return <Notice outcome title={lossOf(order).title}>{lossOf(order).body}</Notice>;
-      const unclear = history.some((entry) => entry.reason === 'payment_unclear');
-      // Certain only when the history is here, and nobody had to look for money that was taken.
-      const isFree = !unclear && history.some(({ event }) => event === 'cancelled') && !history.some(({ event }) => /^(refund|settled|recheck)/.test(event));
-      return (
-        <Notice
-          outcome
-          title={unclear ? orderTexts.order.unclear : expired ? orderTexts.order.expired : orderTexts.order.cancelled}
-          actions={
-            <>
-              <ButtonLink look="primary" to={order.showId ? `/shows/${order.showId}` : `/tickets/${order.ticket.id}`}>
-                {order.showId ? orderTexts.seats.show : orderTexts.order.lookAgain}
-              </ButtonLink>
-              <ButtonLink to="/">{orderTexts.order.back}</ButtonLink>
-            </>
-          }
-        >
-          {expired ? orderTexts.order.expiredBody : orderTexts.order.cancelledBody}{' '}
-          {isFree ? orderTexts.order.notCharged : orderTexts.order.refund}
-        </Notice>
-      );
-    }
+  if (order.status === 'created' || order.status === 'awaiting:payment') {
+    return (
+      <Panel>
+        <PaymentPanel order={order} declined={last?.event === 'payment_declined' && last.reason ? { reason: last.reason, code: last.code } : null} />
+      </Panel>
+    );
   }
+  // The placeholder takes the focus from the payment panel, and hands it on to the outcome.
+  return (
+    <Suspense fallback={<div {...outcomeProps} />}>
+      <Outcome {...props} />
+    </Suspense>
+  );
 }
 
 function OrderTrail({ history }: { history: OrderHistoryEntry[] }) {

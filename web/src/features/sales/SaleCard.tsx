@@ -7,6 +7,7 @@ import { SaleStatus } from '@/components/SaleStatus';
 import { announce } from '@/lib/announce';
 import { formatDateTime, money } from '@/lib/format';
 import { keys } from '@/lib/keys';
+import { occasionText } from '@/lib/occasion';
 import { payoutTexts } from '@/lib/payoutTexts';
 import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
@@ -31,6 +32,7 @@ export function SaleCard({ sale, operatorToken }: Props): ReactNode {
             {status !== 'valid' && status !== 'unpaid' && <p className="soft">{payoutTexts.ticket[status]}</p>}
           </div>
         ))}
+        {sale.show && <p>{occasionText(sale.show)}</p>}
         <p className={css.meta}>{`${formatDateTime(new Date(sale.createdAt))} · ${payoutTexts.order(sale.orderId)}`}</p>
       </header>
       {isPaid ? <Amounts amounts={{ sales: total, fees: fee, refunds: refunded, disputes: disputed, owed, net }} /> : <p>{payoutTexts.unpaid}</p>}

@@ -5,6 +5,7 @@ import { Button, ButtonLink } from '@/components/Button';
 import { ErrorNotice } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
 import { announce, useAnnounced } from '@/lib/announce';
+import { isRefusal } from '@/lib/api';
 import { money } from '@/lib/format';
 import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
@@ -167,10 +168,11 @@ function Checkout({ show, cart, hall, label }: Shop & { hall: Hall | undefined; 
       void client.invalidateQueries({ queryKey: keys.myOrders });
     },
   });
+  const holdsTooMany = isRefusal(reserve.error, 'too_many_unpaid_places', 400);
   const isReady = label !== null && (cart.seats.length === 0 || hall !== undefined);
   return (
     <div className={css.checkout} data-ready={isReady}>
-      <ErrorNotice error={reserve.variables === cart && reserve.error} />
+      <ErrorNotice error={reserve.variables === cart && reserve.error} actions={holdsTooMany && <ButtonLink to="/my-tickets">{words.unpaid}</ButtonLink>} />
       {user === null ? (
         <ButtonLink look="primary" to={wayIn()}>
           {words.signIn}

@@ -2,9 +2,10 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { LoadFailure, Page, PageHead, TicketSkeletons } from '@/components/Page';
+import { timeBeside, venueTime } from '@/lib/venueTime';
 import { type Show, showQuery } from './api';
 import css from './shows.module.css';
-import { venueTime } from './texts';
+import { showTexts } from './texts';
 
 interface Props {
   id: string;
@@ -18,11 +19,16 @@ export function ShowFrame({ id, links, children }: Props) {
   const query = useQuery({ ...showQuery(id), refetchInterval: ({ state }) => state.data?.cancellationFinished === false && cancelling_poll_ms });
   const show = query.data;
   if (!show) return query.failureReason ? <LoadFailure error={query.failureReason} retry={() => void query.refetch()} /> : <TicketSkeletons count={1} />;
+  const { doors, ends } = showTexts.page;
+  // A default end is an assumption, so buyers are not told it.
+  const times = [show.doorsAt && doors(timeBeside(show.doorsAt, show.startsAt)), !show.hasDefaultEnd && show.endsAt && ends(timeBeside(show.endsAt, show.startsAt))].filter(Boolean).join(' · ');
   const lead = (
     <>
-      <bdi>{show.venue}</bdi>
+      <bdi>{show.address ? `${show.venue}, ${show.address}` : show.venue}</bdi>
       <br />
       <time dateTime={show.startsAtUtc}>{venueTime(show.startsAt, show.timeZone)}</time>
+      {times && <br />}
+      {times && <span>{times}</span>}
     </>
   );
   return (

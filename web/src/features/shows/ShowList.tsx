@@ -7,9 +7,10 @@ import { Empty, LoadFailure, TicketSkeletons } from '@/components/Page';
 import { money } from '@/lib/format';
 import { Link, navigate, useLocation } from '@/lib/router';
 import { useCurrency } from '@/lib/session';
+import { venueTime } from '@/lib/venueTime';
 import { hasPlaces, type Show, showListQuery } from './api';
 import css from './shows.module.css';
-import { showTexts, venueTime } from './texts';
+import { showTexts } from './texts';
 
 const words = showTexts.list;
 const typing_pause_ms = 250;
@@ -73,7 +74,7 @@ function ShowCard({ show, to }: { show: Show; to: string }) {
       </h2>
       <p dir="auto">{show.venue}</p>
       <p className={css.stub}>
-        <span>{showTexts.status[show.status]}</span>
+        <span>{show.status === 'on_sale' && show.soldOut ? words.soldOut : showTexts.status[show.status]}</span>
         {prices.length > 0 && <strong>{Math.max(...prices) === 0 ? showTexts.buy.free : words.priceFrom(money(Math.min(...prices), currency))}</strong>}
       </p>
     </li>

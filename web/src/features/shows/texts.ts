@@ -1,10 +1,5 @@
 // What buyers read about shows.
-import { formatCount, language } from '@/lib/format';
-
-const wallClock = new Intl.DateTimeFormat(language, { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric', hour: 'numeric', minute: '2-digit', timeZone: 'UTC' });
-
-/** A local time from the server as it stands, whatever the browser knows about that zone. */
-export const venueTime = (local: string, zone: string): string => `${wallClock.format(new Date(`${local.slice(0, 16)}Z`))} (${zone})`;
+import { formatCount } from '@/lib/format';
 
 export const counted = (count: number, noun: string): string => `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
 
@@ -19,6 +14,7 @@ export const showTexts = {
     from: 'From',
     to: 'Until',
     none: 'No shows found',
+    soldOut: 'Sold out',
     more: 'Show more',
     priceFrom: (price: string) => `from ${price}`,
   },
@@ -27,6 +23,9 @@ export const showTexts = {
     manage: 'Manage this show',
     by: (organizer: string) => `Presented by ${organizer}`,
     opens: (when: string) => `The sale opens on ${when}.`,
+    doors: (time: string) => `Doors: ${time}`,
+    ends: (time: string) => `End: ${time}`,
+    takenDown: 'The operator has taken this show down. Only you can still open this page, and all buyers are refunded.',
     cancelled: 'All buyers are refunded.',
     held: (count: number) => `You are holding ${counted(count, 'ticket')}`,
     heldBody: 'They are yours once you pay. Nobody else can buy them meanwhile, so they do not count as available below.',
@@ -50,6 +49,7 @@ export const showTexts = {
     nothing: 'Choose your tickets',
     reserve: (count: number, total: string) => `Reserve ${counted(count, 'ticket')} for ${total}`,
     signIn: 'Sign in to buy',
+    unpaid: 'See my unpaid orders',
   },
   map: {
     title: 'Or choose your own seats',

@@ -10,6 +10,7 @@ import { mineTexts } from '@/lib/mineTexts';
 import { sellingTexts } from '@/lib/sellingTexts';
 import { texts } from '@/lib/texts';
 import { useMore } from '@/components/useMore';
+import { occasionOf } from './occasionOf';
 import { myTicketsQuery } from './oneTicket';
 import { SellerActions } from './SellerActions';
 import { useTicketState } from './useTicketState';
@@ -68,6 +69,7 @@ function Row({ ticket }: { ticket: Ticket }) {
       <TicketPaper
         id={ticket.id}
         title={ticket.title}
+        occasion={occasionOf(ticket)}
         price={ticket.price}
         to={isGone ? undefined : `/tickets/${ticket.id}`}
         state={is}
@@ -90,7 +92,7 @@ function Row({ ticket }: { ticket: Ticket }) {
             </Link>
           )}
         </p>
-        <SellerActions ticket={ticket} />
+        <SellerActions ticket={ticket} isHeld={is === 'held' && state.is === 'held'} />
       </div>
     </>
   );

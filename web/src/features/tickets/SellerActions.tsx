@@ -1,10 +1,10 @@
-// What a seller can do with a listing besides editing it: withdraw it, and cap its resale price.
+// What a seller can do with a listing besides editing it: withdraw it, end a buyer's hold, and cap its resale price.
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
-import { ErrorNotice, fieldErrors } from '@/components/Notice';
+import { ErrorNotice, fieldErrors, Notice } from '@/components/Notice';
 import { announce } from '@/lib/announce';
 import { command } from '@/lib/api';
 import { keys } from '@/lib/keys';
@@ -14,12 +14,12 @@ import type { Ticket } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import css from './listing.module.css';
 
-type Action = 'withdraw' | 'cap';
+type Action = 'withdraw' | 'hold' | 'cap';
 
-export function SellerActions({ ticket }: { ticket: Ticket }): ReactNode {
+export function SellerActions({ ticket, isHeld }: { ticket: Ticket; isHeld: boolean }): ReactNode {
   const [open, setOpen] = useState<Action | null>(null);
   if (ticket.status && ticket.status !== 'on_resale') return null;
-  const actions: Action[] = ticket.orderId || ticket.status ? ['cap'] : ['withdraw', 'cap'];
+  const actions: Action[] = isHeld ? ['hold', 'cap'] : ticket.orderId || ticket.status ? ['cap'] : ['withdraw', 'cap'];
   return (
     <>
       <p className={css.links}>
@@ -40,14 +40,23 @@ function ActionForm({ ticket, action, close }: { ticket: Ticket; action: Action;
   const [cap, setCap] = useState(String(ticket.resaleCap ?? ''));
   const words = mineTexts[action];
   const path = `/api/tickets/${ticket.id}`;
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: () => (action === 'withdraw' ? command('DELETE', path, {}) : command('PUT', `${path}/resale-cap`, { body: { price: tidyPrice(cap, currency) || null } })),
-    onSuccess: () => {
+  const [orderId] = useState(ticket.orderId); // the hold that the seller saw, not a later buyer's
+  const requests = {
+    withdraw: () => command<object | undefined>('DELETE', path, {}),
+    hold: () => command<undefined>('DELETE', `/api/orders/${orderId}/hold`, {}),
+    cap: () => command<undefined>('PUT', `${path}/resale-cap`, { body: { price: tidyPrice(cap, currency) || null } }),
+  };
+  const { mutate, data: deferred, error, isPending } = useMutation({
+    mutationFn: () => requests[action](),
+    // Only a 202 has a body.
+    onSuccess: (body) => {
       void client.invalidateQueries({ queryKey: keys.myTickets });
+      if (body) return;
       announce(words.done);
       close();
     },
   });
+  if (deferred) return <Notice tone="wait" outcome>{mineTexts.withdrawalPending}</Notice>;
   return (
     <Form label={words.open} error={error} onSubmit={() => mutate()}>
       <ErrorNotice error={error} fields={['price']} />

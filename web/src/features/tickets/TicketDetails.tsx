@@ -11,6 +11,7 @@ import type { Ticket } from '@/lib/schema';
 import { useConfig } from '@/lib/session';
 import { ticketTexts } from '@/lib/ticketTexts';
 import { texts } from '@/lib/texts';
+import { occasionOf } from './occasionOf';
 import { ticketQuery } from './oneTicket';
 import { type TicketState, useTicketState } from './useTicketState';
 
@@ -38,6 +39,7 @@ export function TicketDetails({ id, action, about }: Props) {
         hero
         id={ticket.id}
         title={ticket.title}
+        occasion={occasionOf(ticket)}
         price={ticket.price}
         state={paper}
         note={ticket.seat && [ticket.section, ticket.row, ticket.seat].join(' ')}

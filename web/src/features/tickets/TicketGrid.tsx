@@ -14,6 +14,7 @@ import { useCurrentUser } from '@/lib/session';
 import { texts } from '@/lib/texts';
 import { ticketListQuery } from './api';
 import type { ListedTicket } from './cache';
+import { occasionOf } from './occasionOf';
 import css from './TicketGrid.module.css';
 
 export function TicketGrid({ search, onClear }: { search: TicketSearch; onClear: () => void }) {
@@ -84,6 +85,7 @@ const TicketCard = memo(function TicketCard({ ticket }: { ticket: ListedTicket }
     <TicketPaper
       id={ticket.id}
       title={ticket.title}
+      occasion={occasionOf(ticket)}
       price={ticket.price}
       to={`/tickets/${ticket.id}`}
       state={state}

@@ -51,6 +51,7 @@ export function keepListsCurrent(client: QueryClient): void {
 /** The row with the ticket's new state. */
 function withState<T extends ListedTicket>(row: T, ticket: Ticket): T {
   const { orderId: before, sold: _sold, ...rest } = row;
+  if (rest.status === 'suspended') delete rest.status; // the event that lifts it has no status
   const sold = before !== undefined && before === ticket.orderId;
   return { ...(rest as T), ...ticket, ...(sold ? { sold } : {}) };
 }

@@ -9,7 +9,7 @@ export type TicketState =
   | { is: 'taken' } // on hold or sold: not known yet
   | { is: 'held'; since: string }
   | { is: 'sold'; since?: string }
-  | { is: 'void' }; // refunded, withdrawn or taken down
+  | { is: 'void' }; // refunded, withdrawn, suspended or taken down
 
 export function useTicketState(ticket: Ticket | undefined): TicketState {
   const taken = ticket?.orderId !== undefined;
@@ -18,10 +18,11 @@ export function useTicketState(ticket: Ticket | undefined): TicketState {
     enabled: taken,
     placeholderData: (before) => before, // held becomes sold without a blink
   });
-  if (ticket?.status && ticket.status !== 'on_resale') return { is: 'void' };
+  // A suspension does not affect a ticket that an order has.
+  if (ticket?.status && ticket.status !== 'on_resale' && !(taken && ticket.status === 'suspended')) return { is: 'void' };
   if (!taken) return { is: 'open' };
   const event = last.data;
   if (event?.event === 'reserved') return { is: 'held', since: event.at };
   if (event?.event === 'sold') return { is: 'sold', since: event.at };
-  return { is: event?.event === 'updated' ? 'sold' : 'taken' };
+  return { is: event?.event === 'updated' || event?.event === 'suspended' ? 'sold' : 'taken' };
 }

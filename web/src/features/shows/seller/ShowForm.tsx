@@ -50,7 +50,7 @@ export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsav
     else navigate(`/shows/${saved.id}/manage`);
   };
 
-  const valueOf = (name: Name) => edits[name] ?? String(show?.[name] ?? '');
+  const valueOf = (name: Name) => edits[name] ?? (name === 'endsAt' && show?.hasDefaultEnd ? '' : String(show?.[name] ?? ''));
   const field = (name: Name, input: InputHTMLAttributes<HTMLInputElement> = {}) => (
     <Field label={words.labels[name]} hint={words.hints[name]} value={valueOf(name)} errors={fieldErrors(save.error, name)} onChange={(event) => setEdits({ ...edits, [name]: event.target.value })} {...input} />
   );
@@ -66,6 +66,7 @@ export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsav
       <div className={css.fields}>
         {field('title', { dir: 'auto' })}
         {field('venue', { dir: 'auto' })}
+        {field('address', { dir: 'auto' })}
         {field('organizer', { dir: 'auto' })}
       </div>
       <div className={controls.field}>
@@ -76,6 +77,8 @@ export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsav
       </div>
       <div className={css.fields}>
         {time('startsAt')}
+        {time('doorsAt')}
+        {time('endsAt')}
         {field('timeZone', { list: `${id}-zones` })}
         {time('saleOpensAt')}
         {time('saleClosesAt')}
@@ -90,6 +93,7 @@ export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsav
         ))}
       </datalist>
       <CategoryFields categories={categories} error={save.error} onChange={(changed) => setEdits({ ...edits, categories: changed })} />
+      {show && show.status !== 'draft' && <p className={css.small}>{words.holdersTold}</p>}
       <ErrorNotice error={save.error} fields={shownAtFields} />
       <div className={css.row}>
         <Button type="submit" look="primary" busy={save.isPending}>

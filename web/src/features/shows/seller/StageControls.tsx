@@ -4,8 +4,9 @@ import { useState } from 'react';
 import { Button } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { command } from '@/lib/api';
+import { venueTime } from '@/lib/venueTime';
 import { type Show, showKey } from '../api';
-import { showTexts, venueTime } from '../texts';
+import { showTexts } from '../texts';
 import { sellerTexts } from './texts';
 
 const words = sellerTexts.stage;
@@ -51,6 +52,7 @@ export function StageControls({ show, unsaved }: { show: Show; unsaved: string[]
       <Notice outcome tone={status === 'on_sale' ? 'good' : 'plain'} title={showTexts.status[status]} actions={actions}>
         {status === 'scheduled' && show.saleOpensAt ? showTexts.page.opens(venueTime(show.saleOpensAt, show.timeZone)) : show.cancellationFinished === false && words.refunding}
       </Notice>
+      {show.takenDown && <Notice tone="bad">{showTexts.page.takenDown}</Notice>}
       {isAsking && (
         <Notice tone="bad" title={words.sure} actions={confirmation}>
           {status !== 'draft' && words.consequence}

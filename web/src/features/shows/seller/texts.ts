@@ -10,9 +10,12 @@ export const sellerTexts = {
     labels: {
       title: 'Title',
       venue: 'Venue',
+      address: 'Address',
       organizer: 'Organizer',
       description: 'Description',
       startsAt: 'Start',
+      doorsAt: 'Doors open',
+      endsAt: 'End',
       timeZone: 'Time zone',
       saleOpensAt: 'Sale opens',
       saleClosesAt: 'Sale closes',
@@ -22,6 +25,9 @@ export const sellerTexts = {
       resaleCapPercent: 'Resale cap',
     },
     hints: {
+      address: 'Optional. Street and town of the venue.',
+      doorsAt: 'Optional. Moves with the start.',
+      endsAt: 'Empty: three hours after the start.',
       organizer: 'Optional. Printed on the tickets.',
       timeZone: 'Of the venue. All times are in this zone.',
       saleOpensAt: 'Empty: when you publish.',
@@ -46,6 +52,7 @@ export const sellerTexts = {
     create: 'Create draft',
     save: 'Save changes',
     saved: 'Saved.',
+    holdersTold: 'If you change the title, place or times, ticket holders get a mail with a new PDF.',
   },
   seats: {
     title: 'Seats',

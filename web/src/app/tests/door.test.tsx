@@ -1,0 +1,78 @@
+// The general scanner asks for the show, and finds guests by their private reference.
+import { screen, waitFor } from '@testing-library/react';
+import { beforeEach, expect, test, vi } from 'vitest';
+import { FakeServer, newId } from '@/testing/fakeServer';
+import { openPage } from '@/testing/openPage';
+import { addShow, answer, occasion } from '@/testing/shows';
+
+let server: FakeServer;
+beforeEach(() => {
+  server = new FakeServer();
+  server.user = { id: 'ada', email: 'ada@example.com' };
+});
+
+const button = (name: string | RegExp) => screen.findByRole('button', { name });
+
+beforeEach(() => {
+  Element.prototype.scrollIntoView = vi.fn();
+  answer(server, 'GET /api/ticket-keys', { keys: [] });
+  answer(server, 'GET /api/staff-links', []);
+  answer(server, 'GET /api/door/lists/standalone', []);
+});
+
+/** A well-formed code without a valid signature. */
+function codeFor(ticketId: string): string {
+  const bits = Array.from(`0000${ticketId}`.padEnd(180, '0'), (digit) => parseInt(digit, 16).toString(2).padStart(4, '0')).join('');
+  return `U1${bits.replace(/.{5}/g, (five) => 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'.charAt(parseInt(five, 2)))}`;
+}
+
+test('the seller chooses a night, finds a guest by reference but not by order, and reads the date', async () => {
+  const show = addShow(server);
+  answer(server, 'GET /api/shows/mine', [addShow(server, { startsAt: '2047-06-15T19:30' }), show, addShow(server, { status: 'draft' })]);
+  const ticket = { id: newId(), title: 'Gala', status: 'valid', orderId: newId(), codeId: newId(), showId: show.id, reference: 'ABCD-2345' };
+  answer(server, `GET /api/door/lists/${show.id}`, [ticket]);
+  answer(server, 'POST /api/check-ins', { ...ticket, status: 'admitted', show: occasion }, 201);
+  const { user } = openPage('/door', server);
+  const night = await button(/^Gala · Fri, Jun 14/);
+  expect(screen.queryByLabelText('Ticket code')).not.toBeInTheDocument();
+  await user.click(night);
+  await screen.findByText(/Offline list: 1 sold/);
+
+  const field = screen.getByLabelText(/^Door reference/);
+  await user.type(field, `${ticket.orderId}{Enter}`);
+  await screen.findByText('No ticket matches.');
+  await user.clear(field);
+  await user.type(field, 'abcd 2345{Enter}');
+  await user.click(await button('Admit'));
+  await waitFor(() => expect(screen.getByRole('alert')).toHaveTextContent(/^AdmittedGala · Fri 14 Jun 2047/));
+  expect(server.requests('POST /api/check-ins')[0]?.body).toMatchObject({ showId: show.id });
+});
+
+test('without shows nothing is asked, and a show’s ticket is refused with its date before it is sent', async () => {
+  answer(server, 'GET /api/shows/mine', []);
+  const ticket = server.addTicket({ showId: addShow(server).id });
+  const { user } = openPage('/door', server);
+  await user.click(await screen.findByLabelText('Ticket code'));
+  await user.paste(codeFor(ticket.id));
+  await user.keyboard('{Enter}');
+  await waitFor(() => expect(screen.getByRole('alert')).toHaveTextContent(/another event.*Jun 14, 2047/));
+  expect(server.requests('POST')).toEqual([]);
+});
+
+test('staff cannot choose another seller’s show, keep their link, and can choose the last show offline', async () => {
+  const [own, foreign] = [addShow(server), addShow(server, { title: 'Other' })];
+  answer(server, 'GET /api/shows', [own, foreign]);
+  answer(server, `GET /api/door/lists/${own.id}`, []);
+  answer(server, `GET /api/door/lists/${foreign.id}`, {}, 401);
+  const { user, unmount } = openPage('/door#door_secret', server);
+  await user.click(await button(/^Other/));
+  await screen.findByText(/does not admit to that event/);
+  await user.click(await button(/^Gala/));
+  await screen.findByLabelText('Ticket code');
+  expect(window.location.search + window.location.hash).toBe(`?show=${own.id}#door_secret`);
+  unmount();
+
+  answer(server, 'GET /api/shows', {}, 503);
+  openPage('/door#door_secret', server);
+  await button(/^Gala/);
+});

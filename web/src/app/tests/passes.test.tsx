@@ -1,0 +1,73 @@
+// What a holder sees and can do with a ticket.
+import { screen } from '@testing-library/react';
+import { beforeEach, expect, test } from 'vitest';
+import type { Pass } from '@/lib/schema';
+import { FakeServer, newId, saleOf } from '@/testing/fakeServer';
+import { openPage } from '@/testing/openPage';
+import { answer, passOf } from '@/testing/shows';
+
+let server: FakeServer;
+beforeEach(() => {
+  server = new FakeServer();
+  server.user = { id: 'ada', email: 'ada@example.com' };
+});
+
+const button = (name: string | RegExp) => screen.findByRole('button', { name });
+
+function holds(...passes: Pass[]): void {
+  answer(server, 'GET /api/wallet/received', passes);
+  answer(server, 'GET /api/wallet/bought', []);
+}
+
+test('a pass has the date, the place, the door time and the private reference', async () => {
+  holds(passOf());
+  openPage('/wallet', server);
+  await screen.findByText('Door reference: ABCD-2345');
+  for (const fact of [/^Fri 14 Jun 2047/, 'Town Hall', '1 Main Street', /^Doors: 6:45\sPM$/]) screen.getByText(fact);
+  expect(screen.queryByRole('button', { name: 'Give back' })).not.toBeInTheDocument();
+});
+
+test('a free ticket is given back alone, and once although the response is lost', async () => {
+  const pass = passOf({ price: 0 });
+  const route = `POST /api/orders/${pass.orderId}/refunds`;
+  holds(pass);
+  server.routes.set(route, () => (holds({ ...pass, status: 'void', code: undefined }), { status: 201, body: {} }));
+  server.failNext(route, 'lost');
+  const { user } = openPage('/wallet', server);
+  await user.click(await button('Give back'));
+  await user.click(await button('Give the ticket back'));
+  await screen.findByText('No longer valid');
+  const [first, second] = server.requests(route);
+  expect(first?.body).toEqual({ ticketIds: [pass.id] });
+  expect(second?.headers.get('Idempotency-Key')).toBe(first?.headers.get('Idempotency-Key'));
+});
+
+test('the order says that its ticket was given back', async () => {
+  const order = server.addOrder(server.addTicket({ price: 0 }), { status: 'complete' });
+  const refund = { id: newId(), status: 'succeeded', amount: 0, source: 'holder', createdAt: '2026-06-01T12:00:00.000Z' };
+  answer(server, `GET /api/orders/${order.id}/payment`, { ...saleOf(order), refunds: [refund] });
+  openPage(`/orders/${order.id}`, server);
+  await screen.findByText(/given back by its holder/);
+});
+
+test('a pending withdrawal is explained, and the holder can end the buyer’s hold', async () => {
+  const buyers = newId();
+  const pass = passOf({ id: server.addTicket({ orderId: buyers }).id, status: 'on_resale' });
+  holds(pass);
+  server.routes.set(`DELETE /api/tickets/${pass.id}/resale`, () => (holds({ ...pass, withdrawalPending: true }), { status: 202, body: {} }));
+  server.routes.set(`DELETE /api/orders/${buyers}/hold`, () => (holds({ ...pass, status: 'valid' }), { status: 204 }));
+  const { user } = openPage('/wallet', server);
+  await user.click(await button('Stop reselling'));
+  await screen.findByText(/The resale stops when the hold ends/);
+  expect(screen.queryByText(/The code works/)).not.toBeInTheDocument();
+  await user.click(await button('End the buyer’s hold now'));
+  await screen.findByText(/^Admits one person/);
+});
+
+test.each(['/wallet', '/my-tickets'])('%s: a ticket for an unconfirmed address says how to get its code', async (path) => {
+  holds(passOf({ status: 'unconfirmed', code: undefined, reference: undefined }));
+  openPage(path, server);
+  await screen.findByText(/once you have confirmed your e-mail address/);
+  expect(screen.getByRole('link', { name: 'Get a new confirmation link' })).toHaveAttribute('href', '/account');
+  expect(screen.queryByRole('button', { name: 'Give away' })).not.toBeInTheDocument();
+});

@@ -1,0 +1,109 @@
+// The general scanner first asks which show its door is for.
+import { keepPreviousData, useInfiniteQuery, useMutation } from '@tanstack/react-query';
+import { type ReactNode, useEffect, useState } from 'react';
+import { Button } from '@/components/Button';
+import { Field } from '@/components/Field';
+import { Form } from '@/components/Form';
+import { ErrorNotice, Notice } from '@/components/Notice';
+import { Section } from '@/components/Page';
+import { doorTexts } from '@/lib/admissionTexts';
+import { hasStatus, send } from '@/lib/api';
+import type { components } from '@/lib/api-types';
+import { day_ms } from '@/lib/format';
+import { keys } from '@/lib/keys';
+import { readStored, writeStored } from '@/lib/storage';
+import { dateAndVenue } from '@/lib/venueTime';
+import css from './admission.module.css';
+import { doorOwner } from './door';
+
+type Show = components['schemas']['Show'];
+
+interface Choice {
+  id: string;
+  label: string;
+}
+
+interface Props {
+  token: string | undefined;
+  skipsIfEmpty: boolean;
+  onChoose: (show: string) => void; // a show's ID, or "standalone"
+}
+
+const words = doorTexts.choice;
+const check_ms_max = 3_000;
+
+// Current and coming shows by date, then past ones.
+function byRelevance(a: Show, b: Show): number {
+  const isPast = (show: Show): number => Number(Date.parse(show.endsAtUtc ?? show.startsAtUtc) < Date.now() - day_ms / 2);
+  return isPast(a) - isPast(b) || a.startsAtUtc.localeCompare(b.startsAtUtc);
+}
+
+export function ShowChoice({ token, skipsIfEmpty, onChoose }: Props): ReactNode {
+  const [text, setText] = useState('');
+  const [search, setSearch] = useState('');
+  // A staff link cannot list its seller's shows, so staff search the public ones.
+  const path = token ? `/api/shows?${new URLSearchParams({ limit: '20', ...(search ? { q: search } : {}) })}` : '/api/shows/mine';
+  const list = useInfiniteQuery({
+    queryKey: [...keys.shows, 'list', path],
+    queryFn: ({ pageParam, signal }) => send<Show[]>('GET', pageParam, { signal }),
+    initialPageParam: path,
+    getNextPageParam: (page) => page.rest,
+    placeholderData: keepPreviousData,
+    gcTime: 0,
+  });
+  const shows = list.data?.pages.flatMap((page) => page.data).filter(({ status }) => status !== 'draft' && status !== 'cancelled').sort(byRelevance);
+  const isEmpty = shows?.length === 0 && !list.hasNextPage;
+  const skips = skipsIfEmpty && isEmpty && !search && !list.isPlaceholderData;
+  useEffect(() => {
+    if (skips) onChoose('standalone');
+  }, [skips, onChoose]);
+
+  // Kept so that a scanner without a connection can reach its saved list.
+  const storage_name = `usher:door-show:${doorOwner(token)}`;
+  const last = list.failureReason && !shows ? readStored<Choice>('local', storage_name) : null;
+  const choose = useMutation({
+    mutationFn: async (choice: Choice) => {
+      if (token) await requireAccess(choice.id, token);
+      if (choice.id !== 'standalone') writeStored('local', storage_name, choice);
+    },
+  });
+  const option = (choice: Choice): ReactNode => (
+    <Button key={choice.id} busy={choose.isPending && choose.variables.id === choice.id} onClick={() => choose.mutate(choice, { onSuccess: () => onChoose(choice.id) })}>
+      {choice.label}
+    </Button>
+  );
+  return (
+    <Section title={words.title}>
+      {token && (
+        <div className={css.inline}>
+          <Form label={words.search} error={null} onSubmit={() => setSearch(text.trim())}>
+            <Field type="search" label={words.search} maxLength={100} value={text} onChange={(event) => setText(event.target.value)} />
+            <Button type="submit">{words.find}</Button>
+          </Form>
+        </div>
+      )}
+      {choose.isError && <Notice tone="bad">{words.notAllowed}</Notice>}
+      <ErrorNotice error={list.failureReason} />
+      <div className={css.choices}>
+        {isEmpty && <p className="soft">{words.none}</p>}
+        {last && option(last)}
+        {shows?.map((show) => option({ id: show.id, label: `${show.title} · ${dateAndVenue(show)}` }))}
+        {list.hasNextPage && (
+          <Button look="quiet" busy={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
+            {words.more}
+          </Button>
+        )}
+        {option({ id: 'standalone', label: words.standalone })}
+      </div>
+    </Section>
+  );
+}
+
+/** Throws only on a definite refusal, so that the scanner still opens offline. */
+async function requireAccess(show: string, token: string): Promise<void> {
+  try {
+    await send('GET', `/api/door/lists/${show}?limit=1`, { bearer: token, patience_ms: check_ms_max });
+  } catch (error) {
+    if (hasStatus(error, 401)) throw error;
+  }
+}

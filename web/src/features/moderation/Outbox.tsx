@@ -1,0 +1,78 @@
+// Mail that waits to be sent, and failed mail, which the operator can send again.
+import { useInfiniteQuery, useMutation, useQueryClient } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { Button } from '@/components/Button';
+import { ErrorNotice } from '@/components/Notice';
+import { Section } from '@/components/Page';
+import { announce } from '@/lib/announce';
+import { send } from '@/lib/api';
+import type { components } from '@/lib/api-types';
+import { formatDateTime } from '@/lib/format';
+import css from './moderation.module.css';
+import { Row } from './Row';
+import { words } from './texts';
+import { poll_ms, useAdmin } from './useAdmin';
+
+type Summary = components['schemas']['Outbox'];
+type Mail = NonNullable<Summary['failed']>[number];
+
+const kindOf = ({ kind }: { kind: string }): string => kind.replaceAll('_', ' ');
+const when = (at: string): string => formatDateTime(new Date(at));
+
+export function Outbox({ token }: { token: string }): ReactNode {
+  const { data: outbox } = useAdmin<Summary>('mail', token);
+  if (!outbox) return null;
+  return (
+    <>
+      <Section title={words.mail.title}>
+        <p>{words.mail.transports[outbox.transport]} {words.mail.waiting(outbox.waiting)}</p>
+        <ul className={css.rows}>
+          {outbox.next.map((mail) => (
+            <Row key={mail.id} text={kindOf(mail)} details={[mail.userId, when(mail.queuedAt), mail.error && words.mail.failed(mail.attempts, mail.error)]} />
+          ))}
+        </ul>
+      </Section>
+      {Boolean(outbox.failed?.length) && <FailedMail token={token} />}
+    </>
+  );
+}
+
+function FailedMail({ token }: { token: string }): ReactNode {
+  const client = useQueryClient();
+  const list = useInfiniteQuery({
+    queryKey: ['admin', 'mail/failed'],
+    queryFn: ({ pageParam, signal }) => send<Mail[]>('GET', pageParam, { bearer: token, fresh: true, signal }),
+    initialPageParam: '/api/admin/mail/failed?limit=20',
+    getNextPageParam: (page) => page.rest,
+    gcTime: 0,
+    refetchInterval: poll_ms,
+  });
+  const resend = useMutation({
+    mutationFn: (id: string) => send('POST', `/api/admin/mail/${id}/resend`, { bearer: token, own: false }),
+    onSuccess: () => announce(words.failedMail.queued),
+    onSettled: () => client.invalidateQueries({ queryKey: ['admin'] }),
+  });
+  return (
+    <Section title={words.failedMail.title}>
+      <ErrorNotice error={resend.error ?? list.failureReason} />
+      <ul className={css.rows}>
+        {list.data?.pages.flatMap((page) => page.data).map((mail) => (
+          <Row key={mail.id} text={kindOf(mail)} details={[mail.userId, when(mail.failedAt ?? mail.queuedAt), words.failedMail.outcomes[mail.outcome ?? ''], mail.error]}>
+            {mail.canResend ? (
+              <Button busy={resend.isPending && resend.variables === mail.id} onClick={() => resend.mutate(mail.id)}>
+                {words.failedMail.resend}
+              </Button>
+            ) : (
+              <small>{words.failedMail.final}</small>
+            )}
+          </Row>
+        ))}
+      </ul>
+      {list.hasNextPage && (
+        <Button busy={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
+          {words.failedMail.more}
+        </Button>
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,20 @@
+// The words of an order that has ended.
+export const words = {
+  paid: 'It is yours',
+  booked: (count: number) => (count === 1 ? 'The ticket is yours' : 'The tickets are yours'),
+  paidBody: 'Show the code below at the door.',
+  testBody: 'This shop did not receive real money for it.',
+  kept: (count: number, all: number) => `You still have ${count} of ${all} tickets`,
+  passedOn: { title: 'Passed on', body: 'Your code is no longer valid.' },
+  expired: 'Time ran out',
+  expiredBody: 'It was not paid in time, so the ticket went back on sale.',
+  cancelled: 'You let it go',
+  cancelledBody: 'The ticket went back on sale.',
+  endedBy: { by_seller: 'The seller ended the hold', by_operator: 'The operator ended the hold' } as Record<string, string>,
+  endedBody: 'Nothing is held for you any more.',
+  unclear: 'No word from the bank',
+  notCharged: 'You were not charged.',
+  refund: 'If you were charged, you will be refunded.',
+  lookAgain: 'Look at the ticket again',
+  back: 'Back to the tickets',
+};

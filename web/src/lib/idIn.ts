@@ -1,0 +1,8 @@
+const invalid = 'Enter the 24 characters of the ID, or paste its link.';
+
+/** The ID in what an operator has typed or pasted. Throws an error for the form to show. */
+export function idIn(text: string): string {
+  const id = /\b[\da-f]{24}\b/i.exec(text)?.[0];
+  if (!id) throw new Error(invalid);
+  return id;
+}
