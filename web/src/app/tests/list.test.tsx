@@ -47,7 +47,7 @@ test('locks, sales, releases, price changes and new tickets appear by themselves
   expect(await within(paper('Opera')).findByText('Sold')).toBeInTheDocument();
 
   const later = server.addTicket({ title: 'Ballet' });
-  (await feed()).send({ seq: 5, subject: 'ticket:created', data: later });
+  (await feed()).send({ seq: 5, subject: 'ticket:created', data: { ...later, status: undefined } });
   await waitFor(() => expect(titles()).toEqual(['Ballet', 'Opera']));
 });
 
@@ -61,7 +61,7 @@ test('the feed resumes behind the last event that it saw', async () => {
   const ticket = server.addTicket();
   const { feed } = openPage('/', server, { tickets: { rows: [ticket], next: null } });
   (await feed()).open();
-  (await feed()).send({ seq: 41, subject: 'ticket:created', data: ticket });
+  (await feed()).send({ seq: 41, subject: 'ticket:created', data: { ...ticket, status: undefined } });
   (await feed()).fail();
   await waitFor(() => expect(FakeFeed.opened.at(-1)?.url).toBe('/api/events?after=41'));
 });
