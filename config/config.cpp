@@ -388,6 +388,22 @@ std::optional<std::string> jwt_key_warning(const Secrets& secrets) {
   return std::nullopt;
 }
 
+std::vector<std::string> guards_left_off(const Config& config) {
+  std::vector<std::string> warnings;
+  if (config.orders.unpaid_places_max == 0)
+    warnings.emplace_back("orders.unpaid_places_max is off: one account can hold a whole show");
+  if (config.orders.repeated_holds_max == 0)
+    warnings.emplace_back("orders.repeated_holds_max is off: an account can renew a hold for ever");
+  if (config.shows.per_account_max == 0)
+    warnings.emplace_back(
+        "shows.per_account_max is off: an account can create any number of shows");
+  if (!config.tickets.transfer_needs_confirmation)
+    warnings.emplace_back(
+        "tickets.transfer_needs_confirmation is off: a transfer goes to whoever registered the "
+        "address");
+  return warnings;
+}
+
 Errors check_secrets(const Config& config, const Secrets& secrets, bool production) {
   Errors errors;
   const auto variable = [&](bool holds, std::string name, std::string allowed) {

@@ -85,11 +85,20 @@ struct TicketSettings {
   std::size_t title_length_max = 200;
   std::string titles = "readable";   // or any
   std::int64_t price_minor_max = 0;  // 0: depends on the currency
+  bool transfer_needs_confirmation = false;
 };
 
 struct OrderSettings {
   std::int64_t lifetime_ms = 15 * 60'000;
-  std::size_t live_per_buyer_max = 10;  // 0: no such limit
+  std::size_t live_per_buyer_max = 10;  // 0, also in the next two: no such limit
+  std::size_t unpaid_places_max = 0;
+  std::size_t repeated_holds_max = 0;
+  std::int64_t repeat_window_ms = 86'400'000;
+};
+
+struct ShowSettings {
+  std::size_t per_account_max = 0;  // 0: no such limit
+  std::size_t inventory_bytes_max = 256 << 20;
 };
 
 // Of one request to Stripe, one after the other; then its outcome is unknown.
@@ -272,6 +281,7 @@ struct Config {
   AccountSettings accounts;
   TicketSettings tickets;
   OrderSettings orders;
+  ShowSettings shows;
   PaymentSettings payments;
   JournalSettings journal;
   ActorSettings actors;
@@ -345,6 +355,9 @@ struct Secrets {
 // Describes invisible bytes in JWT_KEY. They are kept, because existing sessions and peers use
 // them.
 [[nodiscard]] std::optional<std::string> jwt_key_warning(const Secrets& secrets);
+
+// One line for each guard that config/production.toml turns on and this configuration leaves off.
+[[nodiscard]] std::vector<std::string> guards_left_off(const Config& config);
 
 // What the gateway and a cluster need and, with `production`, what a node that faces strangers
 // needs: JWT_KEY of at least 32 bytes, secure cookies, tokens that end, a gateway that takes real

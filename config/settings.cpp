@@ -195,12 +195,29 @@ std::vector<Setting> all_settings() {
       count(SETTING(tickets, price_minor_max), 0, 9'007'199'254'740'991,
             "Highest price, in the currency's smallest unit. 0: 100000000, or more for a currency "
             "whose smallest unit is worth much less than a US cent."),
+      flag(SETTING(tickets, transfer_needs_confirmation),
+           "A transferred ticket shows no code until its new holder has confirmed the account's "
+           "address. If the shop sends no mail, a transfer to an unconfirmed address is refused."),
 
       duration(SETTING(orders, lifetime_ms), 100, 30 * day,
                "Time to pay before a reservation expires."),
 
       count(SETTING(orders, live_per_buyer_max), 0, 1'000'000,
             "Maximum active reservations per buyer. Over the limit: 400. 0: unlimited."),
+      count(SETTING(orders, unpaid_places_max), 0, 1'000'000,
+            "Maximum tickets in all unpaid orders of one buyer, and so also in one order. Over the "
+            "limit: 400. 0: unlimited."),
+      count(SETTING(orders, repeated_holds_max), 0, 1'000,
+            "How many orders a buyer may cancel or let expire within repeat_window. Over the "
+            "limit: 429. 0: unlimited."),
+      duration(SETTING(orders, repeat_window_ms), second, 30 * day,
+               "How long an order that was not paid counts towards repeated_holds_max."),
+
+      count(SETTING(shows, per_account_max), 0, 1'000'000,
+            "Maximum drafts and upcoming shows of one account. Over the limit: 409. 0: unlimited."),
+      bytes(SETTING(shows, inventory_bytes_max), 0, 1'024 * gib,
+            "Memory for the seats and sales of shows. Beyond it, the shows that were used least "
+            "recently are read from disk again when needed."),
 
       choice(SETTING(payments, gateway), {"sandbox", "stripe_intents", "stripe"},
              "sandbox accepts test cards and moves no money. stripe_intents uses Stripe's "

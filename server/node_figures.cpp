@@ -311,6 +311,8 @@ std::vector<http::Figure> node_figures(const Runtime& runtime, const MarketGauge
       .gauge("usher_actor_failed", "1 if an essential actor has terminated; restart the node",
              g.actor_failed.load() ? 1 : 0)
       .gauge("usher_reader_queue", "Disk reads queued or running", g.reader_queue.load())
+      .gauge("usher_inventory_bytes", "Memory used by the seats and sales of shows",
+             g.inventory_bytes.load())
       .gauge("usher_search_index_bytes", "Memory used by the search index",
              g.search_index_bytes.load())
       .counter("usher_search_scans_total", "Searches that scanned the list instead of the index",

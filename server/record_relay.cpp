@@ -13,6 +13,7 @@ namespace {
 constexpr std::string_view relayed_prefix = "records:";
 
 bool is_takedown(const Record& record) {
+  if (static_cast<RecordType>(record.type) == RecordType::show_taken_down) return true;
   if (static_cast<RecordType>(record.type) != RecordType::ticket_amended) return false;
   const auto event = decode_event<Ticket>(record.type, record.schema, record.payload);
   return event && Ticket::change_in<Ticket::TakenDown>(*event);

@@ -120,6 +120,9 @@ tl::expected<Checked, Fault> check(const ServeArguments& arguments, const Machin
   auto sized = size_to(arguments.config, machine);
   if (!sized) return tl::unexpected{Fault{sized.error()}};
   settle_mail_settings(sized->config, arguments.production);
+  if (arguments.production)
+    for (std::string& warning : guards_left_off(sized->config))
+      sized->config.warnings.push_back(std::move(warning));
   const Config& config = sized->config;
   auto secrets = secrets_from_environment();
   if (!secrets) return tl::unexpected{Fault{to_text(secrets.error()), exit_usage}};

@@ -51,6 +51,13 @@ MarketOptions runtime_options(const Config& config) {
   options.recovery_queue_max = config.actors.asks_in_flight_max;  // each needs one read at a time
   options.search_rows_max = config.readers.search_scan_rows_max;
   options.search_index_bytes_max = config.readers.search_index_bytes_max;
+  options.inventory_bytes_max = config.shows.inventory_bytes_max;
+  options.rules = {.unpaid_places_max = config.orders.unpaid_places_max,
+                   .repeated_holds_max = config.orders.repeated_holds_max,
+                   .repeat_window_ms = config.orders.repeat_window_ms,
+                   .shows_per_account_max = config.shows.per_account_max,
+                   .transfer_needs_confirmation =
+                       config.tickets.transfer_needs_confirmation && config.mail.is_on()};
   options.password_workers = config.accounts.password_workers;
   options.password_queue_max = config.accounts.password_queue_max;
   options.password_wait_ms_max = config.accounts.password_wait_ms_max;
@@ -237,6 +244,8 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   options.sign_in_pauses.address_failures_free = addresses_share * config.rate.signin_failures_free;
   options.sign_in_pauses.pause_ms_max = config.rate.signin_pause_ms_max;
   options.sign_ups = per_minute(config.rate.signups_per_minute_per_client);
+  options.refuses_unconfirmed_recipients =
+      config.tickets.transfer_needs_confirmation && !config.mail.is_on();
   options.gateway = config.payments.gateway;
   if (config.payments.uses_stripe()) options.webhook_secrets = secrets.stripe_webhook_secrets;
   options.webhook_tolerance_ms = config.payments.webhook_tolerance_ms;

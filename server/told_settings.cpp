@@ -34,7 +34,8 @@ Settings settings_of(const Config& config) {
       "waiting_room", "api",  "auth",    "accounts", "tickets",      "orders",
       "payments",     "rate", "readers", "webhooks", "subscriptions"};
   // Of sections that are about the machine.
-  constexpr std::array<std::string_view, 11> others = {"server.public_url",
+  constexpr std::array<std::string_view, 12> others = {"server.public_url",
+                                                       "shows.per_account_max",
                                                        "mail.enabled",
                                                        "mail.smtp_url",
                                                        "mail.from",

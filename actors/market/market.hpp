@@ -8,6 +8,7 @@
 #pragma once
 
 #include "actors/market/core/answers.hpp"
+#include "actors/market/core/shop_rules.hpp"
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/permission.hpp"
 
@@ -19,6 +20,7 @@ class AllocationService;
 class AuditLog;
 class DeclineLimit;
 class FeedService;
+class HoldLimits;
 class MailOutbox;
 class OrderService;
 class PasswordService;
@@ -56,6 +58,8 @@ struct Market {
   AdmissionService& admission;
   FeedService& feed;
   SubscriptionDoor& subscriptions;
+  HoldLimits& holds;
+  const ShopRules& rules;
 
   [[nodiscard]] TimeMs now() const { return ids.now(); }
 };

@@ -51,6 +51,9 @@ inline constexpr ErrorCode sold_out{"sold_out"};
 inline constexpr ErrorCode no_seats_together{"no_seats_together"};
 inline constexpr ErrorCode buyer_limit{"buyer_limit"};
 inline constexpr ErrorCode not_sold_out{"not_sold_out"};
+inline constexpr ErrorCode too_many_unpaid_places{"too_many_unpaid_places"};
+inline constexpr ErrorCode too_many_holds{"too_many_holds"};
+inline constexpr ErrorCode too_many_shows{"too_many_shows"};
 // Payments, refunds and payouts.
 inline constexpr ErrorCode too_many_declines{"too_many_declines"};
 inline constexpr ErrorCode invalid_refund{"invalid_refund"};
@@ -67,6 +70,8 @@ inline constexpr ErrorCode invalid_event{"invalid_event"};
 // Accounts, moderation, PDFs and waiting rooms.
 inline constexpr ErrorCode account_blocked{"account_blocked"};
 inline constexpr ErrorCode account_in_use{"account_in_use"};
+inline constexpr ErrorCode address_unconfirmed{"address_unconfirmed"};
+inline constexpr ErrorCode mail_not_resendable{"mail_not_resendable"};
 inline constexpr ErrorCode invalid_link{"invalid_link"};
 inline constexpr ErrorCode mail_disabled{"mail_disabled"};
 inline constexpr ErrorCode nothing_to_print{"nothing_to_print"};

@@ -70,7 +70,8 @@ struct RouteOptions {
   [[nodiscard]] bool marks_test_orders() const { return gateway != "sandbox"; }
   std::string_view mail_transport = "off";  // or smtp, or folder
   [[nodiscard]] bool sends_mail() const { return mail_transport != "off"; }
-  bool metrics_are_public = true;  // false: /metrics needs the operator token
+  bool refuses_unconfirmed_recipients = false;  // of transfers, where nobody can confirm an address
+  bool metrics_are_public = true;               // false: /metrics needs the operator token
 };
 
 }  // namespace usher::http

@@ -5,6 +5,7 @@
 #include <asio/awaitable.hpp>
 #include <atomic>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -79,21 +80,49 @@ struct Context {
 // other.
 using Route = std::function<asio::awaitable<Response>(Context&, const Request&)>;
 
-// A condition that a write does not judge is refused: without it the write is another one. Reads
-// are judged by their ETag (routes.cpp).
+// Whether the route compares If-Match with its aggregate's version. If not, a PUT or DELETE is
+// compared with the ETag of its GET, and any other condition is refused (repeats.hpp). Reads are
+// judged by their ETag (routes.cpp).
 enum class Conditions { refused, judged };
+
+// What a write does with an Idempotency-Key (repeats.hpp).
+struct Repeats {
+  enum class Kind {
+    recorded,  // its success is recorded, and a repeat is answered without running the route
+    claimed,   // the route claims the key itself, for the id of what it creates
+    harmless,  // a repeat changes nothing, or is meant to do the work again
+  };
+  Kind kind = Kind::recorded;
+  // Answers a recorded repeat, and changes nothing. Empty: the status with an empty body, or `{}`.
+  Route replay = {};
+};
+inline const Repeats claims_key{Repeats::Kind::claimed}, harmless_repeats{Repeats::Kind::harmless};
+[[nodiscard]] inline Repeats replayed_by(Route replay) {
+  return {Repeats::Kind::recorded, std::move(replay)};
+}
+
+struct RouteEntry {
+  Route route;
+  Conditions conditions = Conditions::refused;
+  Repeats repeats = {};
+  std::shared_ptr<const Route> read = {};  // the GET of the same pattern; may be null or empty
+};
 
 class Routes {
  public:
   Routes(Router& router, std::shared_ptr<Context> context)
       : router_(router), context_(std::move(context)) {}
   Routes& on(std::string_view method, std::string_view pattern, Route route,
-             Conditions conditions = Conditions::refused);
+             Conditions conditions = Conditions::refused, Repeats repeats = {});
+  Routes& on(std::string_view method, std::string_view pattern, Route route, Repeats repeats) {
+    return on(method, pattern, std::move(route), Conditions::refused, std::move(repeats));
+  }
 
  private:
   Router& router_;
   std::shared_ptr<Context> context_;
   PathMethods methods_;
+  std::map<std::string, std::shared_ptr<Route>> reads_;  // by pattern
 };
 
 // One per file.
@@ -101,12 +130,14 @@ void add_user_routes(Routes& routes);
 void add_password_routes(Routes& routes);
 void add_own_account_routes(Routes& routes);
 void add_moderation_routes(Routes& routes);
+void add_outbox_routes(Routes& routes);
 void add_pdf_routes(Routes& routes);
 void add_waiting_room_routes(Routes& routes);
 void add_waiting_list_routes(Routes& routes);
 void add_ticket_routes(Routes& routes);
 void add_show_routes(Routes& routes);
 void add_order_routes(Routes& routes);
+void add_hold_routes(Routes& routes);
 void add_payment_routes(Routes& routes);
 void add_payment_webhook_routes(Routes& routes);
 void add_refund_routes(Routes& routes);

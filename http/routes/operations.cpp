@@ -1,4 +1,6 @@
 // Health, metrics, settings for the web client, and the operator's view.
+#include <memory>
+#include <mutex>
 #include <utility>
 
 #include "http/front/errors.hpp"
@@ -49,8 +51,15 @@ asio::awaitable<Response> get_stats(Context& context, const Request& request) {
   co_return private_json(200, context.metrics.as_json(figures(context), context.market.now()));
 }
 
+// Backups belong to a node, so a repeat is answered from memory with the node's newest one.
+struct NewestBackup {
+  std::mutex mutex;  // guards body
+  std::string body;
+};
+
 // POST /api/admin/backup  ->  201 {"folder", "number", "shardEnds"} | 401 | 404 | 503
-asio::awaitable<Response> post_backup(Context& context, const Request& request) {
+asio::awaitable<Response> post_backup(std::shared_ptr<NewestBackup> newest, Context& context,
+                                      const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
   if (!context.services.backup) co_return not_found();
   auto start = [&context](Callback<BackupTaken> done) { context.services.backup(std::move(done)); };
@@ -61,16 +70,31 @@ asio::awaitable<Response> post_backup(Context& context, const Request& request) 
     if (!made.error().detail.empty()) why.message = made.error().detail;
     co_return response_of(why, made.error());
   }
-  co_return json_response(
-      201, json_of([&](JsonWriter& json) {
-        json.begin_object()
-            .field("folder", made->folder)
-            .field("number", std::uint64_t{made->number});
-        json.key("shardEnds").array(made->shard_ends, [](JsonWriter& out, auto end) {
-          out.value(end);
-        });
-        json.end_object();
-      }));
+  Response response =
+      json_response(201, json_of([&](JsonWriter& json) {
+                      json.begin_object()
+                          .field("folder", made->folder)
+                          .field("number", std::uint64_t{made->number});
+                      json.key("shardEnds").array(made->shard_ends, [](JsonWriter& out, auto end) {
+                        out.value(end);
+                      });
+                      json.end_object();
+                    }));
+  const std::lock_guard lock{newest->mutex};
+  newest->body = response.body;
+  co_return response;
+}
+
+asio::awaitable<Response> replay_backup(std::shared_ptr<NewestBackup> newest, Context& context,
+                                        const Request& request) {
+  std::string body;
+  {
+    const std::lock_guard lock{newest->mutex};
+    body = newest->body;
+  }
+  if (!body.empty()) co_return json_response(201, std::move(body));
+  auto making = post_backup(newest, context, request);
+  co_return co_await std::move(making);
 }
 
 // GET /api/config  ->  200
@@ -81,11 +105,13 @@ asio::awaitable<Response> get_config(Context& context, const Request&) {
 }  // namespace
 
 void add_operation_routes(Routes& routes) {
+  const auto newest = std::make_shared<NewestBackup>();
   routes.on("GET", "/healthz", get_health)
       .on("GET", "/readyz", get_readiness)
       .on("GET", "/metrics", get_metrics)
       .on("GET", "/api/admin/stats", get_stats)
-      .on("POST", "/api/admin/backup", post_backup)
+      .on("POST", "/api/admin/backup", std::bind_front(post_backup, newest),
+          replayed_by(std::bind_front(replay_backup, newest)))
       .on("GET", "/api/config", get_config);
 }
 

@@ -62,4 +62,14 @@ asio::awaitable<tl::expected<std::optional<Version>, Response>> version_to_write
   co_return Judged{seen->version};
 }
 
+// The same from the request's headers.
+template <class A, class Service>
+asio::awaitable<tl::expected<std::optional<Version>, Response>> required_version(
+    Context& context, const Request& request, Service& service, typename A::Key id) {
+  const auto conditions = conditions_of(request, context.history());
+  if (!conditions) co_return tl::unexpected{problem(Complaints{conditions.error()})};
+  auto judging = version_to_write<A>(context, service, id, *conditions);
+  co_return co_await std::move(judging);
+}
+
 }  // namespace usher::http

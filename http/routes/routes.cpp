@@ -18,6 +18,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/events/services.hpp"
+#include "http/routes/repeats.hpp"
 #include "http/routes/sessions.hpp"
 
 namespace usher::http {
@@ -57,14 +58,6 @@ void finish(const Request& request, History history, Response& response) {
   apply_preconditions(request, response);
 }
 
-std::optional<Response> refused_conditions(const Request& request) {
-  for (const std::string_view name : {"If-Match", "If-None-Match", "If-Unmodified-Since"})
-    if (request.headers.find(name))
-      return error_response(400, code::invalid_precondition,
-                            std::string{name} + " is not supported for this request");
-  return std::nullopt;
-}
-
 // A part of something, written as if it were the whole (RFC 9110, section 14.4).
 bool writes_a_part(const Request& request) {
   return !is_read(request) && request.headers.find("Content-Range").has_value();
@@ -83,16 +76,12 @@ asio::awaitable<std::optional<Response>> refuse_as_another(Context& context, con
 }
 
 // An exception of a library or a bug is one failed request, not a failed node.
-asio::awaitable<Response> served(Context& context, RouteMetrics& metrics, const Route& route,
-                                 Conditions conditions, const Request& request) {
+asio::awaitable<Response> served(Context& context, RouteMetrics& metrics, const RouteEntry& entry,
+                                 const Request& request) {
   const auto start = std::chrono::steady_clock::now();
   Response response;
   if (const auto wait_s = context.requests.refuse(request.client, context.market.now())) {
     response = too_many_requests(*wait_s);
-  } else if (auto refused = conditions == Conditions::refused && !is_read(request)
-                                ? refused_conditions(request)
-                                : std::nullopt) {
-    response = std::move(*refused);
   } else if (writes_a_part(request)) {
     response = error_response(400, "Content-Range is not supported: send the complete body");
   } else {
@@ -108,7 +97,8 @@ asio::awaitable<Response> served(Context& context, RouteMetrics& metrics, const 
         if (refusal) {
           response = std::move(*refusal);
         } else {
-          auto answering = route(context, request);
+          auto answering = is_read(request) ? entry.route(context, request)
+                                            : serve_write(context, entry, request);
           response = co_await std::move(answering);
         }
       }
@@ -174,13 +164,15 @@ Context::Context(Market& the_market, RouteOptions the_options, RouteServices the
 }
 
 Routes& Routes::on(std::string_view method, std::string_view pattern, Route route,
-                   Conditions conditions) {
+                   Conditions conditions, Repeats repeats) {
   RouteMetrics* metrics = &context_->metrics.route(method, pattern);
-  router_.on(
-      method, pattern,
-      [context = context_, metrics, route = std::move(route), conditions](const Request& request) {
-        return served(*context, *metrics, route, conditions, request);
-      });
+  auto& read = reads_[std::string{pattern}];
+  if (!read) read = std::make_shared<Route>();
+  if (method == "GET") *read = route;
+  router_.on(method, pattern,
+             [context = context_, metrics,
+              entry = RouteEntry{std::move(route), conditions, std::move(repeats), read}](
+                 const Request& request) { return served(*context, *metrics, entry, request); });
   if (context_->options.origins.further.empty()) return *this;
   if (const auto methods = methods_.add(method, pattern))
     router_.on("OPTIONS", pattern, [context = context_, methods](const Request& request) {
@@ -200,12 +192,14 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   add_password_routes(routes);
   add_own_account_routes(routes);
   add_moderation_routes(routes);
+  add_outbox_routes(routes);
   add_pdf_routes(routes);
   add_waiting_room_routes(routes);
   add_ticket_routes(routes);
   add_show_routes(routes);
   add_order_routes(routes);
   add_waiting_list_routes(routes);
+  add_hold_routes(routes);
   add_payment_routes(routes);
   add_payment_webhook_routes(routes);
   add_refund_routes(routes);
@@ -242,9 +236,10 @@ void remember_sign_ins(Context& context, std::string_view kept) {
 
 Handler api_or(std::shared_ptr<Context> context, Handler page) {
   return [context = std::move(context), page = std::move(page),
-          unknown = Route{unknown_path}](const Request& request) {
+          unknown = RouteEntry{unknown_path, Conditions::judged, harmless_repeats}](
+             const Request& request) {
     if (page && !is_api_path(request.path)) return counted(*context->page_metrics, page, request);
-    return served(*context, *context->otherwise_metrics, unknown, Conditions::judged, request);
+    return served(*context, *context->otherwise_metrics, unknown, request);
   };
 }
 

@@ -79,6 +79,15 @@ asio::awaitable<tl::expected<Session, Response>> signed_in(Context& context,
   co_return **std::move(session);
 }
 
+asio::awaitable<tl::expected<Principal, Response>> caller_or_operator(Context& context,
+                                                                      const Request& request) {
+  if (is_operator(context.options.auth, request)) co_return Principal::the_operator();
+  auto asking = signed_in(context, request);
+  const auto session = co_await std::move(asking);
+  if (!session) co_return tl::unexpected{session.error()};
+  co_return Principal{session->user};
+}
+
 asio::awaitable<Answered<std::monostate>> end_sessions(Context& context, Session session) {
   if (!context.session_versions->is_on()) co_return std::monostate{};
   for (const auto& name : accounts_of(session)) {

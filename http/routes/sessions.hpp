@@ -17,6 +17,10 @@ namespace usher::http {
 [[nodiscard]] asio::awaitable<tl::expected<Session, Response>> signed_in(Context& context,
                                                                          const Request& request);
 
+// The same, or the operator.
+[[nodiscard]] asio::awaitable<tl::expected<Principal, Response>> caller_or_operator(
+    Context& context, const Request& request);
+
 // Ends the session and all others of its account. Who has none (its id was only ever signed for)
 // stays: there is nothing that could say so.
 [[nodiscard]] asio::awaitable<Answered<std::monostate>> end_sessions(Context& context,

@@ -1,7 +1,9 @@
 #include "http/views/admission_view.hpp"
 
+#include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "http/front/json.hpp"
+#include "http/views/occasion_view.hpp"
 
 namespace usher::http {
 namespace {
@@ -18,6 +20,8 @@ std::string_view pass_status_name(Pass::Status status) {
       return "void";
     case Pass::Status::transferred:
       return "transferred";
+    case Pass::Status::unconfirmed:
+      return "unconfirmed";
     case Pass::Status::resold:
       break;
   }
@@ -28,6 +32,7 @@ std::string_view listing_status_name(const Ticket::State& ticket) {
   if (ticket.taken_down) return "taken_down";
   if (ticket.sale() && !ticket.valid_code()) return "void";
   if (ticket.withdrawn) return "withdrawn";
+  if (ticket.is_suspended && !ticket.hold) return "suspended";
   return ticket.resale ? "on_resale" : "";
 }
 
@@ -42,7 +47,11 @@ void write_ticket_seat(JsonWriter& json, const Ticket::State& ticket) {
 }  // namespace
 
 std::string_view public_status(const Ticket::Change& change) {
-  if (std::holds_alternative<Ticket::TakenDown>(change)) return "taken_down";
+  if (std::holds_alternative<Ticket::TakenDown>(change) ||
+      std::holds_alternative<Ticket::ShowTakenDown>(change))
+    return "taken_down";
+  if (const auto* paused = std::get_if<Ticket::Suspended>(&change))
+    return paused->is_suspended ? "suspended" : "";
   if (std::holds_alternative<Ticket::Withdrawn>(change)) return "withdrawn";
   if (std::holds_alternative<Ticket::Voided>(change)) return "void";
   return std::holds_alternative<Ticket::ResaleOffered>(change) ? "on_resale" : "";
@@ -59,20 +68,22 @@ void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSumm
                 bool by_payout, const Currency& currency) {
   const Ticket::State& ticket = pass.ticket;
   json.begin_object().field("id", pass.id.hex());
-  if (!pass.code.empty()) json.field("code", pass.code);
+  if (!pass.code.empty()) json.field("code", pass.code).field("reference", pass.reference);
   json.field("status", pass_status_name(pass.status)).field("orderId", pass.order.hex());
-  json.field("title", show ? show->title : ticket.listing.title);
+  json.field("title", show ? show->occasion.title : ticket.listing.title);
   json.key("price").raw(to_decimal(ticket.listing.price, currency));
   write_ticket_seat(json, ticket);
   if (show) {
-    json.field("venue", show->venue);
-    json.field("when", readable_time(show->starts_at, show->time_zone));
+    json.field("venue", show->occasion.venue);
+    json.field("when", readable_time(show->occasion.starts_at, show->occasion.time_zone));
+    write_occasion(json, show->id, {{show->id, show->occasion}});
     if (ticket.seat.category < show->categories.size())
       json.field("category", show->categories[ticket.seat.category]);
   }
   if (ticket.admission) json.field("admittedAt", iso_time(ticket.admission->at));
   if (!pass.code.empty()) {
     json.field("received", ticket.sale()->transferred);
+    if (ticket.resale && ticket.resale->is_closing) json.field("withdrawalPending", true);
     json.field("resalePaidBy", std::string_view{by_payout ? "payout" : "refund"});
     const auto percent = show ? show->resale_cap_percent : std::nullopt;
     if (const auto limit = ticket.resale_limit(by_payout, percent))
@@ -81,7 +92,8 @@ void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSumm
   json.end_object();
 }
 
-void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket) {
+void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket,
+                       const TicketKeys::State& keys, const Occasions& shows) {
   auto status = ticket.resale ? Pass::Status::on_resale : Pass::Status::valid;
   if (ticket.admission) status = Pass::Status::admitted;
   if (!ticket.valid_code()) status = Pass::Status::refunded;
@@ -89,6 +101,8 @@ void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State
   json.field("status", pass_status_name(status));
   if (const Ticket::Hold* sale = ticket.sale())
     json.field("orderId", sale->order.hex()).field("codeId", sale->code_id().hex());
+  if (ticket.valid_code()) json.field("reference", door_reference(keys, id, ticket));
+  write_occasion(json, ticket.listing.show, shows);
   write_ticket_seat(json, ticket);
   if (ticket.listing.show) json.field("categoryIndex", ticket.seat.category);
   if (const auto& scan = ticket.admission) {

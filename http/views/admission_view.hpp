@@ -15,6 +15,7 @@ void write_listing_extras(JsonWriter& json, const Ticket::State& ticket, const C
 void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSummary>& show,
                 bool by_payout, const Currency& currency);
 // Fields only. They never include the code or the holder.
-void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket);
+void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State& ticket,
+                       const TicketKeys::State& keys, const Occasions& shows);
 
 }  // namespace usher::http

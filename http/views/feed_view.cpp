@@ -54,7 +54,7 @@ struct TellTicket : Teller {
       json.field("userId", shown.owner.text);
       if (order) json.field("orderId", order->hex());
       if (shown.show) json.field("showId", shown.show->hex());
-      if (is_listing_hidden(id)) status = "taken_down";
+      if (is_listing_hidden(id, shown.show)) status = "taken_down";
       if (!status.empty()) json.field("status", status);
       json.end_object();
     });
@@ -133,6 +133,8 @@ struct TellOrder : Teller {
   void operator()(const Order::RecheckScheduled&) const {}
   void operator()(const Order::TicketResold&) const {}
   void operator()(const Order::CalledOff&) const {}
+  void operator()(const Order::DeadlineMoved&) const {}
+  void operator()(const Order::ShowChanged&) const {}
 };
 
 }  // namespace

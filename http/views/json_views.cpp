@@ -6,6 +6,7 @@
 #include "base/hex.hpp"
 #include "http/front/json.hpp"
 #include "http/views/admission_view.hpp"
+#include "http/views/occasion_view.hpp"
 #include "http/views/sale_view.hpp"
 
 namespace usher::http {
@@ -40,6 +41,10 @@ std::string_view name_of(Order::Reason reason) {
       return "expired";
     case Order::Reason::show_cancelled:
       return "show_cancelled";
+    case Order::Reason::by_seller:
+      return "by_seller";
+    case Order::Reason::by_operator:
+      return "by_operator";
     case Order::Reason::payment_unclear:
       break;
   }
@@ -92,6 +97,8 @@ struct WriteOrderEvent {
   void operator()(const Order::TicketReturned&) const { json.field("event", "ticket_returned"); }
   void operator()(const Order::TicketResold&) const { json.field("event", "ticket_resold"); }
   void operator()(const Order::CalledOff&) const { json.field("event", "show_cancelled"); }
+  void operator()(const Order::DeadlineMoved&) const { json.field("event", "deadline_moved"); }
+  void operator()(const Order::ShowChanged&) const { json.field("event", "show_changed"); }
   void operator()(const Order::RecheckScheduled& e) const {
     with_payment("recheck_scheduled", e.payment);
   }
@@ -169,7 +176,8 @@ void write_ticket(JsonWriter& json, const TicketId& id, Version version,
 }
 
 void write_order(JsonWriter& json, const OrderId& id, Version version, const Order::State& order,
-                 TimeMs now, const Currency& currency, bool marks_test, bool lists_tickets) {
+                 TimeMs now, const Currency& currency, bool marks_test, bool lists_tickets,
+                 const Occasions& shows) {
   json.begin_object();
   write_shown(json,
               OrderShown{id, version, order.buyer, order.status, order.deadline,
@@ -178,6 +186,7 @@ void write_order(JsonWriter& json, const OrderId& id, Version version, const Ord
               currency);
   write_sale_status(json, order, marks_test);
   if (order.show || lists_tickets) write_ordered_tickets(json, order, currency);
+  write_occasion(json, order.show_id(), shows);
   json.end_object();
 }
 
@@ -222,10 +231,10 @@ std::string json_array(const std::vector<TicketRow>& rows, const Currency& curre
 }
 
 std::string json_array(const std::vector<OrderRow>& rows, TimeMs now, const Currency& currency,
-                       bool marks_test) {
+                       bool marks_test, const Occasions& shows) {
   std::string out;
   JsonWriter{out}.array(rows, [&](JsonWriter& json, const OrderRow& row) {
-    write_order(json, row.id, row.version, row.state, now, currency, marks_test);
+    write_order(json, row.id, row.version, row.state, now, currency, marks_test, false, shows);
   });
   return out;
 }

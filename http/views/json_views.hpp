@@ -7,6 +7,7 @@
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/market.hpp"
+#include "actors/market/shows/show_summary.hpp"
 #include "base/json_writer.hpp"
 #include "http/front/json.hpp"
 
@@ -28,7 +29,7 @@ void write_ticket(JsonWriter& json, const TicketId& id, Version version,
 // `now`: for the time that is left. An order for a show always lists its tickets.
 void write_order(JsonWriter& json, const OrderId& id, Version version, const Order::State& order,
                  TimeMs now, const Currency& currency, bool marks_test = false,
-                 bool lists_tickets = false);
+                 bool lists_tickets = false, const Occasions& shows = {});
 
 // The order that it has made, at version 0.
 void write_reservation(JsonWriter& json, const Reservation& reservation, TimeMs now,
@@ -43,6 +44,7 @@ void write_entry(JsonWriter& json, const OrderId& id, const HistoryEntry<Order>&
 
 [[nodiscard]] std::string json_array(const std::vector<TicketRow>& rows, const Currency& currency);
 [[nodiscard]] std::string json_array(const std::vector<OrderRow>& rows, TimeMs now,
-                                     const Currency& currency, bool marks_test = false);
+                                     const Currency& currency, bool marks_test = false,
+                                     const Occasions& shows = {});
 
 }  // namespace usher::http

@@ -107,6 +107,18 @@ ErrorAnswer answer_to(Rejection rejection) {
     case Rejection::resale_closed:
       return {400, code::ticket_withdrawn,
               "The show has begun or is cancelled, so its tickets cannot be resold"};
+    case Rejection::too_many_unpaid_places:
+      return {400, code::too_many_unpaid_places,
+              "You hold too many unpaid tickets: pay or cancel an order first"};
+    case Rejection::too_many_holds:
+      return {429, code::too_many_holds, "Too many of your recent orders were not paid"};
+    case Rejection::too_many_shows:
+      return {409, code::too_many_shows, "The account has reached its limit of shows"};
+    case Rejection::address_unconfirmed:
+      return {403, code::address_unconfirmed, "Confirm your e-mail address to use this ticket"};
+    case Rejection::mail_not_resendable:
+      return {409, code::mail_not_resendable,
+              "The mail was sent, is not needed, or has a link or offer that has expired"};
   }
   return answer_to_runtimes(rejection, name_of(rejection));
 }

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "http/views/json_views.hpp"
+#include "http/views/occasion_view.hpp"
 
 namespace usher::http {
 namespace {
@@ -15,6 +16,8 @@ std::string_view refund_source(Refund::Origin origin) {
     case Refund::Origin::shop_operator:
     case Refund::Origin::manual:
       return "operator";
+    case Refund::Origin::holder:
+      return "holder";
     case Refund::Origin::dashboard:
       return "gateway";
     case Refund::Origin::automatic:
@@ -148,7 +151,7 @@ void write_refunds(JsonWriter& json, const Order::State& order, const Currency& 
 }
 
 void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, SaleViewer viewer,
-                const Currency& currency) {
+                const Currency& currency, const Occasions& shows) {
   const auto money = [&](const char* name, Money amount) {
     json.key(name).raw(to_decimal(amount, currency));
   };
@@ -159,6 +162,7 @@ void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, 
       .field("holdUntil", iso_time(order.hold_until()));
   json.field("currency", currency.code).field("test", payment && payment->is_test());
   if (order.show) json.field("showId", order.show->id.hex());
+  write_occasion(json, order.show_id(), shows);
   if (order.resale && order.resale->by_payout) json.field("operatorRefunds", true);
   json.key("items").begin_array();
   for (const LineItem& item : order.items()) {

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "actors/market/domain/sales/order.hpp"
+#include "actors/market/shows/show_summary.hpp"
 #include "base/json_writer.hpp"
 
 namespace usher::http {
@@ -21,7 +22,7 @@ struct SaleViewer {
 [[nodiscard]] std::string_view status_name(Dispute::Status status);
 
 void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, SaleViewer viewer,
-                const Currency& currency);
+                const Currency& currency, const Occasions& shows = {});
 void write_refund(JsonWriter& json, const Refund& refund, const Currency& currency);
 void write_refunds(JsonWriter& json, const Order::State& order, const Currency& currency);
 

@@ -178,6 +178,10 @@ class FakeMarket final : public IdSource,
     look(accounts_, id, deadline, done);
   }
 
+  void get(RequestKeyId id, TimeMs deadline, Callback<Seen<RequestKey>> done) override {
+    look(keys_, id, deadline, done);
+  }
+
   void get_recent(Email id, DurationMs, TimeMs deadline, Callback<Seen<Account>> done) override {
     get(std::move(id), deadline, std::move(done));
   }
@@ -447,7 +451,9 @@ class FakeMarket final : public IdSource,
                  real_.declines,
                  real_.admission,
                  *this,
-                 real_.subscriptions};
+                 real_.subscriptions,
+                 real_.holds,
+                 real_.rules};
 };
 
 }  // namespace usher::test

@@ -2,6 +2,7 @@
 
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
+#include "actors/market/listings/hidden_listings.hpp"
 #include "actors/market/search/list_readers.hpp"
 #include "actors/runtime/projections/view_page.hpp"
 #include "actors/runtime/queries/list_query.hpp"
@@ -87,6 +88,32 @@ struct Takedowns {
   }
 };
 
+struct ShowTakedowns {
+  static constexpr QueryId id = QueryNumber::show_takedowns;
+  using Item = TicketId;
+  PageRequest page;
+
+  [[nodiscard]] ListPlan plan(const ListReaders& node) const {
+    return paged(node.runtime().lists, page);
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
+    const RowQuery query{static_cast<std::uint8_t>(View::shows_taken_down),
+                         {},
+                         page.after ? from_hex(*page.after) : std::nullopt};
+    const auto rows = node.journal().read_rows(query, page.limit);
+    if (!rows) return failed_with(Failure::unavailable);
+    Page<Item> ids;
+    for (const Row& row : *rows) {
+      const auto show = show_in(row);
+      if (!show || !scan.covers(row.shard)) continue;
+      ids.rows.emplace_back(show->bytes());
+      scan.add_entry(row.key);
+    }
+    if (rows->size() == page.limit) ids.next = to_hex(rows->back().key);
+    return ids;
+  }
+};
+
 }  // namespace
 }  // namespace admission_query
 
@@ -94,6 +121,7 @@ AdmissionLists::AdmissionLists(RemoteQueries& queries, const ListReaders& reader
     : queries_(queries), readers_(readers) {
   define_list<admission_query::SoldTickets>(queries, readers);
   define_list<admission_query::Takedowns>(queries, readers);
+  define_list<admission_query::ShowTakedowns>(queries, readers);
 }
 
 void AdmissionLists::tickets(TicketSelection selection, PageRequest page,
@@ -102,7 +130,11 @@ void AdmissionLists::tickets(TicketSelection selection, PageRequest page,
            std::move(done));
 }
 
-void AdmissionLists::takedowns(PageRequest page, Callback<Page<TicketId>> done) const {
+void AdmissionLists::takedowns(Takedown kind, PageRequest page,
+                               Callback<Page<TicketId>> done) const {
+  if (kind == Takedown::show)
+    return run_list(queries_, readers_, admission_query::ShowTakedowns{std::move(page)},
+                    std::move(done));
   run_list(queries_, readers_, admission_query::Takedowns{std::move(page)}, std::move(done));
 }
 

@@ -11,7 +11,9 @@ class AdmissionLists {
   AdmissionLists(RemoteQueries& queries, const ListReaders& readers);
 
   void tickets(TicketSelection selection, PageRequest page, Callback<Page<TicketRow>> done) const;
-  void takedowns(PageRequest page, Callback<Page<TicketId>> done) const;
+  enum class Takedown { ticket, show };
+  // A show is given as a ticket id with its bytes, as hidden_listings.hpp keeps it.
+  void takedowns(Takedown kind, PageRequest page, Callback<Page<TicketId>> done) const;
 
  private:
   RemoteQueries& queries_;

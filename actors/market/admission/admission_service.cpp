@@ -1,9 +1,11 @@
 #include "actors/market/admission/admission_service.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <mutex>
 #include <utility>
 
+#include "actors/market/accounts/account_service.hpp"
 #include "actors/market/admission/admission_hosting.hpp"
 #include "actors/market/admission/admission_lists.hpp"
 #include "actors/market/admission/ticket_code.hpp"
@@ -86,7 +88,8 @@ class Service final : public AdmissionService {
       reading->id = id;
       reading->user = user;
       reading->order = order;
-      reading->done = done;
+      reading->done = on_success<std::vector<Pass>>(
+          done, [=, this](const std::vector<Pass>& passes) { withhold_codes(user, passes, done); });
       keys(/*may_be_cached=*/true, deadline,
            on_success<Seen<TicketKeys>>(done, [=, this](const Seen<TicketKeys>& ring) {
              reading->keys = ring;
@@ -101,8 +104,10 @@ class Service final : public AdmissionService {
       const Ticket::Hold* sale = ticket.state->sale();
       if (!sale || (sale->holder && !may(user, Action::use_ticket, *sale->holder)))
         return done(rejected_as(Rejection::not_owner));
-      const auto sign = on_success<Seen<TicketKeys>>(done, [=](const Seen<TicketKeys>& ring) {
-        done(holders_pass(id, *ticket.state, *ring.state));
+      const auto sign = on_success<Seen<TicketKeys>>(done, [=, this](const Seen<TicketKeys>& ring) {
+        withhold_codes(user, {holders_pass(id, *ticket.state, *ring.state)},
+                       on_success<std::vector<Pass>>(
+                           done, [done](const std::vector<Pass>& one) { done(one.front()); }));
       });
       if (sale->holder) return keys(/*may_be_cached=*/true, deadline, sign);
       market_.orders.get(sale->order, deadline,
@@ -113,6 +118,26 @@ class Service final : public AdmissionService {
                          }));
     };
     market_.tickets.get(id, deadline, on_success<Seen<Ticket>>(done, with_ticket));
+  }
+
+  void withhold_codes(UserId user, std::vector<Pass> passes,
+                      Callback<std::vector<Pass>> done) override {
+    const auto is_gift = [](const Pass& pass) {
+      return !pass.code.empty() && pass.ticket.sale()->transferred;
+    };
+    if (!market_.rules.transfer_needs_confirmation ||
+        std::none_of(passes.begin(), passes.end(), is_gift))
+      return done(std::move(passes));
+    const auto with_account = [=](const AccountRow& account) {
+      std::vector<Pass> shown = passes;
+      for (Pass& pass : shown) {
+        if (account.state.confirmed || !is_gift(pass)) continue;
+        pass.code = pass.reference = "";
+        pass.status = Pass::Status::unconfirmed;
+      }
+      done(std::move(shown));
+    };
+    market_.accounts.account_of(std::move(user), on_success<AccountRow>(done, with_account));
   }
 
   void tickets(TicketSelection selection, PageRequest page,
@@ -187,7 +212,9 @@ class Service final : public AdmissionService {
       const auto& hold = ticket.state->hold;
       if (!hold || hold->sold) return done(ticket);
       const auto cancel = [=, this, order = hold->order](const Seen<Order>& live) {
-        market_.orders.ask(order, Order::Cancel{live.state->buyer}, {deadline, {}},
+        Order::Command end = Order::EndHold{/*by_operator=*/true};
+        if (!all_nodes_read(end)) end = Order::Cancel{live.state->buyer};
+        market_.orders.ask(order, std::move(end), {deadline, {}},
                            [ticket, done](const Answered<Seen<Order>>& ended) {
                              if (!ended && std::holds_alternative<Failure>(ended.error().why))
                                return done(failed_with(Failure::unknown));
@@ -212,7 +239,7 @@ class Service final : public AdmissionService {
     refreshing_.push_back(std::move(done));
     if (refreshing_.size() > 1) return;
     lock.unlock();
-    read_takedowns(std::nullopt, asked_at);
+    read_takedowns(AdmissionLists::Takedown::ticket, std::nullopt, asked_at);
   }
 
  private:
@@ -228,11 +255,14 @@ class Service final : public AdmissionService {
                           });
   }
 
-  void read_takedowns(std::optional<std::string> after, Steady::time_point asked_at) {
-    auto then = [this, asked_at](const Answered<Page<TicketId>>& page) {
+  void read_takedowns(AdmissionLists::Takedown kind, std::optional<std::string> after,
+                      Steady::time_point asked_at) {
+    auto then = [this, kind, asked_at](const Answered<Page<TicketId>>& page) {
       if (page) {
         for (const TicketId& id : page->rows) hide_listing(id);
-        if (page->next) return read_takedowns(page->next, asked_at);
+        if (page->next) return read_takedowns(kind, page->next, asked_at);
+        if (kind == AdmissionLists::Takedown::ticket && all_nodes_read_release_0_4())
+          return read_takedowns(AdmissionLists::Takedown::show, std::nullopt, asked_at);
       }
       std::unique_lock lock{mutex_};
       if (page) takedowns_expire_ = asked_at + cache_life;
@@ -242,7 +272,7 @@ class Service final : public AdmissionService {
       if (!page) outcome = tl::unexpected(page.error());
       for (const auto& done : waiting) done(outcome);
     };
-    lists_.takedowns({takedowns_per_page, std::move(after), "takedowns"}, std::move(then));
+    lists_.takedowns(kind, {takedowns_per_page, std::move(after), "takedowns"}, std::move(then));
   }
 
   Market& market_;
@@ -263,6 +293,7 @@ Pass holders_pass(const TicketId& id, Ticket::State ticket, const TicketKeys::St
   if (const Ticket::Hold* sale = pass.ticket.sale()) pass.order = sale->order;
   if (const auto code = pass.ticket.valid_code()) {
     pass.code = TicketCode::sign(keys.signer_of(*code), id, *code).text();
+    pass.reference = door_reference(keys, id, pass.ticket);
     pass.status = pass.ticket.resale ? Pass::Status::on_resale : Pass::Status::valid;
     if (pass.ticket.admission) pass.status = Pass::Status::admitted;
   }

@@ -17,12 +17,13 @@ class RemoteQueries;
 
 // A sold ticket as one user may see it.
 struct Pass {
-  enum class Status { valid, admitted, on_resale, refunded, transferred, resold };
+  enum class Status { valid, admitted, on_resale, refunded, transferred, resold, unconfirmed };
   TicketId id;
   Ticket::State ticket;
   std::string code;  // empty unless the user holds the ticket
   Status status = Status::valid;
   OrderId order = {};
+  std::string reference = {};  // for the door; empty if the code is
 };
 
 // Which sold tickets to list.
@@ -48,6 +49,10 @@ class AdmissionService {
                          Callback<std::vector<Pass>> done) = 0;
   // not_owner unless the user is the last holder.
   virtual void pass_of(TicketId ticket, UserId user, TimeMs deadline, Callback<Pass> done) = 0;
+  // Removes the codes of transferred tickets if ShopRules::transfer_needs_confirmation is set and
+  // the user's address is not confirmed. The two calls above have done so.
+  virtual void withhold_codes(UserId user, std::vector<Pass> passes,
+                              Callback<std::vector<Pass>> done) = 0;
   // Newest first. `page.limit` counts what is examined, so a page may have any number of rows.
   virtual void tickets(TicketSelection selection, PageRequest page,
                        Callback<Page<TicketRow>> done) = 0;

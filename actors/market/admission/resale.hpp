@@ -8,5 +8,7 @@ namespace usher {
 
 // The command for the ticket, with its show's price cap and deadline. Rejection: resale_closed.
 Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, bool by_payout);
+// Below cluster version 13, this command is rejected while the offer is reserved.
+[[nodiscard]] Ticket::Command resale_withdrawal(const UserId& holder);
 
 }  // namespace usher

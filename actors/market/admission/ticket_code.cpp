@@ -8,7 +8,9 @@
 #include <algorithm>
 #include <memory>
 
+#include "actors/market/core/sealing.hpp"
 #include "actors/runtime/codec/forms.hpp"
+#include "base/hex.hpp"
 #include "base/invariant.hpp"
 #include "base/text.hpp"
 
@@ -127,6 +129,23 @@ bool TicketCode::is_signed_by(const SigningKey& signer) const {
   return is_valid;
 }
 
+std::string door_reference(const TicketKeys::State& keys, const TicketId& id,
+                           const Ticket::State& ticket) {
+  constexpr std::string_view digits = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";  // without 0, 1, I and O
+  constexpr std::size_t length = 8;
+  const auto code = ticket.valid_code();
+  if (!code) return {};
+  const auto& seed = keys.signer_of(*code).seed;
+  const std::string digest =
+      hmac_of(std::string{seed.begin(), seed.end()}, "door reference " + id.hex() + code->hex());
+  std::string reference;
+  for (std::size_t i = 0; i < length; ++i) {
+    if (i == length / 2) reference += '-';
+    reference += digits[static_cast<unsigned char>(digest.at(i)) % digits.size()];
+  }
+  return reference;
+}
+
 SigningKey signing_key_from(const std::array<std::uint8_t, 32>& seed) {
   SigningKey key{seed};
   std::size_t size = key.public_key.size();
@@ -155,10 +174,8 @@ DoorStaffId door_staff_of(const UserId& seller) {
   return DoorStaffId{bytes};
 }
 
-std::string new_staff_token(const DoorStaffId& staff) {
-  std::string token = std::string{code_format::staff_prefix} + staff.hex();
-  for (const std::uint8_t byte : code_format::secret()) append_hex(token, byte);
-  return token;
+std::string staff_token(const DoorStaffId& staff, std::string_view secret) {
+  return std::string{code_format::staff_prefix} + staff.hex() + to_hex(secret);
 }
 
 std::optional<DoorStaffId> door_staff_in(std::string_view token) {

@@ -28,11 +28,16 @@ struct TicketCode {
   [[nodiscard]] bool is_signed_by(const SigningKey& signer) const;
 };
 
+// What a guest without a scannable code tells the door, such as "K7Q2-M9XD". It is as private as
+// the code, and changes with it. Empty if the ticket has no valid code.
+[[nodiscard]] std::string door_reference(const TicketKeys::State& keys, const TicketId& id,
+                                         const Ticket::State& ticket);
+
 [[nodiscard]] SigningKey signing_key_from(const std::array<std::uint8_t, 32>& seed);
 [[nodiscard]] SigningKey new_signing_key(TimeMs signs_from);
 
 [[nodiscard]] DoorStaffId door_staff_of(const UserId& seller);
-[[nodiscard]] std::string new_staff_token(const DoorStaffId& staff);
+[[nodiscard]] std::string staff_token(const DoorStaffId& staff, std::string_view secret);
 [[nodiscard]] std::optional<DoorStaffId> door_staff_in(std::string_view token);
 [[nodiscard]] std::string staff_token_digest(std::string_view token);
 

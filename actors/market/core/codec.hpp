@@ -71,7 +71,7 @@ tl::expected<typename A::Command, CodecError> decode_command(std::string_view by
 
 // ---- rolling upgrades: until one of these holds, no command that needs it may be sent
 
-// Every AddedField that the command sets.
+// The command itself, if it declares `since`, and every AddedField that it sets.
 template <class Command, class A = ShopStreams::OwnerOfCommand<Command>>
 [[nodiscard]] bool all_nodes_read(const Command& command) {
   return all_nodes_read_with(CommandCodec<A>{}, command);
@@ -81,6 +81,8 @@ template <class Command, class A = ShopStreams::OwnerOfCommand<Command>>
 [[nodiscard]] bool all_nodes_read_shows();
 // Mail, audit entries, waiting rooms and Account::Update.
 [[nodiscard]] bool all_nodes_read_customer_records();
+// The records, kinds of mail and queries of version 13.
+[[nodiscard]] bool all_nodes_read_release_0_4();
 enum class Scope : std::uint8_t;
 [[nodiscard]] bool all_nodes_read_scopes(const std::vector<Scope>& scopes);
 
@@ -142,6 +144,7 @@ extern template struct Compiled<DoorStaff>;
 extern template struct Compiled<Mail>;
 extern template struct Compiled<Order>;
 extern template struct Compiled<RequestKey>;
+extern template struct Compiled<SaleProgress>;
 extern template struct Compiled<Seller>;
 extern template struct Compiled<ServiceToken>;
 extern template struct Compiled<Show>;

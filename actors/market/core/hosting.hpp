@@ -40,6 +40,10 @@ struct Hosted<Ticket> : HostedPlainly<Ticket> {
   static void attach(const AttachContext& context, const TicketId& id, const Ticket::State* before,
                      const std::vector<Ticket::Event>& events, const Ticket::State& after,
                      Derived& out);
+  // The Refusal::code of ticket_in_show if the ticket is on resale.
+  static constexpr std::string_view on_resale = "on_resale";
+  static void explain(Refusal& refusal, const Ticket::State* ticket,
+                      const Ticket::Command& command);
   // For `verify`: what is wrong with the event, or empty.
   static std::string audit(const TicketId& id, const Ticket::State& before,
                            const Ticket::Event& event);

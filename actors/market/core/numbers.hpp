@@ -43,6 +43,7 @@ enum class RecordType : std::uint16_t {
   mail_deferred = 36,
   mail_finished = 37,
   audit_recorded = 38,
+  mail_requeued = 39,
   seller_account_recorded = 40,
   subscription_made = 64,
   subscription_changed = 65,
@@ -60,10 +61,15 @@ enum class RecordType : std::uint16_t {
   show_plan_adopted = 103,
   show_moved = 104,
   show_cancellation_finished = 105,
+  show_taken_down = 106,
   order_ticket_resold = 200,
   order_called_off = 201,
+  order_deadline_moved = 202,
+  order_show_changed = 203,
   waiter_joined = 205,
   waiter_ended = 206,
+  sale_sold_out_changed = 207,
+  sale_followed_up = 208,
 };
 
 // Each row has an aggregate, its key, the first letter of its streams, and its record types in the
@@ -85,11 +91,12 @@ using ShopStreams = StreamTable<
               RecordType::order_refund_changed, RecordType::order_dispute_changed,
               RecordType::order_transfer_reversed, RecordType::order_ticket_returned,
               RecordType::order_recheck_scheduled, RecordType::order_ticket_resold,
-              RecordType::order_called_off>,
+              RecordType::order_called_off, RecordType::order_deadline_moved,
+              RecordType::order_show_changed>,
     StreamRow<struct Account, struct Email, 'a', RecordType::account_signed_up,
               RecordType::account_signed_out, RecordType::account_updated>,
     StreamRow<struct Mail, Id<struct MailTag>, 'm', RecordType::mail_queued,
-              RecordType::mail_deferred, RecordType::mail_finished>,
+              RecordType::mail_deferred, RecordType::mail_finished, RecordType::mail_requeued>,
     StreamRow<struct AuditEntry, Id<struct AuditTag>, 'u', RecordType::audit_recorded>,
     StreamRow<struct Seller, struct SellerId, 'p', RecordType::seller_account_recorded>,
     StreamRow<struct Subscription, struct SubscriptionId, 's', RecordType::subscription_made,
@@ -101,9 +108,12 @@ using ShopStreams = StreamTable<
               RecordType::token_revoked>,
     StreamRow<struct Show, ShowId, 'h', RecordType::show_created, RecordType::show_edited,
               RecordType::show_plan_piece_stored, RecordType::show_plan_adopted,
-              RecordType::show_moved, RecordType::show_cancellation_finished>,
+              RecordType::show_moved, RecordType::show_cancellation_finished,
+              RecordType::show_taken_down>,
     StreamRow<struct Waiter, Id<struct WaiterTag>, 'n', RecordType::waiter_joined,
               RecordType::waiter_ended>,
+    StreamRow<struct SaleProgress, Id<struct SaleProgressTag>, 'g',
+              RecordType::sale_sold_out_changed, RecordType::sale_followed_up>,
     // These store nothing. Their letters only address commands.
     StreamRow<struct Allocator, struct AllocatorId, 'l'>,
     StreamRow<struct WaitingRoom, Id<struct RoomTag>, 'q'>,
@@ -128,8 +138,10 @@ enum class View : std::uint8_t {
   service_tokens = 17,        // issued_at, id
   shows_by_start = 20,        // start, show id; public shows only
   shows_by_seller = 21,       // seller, show id by time
+  shows_taken_down = 22,      // show id
   outbox = 40,                // lane, due time, mail id; only mail without an outcome
   audit_log = 41,             // entry id by time
+  failed_mail = 42,           // time of the failure, mail id
   orders_by_show = 50,        // show id, order id; paid orders only
   orders_by_payee = 51,       // payee, placed_at, order id; paid orders that name one
   waiters_by_show = 52,       // show id, waiter id; except those who left
@@ -153,14 +165,19 @@ struct QueryNumber {
     log_ends = 12,
     sold_tickets = 20,
     takedowns = 21,
+    recent_holds = 22,
     show_search = 30,
     shows_of_seller = 31,
     show_tickets = 32,
     plan_piece = 33,
+    show_takedowns = 34,
+    sold_out_shows = 35,
+    awaited_shows = 36,
     account_of = 40,
     outbox_lane = 41,
     outbox_sizes = 42,
     audit_entries = 43,
+    failed_mail = 44,
     live_orders = 0x1000,
     recent_account = 0x1001,
     ended_orders = 0x1002,

@@ -16,6 +16,7 @@ class RequestKeys {
   virtual ~RequestKeys() = default;
   virtual void ask(RequestKeyId id, RequestKey::Command command, AskOptions options,
                    Callback<Seen<RequestKey>> done) = 0;
+  virtual void get(RequestKeyId id, TimeMs deadline, Callback<Seen<RequestKey>> done) = 0;
 };
 
 // A client's name for a request that it may repeat.

@@ -1,9 +1,12 @@
 // What the shop adds to the settings and figures of the runtime.
 #pragma once
 
+#include "actors/market/core/shop_rules.hpp"
 #include "actors/runtime/runtime.hpp"
 
 namespace usher {
+
+class StockCache;
 
 // The defaults are the settings' (config/config.hpp), which a test compares.
 struct MarketOptions : RuntimeOptions {
@@ -32,6 +35,8 @@ struct MarketOptions : RuntimeOptions {
   std::int64_t fee_basis_points = 0;      // the platform's fee when `payouts` is set
   std::size_t search_rows_max = 100'000;  // rows that one search scans without the index
   std::size_t search_index_bytes_max = 256 << 20;
+  std::size_t inventory_bytes_max = 256 << 20;  // of all idle allocators together
+  ShopRules rules;
   bool operator==(const MarketOptions&) const = default;
 };
 
@@ -47,6 +52,8 @@ struct MarketGauges : Gauges {
   std::atomic<std::uint64_t> search_index_bytes{0};
   std::atomic<std::uint64_t> search_scans{0};  // searches that the index could not answer
   std::atomic<std::int64_t> gateway_queue{0};
+  std::atomic<std::uint64_t> inventory_bytes{0};
+  StockCache* stocks = nullptr;  // for the allocators; set before the node starts
 };
 
 }  // namespace usher

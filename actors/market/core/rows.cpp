@@ -40,7 +40,7 @@ std::vector<ViewRow> rows_of(const TicketId& id, const Ticket::State& state) {
     write_creation(by_recipient, state.created_at, id);
     rows.push_back({View::tickets_by_recipient, by_recipient.take()});
   }
-  if (state.taken_down) {
+  if (state.taken_down && !state.is_show_taken_down) {  // a show has one row for all its tickets
     ByteWriter by_time;
     write_creation(by_time, state.created_at, id);
     rows.push_back({View::tickets_taken_down, by_time.take()});

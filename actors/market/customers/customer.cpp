@@ -1,7 +1,11 @@
 #include "actors/market/customers/customer.hpp"
 
+#include <algorithm>
+#include <utility>
+
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/core/codec.hpp"
+#include "actors/market/customers/activity.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 
@@ -9,92 +13,115 @@ namespace usher {
 
 namespace {
 
-constexpr std::size_t withdrawals_per_page = 200;
 constexpr const char* reserved_ticket =
     "A buyer has reserved one of your tickets. Try again when that order has ended";
 
-// What other people still need this account for; empty if nothing.
-std::string obstacle_to_closing(const Holdings& holdings) {
-  for (const OrderRow& order : holdings.orders)
-    if (!order.state.has_ended()) return "Pay or cancel your open orders first";
-  for (const TicketRow& ticket : holdings.listings)
-    if (ticket.state.hold && !ticket.state.sale()) return reserved_ticket;
-  for (const ShowSummary& show : holdings.shows)
-    if (show.is_upcoming)
-      return "Cancel your upcoming shows first, or wait until they have taken place";
-  return {};
+activity::Step require_ended(Invocation /*call*/, UserId /*buyer*/, OrderRow order) {
+  if (order.state.has_ended()) co_return std::monostate{};
+  co_return rejected_as(Rejection::account_in_use, "Pay or cancel your open orders first");
 }
 
-Task<Seen<Ticket>> change_ticket(const Invocation& call, TicketId id,
-                                 const Ticket::Command& command) {
-  return task_of(call.market.tickets, &TicketService::ask, id, command, call.ask_options());
+activity::Step require_unreserved(Invocation /*call*/, UserId /*seller*/, TicketRow ticket) {
+  if (!ticket.state.hold || ticket.state.sale()) co_return std::monostate{};
+  co_return rejected_as(Rejection::account_in_use, reserved_ticket);
 }
 
-Task<std::monostate> withdraw_listings(Invocation call) {
-  const Ticket::Command withdraw = Ticket::Withdraw{call.user()};
-  PageRequest page{withdrawals_per_page, {}, call.user().text};
-  do {
-    const auto listings =
-        co_await task_of(call.market.tickets, &TicketService::tickets_of, call.user(), page);
-    if (!listings) co_return tl::unexpected{listings.error()};
-    for (const TicketRow& ticket : listings->rows) {
-      if (!ticket.state.is_unsold() || ticket.state.listing.show) continue;
-      const auto withdrawn = co_await change_ticket(call, ticket.id, withdraw);
-      if (!withdrawn) co_return tl::unexpected{withdrawn.error()};
-    }
-    page.after = listings->next;
-  } while (page.after);
-  co_return std::monostate{};
+activity::Step require_over(Invocation /*call*/, UserId /*seller*/, ShowSummary show) {
+  if (!show.is_upcoming) co_return std::monostate{};
+  co_return rejected_as(Rejection::account_in_use,
+                        "Cancel your upcoming shows first, or wait until they have taken place");
 }
 
-Task<std::monostate> end_resales(Invocation call, std::vector<TicketRow> held) {
-  const TicketSelection purchases{TicketSelection::Kind::bought_by, call.user()};
-  const PageRequest page{Holdings::rows_max, {}, call.user().text};
-  const auto bought =
-      co_await task_of(call.market.admission, &AdmissionService::tickets, purchases, page);
-  if (!bought) co_return tl::unexpected{bought.error()};
-  held.insert(held.end(), bought->rows.begin(), bought->rows.end());
-  const Ticket::Command end = Ticket::EndResale{call.user()};
-  for (const TicketRow& ticket : held) {
-    if (!ticket.state.resale || ticket.state.resale->sale.holder != call.user()) continue;
-    if (ticket.state.hold) co_return rejected_as(Rejection::account_in_use, reserved_ticket);
-    const auto ended = co_await change_ticket(call, ticket.id, end);
-    if (!ended) co_return tl::unexpected{ended.error()};
+activity::Step withdraw_listing(Invocation call, UserId seller, TicketRow ticket) {
+  if (!ticket.state.is_unsold()) co_return std::monostate{};
+  const Ticket::Command withdraw = Ticket::Withdraw{std::move(seller)};
+  co_return co_await activity::change_ticket(call, ticket.id, withdraw);
+}
+
+activity::Step end_resale(Invocation call, UserId holder, TicketRow ticket) {
+  if (!activity::is_offered_by(ticket.state, holder)) co_return std::monostate{};
+  if (ticket.state.hold) co_return rejected_as(Rejection::account_in_use, reserved_ticket);
+  const Ticket::Command end = Ticket::EndResale{std::move(holder)};
+  co_return co_await activity::change_ticket(call, ticket.id, end);
+}
+
+// The cursor of Holdings has each list's cursor in turn, followed by "_". It is empty if the list
+// has ended.
+class HoldingsPager {
+ public:
+  explicit HoldingsPager(PageRequest page)
+      : page_(std::move(page)), rest_(page_.after.value_or("")), is_first_(!page_.after) {}
+
+  // For the next list. False if it has ended.
+  bool advance() {
+    const std::size_t end = std::min(rest_.find('_'), rest_.size());
+    if (!is_first_) page_.after = rest_.substr(0, end);
+    rest_.erase(0, end + 1);
+    next_ += '_';
+    return is_first_ || end > 0;
   }
-  co_return std::monostate{};
-}
+  [[nodiscard]] const PageRequest& page() const { return page_; }
+  template <class Row>
+  std::vector<Row> take(Page<Row>& page) {
+    next_.insert(next_.size() - 1, page.next.value_or(""));
+    return std::move(page.rows);
+  }
+  [[nodiscard]] std::optional<std::string> next() const {
+    return next_.find_first_not_of('_') == std::string::npos ? std::nullopt : std::optional{next_};
+  }
+
+ private:
+  PageRequest page_;
+  std::string rest_;
+  std::string next_;
+  bool is_first_;
+};
 
 }  // namespace
 
-Task<Holdings> holdings_of(Invocation call, UserId user, std::size_t rows_max) {
+Task<Holdings> holdings_of(Invocation call, UserId user, PageRequest page) {
   Market& market = call.market;
-  const PageRequest page{rows_max, {}, user.text};
-  auto orders = co_await task_of(market.orders, &OrderService::orders_of, user, page);
-  if (!orders) co_return tl::unexpected{orders.error()};
-  auto listings = co_await task_of(market.tickets, &TicketService::tickets_of, user, page);
-  if (!listings) co_return tl::unexpected{listings.error()};
-  const TicketSelection gifts{TicketSelection::Kind::received_by, user};
-  auto received = co_await task_of(market.admission, &AdmissionService::tickets, gifts, page);
-  if (!received) co_return tl::unexpected{received.error()};
-  auto shows = co_await show_summaries_of(call, user, page);
-  if (!shows) co_return tl::unexpected{shows.error()};
-  const bool is_truncated = orders->next || listings->next || received->next || shows->next;
-  co_return Holdings{std::move(orders->rows), std::move(listings->rows), std::move(received->rows),
-                     std::move(shows->rows), is_truncated};
+  HoldingsPager pager{std::move(page)};
+  Holdings holdings;
+  if (pager.advance()) {
+    auto orders = co_await task_of(market.orders, &OrderService::orders_of, user, pager.page());
+    if (!orders) co_return tl::unexpected{orders.error()};
+    holdings.orders = pager.take(*orders);
+  }
+  if (pager.advance()) {
+    auto listings =
+        co_await task_of(market.tickets, &TicketService::tickets_of, user, pager.page());
+    if (!listings) co_return tl::unexpected{listings.error()};
+    holdings.listings = pager.take(*listings);
+  }
+  if (pager.advance()) {
+    const TicketSelection gifts{TicketSelection::Kind::received_by, user};
+    auto received =
+        co_await task_of(market.admission, &AdmissionService::tickets, gifts, pager.page());
+    if (!received) co_return tl::unexpected{received.error()};
+    holdings.received = pager.take(*received);
+  }
+  if (pager.advance()) {
+    auto shows = co_await show_summaries_of(call, user, pager.page());
+    if (!shows) co_return tl::unexpected{shows.error()};
+    holdings.shows = pager.take(*shows);
+  }
+  holdings.next = pager.next();
+  co_return holdings;
 }
 
 Task<Seen<Account>> close_account(Invocation call, AccountRow account) {
   if (!may(call.caller, Action::close_account, account.state.user))
     co_return rejected_as(Rejection::not_owner);
   if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
-  auto holdings = co_await holdings_of(call, call.user());
-  if (!holdings) co_return tl::unexpected{holdings.error()};
-  if (auto obstacle = obstacle_to_closing(*holdings); !obstacle.empty())
-    co_return rejected_as(Rejection::account_in_use, std::move(obstacle));
-  const auto ended = co_await end_resales(call, std::move(holdings->received));
-  if (!ended) co_return tl::unexpected{ended.error()};
-  const auto withdrawn = co_await withdraw_listings(call);
-  if (!withdrawn) co_return tl::unexpected{withdrawn.error()};
+  const UserId user = call.user();
+  auto done = co_await activity::each_order(call, user, require_ended);
+  if (done) done = co_await activity::each_listing(call, user, require_unreserved);
+  if (done) done = co_await activity::each_show(call, user, require_over);
+  if (done) done = co_await activity::each_held_ticket(call, user, end_resale);
+  if (done) done = co_await activity::each_listing(call, user, withdraw_listing);
+  if (done) done = co_await activity::leave_waiting_lists(call, user);
+  if (!done) co_return tl::unexpected{done.error()};
 
   const Account::Command close =
       Account::Update{call.user(), Account::Change::close, account.state.password_hash};

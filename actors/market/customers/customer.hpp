@@ -1,6 +1,8 @@
 // Use cases that concern everything that the shop stores under one user id.
 #pragma once
 
+#include <optional>
+#include <string>
 #include <vector>
 
 #include "actors/market/accounts/account_service.hpp"
@@ -10,6 +12,7 @@
 
 namespace usher {
 
+// A page of each list. The lists of orders and shows also bound their pages by size.
 struct Holdings {
   static constexpr std::size_t rows_max = 10'000;  // of each list
 
@@ -17,14 +20,15 @@ struct Holdings {
   std::vector<TicketRow> listings;
   std::vector<TicketRow> received;  // by transfer
   std::vector<ShowSummary> shows;
-  bool is_truncated = false;
+  std::optional<std::string> next;  // a cursor, if any list has more
 };
 
-Task<Holdings> holdings_of(Invocation call, UserId user, std::size_t rows_max = Holdings::rows_max);
+// `page.after` is Holdings::next of the page before.
+Task<Holdings> holdings_of(Invocation call, UserId user, PageRequest page);
 
-// Ends the account's resales and withdraws its listings first, so an interrupted call can be
-// repeated. Rejections: account_in_use while other people depend on the account, and not_owner if
-// its password has changed since `account` was read.
+// Ends the account's resales, withdraws its listings and leaves its waiting lists first, so an
+// interrupted call can be repeated. Rejections: account_in_use while other people depend on the
+// account, and not_owner if its password has changed since `account` was read.
 Task<Seen<Account>> close_account(Invocation call, AccountRow account);
 
 }  // namespace usher

@@ -17,6 +17,7 @@ bool may(const Principal& caller, Action action, const UserId& owner) {
       return is_owner;
     case Action::cancel_show:
     case Action::view_sale:
+    case Action::end_hold:
     case Action::refund_sale:
       return is_owner || caller.is_operator;
     case Action::refund_resale:  // a reseller could otherwise take the ticket back from its buyer

@@ -30,6 +30,7 @@ enum class Action {
   cancel_show,
   admit,  // scan tickets, read door lists, or create a staff link
   view_sale,
+  end_hold,  // cancel a buyer's unpaid order
   refund_sale,
   refund_resale,  // the owner is a reseller who is paid by payout
   // For these the owner is the buyer, the holder or the user.

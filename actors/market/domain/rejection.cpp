@@ -100,6 +100,16 @@ std::string_view name_of(Rejection rejection) {
       return "account_in_use";
     case Rejection::resale_closed:
       return "resale_closed";
+    case Rejection::too_many_unpaid_places:
+      return "too_many_unpaid_places";
+    case Rejection::too_many_holds:
+      return "too_many_holds";
+    case Rejection::too_many_shows:
+      return "too_many_shows";
+    case Rejection::address_unconfirmed:
+      return "address_unconfirmed";
+    case Rejection::mail_not_resendable:
+      return "mail_not_resendable";
   }
   return "unknown";
 }

@@ -62,7 +62,12 @@ enum class Rejection : std::uint16_t {
   too_many_declines,
   account_in_use,
   resale_closed,
+  too_many_unpaid_places,
+  too_many_holds,
+  too_many_shows,
+  address_unconfirmed,
+  mail_not_resendable,
 };
-constexpr Rejection last_of(Rejection) { return Rejection::resale_closed; }
+constexpr Rejection last_of(Rejection) { return Rejection::mail_not_resendable; }
 
 }  // namespace usher

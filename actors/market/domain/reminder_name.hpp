@@ -16,6 +16,7 @@ enum class ReminderName : std::uint8_t {
   poll = 6,           // routine follow-up: an open challenge, an intent to cancel, a pending refund
   recheck = 7,        // look again for a charge that the gateway could not find
   show_work = 20,     // a show was cancelled: go on until all its orders are refunded
+  follow_up = 21,     // a show has changed: go on until its tickets and orders have followed
   pay_reseller = 10,  // a ticket was resold: tell the reseller's order until it has recorded that
 };
 

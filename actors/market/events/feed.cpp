@@ -23,7 +23,7 @@ FeedEntry feed_entry(const FeedRecord& fed) {
   decode_into<Ticket>(entry, fed.record);
   if (std::holds_alternative<std::monostate>(entry.what)) decode_into<Order>(entry, fed.record);
   auto* ticket = std::get_if<Happened<Ticket>>(&entry.what);
-  if (ticket && is_listing_hidden(ticket->id))
+  if (ticket && is_listing_hidden(ticket->id, Ticket::listing_in(ticket->event).show))
     Ticket::listing_in(ticket->event).title = Ticket::removed_title;
   return entry;
 }

@@ -38,8 +38,8 @@ std::optional<std::vector<OrderId>> live_orders_of(const Journal& journal, const
       if (!id) return std::nullopt;
       const auto order = stored_aggregate<Order>(journal, row.shard, *id, reach);
       if (!order || !order->state) return std::nullopt;
-      const bool is_allocated = order->state->show && !order->state->resale;  // limited per show
-      if (!order->state->has_ended() && !is_allocated) live.push_back(*id);
+      // Orders for shows are limited per show.
+      if (!order->state->has_ended() && !order->state->show) live.push_back(*id);
     }
     if (rows->size() < page_rows) return live;
     query.after = rows->back().key;

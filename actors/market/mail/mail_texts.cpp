@@ -5,20 +5,62 @@
 
 namespace usher {
 
+namespace {
+
+constexpr std::size_t title_characters_max = 200;
+
+std::string time_at_venue(TimeMs time, const Occasion& show) {
+  return readable_time(time, show.time_zone);
+}
+
+// "Hamlet, Mon 14 Jun 2027, 19:30, Town Hall"
+std::string dated_title(const Occasion& show) {
+  std::string start = time_at_venue(show.starts_at, show);
+  start.resize(start.find(" ("));
+  std::string text = single_line(show.title, title_characters_max) + ", " + start;
+  if (!show.venue.empty()) text += ", " + single_line(show.venue, title_characters_max);
+  return text;
+}
+
+std::string occasion_lines(const Occasion& show) {
+  std::string text = "When: " + time_at_venue(show.starts_at, show) + '\n';
+  if (show.doors_at) text += "Doors: " + time_at_venue(*show.doors_at, show) + '\n';
+  if (show.ends_at) text += "Ends: " + time_at_venue(*show.ends_at, show) + '\n';
+  if (!show.venue.empty())
+    text += "Where: " + single_line(show.place(), 3 * title_characters_max) + '\n';
+  return text;
+}
+
+std::string change_lines(const MailDetails& details) {
+  if (!details.occasion) return {};
+  std::string text = "\nNow:\n" + single_line(details.occasion->title, title_characters_max) +
+                     '\n' + occasion_lines(*details.occasion);
+  if (details.former)
+    text += "\nBefore the latest change:\n" +
+            single_line(details.former->title, title_characters_max) + '\n' +
+            occasion_lines(*details.former);
+  return text + '\n';
+}
+
+}  // namespace
+
 MailText mail_text(const MailRequest& request, const MailDetails& details) {
-  constexpr std::size_t title_characters_max = 200;
-  const std::string title = single_line(request.title, title_characters_max);
-  const std::string quoted = "\"" + title + "\"";
+  const auto& show = details.occasion;
+  const std::string name = single_line(show ? show->title : request.title, title_characters_max);
+  const std::string title = show ? dated_title(*show) : name;
+  const std::string quoted = "\"" + name + "\"";
   const bool is_one = request.quantity == 1;
   const std::string tickets =
       std::to_string(request.quantity) + (is_one ? " ticket for " : " tickets for ") + quoted;
-  const std::string until = readable_time(request.until, "UTC");
+  const std::string until = readable_time(request.until, show ? show->time_zone : "UTC");
   const std::string attachment =
       details.has_pdf
           ? "Show the code in the attached PDF at the door, and keep it private until then.\n"
           : "";
+  const auto url = [&](const std::string& path) { return "\n" + details.public_url + path + "\n"; };
+  // It ends the mail, after the show's facts.
   const auto link = [&](const std::string& path) {
-    return "\n" + details.public_url + path + "\n";
+    return (show ? "\n" + occasion_lines(*show) : "") + url(path);
   };
   const std::string order_link = link("/orders/" + request.about);
 
@@ -46,6 +88,10 @@ MailText mail_text(const MailRequest& request, const MailDetails& details) {
       return {"Sold: " + title,
               "You sold " + tickets + " at " + details.amount + ".\n" + link("/my-tickets")};
     case MailKind::refund:
+      if (request.amount == Money{})
+        return {"Ticket taken back: " + title,
+                "A free ticket for " + quoted + " was taken back, and its code no longer works.\n" +
+                    order_link};
       return {"Refund: " + title, details.amount + " for " + quoted +
                                       " is being refunded to the card that you paid with.\nYour "
                                       "bank may take several days to show it.\n" +
@@ -62,9 +108,37 @@ MailText mail_text(const MailRequest& request, const MailDetails& details) {
                   ".\nComplete the order by then, or the offer goes to the next person:\n" +
                   order_link};
     case MailKind::transfer_received:
-      return {
-          "You received a ticket: " + title,
-          "A ticket for " + quoted + " was transferred to you.\n" + attachment + link("/wallet")};
+      return {"You received a ticket: " + title,
+              "A ticket for " + quoted + " was transferred to you.\n" + attachment +
+                  (details.needs_confirmation
+                       ? "Its code appears once you have confirmed your address. If you did not "
+                         "create this account, do not confirm it, but choose a new password:\n" +
+                             url("/auth/forgot")
+                       : "") +
+                  link("/wallet")};
+    case MailKind::show_changed:
+      return {"Changed: " + title,
+              "The details of " + quoted + " have changed.\n" + change_lines(details) +
+                  (details.has_pdf ? "Your tickets stay valid. The attached PDF has the new "
+                                     "details and the same codes.\n"
+                                   : "") +
+                  url("/wallet")};
+    case MailKind::hold_ended:
+      return {"Reservation cancelled: " + title,
+              "The seller or the shop has cancelled your reservation of " + tickets +
+                  ".\nYou were not charged.\n" + order_link};
+    case MailKind::ticket_voided:
+      return {"Ticket no longer valid: " + title,
+              "The ticket for " + quoted +
+                  " that was transferred to you was refunded or given back.\nIts code no longer "
+                  "works.\n" +
+                  link("/wallet")};
+    case MailKind::resale_ended:
+      return {"Resale ended: " + title,
+              "The seller has lowered the highest resale price for " + quoted +
+                  ", so your offer was withdrawn.\nIf a buyer has already reserved the ticket, "
+                  "that purchase may still be completed. Otherwise the ticket stays yours.\n" +
+                  link("/wallet")};
     case MailKind::transfer_sent:
       break;
   }

@@ -1,9 +1,11 @@
 // The subject and text of each kind of mail. Pure.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/occasion.hpp"
 
 namespace usher {
 
@@ -17,6 +19,9 @@ struct MailDetails {
   std::string amount;  // with its currency
   std::string token;   // for the kinds that carry a link token
   bool has_pdf = false;
+  bool needs_confirmation = false;        // a transferred ticket has no code yet
+  std::optional<Occasion> occasion = {};  // of the show, if there is one
+  std::optional<Occasion> former = {};    // before its latest change
 };
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);

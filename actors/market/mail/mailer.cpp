@@ -24,6 +24,10 @@ constexpr int mail_worker_niceness = 10;  // sales get the processor first
 
 Mail::Command finished(MailOutcome outcome) { return Mail::Finish{outcome}; }
 
+Mail::Command failed(MailOutcome outcome, std::string error) {
+  return Mail::Finish{outcome, std::move(error)};
+}
+
 Mail::Command limited(MailKind kind) {
   if (is_essential(kind)) return Mail::Defer{Mail::over_limit};
   return finished(MailOutcome::suppressed);
@@ -180,23 +184,23 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   const TimeMs now = call_.market.now();
   if (now - mail.state.queued_at >= Mail::lifetime_ms ||
       (request.until != 0 && now >= request.until))
-    co_return finished(MailOutcome::expired);
+    co_return failed(MailOutcome::expired, mail.state.error);
   const auto account =
       co_await on_loop(task_of(call_.market.accounts, &AccountService::account_of, request.to));
   if (!account && !is(account.error(), Rejection::not_found))
     co_return tl::unexpected{account.error()};
   if (!account || account->state.closed) co_return finished(MailOutcome::obsolete);
   const auto address = smtp_address(account->state.email);
-  if (!address) co_return finished(MailOutcome::rejected);
-  const auto tickets = co_await on_loop(attachments_of(request));
-  if (!tickets) co_return tl::unexpected{tickets.error()};
+  if (!address) co_return failed(MailOutcome::rejected, "The address cannot be used with SMTP");
+  const auto facts = co_await on_loop(facts_for(call_, request, options_.currency));
+  if (!facts) co_return tl::unexpected{facts.error()};
   if (!budget_.take(account->id.text, account->state.confirmed, request.kind, mailer_steady_ms()))
     co_return limited(request.kind);
 
-  MailMessage message = compose(mail, account->state, *address, !tickets->empty());
+  MailMessage message = compose(mail, account->state, *address, *facts);
   using Result = std::optional<MailError>;
   Task<Result> delivering{[&](const Callback<Result>& done) {
-    asio::post(workers_, [&, done] { done(deliver(std::move(message), *tickets)); });
+    asio::post(workers_, [&, done] { done(deliver(std::move(message), facts->tickets)); });
   }};
   const auto delivered = co_await on_loop(std::move(delivering));
   const Result& error = *delivered;
@@ -204,7 +208,7 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   if (error->is_permanent) {
     log::warn("the recipient of a mail was refused",
               {{"mail", mail.id.hex()}, {"why", error->what}});
-    co_return finished(MailOutcome::rejected);
+    co_return failed(MailOutcome::rejected, error->what);
   }
   if (error->is_about_recipient) failures_in_a_row_ = 0;  // a full mailbox is no outage
   budget_.give_back(account->id.text, request.kind);
@@ -212,27 +216,19 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   co_return retry;
 }
 
-Task<std::vector<PrintedTicket>> Mailer::attachments_of(MailRequest request) const {
-  const std::vector<PrintedTicket> none;
-  const auto order = OrderId::parse(request.about);
-  if (!order ||
-      (request.kind != MailKind::confirmation && request.kind != MailKind::transfer_received))
-    co_return none;
-  std::variant<OrderId, TicketId> id = *order;
-  if (request.kind == MailKind::transfer_received) id = TicketId{order->bytes()};
-  const Invocation as_recipient{call_.market, request.to, call_.step_ms};
-  auto tickets = co_await printable_tickets(as_recipient, id, options_.currency);
-  // The ticket may have changed hands while the mail waited.
-  if (!tickets && std::holds_alternative<Rejection>(tickets.error().why)) co_return none;
-  co_return tickets;
-}
-
 MailMessage Mailer::compose(const MailRow& mail, const Account::State& account, std::string address,
-                            bool has_pdf) const {
+                            const MailFacts& facts) const {
   const MailRequest& request = mail.state.request;
-  const MailDetails details{
-      options_.public_url, amount_with_currency(request.amount, options_.currency),
-      link_token(options_.link_key, request.kind, link_for(account), request.until), has_pdf};
+  MailDetails details{options_.public_url, amount_with_currency(request.amount, options_.currency),
+                      link_token(options_.link_key, request.kind, link_for(account), request.until),
+                      !facts.tickets.empty()};
+  details.needs_confirmation = call_.market.rules.transfer_needs_confirmation && !account.confirmed;
+  if (facts.show) {
+    details.occasion = facts.show->occasion;
+    details.former = facts.show->former;
+    // The recipient knows the show by the title that was removed.
+    if (facts.show->is_taken_down) details.occasion->title = request.title;
+  }
   MailText text = mail_text(request, details);
   return {.id = mail.id.hex(),
           .from = options_.from,

@@ -16,7 +16,7 @@
 
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/mail/mail_budget.hpp"
-#include "actors/market/mail/printed_tickets.hpp"
+#include "actors/market/mail/mail_facts.hpp"
 #include "actors/market/mail/transport.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 
@@ -61,9 +61,8 @@ class Mailer {
   Step drain();
   // What to record. It fails if the shop could not be read.
   Task<Mail::Command> attempt(MailRow mail);
-  Task<std::vector<PrintedTicket>> attachments_of(MailRequest request) const;
   [[nodiscard]] MailMessage compose(const MailRow& mail, const Account::State& account,
-                                    std::string address, bool has_pdf) const;
+                                    std::string address, const MailFacts& facts) const;
   // Blocks, so it runs on a worker.
   std::optional<MailError> deliver(MailMessage message, const std::vector<PrintedTicket>& tickets);
   Step sleep(DurationMs duration);

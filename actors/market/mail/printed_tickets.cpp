@@ -25,10 +25,15 @@ PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
   PrintedTicket page{ticket.listing.title, pass.code, {}};
   std::string seller = ticket.listing.owner.text;
   if (show) {
-    page.title = show->title;
+    const Occasion& occasion = show->occasion;
+    page.title = occasion.title;
     if (!show->organizer.empty()) seller = show->organizer;
-    page.facts.emplace_back("When", readable_time(show->starts_at, show->time_zone));
-    page.facts.emplace_back("Venue", show->venue);
+    std::string when = readable_time(occasion.starts_at, occasion.time_zone);
+    if (occasion.ends_at) when += "\nuntil " + readable_time(*occasion.ends_at, occasion.time_zone);
+    page.facts.emplace_back("When", std::move(when));
+    if (occasion.doors_at)
+      page.facts.emplace_back("Doors", readable_time(*occasion.doors_at, occasion.time_zone));
+    page.facts.emplace_back("Venue", occasion.place());
     page.facts.emplace_back("Seat", seat_text(ticket.seat));
     if (ticket.seat.category < show->categories.size())
       page.facts.emplace_back("Category", show->categories[ticket.seat.category]);
@@ -36,6 +41,7 @@ PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
   const Money paid = ticket.resale ? ticket.resale->paid : ticket.listing.price;
   page.facts.emplace_back("Price", amount_with_currency(paid, currency));
   page.facts.emplace_back("Seller", std::move(seller));
+  page.facts.emplace_back("Reference", pass.reference);
   page.facts.emplace_back("Ticket", pass.id.hex());
   return page;
 }

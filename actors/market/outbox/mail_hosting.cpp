@@ -7,8 +7,12 @@
 namespace usher {
 
 std::vector<ViewRow> Hosted<Mail>::rows(const MailId& id, const Mail::State& mail) {
-  if (mail.outcome) return {};
   ByteWriter key;
+  if (mail.failed_at) {
+    put(key.sorted_i64(*mail.failed_at), id);
+    return {{View::failed_mail, key.take()}};
+  }
+  if (mail.outcome) return {};
   key.raw(outbox_lane(is_urgent(mail.request.kind))).sorted_i64(mail.due);
   put(key, id);
   return {{View::outbox, key.take()}};

@@ -26,6 +26,21 @@ struct OutboxLane {
   }
 };
 
+struct FailedMail {
+  static constexpr QueryId id = QueryNumber::failed_mail;
+  using Item = MailRow;
+  PageRequest page;
+
+  ListPlan plan(const Runtime& runtime) const {
+    return paged(runtime.lists, page, keys_descending);
+  }
+  Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
+    const RowQuery query{
+        static_cast<std::uint8_t>(View::failed_mail), {}, {}, Direction::descending};
+    return read_view_page<Mail, Item>(runtime.journal, query, page, scan);
+  }
+};
+
 // One row for each shard that has mail.
 struct OutboxSizes {
   static constexpr QueryId id = QueryNumber::outbox_sizes;
@@ -52,12 +67,17 @@ struct OutboxSizes {
 }  // namespace outbox_query
 
 MailOutbox::MailOutbox(RemoteQueries& queries) : queries_(queries) {
-  define_lists<outbox_query::OutboxLane, outbox_query::OutboxSizes>(queries, queries.runtime());
+  define_lists<outbox_query::OutboxLane, outbox_query::OutboxSizes, outbox_query::FailedMail>(
+      queries, queries.runtime());
 }
 
 void MailOutbox::ask(MailId id, Mail::Command command, AskOptions options,
                      Callback<Seen<Mail>> done) const {
-  if (!all_nodes_read_customer_records()) return done(failed_with(Failure::unavailable));
+  // Until all nodes can list a failure, it is only logged.
+  if (auto* finish = std::get_if<Mail::Finish>(&command); finish && !all_nodes_read_release_0_4())
+    finish->error.reset();
+  if (!all_nodes_read_customer_records() || !all_nodes_read(command))
+    return done(failed_with(Failure::unavailable));
   queries_.door().ask<Mail>(id, std::move(command), options, std::move(done));
 }
 
@@ -74,6 +94,12 @@ void MailOutbox::next(std::size_t limit, Callback<Page<MailRow>> done) const {
   };
   run_list(queries_, queries_.runtime(), outbox_query::OutboxLane{true, limit},
            std::move(read_others));
+}
+
+void MailOutbox::failed(PageRequest page, Callback<Page<MailRow>> done) const {
+  if (!all_nodes_read_release_0_4()) return done(Page<MailRow>{});
+  run_list(queries_, queries_.runtime(), outbox_query::FailedMail{std::move(page)},
+           std::move(done));
 }
 
 void MailOutbox::size(Callback<std::uint64_t> done) const {

@@ -21,6 +21,8 @@ class MailOutbox {
   void ask(MailId id, Mail::Command command, AskOptions options, Callback<Seen<Mail>> done) const;
   // Up to `limit` urgent mails and then up to `limit` others, each by due time.
   void next(std::size_t limit, Callback<Page<MailRow>> done) const;
+  // What was refused or has expired, newest first. Empty below cluster version 13.
+  void failed(PageRequest page, Callback<Page<MailRow>> done) const;
   void size(Callback<std::uint64_t> done) const;
 
  private:

@@ -158,7 +158,8 @@ void CafPayments::refund(OrderId order, RefundRequest request, TimeMs deadline,
                          Callback<Seen<Order>> done) {
   if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
   const KeptDeadline kept{deadline, market_.now()};
-  const Order::RequestRefund command{request.id, !request.seller, request.tickets, request.relist};
+  Order::RequestRefund command{request.id, !request.seller, request.tickets, request.relist};
+  if (request.by_holder) command.by_holder = true;
   const auto on_recorded = [this, order, command, kept, done](const Answered<Seen<Order>>& seen) {
     const PaymentId awaited{command.refund.bytes()};
     if (!seen || PaymentSettled{awaited}.holds(*seen)) return done(seen);
@@ -166,7 +167,8 @@ void CafPayments::refund(OrderId order, RefundRequest request, TimeMs deadline,
   };
   read_sale(market_, order, deadline)([=, this](const Answered<OrderSale>& sale) {
     if (!sale) return done(tl::unexpected(sale.error()));
-    if (!sale->is_refundable_by(request.seller ? *request.seller : Principal::the_operator()))
+    if (!request.by_holder &&
+        !sale->is_refundable_by(request.seller ? *request.seller : Principal::the_operator()))
       return done(rejected_as(Rejection::not_owner));
     std::vector<TicketId> tickets;
     if (options_.payouts) tickets = tickets_to_take_back(*sale->order.state, request);

@@ -1,10 +1,12 @@
 #include "actors/market/sales/checkout.hpp"
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/hosting.hpp"
 #include "actors/market/core/making.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/decline_limit.hpp"
+#include "actors/market/sales/hold_limits.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
@@ -35,7 +37,7 @@ class Reserving final : public Making<Order, Reservation> {
       if (!hold || hold->order != id || hold->sold) return done(std::optional<Reservation>{});
       const auto& listing = seen->state->listing;
       Order::Bought bought{ticket, listing.title, listing.price, seen->version - 1};
-      const bool is_allocated = listing.show && !seen->state->resale;
+      const bool is_allocated = listing.show.has_value();
       done(std::optional{Reservation{id, std::move(bought), buyer, hold->deadline, is_allocated}});
     };
     market_.tickets.ask(ticket_, Ticket::Reserve{id, buyer_, hold_ms_}, ask_options(),
@@ -44,7 +46,7 @@ class Reserving final : public Making<Order, Reservation> {
   std::optional<Reservation> recognised(const OrderId& id,
                                         const Order::State& first) const override {
     if (first.buyer != buyer_) return std::nullopt;
-    return Reservation{id, first.ticket, first.buyer, first.deadline, first.show && !first.resale};
+    return Reservation{id, first.ticket, first.buyer, first.deadline, first.show.has_value()};
   }
 
   void history(const OrderId& id, Piece piece,
@@ -74,13 +76,15 @@ Task<PlacedOrder> earlier_order_or(Invocation call, OnceKey key, Refusal refusal
                                                                                 : order.error()};
 }
 
-Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout) {
+Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_resale = false) {
   Market& market = call.market;
   const ShowId show = checkout.wanted.show_id();
-  const auto admitted = co_await market.rooms.require_admission(call, show, checkout.queue_token);
-  if (!admitted && is(admitted.error(), Rejection::waiting_room) && checkout.once.key)
-    co_return co_await earlier_order_or(call, *checkout.once.key, admitted.error());
-  if (!admitted) co_return tl::unexpected{admitted.error()};
+  if (!is_resale) {
+    const auto admitted = co_await market.rooms.require_admission(call, show, checkout.queue_token);
+    if (!admitted && is(admitted.error(), Rejection::waiting_room) && checkout.once.key)
+      co_return co_await earlier_order_or(call, *checkout.once.key, admitted.error());
+    if (!admitted) co_return tl::unexpected{admitted.error()};
+  }
 
   const OrderId drawn = market.ids.new_order_id(show.slot());
   const auto claimed = co_await claim(market, checkout.once, drawn.bytes());
@@ -91,7 +95,7 @@ Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout) {
   const auto held = co_await task_of(market.allocation, &AllocationService::allocate, show,
                                      std::move(hold), call.deadline());
   if (!held) co_return tl::unexpected{held.error()};
-  market.rooms.note_order_placed(call, show);
+  if (!is_resale) market.rooms.note_order_placed(call, show);
   co_return PlacedOrder{id, Seen<Order>{held->version, {held->state, &*held->state->order}}};
 }
 
@@ -101,17 +105,7 @@ bool may_be_a_seat(const Refusal& refusal) {
          (is(refusal, Rejection::not_found) && all_nodes_read_shows());
 }
 
-}  // namespace
-
-ShowId OrderRequest::show_id() const { return show ? *show : show_of(*items.front().ticket); }
-
-void reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms,
-                    MadeOnce once, Callback<Reservation> done) {
-  std::make_shared<Reserving>(market, ticket, std::move(buyer), hold_ms, once, std::move(done))
-      ->start();
-}
-
-Task<PlacedOrder> place_order(Invocation call, Checkout checkout) {
+Task<PlacedOrder> hold_places(Invocation call, Checkout checkout) {
   if (!checkout.wanted.names_one_ticket())
     co_return co_await order_from_show(call, std::move(checkout));
   Task<Reservation> reserving{[&](Callback<Reservation> done) {
@@ -119,8 +113,10 @@ Task<PlacedOrder> place_order(Invocation call, Checkout checkout) {
                    checkout.hold_ms, checkout.once, std::move(done));
   }};
   auto reserved = co_await reserving;
-  if (!reserved && may_be_a_seat(reserved.error()))
-    co_return co_await order_from_show(call, std::move(checkout));
+  if (!reserved && may_be_a_seat(reserved.error())) {
+    const bool is_resale = reserved.error().code == Hosted<Ticket>::on_resale;
+    co_return co_await order_from_show(call, std::move(checkout), is_resale);
+  }
   if (!reserved) co_return tl::unexpected{reserved.error()};
   const OrderId id = reserved->order;
   if (reserved->is_allocated || checkout.wants_whole_order) {
@@ -131,11 +127,55 @@ Task<PlacedOrder> place_order(Invocation call, Checkout checkout) {
   co_return PlacedOrder{id, *std::move(reserved)};
 }
 
+// Concurrent orders for different shows all pass the first check, so it is repeated afterwards.
+Task<PlacedOrder> hold_within_limits(Invocation call, Checkout checkout) {
+  const HoldLimits& limits = call.market.holds;
+  const DurationMs hold_ms = checkout.hold_ms;
+  const auto room = co_await limits.require_room(call, checkout.wanted.places(), hold_ms);
+  if (!room && std::holds_alternative<Rejection>(room.error().why) && checkout.once.key)
+    co_return co_await earlier_order_or(call, *checkout.once.key, room.error());
+  if (!room) co_return tl::unexpected{room.error()};
+  auto placed = co_await hold_places(call, std::move(checkout));
+  if (!placed || call.market.rules.unpaid_places_max == 0) co_return placed;
+  const auto within = co_await limits.require_room(call, 0, hold_ms);
+  if (within || !is(within.error(), Rejection::too_many_unpaid_places)) co_return placed;
+  const Order::Command cancel = Order::Cancel{call.user()};
+  const auto cancelled = co_await task_of(call.market.orders, &OrderService::ask, placed->id,
+                                          cancel, call.ask_options());
+  if (cancelled) co_return tl::unexpected{within.error()};
+  if (std::holds_alternative<Failure>(cancelled.error().why))
+    co_return failed_with(Failure::unknown);
+  co_return placed;  // it was free, and is complete
+}
+
+}  // namespace
+
+std::uint64_t OrderRequest::places() const {
+  std::uint64_t count = 0;
+  for (const WantedItem& item : items) count += item.ticket ? 1 : item.quantity;
+  return count;
+}
+
+ShowId OrderRequest::show_id() const { return show ? *show : show_of(*items.front().ticket); }
+
+void reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms,
+                    MadeOnce once, Callback<Reservation> done) {
+  std::make_shared<Reserving>(market, ticket, std::move(buyer), hold_ms, once, std::move(done))
+      ->start();
+}
+
+Task<PlacedOrder> place_order(Invocation call, Checkout checkout) {
+  if (!HoldLimits::are_on(call.market.rules)) return hold_places(call, std::move(checkout));
+  return hold_within_limits(call, std::move(checkout));
+}
+
 Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::string category,
                                         std::uint64_t quantity, std::string queue_token) {
   Market& market = call.market;
   const auto admitted = co_await market.rooms.require_admission(call, show, std::move(queue_token));
   if (!admitted) co_return tl::unexpected{admitted.error()};
+  const auto room = co_await market.holds.require_room(call, quantity, 0);
+  if (!room) co_return tl::unexpected{room.error()};
   const WaiterId id{market.ids.new_order_id(show.slot()).bytes()};
   Allocator::Command join = Allocator::JoinList{id, call.user(), std::move(category), quantity};
   auto joined = co_await task_of(market.allocation, &AllocationService::allocate, show,

@@ -19,7 +19,7 @@ struct Reservation {
   TimeMs deadline = 0;
   bool is_allocated = false;  // a repeat has found an order that a show's allocator placed
 };
-// For a standalone ticket or a resale, neither of which has a waiting room.
+// For a standalone ticket, also on resale.
 void reserve_ticket(Market& market, TicketId ticket, UserId buyer, DurationMs hold_ms,
                     MadeOnce once, Callback<Reservation> done);
 
@@ -31,6 +31,7 @@ struct OrderRequest {
   [[nodiscard]] bool names_one_ticket() const {
     return !show && items.size() == 1 && items.front().category.empty();
   }
+  [[nodiscard]] std::uint64_t places() const;
   // The only show that the items can belong to. It may not exist.
   [[nodiscard]] ShowId show_id() const;
 };
@@ -48,7 +49,8 @@ struct PlacedOrder {
   std::variant<Reservation, Seen<Order>> order;
 };
 
-// A show's places need admission by its waiting room, unless the request repeats a placed order.
+// A show's places need admission by its waiting room, unless they are on resale. That and the
+// buyer's HoldLimits do not apply if the request repeats a placed order.
 Task<PlacedOrder> place_order(Invocation call, Checkout checkout);
 // Needs admission too, so that the list is no way past the waiting room.
 Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::string category,

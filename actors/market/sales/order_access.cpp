@@ -12,6 +12,11 @@ bool OrderSale::is_refundable_by(const Principal& caller) const {
              seller);
 }
 
+bool OrderSale::is_endable_by(const Principal& caller) const {
+  const auto& resale = order.state->resale;
+  return may(caller, Action::end_hold, resale ? resale->seller : seller);
+}
+
 Task<OrderSale> read_sale(Market& market, OrderId id, TimeMs deadline) {
   const KeptDeadline kept{deadline, market.now()};
   const auto order = co_await task_of(market.orders, &OrderService::get, id, deadline);
@@ -36,6 +41,15 @@ Task<Seen<Order>> read_own_order(Invocation call, OrderId id) {
   if (order && !may(call.caller, Action::view_order, order->state->buyer))
     co_return rejected_as(Rejection::not_owner);
   co_return order;
+}
+
+Task<Seen<Order>> end_hold(Invocation call, OrderId id, std::optional<Version> if_version) {
+  const auto sale = co_await read_sale(call.market, id, call.deadline());
+  if (!sale) co_return tl::unexpected{sale.error()};
+  if (!sale->is_endable_by(call.caller)) co_return rejected_as(Rejection::not_owner);
+  const Order::Command end = Order::EndHold{call.caller.is_operator};
+  const AskOptions options{call.deadline(), if_version};
+  co_return co_await task_of(call.market.orders, &OrderService::ask, id, end, options);
 }
 
 }  // namespace usher

@@ -1,4 +1,4 @@
-// Reading an order on behalf of somebody. A caller who may not see it gets not_owner.
+// Reading or ending an order on behalf of somebody. A caller who may not do so gets not_owner.
 #pragma once
 
 #include "actors/market/core/task.hpp"
@@ -13,6 +13,8 @@ struct OrderSale {
   UserId seller;
 
   [[nodiscard]] bool is_refundable_by(const Principal& caller) const;
+  // A reseller cannot end a hold, but can withdraw the offer.
+  [[nodiscard]] bool is_endable_by(const Principal& caller) const;
 };
 
 // Checks no permission.
@@ -20,5 +22,7 @@ Task<OrderSale> read_sale(Market& market, OrderId id, TimeMs deadline);
 // For the buyer, the seller and the operator.
 Task<OrderSale> view_sale(Invocation call, OrderId id);
 Task<Seen<Order>> read_own_order(Invocation call, OrderId id);
+// Cancels a buyer's unpaid order, for the seller or the operator. Rejections: as Order::Cancel.
+Task<Seen<Order>> end_hold(Invocation call, OrderId id, std::optional<Version> if_version = {});
 
 }  // namespace usher

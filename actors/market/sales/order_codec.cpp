@@ -7,7 +7,7 @@
 namespace usher {
 
 static constexpr Order::Status last_of(Order::Status) { return Order::Status::cancelled; }
-static constexpr Order::Reason last_of(Order::Reason) { return Order::Reason::show_cancelled; }
+static constexpr Order::Reason last_of(Order::Reason) { return Order::Reason::by_operator; }
 static constexpr Order::PaymentStatus last_of(Order::PaymentStatus) {
   return Order::PaymentStatus::written_off;
 }

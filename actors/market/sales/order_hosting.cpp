@@ -18,7 +18,8 @@ bool is_on_its_way(const Refund* refund) {
          (refund->status == Refund::Status::pending || refund->status == Refund::Status::succeeded);
 }
 
-// Refunds keep their positions. A resale and a cancelled show have mails of their own.
+// Refunds keep their positions. A resale and a cancelled show have mails of their own, and a holder
+// who gives a ticket back needs none.
 std::optional<Money> newly_refunded(const Order::State& before, const Order::State& after) {
   std::optional<Money> sum;
   for (const Order::Payment& payment : after.payments) {
@@ -27,6 +28,7 @@ std::optional<Money> newly_refunded(const Order::State& before, const Order::Sta
       const Refund& refund = payment.refunds[i];
       const Refund* old = earlier && i < earlier->refunds.size() ? &earlier->refunds[i] : nullptr;
       const bool is_announced = refund.origin == Refund::Origin::resale ||
+                                refund.origin == Refund::Origin::holder ||
                                 (after.is_called_off && refund.amount == Money{});
       if (is_on_its_way(&refund) && !is_on_its_way(old) && !is_announced)
         sum = Money{sum.value_or(Money{}).minor + refund.amount.minor};
@@ -55,7 +57,7 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
                            const Order::State* before, const std::vector<Order::Event>& events,
                            const Order::State& order, Derived& out) {
   MailBatch mail{context, out};
-  const std::uint64_t quantity = order.show ? order.show->seats.size() : 1;
+  const std::uint64_t quantity = order.places();
   const std::string& title = order.ticket.title;
   if (!before) {
     if (order.show && order.show->is_offer)
@@ -70,6 +72,12 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
       mail.add({MailKind::sale, order.resale->reseller, id.hex(), title, order.total()});
     if (std::holds_alternative<Order::CalledOff>(event) && order.show && keeps_a_ticket(*before))
       mail.add({MailKind::show_cancelled, order.buyer, order.show->id.hex(), title});
+    if (const auto* changed = std::get_if<Order::ShowChanged>(&event))
+      mail.add({MailKind::show_changed, changed->holder, id.hex(), title});
+    if (const auto* ended = std::get_if<Order::Cancelled>(&event);
+        ended &&
+        (ended->reason == Order::Reason::by_seller || ended->reason == Order::Reason::by_operator))
+      mail.add({MailKind::hold_ended, order.buyer, id.hex(), title, {}, quantity});
   }
   if (const auto amount = newly_refunded(*before, order))
     mail.add({MailKind::refund, order.buyer, id.hex(), title, *amount});

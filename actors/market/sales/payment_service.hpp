@@ -18,6 +18,7 @@ struct RefundRequest {
   std::optional<UserId> seller;   // who asks; nullopt: the operator
   std::vector<TicketId> tickets;  // empty: all that are not refunded yet
   bool relist = false;
+  bool by_holder = false;  // set by give_back, which has checked who asks
 };
 
 struct PaymentLocation {

@@ -17,15 +17,22 @@ namespace {
 // Created, reserved, released: a ticket with fewer events was never relisted.
 constexpr Version relisted_version_min = 3;
 
-// In descending key order. The cursor is the last key, in hex.
-template <class A, class R>
-Answered<Page<R>> read_view(const Journal& journal, View view, std::string prefix,
-                            const PageRequest& request, const ShardScan& scan = {}) {
-  RowQuery query;
-  query.view = static_cast<std::uint8_t>(view);
-  query.prefix = std::move(prefix);
-  query.direction = Direction::descending;
-  return read_view_page<A, R>(journal, std::move(query), request, scan);
+// A page of orders also ends once it has this many tickets, which bounds its size in bytes.
+constexpr std::size_t page_places_max = 20'000;
+
+// The cursor is the last key, in hex.
+Answered<Page<OrderRow>> read_orders(const Journal& journal, View view, std::string prefix,
+                                     const PageRequest& request, const ShardScan& scan = {},
+                                     Direction direction = Direction::descending) {
+  const RowQuery query{static_cast<std::uint8_t>(view), std::move(prefix), {}, direction};
+  std::size_t places = 0;
+  return read_view_page<Order, OrderRow>(
+      journal, query, request, scan,
+      [&] { return places >= std::max(page_places_max, request.limit); },
+      [&](const OrderRow& row) {
+        places += row.state.places();
+        return true;
+      });
 }
 
 // Returns false if they cannot be read.
@@ -41,9 +48,8 @@ bool add_sales(const Journal& journal, const TicketRow& ticket, std::vector<Orde
       out.push_back({hold->order, order->version, *order->state});
   }
   if (ticket.version < relisted_version_min) return true;
-  auto earlier =
-      read_view<Order, OrderRow>(journal, View::relisted_orders, reference_prefix(ticket.id.hex()),
-                                 {std::numeric_limits<std::size_t>::max(), {}});
+  auto earlier = read_orders(journal, View::relisted_orders, reference_prefix(ticket.id.hex()),
+                             {std::numeric_limits<std::size_t>::max(), {}});
   if (!earlier) return false;
   for (OrderRow& row : earlier->rows)
     if (row.id != holder) out.push_back(std::move(row));
@@ -55,8 +61,8 @@ bool add_sales(const Journal& journal, const TicketRow& ticket, std::vector<Orde
 Answered<Page<OrderRow>> find_order_by_reference(const Journal& journal,
                                                  const std::string& reference,
                                                  const ShardScan& scan) {
-  return read_view<Order, OrderRow>(journal, View::orders_by_reference, reference_prefix(reference),
-                                    {1, {}}, scan);
+  return read_orders(journal, View::orders_by_reference, reference_prefix(reference), {1, {}},
+                     scan);
 }
 
 Answered<PaymentLocation> locate_payment(const Answered<Page<OrderRow>>& found,
@@ -90,13 +96,18 @@ Answered<Page<OrderRow>> list_sales_of(const Journal& journal, const UserId& sel
       },
       scan);
   query.view = static_cast<std::uint8_t>(View::orders_by_payee);
+  std::size_t places = 0;
   const auto more_orders = read_page_of<Order>(
-      journal, query, [&] { return entries.size() >= request.limit; },
+      journal, query, [&] { return entries.size() >= request.limit || places >= page_places_max; },
       [&](const Row& row, RowState<Order>&& found) {
+        places += found.state.places();
         entries[row.key].push_back({found.key, found.version, std::move(found.state)});
       },
       scan);
   if (!more_tickets || !more_orders) return failed_with(Failure::unavailable);
+  // The cursor must not pass orders that were not read.
+  if (const auto& last = *more_orders)
+    std::erase_if(tickets, [&](const auto& ticket) { return ticket.first < *last; });
   for (const auto& [key, ticket] : tickets)
     if (!add_sales(journal, ticket, entries[key])) return failed_with(Failure::unavailable);
 
@@ -114,15 +125,13 @@ Answered<Page<OrderRow>> list_sales_of(const Journal& journal, const UserId& sel
 
 Answered<Page<OrderRow>> list_all_orders(const Journal& journal, const PageRequest& request,
                                          const ShardScan& scan) {
-  return read_view<Order, OrderRow>(journal, View::orders_by_buyer, {}, request, scan);
+  return read_orders(journal, View::orders_by_buyer, {}, request, scan);
 }
 
 Answered<Page<OrderRow>> list_orders_of(const Journal& journal, const UserId& buyer,
                                         const PageRequest& page, const ShardScan& scan) {
-  RowQuery query;
-  query.view = static_cast<std::uint8_t>(View::orders_by_buyer);
-  query.prefix = owner_prefix(buyer);
-  return read_view_page<Order, OrderRow>(journal, std::move(query), page, scan);
+  return read_orders(journal, View::orders_by_buyer, owner_prefix(buyer), page, scan,
+                     Direction::ascending);
 }
 
 bool is_ticket_behind(const Journal& journal, const OrderId& id, const Order::State& order,

@@ -1,6 +1,7 @@
 // What follows from a ticket's events: rows, orders, reminders and mail.
 #include <variant>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/rows.hpp"
@@ -11,6 +12,27 @@
 #include "actors/runtime/projections/derivation.hpp"
 
 namespace usher {
+namespace {
+
+// Of what somebody else has done to a sold ticket. The buyer hears of a refund from the order.
+void tell_holder(MailBatch& mail, const TicketId& id, const Ticket::State& before,
+                 const std::vector<Ticket::Event>& events, const Ticket::State& after) {
+  const Ticket::Hold& sale = *before.sale();
+  const std::string& title = after.listing.title;
+  const bool is_taken_back =
+      !after.sale() || (after.sale()->order == sale.order && after.sale()->voided);
+  if (sale.transferred && before.valid_code() && is_taken_back)
+    mail.add({MailKind::ticket_voided, *sale.holder, id.hex(), title});
+  for (const Ticket::Event& event : events) {
+    const auto* closing = Ticket::change_in<Ticket::ResaleClosing>(event);
+    const bool is_capped =
+        Ticket::change_in<Ticket::ResaleCapped>(event) && before.resale && !after.resale;
+    if (is_capped || (closing && !closing->by_holder))
+      mail.add({MailKind::resale_ended, *sale.holder, id.hex(), title});
+  }
+}
+
+}  // namespace
 
 std::vector<ViewRow> Hosted<Ticket>::rows(const TicketId& id, const Ticket::State& ticket) {
   return rows_of(id, ticket);
@@ -61,9 +83,9 @@ void Hosted<Ticket>::perform(const Outbox& outbox, const TicketId& id, const Tic
                      Order::NoteResale{id, sold.to, sold.price, sold.by_payout, sold.at});
 }
 
-void Hosted<Ticket>::attach(const AttachContext& context, const TicketId& id, const Ticket::State*,
-                            const std::vector<Ticket::Event>& events, const Ticket::State& after,
-                            Derived& out) {
+void Hosted<Ticket>::attach(const AttachContext& context, const TicketId& id,
+                            const Ticket::State* before, const std::vector<Ticket::Event>& events,
+                            const Ticket::State& after, Derived& out) {
   MailBatch mail{context, out};
   const Ticket::Listing& listing = after.listing;
   for (const Ticket::Event& event : events) {
@@ -82,6 +104,13 @@ void Hosted<Ticket>::attach(const AttachContext& context, const TicketId& id, co
         !sale->voided)
       mail.add({MailKind::show_cancelled, *sale->holder, listing.show->hex(), listing.title});
   }
+  if (before && before->sale() && all_nodes_read_release_0_4())
+    tell_holder(mail, id, *before, events, after);
+}
+
+void Hosted<Ticket>::explain(Refusal& refusal, const Ticket::State* ticket,
+                             const Ticket::Command&) {
+  if (is(refusal, Rejection::ticket_in_show) && ticket && ticket->resale) refusal.code = on_resale;
 }
 
 std::string Hosted<Ticket>::audit(const TicketId& id, const Ticket::State& before,

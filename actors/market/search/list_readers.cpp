@@ -130,6 +130,15 @@ Answered<Page<TicketRow>> ListReaders::read_for_sale(const TicketSearch& request
   return shared_->read(request, scan);
 }
 
+std::optional<std::vector<search::SortKey>> ListReaders::find_shows(const search::Query& query,
+                                                                    const search::Window& window,
+                                                                    const ShardScan& scan) const {
+  auto keys = shared_->index.find(query, window, scan, search::TicketIndex::List::shows);
+  shared_->gauges.search_index_bytes = shared_->index.bytes();
+  if (!keys) ++shared_->gauges.search_scans;
+  return keys;
+}
+
 void ListReaders::update_index() const {
   if (shared_->is_batch_due() && !shared_->is_indexing.exchange(true))
     std::make_shared<IndexRun>(shared_, search_.queue)->enqueue();

@@ -7,12 +7,15 @@
 #include <caf/fwd.hpp>
 #include <cstddef>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/options.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
+#include "actors/market/search/query.hpp"
+#include "actors/market/search/sort_key.hpp"
 #include "actors/market/search/ticket_search.hpp"
 #include "actors/runtime/shard_scan.hpp"
 
@@ -38,6 +41,10 @@ class ListReaders {
   // Blocks on the disk: call it from queue_for(request).
   [[nodiscard]] Answered<Page<TicketRow>> read_for_sale(const TicketSearch& request,
                                                         const ShardScan& scan) const;
+  // The keys of the matching shows (show_entry.hpp). nullopt: the caller has to scan the list.
+  [[nodiscard]] std::optional<std::vector<search::SortKey>> find_shows(const search::Query& query,
+                                                                       const search::Window& window,
+                                                                       const ShardScan& scan) const;
 
   // Call at start-up and after each commit. Does not block.
   void update_index() const;

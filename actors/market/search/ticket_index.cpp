@@ -7,6 +7,7 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/rows.hpp"
+#include "actors/market/search/show_entry.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
 
 namespace usher::search {
@@ -48,7 +49,7 @@ std::vector<Offset> TicketIndex::journal_ends() const {
 }
 
 std::optional<std::vector<SortKey>> TicketIndex::find(const Query& query, const Window& window,
-                                                      const ShardScan& scan) {
+                                                      const ShardScan& scan, List list) {
   const std::vector<Offset> ends = journal_ends();
   Collector collector{query, window};
   do {
@@ -57,7 +58,7 @@ std::optional<std::vector<SortKey>> TicketIndex::find(const Query& query, const 
       for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard) {
         if (!scan.covers(shard)) continue;
         if (shards_[shard].phase != Phase::following || !is_wanted(shard)) return std::nullopt;
-        shards_[shard].titles.collect(collector);
+        (list == List::shows ? shards_[shard].shows : shards_[shard].titles).collect(collector);
       }
       return collector.take();
     }
@@ -115,8 +116,8 @@ std::optional<ShardNumber> TicketIndex::first_behind(const std::vector<Offset>& 
 void TicketIndex::enforce_memory_limit() {
   std::size_t bytes = 0, tickets = 0;
   for (const Shard& shard : shards_) {
-    bytes += shard.titles.bytes();
-    tickets += shard.titles.size();
+    bytes += shard.titles.bytes() + shard.shows.bytes();
+    tickets += shard.titles.size() + shard.shows.size();
   }
   bytes_ = bytes;
   if (bytes <= options_.bytes_max) return;
@@ -133,13 +134,15 @@ void TicketIndex::enforce_memory_limit() {
 // snapshot; follow() corrects whatever changed since it began.
 bool TicketIndex::load_rows() {
   if (!has_shard_in(Phase::loading)) {
+    loading_ = List::shows;
     loaded_until_.reset();
     for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard)
       if (shards_[shard].phase == Phase::absent && is_wanted(shard))
         shards_[shard] = {Phase::loading, journal_.shard_end(shard), {}};
   }
   RowQuery query;
-  query.view = static_cast<std::uint8_t>(View::for_sale_by_time);
+  query.view = static_cast<std::uint8_t>(loading_ == List::shows ? View::shows_by_start
+                                                                 : View::for_sale_by_time);
   query.after = loaded_until_;
   auto rows = journal_.read_rows(query, options_.step_rows);
   if (!rows) return false;
@@ -148,17 +151,26 @@ bool TicketIndex::load_rows() {
   std::sort(rows->begin(), rows->end(), [](const Row& a, const Row& b) {
     return std::tie(a.shard, a.value) < std::tie(b.shard, b.value);
   });
-  for (const Row& row : *rows) {
-    if (shards_[row.shard].phase != Phase::loading) continue;
-    const auto id = key_of<Ticket>(row.value);
-    if (!id || !index_stored(row.shard, *id)) return false;
-  }
+  for (const Row& row : *rows)
+    if (shards_[row.shard].phase == Phase::loading && !index_row(row)) return false;
   loaded_until_ = std::move(query.after);
   drop_departed();
-  if (rows->size() < options_.step_rows)
-    for (Shard& shard : shards_)
-      if (shard.phase == Phase::loading) shard.phase = Phase::following;
+  if (rows->size() == options_.step_rows) return true;
+  if (loading_ == List::shows) {
+    loading_ = List::tickets;
+    loaded_until_.reset();
+    return !has_shard_in(Phase::loading) || load_rows();
+  }
+  for (Shard& shard : shards_)
+    if (shard.phase == Phase::loading) shard.phase = Phase::following;
   return true;
+}
+
+bool TicketIndex::index_row(const Row& row) {
+  if (const auto show = id_of_stream<ShowId>(stream_kind<Show>, row.value))
+    return index_stored_show(journal_, row.shard, *show, shards_[row.shard].shows);
+  const auto id = key_of<Ticket>(row.value);
+  return id && index_stored(row.shard, *id);
 }
 
 bool TicketIndex::follow(ShardNumber number) {
@@ -177,11 +189,15 @@ bool TicketIndex::follow(ShardNumber number) {
 }
 
 bool TicketIndex::index_record(const Record& record) {
+  const auto type = static_cast<RecordType>(record.type);
+  if (type == RecordType::show_edited || type == RecordType::show_moved) {
+    const auto show = id_of_stream<ShowId>(stream_kind<Show>, record.stream);
+    return show && index_stored_show(journal_, record.shard, *show, shards_[record.shard].shows);
+  }
   const auto id = key_of<Ticket>(record.stream);
   if (!id) return true;
   TitleIndex& titles = shards_[record.shard].titles;
   // The most frequent events need no further read.
-  const auto type = static_cast<RecordType>(record.type);
   if (type == RecordType::ticket_reserved || type == RecordType::ticket_sold ||
       type == RecordType::ticket_seat_held) {
     update_title(titles, *id, nullptr);

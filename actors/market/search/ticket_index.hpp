@@ -1,7 +1,8 @@
-// The search index of one node: an in-memory projection of the tickets for sale. Each shard is
-// loaded from the stored list, and then follows that shard's journal by offset. It therefore does
-// not matter whether records arrive by a local write, by replication or by snapshot transfer.
-// Thread-safe. Blocks on the disk: for reader threads. See docs/decisions/0049-search-index.md.
+// The search index of one node: an in-memory projection of the tickets for sale and the public
+// shows. Each shard is loaded from the stored list, and then follows that shard's journal by
+// offset. It therefore does not matter whether records arrive by a local write, by replication or
+// by snapshot transfer. Thread-safe. Blocks on the disk: for reader threads. See
+// docs/decisions/0049-search-index.md.
 #pragma once
 
 #include <atomic>
@@ -34,6 +35,8 @@ struct TicketIndexOptions {
 
 class TicketIndex {
  public:
+  enum class List : std::uint8_t { tickets, shows };
+
   TicketIndex(const Journal& journal, TicketIndexOptions options);
 
   [[nodiscard]] const Journal& journal() const { return journal_; }
@@ -42,7 +45,8 @@ class TicketIndex {
   // The first matches in the window, reflecting everything applied to the journal before the call.
   // nullopt: the index is over its memory limit, or a shard could not be read.
   [[nodiscard]] std::optional<std::vector<SortKey>> find(const Query& query, const Window& window,
-                                                         const ShardScan& scan = {});
+                                                         const ShardScan& scan = {},
+                                                         List list = List::tickets);
 
   // Does a bounded part of the work that the next find() would have to do to reach `ends`.
   enum class Step : std::uint8_t { done, more, unavailable };
@@ -58,16 +62,18 @@ class TicketIndex {
     Phase phase = Phase::absent;
     Offset next = 0;  // the first record not yet indexed
     TitleIndex titles;
+    TitleIndex shows = {};
   };
 
   [[nodiscard]] bool is_wanted(ShardNumber shard) const;
 
-  // These need the mutex. A false result of the last four means that a read failed.
+  // These need the mutex. A false result of the last five means that a read failed.
   [[nodiscard]] bool has_shard_in(Phase phase) const;
   [[nodiscard]] std::optional<ShardNumber> first_behind(const std::vector<Offset>& ends) const;
   void drop_departed();
   void enforce_memory_limit();
   bool load_rows();
+  bool index_row(const Row& row);
   bool follow(ShardNumber number);
   bool index_record(const Record& record);
   bool index_stored(ShardNumber shard, const TicketId& id);
@@ -78,6 +84,7 @@ class TicketIndex {
 
   std::shared_mutex mutex_;  // guards the members below
   std::vector<Shard> shards_;
+  List loading_ = List::shows;               // first the shows, then the tickets
   std::optional<std::string> loaded_until_;  // the last row key read for the loading shards
   std::uint64_t holdings_ = 0;               // Journal::holdings_version() at the last step
   FeedSeq suspended_until_ = 0;              // after the memory limit was exceeded

@@ -46,9 +46,14 @@ std::string calendar_of(const ShowId& id, const Show::State& show, std::string_v
   add("SEQUENCE", std::to_string(show.version));
   add("DTSTAMP", calendar_time(show.changed_at));
   add("DTSTART", calendar_time(show.details.starts_at));
+  const Occasion occasion = show.details.occasion();
+  add("DTEND", calendar_time(occasion.end()));
   add("SUMMARY", calendar_text(show.details.title));
-  add("LOCATION", calendar_text(show.details.venue));
-  add("DESCRIPTION", calendar_text(show.details.description));
+  add("LOCATION", calendar_text(occasion.place()));
+  std::string description = show.details.description;
+  if (occasion.doors_at)
+    description.insert(0, "Doors: " + readable_time(*occasion.doors_at, occasion.time_zone) + '\n');
+  add("DESCRIPTION", calendar_text(description));
   add("URL", url);
   add("STATUS", show.stage == Show::Stage::cancelled ? "CANCELLED" : "CONFIRMED");
   return out + "END:VEVENT\r\nEND:VCALENDAR\r\n";

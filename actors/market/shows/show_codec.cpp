@@ -4,7 +4,7 @@
 
 namespace usher {
 
-// A show has only one reminder, so its name is not sent.
+// All of a show's reminders have the same effect, so the name is not sent.
 static auto fields(As<Show::Remind> auto&) { return std::tie(); }
 static auto unlisted(As<Show::Remind> auto& x) { return std::tie(x.name); }
 

@@ -4,6 +4,7 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/rows.hpp"
+#include "actors/market/search/show_entry.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/shard_map.hpp"
 
@@ -16,9 +17,9 @@ std::vector<ViewRow> Hosted<Show>::rows(const ShowId& id, const Show::State& sho
   std::vector<ViewRow> rows;
   if (show.was_published || !is_cancelled)
     rows.push_back({View::shows_by_seller, owner_prefix(show.seller) + suffix});
-  if (show.was_published && !is_cancelled)
-    rows.push_back(
-        {View::shows_by_start, ByteWriter{}.sorted_i64(show.details.starts_at).raw(suffix).take()});
+  if (show.is_listed())
+    rows.push_back({View::shows_by_start, search::show_row_key(id, show.details.starts_at)});
+  if (show.is_taken_down) rows.push_back({View::shows_taken_down, raw_key(id)});
   return rows;
 }
 

@@ -7,6 +7,7 @@
 #include "actors/market/core/rows.hpp"
 #include "actors/market/search/list_readers.hpp"
 #include "actors/market/search/query.hpp"
+#include "actors/market/search/show_entry.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/show_hosting.hpp"
 #include "actors/runtime/projections/view_page.hpp"
@@ -46,9 +47,11 @@ struct Search {
             wanted.page.limit};
   }
   Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
+    const search::Query words{wanted.text};
+    if (!words.words().empty())
+      if (auto page = read_by_index(node, words, scan)) return *std::move(page);
     RowQuery rows = rows_in(View::shows_by_start, {});
     rows.after = ByteWriter{}.sorted_i64(wanted.from).take();
-    const search::Query words{wanted.text};
     std::size_t scanned = 0;
     bool is_past = false;
     const auto is_spent = [&] { return is_past || scanned >= ShowSearch::scanned_max; };
@@ -57,12 +60,54 @@ struct Search {
       ++scanned;
       is_past = show.starts_at > wanted.to;
       return !is_past && is_on_dates(wanted, show) &&
-             (words.words().empty() ||
-              words.matches(show.title + ' ' + show.venue + ' ' + show.description));
+             (words.words().empty() || words.matches(show.searchable_text()));
     };
     auto page =
         read_view_page<Show, Item>(node.journal(), rows, wanted.page, scan, is_spent, accept);
     if (page && is_past) page->next.reset();
+    return page;
+  }
+
+  // nullopt: the index could not answer.
+  std::optional<Page<Item>> read_by_index(const ListReaders& node, const search::Query& words,
+                                          const ShardScan& scan) const {
+    search::Window window;
+    window.after = wanted.page.after ? from_hex(*wanted.page.after)
+                                     : ByteWriter{}.sorted_i64(wanted.from).take();
+    if (!window.after) return Page<Item>{};
+    window.limit = wanted.page.limit + 1;
+    Page<Item> page;
+    for (std::size_t scanned = 0;;
+         window.limit = std::min(2 * window.limit, ShowSearch::scanned_max)) {
+      const auto keys = node.find_shows(words, window, scan);
+      if (!keys) return std::nullopt;
+      bool is_last = keys->size() < window.limit;
+      for (const search::SortKey& key : *keys) {
+        const ShowId show = search::show_id_of(key);
+        const auto stored = stored_aggregate<Show>(
+            node.journal(), node.runtime().shards.shard_of(show.slot()), show);
+        if (!stored || !stored->state) return std::nullopt;
+        const Show::Details& details = stored->state->details;
+        const std::string position{key.by(search::SortBy::time)};
+        // The show may have been moved or cancelled since the look-up.
+        const bool is_current =
+            stored->state->is_listed() && position == search::show_row_key(show, details.starts_at);
+        const bool is_past = is_current && details.starts_at > wanted.to;
+        if (!is_past &&
+            (page.rows.size() == wanted.page.limit || scanned++ == ShowSearch::scanned_max))
+          page.next = to_hex(*window.after);
+        if (is_past || page.next) {
+          is_last = true;
+          break;
+        }
+        window.after = position;
+        if (is_current && is_on_dates(wanted, details))
+          page.rows.push_back({show, stored->version, *stored->state});
+      }
+      if (is_last) break;
+    }
+    for (const Item& row : page.rows)
+      scan.add_entry(search::show_row_key(row.id, row.state.details.starts_at));
     return page;
   }
 };
@@ -78,7 +123,15 @@ struct OfSeller {
   }
   Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
     const auto rows = rows_in(View::shows_by_seller, owner_prefix(seller), Direction::descending);
-    return read_view_page<Show, Item>(node.journal(), rows, page, scan);
+    constexpr std::size_t page_bytes_max = 4 << 20, category_bytes = 256;
+    std::size_t bytes = 0;
+    return read_view_page<Show, Item>(
+        node.journal(), rows, page, scan, [&] { return bytes >= page_bytes_max; },
+        [&](const ShowRow& row) {
+          bytes +=
+              row.state.details.description.size() + row.state.categories.size() * category_bytes;
+          return true;
+        });
   }
 };
 
@@ -151,6 +204,10 @@ void ShowService::ask(ShowId id, Show::Command command, AskOptions options,
                       Callback<Seen<Show>> done) const {
   if (!all_nodes_read_shows() || !all_nodes_read(command))
     return done(failed_with(Failure::unavailable));
+  if (all_nodes_read_release_0_4()) {
+    if (auto* edit = std::get_if<Show::Edit>(&command)) edit->follows_up = true;
+    if (auto* move = std::get_if<Show::MoveTo>(&command)) move->follows_up = true;
+  }
   queries_.door().ask<Show>(id, std::move(command), options, std::move(done));
 }
 

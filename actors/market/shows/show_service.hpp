@@ -18,10 +18,11 @@ class RemoteQueries;
 using ShowRow = AggregateRow<Show>;
 
 struct ShowSearch {
-  // A page ends early, with a cursor, after looking at this many shows.
+  // A page ends early, with a cursor, after reading this many shows. With the index, it reads only
+  // those that match the text.
   static constexpr std::size_t scanned_max = 5'000;
 
-  std::string text;  // words of the title, venue or description
+  std::string text;  // words of the title, venue, address or description
   // Bounds of the start, inclusive. The dates are "2027-06-14" at the venue, or empty.
   TimeMs from = 0;
   TimeMs to = std::numeric_limits<TimeMs>::max();
@@ -43,7 +44,7 @@ class ShowService {
 
   // Published shows that are not cancelled, by start.
   void search(ShowSearch search, Callback<Page<ShowRow>> done) const;
-  // Newest first.
+  // Newest first. A page of long shows may end early.
   void shows_of(UserId seller, PageRequest page, Callback<Page<ShowRow>> done) const;
   // The tickets that were ever held, by place.
   void tickets_of(ShowId id, PageRequest page, Callback<Page<TicketRow>> done) const;

@@ -1,7 +1,5 @@
 #include "actors/market/shows/show_summary.hpp"
 
-#include <algorithm>
-
 #include "actors/market/shows/show_service.hpp"
 
 namespace usher {
@@ -10,21 +8,20 @@ namespace {
 
 ShowSummary summarize(const ShowId& id, const Show::State& show, TimeMs now) {
   const Show::Details& details = show.details;
-  const TimeMs trade_ends_at = std::max(details.starts_at, show.sale_closes_at());
   std::vector<std::string> categories;
-  categories.reserve(show.categories.size());
-  for (const Show::Category& category : show.categories) categories.push_back(category.name);
+  if (!show.is_taken_down)
+    for (const Show::Category& category : show.categories) categories.push_back(category.name);
   return {.id = id,
           .seller = show.seller,
-          .title = details.title,
+          .occasion = details.occasion(),
+          .former = show.notice ? std::optional{show.notice->before} : std::nullopt,
           .description = details.description,
-          .venue = details.venue,
           .organizer = details.organizer,
-          .time_zone = details.time_zone,
-          .starts_at = details.starts_at,
-          .trade_ends_at = trade_ends_at,
-          .is_upcoming =
-              show.was_published && show.stage != Show::Stage::cancelled && now < trade_ends_at,
+          .trade_ends_at = show.trade_ends_at(),
+          .is_upcoming = show.is_listed() && now < show.trade_ends_at(),
+          .is_draft = show.stage == Show::Stage::draft,
+          .is_stopped = show.stage == Show::Stage::stopped,
+          .is_taken_down = show.is_taken_down.has_value(),
           .status = name_of(show.status(now)),
           .categories = std::move(categories),
           .resale_cap_percent = details.resale_cap_percent};
@@ -42,6 +39,18 @@ Task<ShowSummary> show_summary_for(Invocation call, Action action, ShowId id) {
   auto show = co_await show_summary(call, id);
   if (show && !may(call.caller, action, show->seller)) co_return rejected_as(Rejection::not_owner);
   co_return show;
+}
+
+Task<Occasions> occasions_of(Invocation call, std::vector<ShowId> shows) {
+  Occasions found;
+  for (const ShowId& id : shows) {
+    if (found.contains(id)) continue;
+    const auto show =
+        co_await task_of(call.market.shows, &ShowService::get_recent, id, call.deadline());
+    if (!show) break;
+    found.emplace(id, show->state->details.occasion());
+  }
+  co_return found;
 }
 
 Task<Page<ShowSummary>> show_summaries_of(Invocation call, UserId seller, PageRequest page) {

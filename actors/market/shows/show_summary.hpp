@@ -2,11 +2,13 @@
 // depend on how a show stores its plan, places and sale rules.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "actors/market/core/task.hpp"
+#include "actors/market/domain/occasion.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {
@@ -14,14 +16,15 @@ namespace usher {
 struct ShowSummary {
   ShowId id;
   UserId seller;
-  std::string title;
+  Occasion occasion;
+  std::optional<Occasion> former;  // before its latest change since publication
   std::string description;
-  std::string venue;
-  std::string organizer;  // may be empty
-  std::string time_zone;
-  TimeMs starts_at = 0;
+  std::string organizer;     // may be empty
   TimeMs trade_ends_at = 0;  // the start or the end of the sale, whichever is later
   bool is_upcoming = false;  // published, not cancelled, and before trade_ends_at
+  bool is_draft = false;
+  bool is_stopped = false;
+  bool is_taken_down = false;  // then its texts are removed
   std::string_view status;
   std::vector<std::string> categories;
   std::optional<std::uint64_t> resale_cap_percent;
@@ -30,6 +33,10 @@ struct ShowSummary {
 Task<ShowSummary> show_summary(Invocation call, ShowId id);
 // Rejected as not_owner unless the caller may do this to the show.
 Task<ShowSummary> show_summary_for(Invocation call, Action action, ShowId id);
+// For display beside orders and tickets, and possibly 250 ms old. It never fails: what cannot be
+// read is left out.
+using Occasions = std::map<ShowId, Occasion>;
+Task<Occasions> occasions_of(Invocation call, std::vector<ShowId> shows);
 // Newest first.
 Task<Page<ShowSummary>> show_summaries_of(Invocation call, UserId seller, PageRequest page);
 

@@ -16,8 +16,10 @@
 #include "actors/market/payments/gateway_actor.hpp"
 #include "actors/market/sales/caf_orders.hpp"
 #include "actors/market/sales/decline_limit.hpp"
+#include "actors/market/sales/hold_limits.hpp"
 #include "actors/market/search/list_readers.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
+#include "actors/market/shows/allocation/stock_cache.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/queries/log_tail.hpp"
@@ -41,6 +43,9 @@ class NodeIds final : public IdSource, public RequestKeys {
   void ask(RequestKeyId id, RequestKey::Command command, AskOptions options,
            Callback<Seen<RequestKey>> done) override {
     door_.ask<RequestKey>(id, command, options, std::move(done));
+  }
+  void get(RequestKeyId id, TimeMs deadline, Callback<Seen<RequestKey>> done) override {
+    door_.get<RequestKey>(id, deadline, std::move(done));
   }
 
  private:
@@ -100,11 +105,12 @@ struct Node::Impl {
         ids(queries.door(), parts.id_seed),
         password_service(queries.door(), passwords, parts.scrypt),
         reservations(system, queries, parts.live_per_buyer_max),
-        allocation(queries.door(), parts.live_per_buyer_max),
+        allocation(queries, parts.live_per_buyer_max, options.rules.unpaid_places_max),
         rooms(queries.door(), std::move(parts.waiting_rooms)),
         orders(market, queries, readers, reservations, options, {parts.gateway, gauges, scheduler}),
         declines(system, node.runtime(), gauges, parts.declines,
                  [this](const std::string& news) { tell_others(news); }) {
+    gauges.stocks = &stocks;
     gauges.delivery.log = &remote_log;
     node.outside(gateway);
   }
@@ -134,6 +140,7 @@ struct Node::Impl {
 
   ShopGauges gauges;
   const MarketOptions options;
+  StockCache stocks{options.inventory_bytes_max, gauges.inventory_bytes};
   GatewayPacer pacer;
   RuntimeNode node;
   caf::actor scheduler;
@@ -164,9 +171,10 @@ struct Node::Impl {
       make_admission_service(market, queries, readers);
   const std::unique_ptr<FeedService> feed = make_feed_service(queries.door());
   SubscriptionDoor subscriptions{queries};
-  Market market{ids,      ids,        outbox,     *accounts,    password_service, audit,
-                *tickets, shows,      allocation, rooms,        orders,           orders.payments(),
-                declines, *admission, *feed,      subscriptions};
+  HoldLimits holds{queries};
+  Market market{ids,   ids,           outbox, *accounts,    password_service,  audit,    *tickets,
+                shows, allocation,    rooms,  orders,       orders.payments(), declines, *admission,
+                *feed, subscriptions, holds,  options.rules};
 };
 
 Node::Node(caf::actor_system& system, NodeParts parts)

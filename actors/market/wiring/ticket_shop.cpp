@@ -12,7 +12,7 @@ std::vector<ReminderRule> TicketShop::reminder_rules(const MarketOptions& option
   std::vector<ReminderRule> rules;
   for (const auto name : {ReminderName::expire, ReminderName::settle, ReminderName::tell_ticket,
                           ReminderName::refund, ReminderName::look_up, ReminderName::show_work,
-                          ReminderName::poll, ReminderName::recheck}) {
+                          ReminderName::poll, ReminderName::recheck, ReminderName::follow_up}) {
     const bool settles = name == ReminderName::settle || name == ReminderName::poll;
     rules.push_back({name, repeats_an_effect(name),
                      settles ? options.settle_retry_ms_min : options.reminder_retry_ms_min,

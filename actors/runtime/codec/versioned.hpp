@@ -67,21 +67,43 @@ inline constexpr std::uint8_t additions_flag = 128;  // in the schema number
 
 void needs_versioned_encoding(const auto&) {}  // see members.hpp
 
-// The version of the newest added field that this process has decoded. Its writer knew that all
-// nodes read it. This node may hear of the upgrade later, and must not drop the field meanwhile.
+// The version of the newest added field or command that this process has decoded. Its writer knew
+// that all nodes read it. This node may hear of the upgrade later, and must not drop the field
+// meanwhile.
 inline std::atomic<std::uint16_t> newest_decoded_addition{0};
+
+inline void note_decoded(std::uint16_t version) {
+  for (auto known = newest_decoded_addition.load(); known < version;)
+    newest_decoded_addition.compare_exchange_weak(known, version);
+}
+
+inline std::uint16_t writable_version() {
+  return std::max(cluster_version.load(), newest_decoded_addition.load());
+}
+
+// A command that a release adds declares `static constexpr std::uint16_t since`, as a field does.
+template <class T>
+constexpr std::uint16_t version_adding() {
+  if constexpr (requires { T::since; }) return T::since;
+  return 0;
+}
 
 template <class T>
 std::string writable_additions(const T& value) {
-  const auto version = std::max(cluster_version.load(), newest_decoded_addition.load());
-  return AdditionsWriter{version}.bytes_of(value);
+  return AdditionsWriter{writable_version()}.bytes_of(value);
 }
 
-// False if encoding would leave out an added field, because some node cannot read it yet.
+// False if some node cannot read the value or one of its added fields yet.
 template <class T>
 bool is_written_whole(const T& value) {
+  if (version_adding<T>() != 0 && version_adding<T>() > writable_version()) return false;
   return !has_added_fields<T> ||
          writable_additions(value) == AdditionsWriter{version_of_one_alone}.bytes_of(value);
+}
+template <class... Ts>
+bool is_written_whole(const std::variant<Ts...>& value) {
+  return ((!std::holds_alternative<Ts>(value) || is_written_whole(*std::get_if<Ts>(&value))) &&
+          ...);
 }
 
 template <class T>
@@ -99,12 +121,12 @@ std::optional<CodecError> get_versioned(int schema, std::string_view payload, T&
   [[maybe_unused]] const std::string_view additions = flag ? in.text() : std::string_view{};
   if (!get_schema(schema - flag, in, value)) return CodecError::unknown_schema;
   if (!in.done()) return CodecError::malformed;
+  if constexpr (version_adding<T>() != 0) note_decoded(version_adding<T>());
   if constexpr (has_added_fields<T>) {
     if (!flag) return std::nullopt;
     AdditionsReader reader;
     if (const auto error = reader.apply(additions, value)) return error;
-    for (auto known = newest_decoded_addition.load(); known < reader.newest_version();)
-      newest_decoded_addition.compare_exchange_weak(known, reader.newest_version());
+    note_decoded(reader.newest_version());
   }
   return std::nullopt;
 }

@@ -25,6 +25,7 @@ class ShowFormReader {
     const Field organizer{"organizer", "Organizer"};
     read_text(organizer, ShowForm::name_length_max, show.organizer);
     check_characters(organizer, show.organizer, /*is_required=*/false);
+    read_address(show);
     read_description(show.description);
     read_times(show);
     read_sale_rules(show);
@@ -73,6 +74,15 @@ class ShowFormReader {
     if (complaints_.size() == before) check_characters(field, value, /*is_required=*/true);
   }
 
+  void read_address(Show::Details& show) {
+    const Field field{"address", "Address"};
+    std::string address = show.address.value_or("");
+    read_text(field, ShowForm::name_length_max, address);
+    check_characters(field, address, /*is_required=*/false);
+    show.address.reset();
+    if (!address.empty()) show.address = address;
+  }
+
   void read_description(std::string& value) {
     const Field field{"description", "Description"};
     read_text(field, ShowForm::description_length_max, value);
@@ -87,20 +97,31 @@ class ShowFormReader {
     if (body_.find("timeZone")) show.time_zone = body_.text_of("timeZone");
     if (!is_time_zone(show.time_zone))
       return complain({"timeZone", "Time zone"}, "must be an IANA name such as Europe/Berlin");
-    const auto time = [&](const Field& field, std::optional<TimeMs> old,
+    const auto time = [&](const Field& field, std::optional<TimeMs> known,
                           bool is_required) -> std::optional<TimeMs> {
       const JsonNode* node = body_.find(field.name);
-      if (node ? is_blank(*node) : !old) {
+      if (node ? is_blank(*node) : !known) {
         if (is_required) complain(field, "is required");
         return std::nullopt;
       }
       const auto parsed =
-          parse_local_time(node ? node->text : local_time_text(*old, old_zone), show.time_zone);
+          parse_local_time(node ? node->text : local_time_text(*known, old_zone), show.time_zone);
       if (!parsed) complain(field, parsed.error());
       return parsed.value_or(0);
     };
     const auto old_start = old_zone.empty() ? std::nullopt : std::optional{show.starts_at};
+    const Occasion old = show.occasion();
     show.starts_at = time({"startsAt", "The start"}, old_start, true).value_or(0);
+    // Unless the edit names them, the doors and the end move with the start.
+    const auto moving = [&](const Field& field, std::optional<TimeMs> before) {
+      if (body_.find(field.name)) return time(field, std::nullopt, false);
+      return before ? std::optional{*before + show.starts_at - old.starts_at} : std::nullopt;
+    };
+    show.doors_at = moving({"doorsAt", "The door time"}, old.doors_at);
+    // A client may send back the default end that it has read.
+    const bool keeps_default_end = old_start && !old.ends_at &&
+                                   body_.text_of("endsAt") == local_time_text(old.end(), old_zone);
+    if (!keeps_default_end) show.ends_at = moving({"endsAt", "The end"}, old.ends_at);
     show.sale_opens_at = time({"saleOpensAt", "The start of the sale"}, show.sale_opens_at, false);
     show.sale_closes_at = time({"saleClosesAt", "The end of the sale"}, show.sale_closes_at, false);
   }

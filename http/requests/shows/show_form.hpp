@@ -11,7 +11,7 @@
 namespace usher::http {
 
 struct ShowForm {
-  static constexpr std::size_t name_length_max = 200;  // characters of venue and organizer
+  static constexpr std::size_t name_length_max = 200;  // characters of venue, address and organizer
   static constexpr std::size_t description_length_max = 5'000;
   static constexpr std::uint64_t waiting_room_default = 500;
   static constexpr std::uint64_t offer_minutes_max = 7 * 24 * 60;

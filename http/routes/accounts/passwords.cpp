@@ -127,6 +127,39 @@ asio::awaitable<Response> follow_link(MailKind purpose, Context& context, const 
   co_return co_await std::move(setting);
 }
 
+// The first request has ended every session, so its repeat signs in with the new password.
+asio::awaitable<Response> sign_in_again(Context& context, const Request& request,
+                                        const JsonBody& body, UserId user) {
+  auto looking = account_by_id(context, std::move(user));
+  const auto account = co_await std::move(looking);
+  if (!account) co_return problem(account.error());
+  if (account->state.closed) co_return not_authorized();
+  auto checking = require_password(context, request, body, "password", *account);
+  const auto refusal = co_await std::move(checking);
+  if (refusal && refusal->status == 400)
+    co_return problem(rejected_as(Rejection::key_reused).value());
+  co_return refusal ? *refusal : begin_session(context, 200, account->state);
+}
+
+asio::awaitable<Response> replay_change(Context& context, const Request& request) {
+  const auto body = customer_body(context, request);
+  if (!body) co_return problem(body.error());
+  const auto session = context.claimed_session(request);
+  if (!session) co_return not_authorized();
+  auto signing_in = sign_in_again(context, request, *body, session->user);
+  co_return co_await std::move(signing_in);
+}
+
+asio::awaitable<Response> replay_reset(Context& context, const Request& request) {
+  const auto body = customer_body(context, request);
+  if (!body) co_return problem(body.error());
+  const auto link = read_link_token(context.options.auth.key, MailKind::reset_password,
+                                    body->text("token").value_or(""), context.market.now());
+  if (!link) co_return link_is_invalid();
+  auto signing_in = sign_in_again(context, request, *body, link->user);
+  co_return co_await std::move(signing_in);
+}
+
 // POST /api/users/confirmation  ->  202 | 401 | 409
 asio::awaitable<Response> request_confirmation(Context& context, const Request& request) {
   auto looking = own_account(context, request);
@@ -146,10 +179,13 @@ void add_password_routes(Routes& routes) {
   const auto link = [](MailKind purpose) {
     return std::bind_front(password_routes::follow_link, purpose);
   };
-  routes.on("POST", "/api/users/password", password_routes::change)
+  routes
+      .on("POST", "/api/users/password", password_routes::change,
+          replayed_by(password_routes::replay_change))
       .on("GET", "/api/users/password-reset", password_routes::offers_reset)
       .on("POST", "/api/users/password-reset", password_routes::request_reset)
-      .on("POST", "/api/users/password-reset/complete", link(MailKind::reset_password))
+      .on("POST", "/api/users/password-reset/complete", link(MailKind::reset_password),
+          replayed_by(password_routes::replay_reset))
       .on("POST", "/api/users/confirmation", password_routes::request_confirmation)
       .on("POST", "/api/users/confirmation/complete", link(MailKind::confirm_address));
 }

@@ -282,9 +282,9 @@ asio::awaitable<std::optional<Response>> refuse_wrong_password(Context& context,
 }
 
 void add_user_routes(Routes& routes) {
-  routes.on("POST", "/api/users/signup", sign_up)
-      .on("POST", "/api/users/signin", sign_in)
-      .on("POST", "/api/users/signout", sign_out)
+  routes.on("POST", "/api/users/signup", sign_up, claims_key)
+      .on("POST", "/api/users/signin", sign_in, harmless_repeats)
+      .on("POST", "/api/users/signout", sign_out, harmless_repeats)
       .on("GET", "/api/users/currentuser", get_current_user);
 }
 

@@ -13,6 +13,7 @@
 #include "http/front/text.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/validation.hpp"
+#include "http/routes/preconditions.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -29,6 +30,19 @@ asio::awaitable<Answered<Seen<Ticket>>> amend_ticket(Context& context, TicketId 
   return answer_of<Seen<Ticket>>(std::move(start));
 }
 
+asio::awaitable<tl::expected<Seen<Ticket>, Response>> amend_as_asked(Context& context,
+                                                                     const Request& request,
+                                                                     TicketId id,
+                                                                     Ticket::Command command) {
+  auto judging = required_version<Ticket>(context, request, context.market.tickets, id);
+  const auto version = co_await std::move(judging);
+  if (!version) co_return tl::unexpected{version.error()};
+  auto asking = amend_ticket(context, id, std::move(command), *version);
+  const auto ticket = co_await std::move(asking);
+  if (!ticket) co_return tl::unexpected{problem(ticket.error())};
+  co_return *ticket;
+}
+
 asio::awaitable<Answered<Seen<TicketKeys>>> ticket_keys(Context& context, bool may_be_cached) {
   return result_of(context.market.admission, &AdmissionService::keys, may_be_cached,
                    context.deadline());
@@ -40,8 +54,8 @@ asio::awaitable<Answered<Page<TicketRow>>> sold_tickets(Context& context, Ticket
                    std::move(page));
 }
 
-asio::awaitable<tl::expected<UserId, Response>> user_named_in(Context& context,
-                                                              const JsonBody& body) {
+asio::awaitable<tl::expected<Seen<Account>, Response>> account_named_in(Context& context,
+                                                                        const JsonBody& body) {
   const std::string email = body.text("email").value_or("");
   Complaints complaints{{code::invalid_email, "Email must be valid", "email"}};
   if (!is_email(email)) co_return tl::unexpected{problem(complaints)};
@@ -50,7 +64,7 @@ asio::awaitable<tl::expected<UserId, Response>> user_named_in(Context& context,
   for (const Email& name : names) {
     auto reading = get<Account>(context.market.accounts, name, context.deadline());
     const auto account = co_await std::move(reading);
-    if (account && account->state->is_active()) co_return account->state->user;
+    if (account && account->state->is_active()) co_return *account;
     if (!account && !is(account.error(), Rejection::not_found))
       co_return tl::unexpected{problem(account.error())};
   }

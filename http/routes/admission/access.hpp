@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/domain/accounts/account.hpp"
 #include "base/json_writer.hpp"
 #include "http/front/json_body.hpp"
 #include "http/routes/context.hpp"
@@ -16,14 +17,17 @@ namespace usher::http {
 // For commands that nodes of an older version do not know.
 [[nodiscard]] asio::awaitable<Answered<Seen<Ticket>>> amend_ticket(
     Context& context, TicketId id, Ticket::Command command, std::optional<Version> if_version = {});
+// The same under the request's If-Match.
+[[nodiscard]] asio::awaitable<tl::expected<Seen<Ticket>, Response>> amend_as_asked(
+    Context& context, const Request& request, TicketId id, Ticket::Command command);
 [[nodiscard]] asio::awaitable<Answered<Seen<TicketKeys>>> ticket_keys(Context& context,
                                                                       bool may_be_cached = true);
 [[nodiscard]] asio::awaitable<Answered<Page<TicketRow>>> sold_tickets(Context& context,
                                                                       TicketSelection selection,
                                                                       PageRequest page);
 // The active account with the body's `email`; otherwise 400 or 503.
-[[nodiscard]] asio::awaitable<tl::expected<UserId, Response>> user_named_in(Context& context,
-                                                                            const JsonBody& body);
+[[nodiscard]] asio::awaitable<tl::expected<Seen<Account>, Response>> account_named_in(
+    Context& context, const JsonBody& body);
 // Returns once no node can still use what it cached before the call.
 [[nodiscard]] asio::awaitable<void> outlast_admission_caches();
 

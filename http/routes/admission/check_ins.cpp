@@ -9,6 +9,8 @@
 #include "http/requests/error_codes.hpp"
 #include "http/routes/admission/access.hpp"
 #include "http/routes/listing.hpp"
+#include "http/routes/occasions.hpp"
+#include "http/routes/repeats.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/admission_view.hpp"
 #include "http/views/problem.hpp"
@@ -98,20 +100,26 @@ std::optional<Response> refuse_signature(const TicketCode& scanned, const Signin
   return std::nullopt;
 }
 
-Response verdict(const Attempt& attempt, const Ticket::State& ticket) {
-  const Ticket::Scan& first = ticket.admission.value();
-  const bool admits = first.id == attempt.scan.id;
+// A scan that comes after another one does not admit.
+asio::awaitable<Response> verdict(Context& context, TicketId id, const Ticket::State& ticket,
+                                  bool admits) {
+  auto reading = ticket_keys(context);
+  const auto keys = co_await std::move(reading);
+  if (!keys) co_return problem(failed_with(Failure::unknown).value());
+  std::vector<std::optional<ShowId>> wanted(1, ticket.listing.show);
+  auto dating = read_occasions(context, std::move(wanted));
+  const Occasions shows = co_await std::move(dating);
   auto body = json_of([&](JsonWriter& json) {
     json.begin_object();
     if (!admits) {
       json.key("errors").begin_array().begin_object();
-      json.field("message", "Already admitted at " + iso_time(first.at));
+      json.field("message", "Already admitted at " + iso_time(ticket.admission.value().at));
       json.field("code", code::already_admitted.text).end_object().end_array();
     }
-    write_door_ticket(json, attempt.ticket, ticket);
+    write_door_ticket(json, id, ticket, *keys->state, shows);
     json.end_object();
   });
-  return json_response(admits ? 201 : 409, std::move(body));
+  co_return json_response(admits ? 201 : 409, std::move(body));
 }
 
 Response refused_at_door(const Refusal& refusal) {
@@ -120,7 +128,7 @@ Response refused_at_door(const Refusal& refusal) {
 }
 
 // POST /api/check-ins {code | ticketId}  ->  201 | 400 | 401 | 403 | 404 | 409 | 410 | 503
-asio::awaitable<Response> check_in(Context& context, const Request& request) {
+asio::awaitable<Response> check_in(bool is_replay, Context& context, const Request& request) {
   const auto body = parse_admission_body(context, request);
   if (!body) co_return problem(body.error());
   auto asking_who = link_of(context, request);
@@ -128,6 +136,19 @@ asio::awaitable<Response> check_in(Context& context, const Request& request) {
   if (!link) co_return link.error();
   auto attempt = attempt_in(context, *body, *link);
   if (!attempt) co_return attempt.error();
+  if (is_replay) {
+    auto reading = get<Ticket>(context.market.tickets, attempt->ticket, context.deadline());
+    const auto found = co_await std::move(reading);
+    if (!found) co_return refused_at_door(found.error());
+    auto answering = verdict(context, attempt->ticket, *found->state, /*admits=*/true);
+    co_return co_await std::move(answering);
+  }
+  if (body->text("scanId").value_or("").empty() && request.headers.find("Idempotency-Key")) {
+    auto claiming = attempt_of(context, request);
+    const auto claimed = co_await std::move(claiming);
+    if (!claimed) co_return claimed.error();
+    attempt->scan.id = ScanId{claimed->id};
+  }
   if (attempt->scanned) {
     auto reading = ticket_keys(context);
     auto keys = co_await std::move(reading);
@@ -148,7 +169,9 @@ asio::awaitable<Response> check_in(Context& context, const Request& request) {
   auto asking = amend_ticket(context, attempt->ticket, std::move(command));
   const auto ticket = co_await std::move(asking);
   if (!ticket) co_return refused_at_door(ticket.error());
-  co_return verdict(*attempt, *ticket->state);
+  auto answering = verdict(context, attempt->ticket, *ticket->state,
+                           ticket->state->admission.value().id == attempt->scan.id);
+  co_return co_await std::move(answering);
 }
 
 // DELETE /api/check-ins/:id?scanId  ->  204 | 400 | 401 | 403 | 404 | 503
@@ -161,21 +184,31 @@ asio::awaitable<Response> undo(Context& context, const Request& request) {
   const auto id = TicketId::parse(request.path_param("id"));
   if (!id) co_return not_found();
   const Ticket::UndoCheckIn command{link->staff, *scan};
-  auto asking = amend_ticket(context, *id, command);
+  auto asking = amend_as_asked(context, request, *id, command);
   const auto ticket = co_await std::move(asking);
-  if (!ticket) co_return refused_at_door(ticket.error());
-  Response done;
-  done.status = 204;
-  co_return done;
+  if (!ticket && ticket.error().status == 404)
+    co_return refused_at_door(rejected_as(Rejection::not_found).value());
+  co_return ticket ? no_content() : ticket.error();
 }
 
-Response list_for(const Ticket::Staff& staff, std::vector<TicketRow> rows) {
+// The list of one show leaves its facts out of the rows.
+asio::awaitable<Response> list_for(Context& context, const Ticket::Staff& staff,
+                                   std::vector<TicketRow> rows, bool names_shows) {
   std::erase_if(rows, [&](const TicketRow& row) { return !row.state.is_checked_by(staff); });
-  const auto write_row = [](JsonWriter& json, const TicketRow& row) {
-    write_door_ticket(json.begin_object(), row.id, row.state);
+  if (rows.empty()) co_return private_json(200, "[]");
+  auto reading = ticket_keys(context);
+  const auto keys = co_await std::move(reading);
+  if (!keys) co_return problem(keys.error());
+  Occasions shows;
+  if (names_shows) {
+    auto dating = occasions_for(context, rows);
+    shows = co_await std::move(dating);
+  }
+  const auto write_row = [&](JsonWriter& json, const TicketRow& row) {
+    write_door_ticket(json.begin_object(), row.id, row.state, *keys->state, shows);
     json.end_object();
   };
-  return private_json(200, json_of([&](JsonWriter& json) { json.array(rows, write_row); }));
+  co_return private_json(200, json_of([&](JsonWriter& json) { json.array(rows, write_row); }));
 }
 
 // GET /api/door/lists/:id?limit&after  ->  200 | 400 | 401 | 404 | 410 | 503
@@ -201,8 +234,10 @@ asio::awaitable<Response> list_tickets(Context& context, const Request& request)
   auto listing = sold_tickets(context, selection, *wanted);
   auto page = co_await std::move(listing);
   if (!page) co_return list_problem(page.error());
-  auto response = list_for(link->staff, std::move(page->rows));
-  add_next_link(response, request, path, scope, page->next, context.options.pages);
+  auto rendering = list_for(context, link->staff, std::move(page->rows), /*names_shows=*/false);
+  auto response = co_await std::move(rendering);
+  if (response.status == 200)
+    add_next_link(response, request, path, scope, page->next, context.options.pages);
   co_return response;
 }
 
@@ -213,33 +248,36 @@ asio::awaitable<Response> look_up(Context& context, const Request& request) {
   auto asking_who = link_of(context, request);
   const auto link = co_await std::move(asking_who);
   if (!link) co_return link.error();
-  auto finding = user_named_in(context, *body);
+  auto finding = account_named_in(context, *body);
   const auto user = co_await std::move(finding);
   std::vector<TicketRow> rows;
   // An unknown address looks like one without tickets.
-  if (!user && user.error().status == 400) co_return list_for(link->staff, rows);
+  if (!user && user.error().status == 400) co_return private_json(200, "[]");
   if (!user) co_return user.error();
   const PageRequest newest{looked_up_max, {}, client_key(request.client)};
   static constexpr std::array kinds{TicketSelection::Kind::bought_by,
                                     TicketSelection::Kind::received_by};
   for (const auto kind : kinds) {
-    const TicketSelection selection{kind, *user};
+    const TicketSelection selection{kind, user->state->user};
     auto listing = sold_tickets(context, selection, newest);
     const auto page = co_await std::move(listing);
     if (!page) co_return problem(page.error());
     rows.insert(rows.end(), page->rows.begin(), page->rows.end());
   }
-  co_return list_for(link->staff, std::move(rows));
+  auto rendering = list_for(context, link->staff, std::move(rows), /*names_shows=*/true);
+  co_return co_await std::move(rendering);
 }
 
 }  // namespace
 }  // namespace check_in_routes
 
 void add_check_in_routes(Routes& routes) {
-  routes.on("POST", "/api/check-ins", check_in_routes::check_in)
-      .on("DELETE", "/api/check-ins/:id", check_in_routes::undo)
+  routes
+      .on("POST", "/api/check-ins", std::bind_front(check_in_routes::check_in, false),
+          replayed_by(std::bind_front(check_in_routes::check_in, true)))
+      .on("DELETE", "/api/check-ins/:id", check_in_routes::undo, Conditions::judged)
       .on("GET", "/api/door/lists/:id", check_in_routes::list_tickets)
-      .on("POST", "/api/door/look-up", check_in_routes::look_up);
+      .on("POST", "/api/door/look-up", check_in_routes::look_up, harmless_repeats);
 }
 
 }  // namespace usher::http

@@ -1,5 +1,6 @@
 // Signing keys (/api/ticket-keys) and staff links (/api/staff-links).
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "actors/market/admission/ticket_code.hpp"
@@ -8,6 +9,7 @@
 #include "http/front/base64.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/admission/access.hpp"
+#include "http/routes/repeats.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
 
@@ -51,7 +53,13 @@ asio::awaitable<Response> change_keys(Context& context, TicketKeys::Command comm
 // POST /api/admin/ticket-keys  ->  201 | 401 | 409 | 503
 asio::awaitable<Response> add_key(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  const TicketKeys::Add add{new_signing_key(context.market.now() + AdmissionService::lag_ms_max)};
+  auto claiming = attempt_of(context, request);
+  const auto attempt = co_await std::move(claiming);
+  if (!attempt) co_return attempt.error();
+  std::array<std::uint8_t, 32> seed{};
+  std::copy_n(attempt->secret.begin(), seed.size(), seed.begin());
+  TicketKeys::Add add{signing_key_from(seed)};
+  add.key.signs_from = context.market.now() + AdmissionService::lag_ms_max;
   auto changing = change_keys(context, add, 201);
   co_return co_await std::move(changing);
 }
@@ -102,7 +110,7 @@ asio::awaitable<Response> list_links(Context& context, const Request& request) {
 }
 
 // POST /api/staff-links {label?, showId?}  ->  201 | 400 | 401 | 404 | 409 | 503
-asio::awaitable<Response> add_link(Context& context, const Request& request) {
+asio::awaitable<Response> add_link(bool is_replay, Context& context, const Request& request) {
   const auto body = parse_admission_body(context, request);
   if (!body) co_return problem(body.error());
   auto asking_who = signed_in(context, request);
@@ -118,17 +126,25 @@ asio::awaitable<Response> add_link(Context& context, const Request& request) {
     const auto show = co_await std::move(reading);
     if (!show) co_return problem(show.error());
   }
-  const std::string token = new_staff_token(door_staff_of(session->user));
-  const DoorStaff::Grant grant{{.id = StaffLinkId{context.market.ids.new_ticket_id().bytes()},
+  auto claiming = attempt_of(context, request);
+  const auto attempt = co_await std::move(claiming);
+  if (!attempt) co_return attempt.error();
+  const std::string token = staff_token(door_staff_of(session->user), attempt->secret);
+  const DoorStaff::Grant grant{{.id = StaffLinkId{attempt->id},
                                 .label = *label,
                                 .staff = {session->user, *show_id},
                                 .digest = staff_token_digest(token),
                                 .created_at = context.market.now()}};
-  auto asking = change_staff(context, session->user, grant);
+  auto asking = is_replay ? result_of(context.market.admission, &AdmissionService::staff,
+                                      session->user, context.deadline())
+                          : change_staff(context, session->user, grant);
   const auto staff = co_await std::move(asking);
   if (!staff) co_return problem(staff.error());
-  auto text = json_of([&](JsonWriter& json) { write_link(json, grant.link, token); });
-  co_return private_json(201, std::move(text));
+  for (const StaffLink& link : staff->state->links)
+    if (link.id == grant.link.id)
+      co_return private_json(201,
+                             json_of([&](JsonWriter& json) { write_link(json, link, token); }));
+  co_return error_response(404, "The link that this request created has been revoked");
 }
 
 // DELETE /api/staff-links/:id  ->  204 | 401 | 404 | 503
@@ -152,10 +168,13 @@ asio::awaitable<Response> revoke_link(Context& context, const Request& request) 
 
 void add_door_credential_routes(Routes& routes) {
   routes.on("GET", "/api/ticket-keys", credential_routes::list_keys)
-      .on("POST", "/api/admin/ticket-keys", credential_routes::add_key)
-      .on("DELETE", "/api/admin/ticket-keys/:id", credential_routes::revoke_key)
+      .on("POST", "/api/admin/ticket-keys", credential_routes::add_key,
+          replayed_by(credential_routes::list_keys))
+      .on("DELETE", "/api/admin/ticket-keys/:id", credential_routes::revoke_key,
+          replayed_by(credential_routes::list_keys))
       .on("GET", "/api/staff-links", credential_routes::list_links)
-      .on("POST", "/api/staff-links", credential_routes::add_link)
+      .on("POST", "/api/staff-links", std::bind_front(credential_routes::add_link, false),
+          replayed_by(std::bind_front(credential_routes::add_link, true)))
       .on("DELETE", "/api/staff-links/:id", credential_routes::revoke_link);
 }
 

@@ -4,10 +4,12 @@
 
 #include "actors/market/admission/resale.hpp"
 #include "actors/market/domain/price_text.hpp"
+#include "actors/market/listings/ticket_service.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/admission/access.hpp"
 #include "http/routes/listing.hpp"
+#include "http/routes/repeats.hpp"
 #include "http/routes/sales/seller_account.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/admission_view.hpp"
@@ -81,7 +83,11 @@ asio::awaitable<Response> list_wallet(Context& context, const Request& request) 
   std::vector<Pass> passes;
   for (const TicketRow& row : page->rows)
     passes.push_back(holders_pass(row.id, row.state, *keys->state));
-  auto rendering = render(context, std::move(passes), Shape::list);
+  auto checking = result_of(context.market.admission, &AdmissionService::withhold_codes,
+                            session->user, std::move(passes));
+  auto shown = co_await std::move(checking);
+  if (!shown) co_return problem(shown.error());
+  auto rendering = render(context, *std::move(shown), Shape::list);
   auto response = co_await std::move(rendering);
   if (response.status == 200)
     add_next_link(response, request, path, scope, page->next, context.options.pages);
@@ -108,34 +114,88 @@ asio::awaitable<tl::expected<Holding, Response>> holding_of(Context& context,
                            context.deadline());
   const auto pass = co_await std::move(reading);
   if (!pass) co_return tl::unexpected{problem(pass.error())};
+  if (pass->status == Pass::Status::unconfirmed && request.method != "GET" &&
+      request.method != "HEAD")
+    co_return tl::unexpected{problem(rejected_as(Rejection::address_unconfirmed).value())};
   Holding holding{*std::move(body), {session->user, pass->order}, *pass};
   co_return holding;
 }
 
+// It shows nothing of what later holders have done.
+Pass passed_on(const TicketId& id, const Ticket::State& ticket) {
+  Pass pass{
+      id, {}, {}, Pass::Status::transferred, ticket.sale() ? ticket.sale()->order : OrderId{}};
+  pass.ticket.listing = ticket.listing;
+  pass.ticket.seat = ticket.seat;
+  return pass;
+}
+
 // Runs the command, and answers with what its sender holds afterwards.
-asio::awaitable<Response> change(Context& context, const Holding& holding,
+asio::awaitable<Response> change(Context& context, const Request& request, const Holding& holding,
                                  Ticket::Command command) {
   auto reading = ticket_keys(context);
   const auto keys = co_await std::move(reading);
   if (!keys) co_return problem(keys.error());
-  auto asking = amend_ticket(context, holding.pass.id, std::move(command));
+  auto asking = amend_as_asked(context, request, holding.pass.id, std::move(command));
   const auto ticket = co_await std::move(asking);
-  if (!ticket) co_return problem(ticket.error());
-  std::vector<Pass> after(1, holders_pass(holding.pass.id, *ticket->state, *keys->state));
-  if (!ticket->state->belongs_to(holding.claimant)) {
-    after[0].code.clear();
-    after[0].status = Pass::Status::transferred;
-  }
+  if (!ticket) co_return ticket.error();
+  const Ticket::State& now = *ticket->state;
+  std::vector<Pass> after(1, now.belongs_to(holding.claimant)
+                                 ? holders_pass(holding.pass.id, now, *keys->state)
+                                 : passed_on(holding.pass.id, now));
   auto rendering = render(context, std::move(after), Shape::one);
   auto response = co_await std::move(rendering);
-  if (response.status == 200) co_return response;
   const Refusal done_but_unread{Failure::unknown, 0, {}};
-  co_return problem(done_but_unread);
+  if (response.status != 200) co_return problem(done_but_unread);
+  if (request.method == "DELETE" && now.resale) response.status = 202;
+  co_return response;
 }
 
-Ticket::Command reissue(Context& context, const Holding& holding, UserId to) {
-  return Ticket::Reissue{holding.claimant, std::move(to),
-                         CodeId{context.market.ids.new_ticket_id().bytes()}};
+asio::awaitable<Response> reissue(Context& context, const Request& request, const Holding& holding,
+                                  UserId to) {
+  auto claiming = attempt_of(context, request);
+  const auto attempt = co_await std::move(claiming);
+  if (!attempt) co_return attempt.error();
+  const Ticket::Command command =
+      Ticket::Reissue{holding.claimant, std::move(to), CodeId{attempt->id}};
+  auto changing = change(context, request, holding, command);
+  co_return co_await std::move(changing);
+}
+
+// For a repeat: what the caller has of the ticket now. With `code`, only if that is its current
+// one.
+asio::awaitable<Response> replay_pass(std::optional<CodeId> code, Context& context,
+                                      const Request& request) {
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const TicketId id = TicketId::parse(request.path_param("id")).value();
+  auto reading = result_of(context.market.admission, &AdmissionService::pass_of, id, session->user,
+                           context.deadline());
+  auto pass = co_await std::move(reading);
+  if (!pass && is(pass.error(), Rejection::not_owner)) {
+    auto looking = get<Ticket>(context.market.tickets, id, context.deadline());
+    const auto ticket = co_await std::move(looking);
+    if (!ticket) co_return problem(ticket.error());
+    if (!code || ticket->state->valid_code() == code) pass = passed_on(id, *ticket->state);
+  }
+  if (!pass) co_return problem(pass.error());
+  auto rendering = render(context, std::vector<Pass>(1, *pass), Shape::one);
+  co_return co_await std::move(rendering);
+}
+
+// The first request may have transferred the ticket without recording its success yet.
+asio::awaitable<Response> unless_transferred(Context& context, const Request& request,
+                                             Response refusal) {
+  if (refusal.status != 401 || !request.headers.find("Idempotency-Key") ||
+      !context.claimed_session(request))
+    co_return refusal;
+  auto claiming = attempt_of(context, request);
+  const auto attempt = co_await std::move(claiming);
+  if (!attempt) co_return attempt.error();
+  if (!attempt->is_repeat || !TicketId::parse(request.path_param("id"))) co_return refusal;
+  auto replaying = replay_pass(CodeId{attempt->id}, context, request);
+  co_return co_await std::move(replaying);
 }
 
 // GET /api/tickets/:id/code  ->  200 | 401 | 404 | 503
@@ -152,7 +212,7 @@ asio::awaitable<Response> replace_code(Context& context, const Request& request)
   auto checking = holding_of(context, request);
   const auto holding = co_await std::move(checking);
   if (!holding) co_return holding.error();
-  auto changing = change(context, *holding, reissue(context, *holding, holding->claimant.user));
+  auto changing = reissue(context, request, *holding, holding->claimant.user);
   co_return co_await std::move(changing);
 }
 
@@ -160,13 +220,20 @@ asio::awaitable<Response> replace_code(Context& context, const Request& request)
 asio::awaitable<Response> transfer(Context& context, const Request& request) {
   auto checking = holding_of(context, request);
   const auto holding = co_await std::move(checking);
-  if (!holding) co_return holding.error();
-  auto finding = user_named_in(context, holding->body);
+  if (!holding) {
+    auto answering = unless_transferred(context, request, holding.error());
+    co_return co_await std::move(answering);
+  }
+  auto finding = account_named_in(context, holding->body);
   const auto recipient = co_await std::move(finding);
   if (!recipient) co_return recipient.error();
-  if (*recipient == holding->claimant.user)
+  if (recipient->state->user == holding->claimant.user)
     co_return invalid_admission_field("email", "the address of another account");
-  auto changing = change(context, *holding, reissue(context, *holding, *recipient));
+  if (context.options.refuses_unconfirmed_recipients && !recipient->state->confirmed)
+    co_return error_response(
+        400, code::address_unconfirmed,
+        "The recipient's address is not confirmed, and this shop sends no mail to confirm it");
+  auto changing = reissue(context, request, *holding, recipient->state->user);
   co_return co_await std::move(changing);
 }
 
@@ -198,18 +265,22 @@ asio::awaitable<Response> offer_resale(Context& context, const Request& request)
     const auto refusal = co_await std::move(asking);
     if (refusal) co_return *refusal;
   }
-  auto changing = change(context, *holding, offer);
+  auto changing = change(context, request, *holding, offer);
   co_return co_await std::move(changing);
 }
 
-// DELETE /api/tickets/:id/resale  ->  200 | 401 | 404 | 409 | 503
+// DELETE /api/tickets/:id/resale  ->  200 | 202 | 401 | 404 | 409 | 503
 asio::awaitable<Response> end_resale(Context& context, const Request& request) {
   auto checking = holding_of(context, request);
   const auto holding = co_await std::move(checking);
   if (!holding) co_return holding.error();
-  const Ticket::EndResale end{holding->claimant.user};
-  auto answering = holding->pass.ticket.resale
-                       ? change(context, *holding, end)
+  const bool is_conditional =
+      request.headers.find("If-Match") || request.headers.find("If-None-Match");
+  const Ticket::State& ticket = holding->pass.ticket;
+  // A standalone ticket that was never offered does not know its holder.
+  const Ticket::Command end = resale_withdrawal(holding->claimant.user);
+  auto answering = ticket.resale || (is_conditional && ticket.sale()->holder)
+                       ? change(context, request, *holding, end)
                        : render(context, std::vector<Pass>(1, holding->pass), Shape::one);
   co_return co_await std::move(answering);
 }
@@ -232,26 +303,28 @@ asio::awaitable<Response> put_cap(Context& context, const Request& request) {
   }
   const auto id = TicketId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto asking = amend_ticket(context, *id, command);
+  auto asking = amend_as_asked(context, request, *id, command);
   const auto ticket = co_await std::move(asking);
-  if (!ticket) co_return problem(ticket.error());
-  Response done;
-  done.status = 204;
-  co_return done;
+  co_return ticket ? no_content() : ticket.error();
 }
 
 }  // namespace
 }  // namespace pass_routes
 
 void add_pass_routes(Routes& routes) {
+  const Repeats as_held_now = replayed_by(std::bind_front(pass_routes::replay_pass, std::nullopt));
   routes.on("GET", "/api/orders/:id/tickets", pass_routes::list_of_order)
       .on("GET", "/api/wallet/:id", pass_routes::list_wallet)
       .on("GET", "/api/tickets/:id/code", pass_routes::get_code)
-      .on("POST", "/api/tickets/:id/code", pass_routes::replace_code)
-      .on("POST", "/api/tickets/:id/transfer", pass_routes::transfer)
-      .on("POST", "/api/tickets/:id/resale", pass_routes::offer_resale)
-      .on("DELETE", "/api/tickets/:id/resale", pass_routes::end_resale)
-      .on("PUT", "/api/tickets/:id/resale-cap", pass_routes::put_cap);
+      .on("POST", "/api/tickets/:id/code", pass_routes::replace_code, Conditions::judged,
+          as_held_now)
+      .on("POST", "/api/tickets/:id/transfer", pass_routes::transfer, Conditions::judged,
+          as_held_now)
+      .on("POST", "/api/tickets/:id/resale", pass_routes::offer_resale, Conditions::judged,
+          as_held_now)
+      .on("DELETE", "/api/tickets/:id/resale", pass_routes::end_resale, Conditions::judged,
+          as_held_now)
+      .on("PUT", "/api/tickets/:id/resale-cap", pass_routes::put_cap, Conditions::judged);
 }
 
 }  // namespace usher::http

@@ -1,14 +1,22 @@
 // Everything that the shop stores under one user id, as JSON.
 #pragma once
 
-#include <cstddef>
-#include <vector>
+#include <optional>
+#include <string>
 
 #include "actors/market/customers/customer.hpp"
 #include "http/routes/accounts/access.hpp"
 
 namespace usher::http {
 
-void write_holdings_fields(JsonWriter& json, const Context& context, const Holdings& holdings);
+struct AccountDocument {
+  std::optional<Account::State> account;
+  Holdings holdings;
+  std::optional<std::string> payout_account = {};
+};
+
+// Renders on a worker, because it may be megabytes long.
+[[nodiscard]] asio::awaitable<Response> document_response(Context& context, const Request& request,
+                                                          AccountDocument document);
 
 }  // namespace usher::http

@@ -1,11 +1,16 @@
-// The operator's look-ups, blocks and takedowns, their audit log, and the mail outbox.
+// The operator's look-ups, blocks and takedowns, and their audit log.
 #include <array>
+#include <asio/steady_timer.hpp>
+#include <asio/this_coro.hpp>
+#include <asio/use_awaitable.hpp>
+#include <chrono>
 #include <utility>
 
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/customers/blocking.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/mail/mime.hpp"
-#include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
@@ -13,6 +18,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/routes/customers/holdings.hpp"
 #include "http/routes/listing.hpp"
+#include "http/routes/preconditions.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -21,7 +27,6 @@ namespace {
 
 constexpr std::size_t reason_bytes_max = 1'000;
 constexpr std::size_t looked_up_rows_max = 200;
-constexpr std::size_t shown_mails_max = 20;  // of each lane
 constexpr std::string_view audit_path = "/api/admin/audit";
 
 // The log is permanent, and must not show an address after its account is closed.
@@ -89,8 +94,9 @@ asio::awaitable<Response> look_up(Context& context, const Request& request) {
   if (!account && !(is_order && is(account.error(), Rejection::not_found)))
     co_return problem(account.error());
   if (!is_order) {
-    auto reading = result_of(holdings_of(context.call_by(Principal::the_operator()),
-                                         account->state.user, looked_up_rows_max));
+    const PageRequest page{looked_up_rows_max, {}, account->state.user.text};
+    auto reading = result_of(
+        holdings_of(context.call_by(Principal::the_operator()), account->state.user, page));
     auto all = co_await std::move(reading);
     if (!all) co_return problem(all.error());
     holdings = *std::move(all);
@@ -101,16 +107,39 @@ asio::awaitable<Response> look_up(Context& context, const Request& request) {
   const auto recorded = co_await std::move(recording);
   if (!recorded) co_return problem(recorded.error());
 
-  auto text = json_of([&](JsonWriter& json) {
-    json.begin_object();
-    if (account) {
-      write_account_fields(json.key("account").begin_object(), account->state);
-      json.end_object();
-    }
-    write_holdings_fields(json, context, holdings);
-    json.end_object();
-  });
-  co_return private_json(200, std::move(text));
+  AccountDocument document{std::nullopt, std::move(holdings)};
+  if (account) document.account = account->state;
+  auto rendering = document_response(context, request, std::move(document));
+  co_return co_await std::move(rendering);
+}
+
+Response account_response(const Account::State& account) {
+  return private_json(200, json_of([&](JsonWriter& json) {
+                        write_account_fields(json.begin_object(), account);
+                        json.end_object();
+                      }));
+}
+
+// Other nodes accept the account's sessions a little longer, so a cluster stops it a second time.
+asio::awaitable<Answered<std::monostate>> stop_everything(Context& context, UserId user) {
+  const Invocation call = context.call_by(Principal::the_operator());
+  const auto executor = co_await asio::this_coro::executor;
+  asio::steady_timer sessions_ended{
+      executor, std::chrono::milliseconds{context.options.auth.sign_out_delay_ms_max}};
+  auto stopping = result_of(stop_activity(call, user));
+  auto stopped = co_await std::move(stopping);
+  const bool has_peers = context.services.tell_of_guess != nullptr;
+  if (!stopped || !has_peers || !all_nodes_read_release_0_4()) co_return stopped;
+  co_await sessions_ended.async_wait(asio::use_awaitable);
+  auto repeating = result_of(stop_activity(call, user));
+  co_return co_await std::move(repeating);
+}
+
+asio::awaitable<Response> replay_block(Context& context, const Request& request) {
+  const UserId user{std::string{request.path_param("id")}};
+  auto looking = account_by_id(context, user);
+  const auto account = co_await std::move(looking);
+  co_return account ? account_response(account->state) : problem(account.error());
 }
 
 // POST /api/admin/accounts/:id/block {reason}, and .../unblock  ->  200 | 400 | 401 | 404
@@ -130,11 +159,13 @@ asio::awaitable<Response> set_blocked(bool blocked, Context& context, const Requ
                                  blocked ? Account::Change::block : Account::Change::unblock);
   const auto updated = co_await std::move(updating);
   if (!updated) co_return problem(updated.error());
-  auto text = json_of([&](JsonWriter& json) {
-    write_account_fields(json.begin_object(), *updated->state);
-    json.end_object();
-  });
-  co_return private_json(200, std::move(text));
+  const UserId& target = account->state.user;
+  auto following =
+      blocked ? stop_everything(context, target)
+              : result_of(resume_listings(context.call_by(Principal::the_operator()), target));
+  const auto followed = co_await std::move(following);
+  if (!followed) co_return problem(failed_with(Failure::unknown).value());  // a repeat finishes it
+  co_return account_response(*updated->state);
 }
 
 // DELETE /api/admin/tickets/:id {reason}  ->  204 | 400 | 401 | 404
@@ -146,6 +177,13 @@ asio::awaitable<Response> take_down(Context& context, const Request& request) {
   auto reading = get<Ticket>(context.market.tickets, *id, context.deadline());
   const auto ticket = co_await std::move(reading);
   if (!ticket) co_return problem(ticket.error());
+  auto judging = required_version<Ticket>(context, request, context.market.tickets, *id);
+  const auto version = co_await std::move(judging);
+  if (!version) co_return version.error();
+  if (*version && **version != ticket->version) {
+    const Refusal stale{Rejection::stale_version, ticket->version, {}};
+    co_return problem(stale);
+  }
   auto recording = record(context, request, AuditAction::take_down, id->hex(), action->reason);
   const auto recorded = co_await std::move(recording);
   if (!recorded) co_return problem(recorded.error());
@@ -160,7 +198,8 @@ asio::awaitable<Response> take_down(Context& context, const Request& request) {
 
 void write_audit_row(JsonWriter& json, const AuditRow& row) {
   constexpr std::array<std::string_view, static_cast<std::size_t>(last_of(AuditAction::block))>
-      names = {"view_order", "view_account", "block", "unblock", "take_down", "cancel_show"};
+      names = {"view_order", "view_account", "block",          "unblock",
+               "take_down",  "cancel_show",  "take_down_show", "end_hold"};
   json.begin_object().field("id", row.id.hex()).field("at", iso_time(row.state.at));
   json.field("action", names.at(static_cast<std::size_t>(row.state.action) - 1));
   json.field("target", row.state.target).field("reason", row.state.reason);
@@ -182,31 +221,6 @@ asio::awaitable<Response> list_audit(Context& context, const Request& request) {
   co_return response;
 }
 
-void write_mail_row(JsonWriter& json, const MailRow& row) {
-  const Mail::State& mail = row.state;
-  json.begin_object().field("id", row.id.hex()).field("kind", usher::name_of(mail.request.kind));
-  json.field("userId", mail.request.to.text).field("queuedAt", iso_time(mail.queued_at));
-  json.field("attempts", mail.attempts);
-  if (!mail.error.empty()) json.field("error", mail.error);
-  json.end_object();
-}
-
-// GET /api/admin/mail  ->  200 | 401
-asio::awaitable<Response> view_outbox(Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) co_return not_authorized();
-  auto counting = result_of(context.market.outbox, &MailOutbox::size);
-  const auto waiting = co_await std::move(counting);
-  if (!waiting) co_return problem(waiting.error());
-  auto reading = result_of(context.market.outbox, &MailOutbox::next, shown_mails_max);
-  const auto next = co_await std::move(reading);
-  if (!next) co_return problem(next.error());
-  auto text = json_of([&](JsonWriter& json) {
-    json.begin_object().field("transport", context.options.mail_transport);
-    json.field("waiting", *waiting).key("next").array(next->rows, write_mail_row).end_object();
-  });
-  co_return private_json(200, std::move(text));
-}
-
 }  // namespace
 }  // namespace moderation_routes
 
@@ -216,6 +230,8 @@ asio::awaitable<std::optional<Response>> refuse_unless_audited(Context& context,
                                                                std::string target) {
   const auto given = moderation_routes::read_action(context, request);
   if (!given) co_return given.error();
+  if (action >= AuditAction::take_down_show && !all_nodes_read_release_0_4())
+    co_return problem(failed_with(Failure::unavailable).value());
 
   auto recording =
       moderation_routes::record(context, request, action, std::move(target), given->reason);
@@ -228,12 +244,13 @@ void add_moderation_routes(Routes& routes) {
   const auto blocking = [](bool blocked) {
     return std::bind_front(moderation_routes::set_blocked, blocked);
   };
-  routes.on("POST", "/api/admin/lookups", moderation_routes::look_up)
-      .on("POST", "/api/admin/accounts/:id/block", blocking(true))
-      .on("POST", "/api/admin/accounts/:id/unblock", blocking(false))
-      .on("DELETE", "/api/admin/tickets/:id", moderation_routes::take_down)
-      .on("GET", moderation_routes::audit_path, moderation_routes::list_audit)
-      .on("GET", "/api/admin/mail", moderation_routes::view_outbox);
+  routes.on("POST", "/api/admin/lookups", moderation_routes::look_up, harmless_repeats)
+      .on("POST", "/api/admin/accounts/:id/block", blocking(true),
+          replayed_by(moderation_routes::replay_block))
+      .on("POST", "/api/admin/accounts/:id/unblock", blocking(false),
+          replayed_by(moderation_routes::replay_block))
+      .on("DELETE", "/api/admin/tickets/:id", moderation_routes::take_down, Conditions::judged)
+      .on("GET", moderation_routes::audit_path, moderation_routes::list_audit);
 }
 
 }  // namespace usher::http

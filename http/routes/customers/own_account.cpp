@@ -5,6 +5,7 @@
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/customers/holdings.hpp"
+#include "http/routes/listing.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/views/problem.hpp"
 
@@ -24,29 +25,40 @@ asio::awaitable<Response> view(Context& context, const Request& request) {
   co_return private_json(200, std::move(text));
 }
 
-// GET /api/users/me/export  ->  200 | 401 | 429
+// GET /api/users/me/export?after  ->  200 | 400 | 401 | 429
+// A large account comes in parts, each with a link to the next.
 asio::awaitable<Response> download(Context& context, const Request& request) {
   auto looking = own_account(context, request);
   const auto account = co_await std::move(looking);
   if (!account) co_return account.error();
   const UserId& user = account->state.user;
+  constexpr std::string_view path = "/api/users/me/export";
+  const auto scope = scope_of(context.history(), request, path, user.text);
+  PageLimits limits = context.options.pages;
+  limits.any_parameters = true;
+  auto page = read_page(request, limits, scope);
+  if (!page) co_return list_problem(page.error());
+  page->limit = Holdings::rows_max;
+  page->client = user.text;
   if (const auto wait_s = context.downloads.refuse(user.text, context.steady_now()))
     co_return too_many_requests(*wait_s);
-  auto reading = result_of(holdings_of(context.call_by(user), user));
-  const auto holdings = co_await std::move(reading);
+  auto reading = result_of(holdings_of(context.call_by(user), user, *page));
+  auto holdings = co_await std::move(reading);
   if (!holdings) co_return problem(holdings.error());
   auto asking =
       result_of(context.market.payments, &PaymentService::payout_account, user, context.deadline());
   const auto payouts = co_await std::move(asking);
   if (!payouts && !is(payouts.error(), Rejection::not_found)) co_return problem(payouts.error());
 
-  auto text = json_of([&](JsonWriter& json) {
-    write_account_fields(json.begin_object().key("account").begin_object(), account->state);
-    write_holdings_fields(json.end_object(), context, *holdings);
-    if (payouts) json.field("payoutAccount", payouts->id);
-    json.end_object();
-  });
-  auto response = private_json(200, std::move(text));
+  const auto next = holdings->next;
+  AccountDocument document{account->state, *std::move(holdings)};
+  if (payouts) document.payout_account = payouts->id;
+  auto rendering = document_response(context, request, std::move(document));
+  auto response = co_await std::move(rendering);
+  if (response.status != 200) co_return response;
+  if (next)
+    response.header(
+        "Link", "<" + std::string{path} + "?after=" + cursor_in(scope, *next) + ">; rel=\"next\"");
   response.header("Content-Disposition", "attachment; filename=\"usher-account.json\"");
   co_return response;
 }

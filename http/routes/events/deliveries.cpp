@@ -8,6 +8,7 @@
 
 #include "actors/market/domain/events/subject.hpp"
 #include "actors/market/events/subscription_log.hpp"
+#include "base/text.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
@@ -183,6 +184,12 @@ asio::awaitable<Response> stream_next(Context& context, const Request& request) 
   co_return response;
 }
 
+Response ack_wait_response(DurationMs ack_wait_ms) {
+  return private_json(200, json_of([&](JsonWriter& json) {
+                        json.begin_object().field("ackWaitMs", ack_wait_ms).end_object();
+                      }));
+}
+
 // What a member says of its leases: 200 when all were heard, else 409 with one entry for each that
 // has ended; the others were heard all the same.
 template <class Make>
@@ -204,10 +211,19 @@ asio::awaitable<Response> say(Context& context, const Request& request,
     ended.push_back(
         {code::lease_ended, "The lease has ended", "leases[" + std::to_string(index) + "]"});
   if (!ended.empty()) co_return error_response(409, std::move(ended));
-  co_return private_json(200, json_of([&](JsonWriter& json) {
-                           json.begin_object();
-                           json.field("ackWaitMs", heard->state->ack_wait_ms).end_object();
-                         }));
+  co_return ack_wait_response(heard->state->ack_wait_ms);
+}
+
+asio::awaitable<Response> replay_answer(Context& context, const Request& request) {
+  auto asking = meant_by(context, request);
+  auto meant = co_await std::move(asking);
+  if (!meant) co_return meant.error();
+  auto looking = look_once(context, *meant);
+  auto refusal = co_await std::move(looking);
+  if (refusal) co_return *std::move(refusal);
+  if (!*meant->known) co_return not_found();
+  const bool extends = trimmed(request.path, "/").ends_with("extend");
+  co_return ack_wait_response(extends ? (*meant->known)->state->definition.ack_wait_ms : 0);
 }
 
 // POST /api/subscriptions/:id/ack {leases}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
@@ -343,11 +359,11 @@ asio::awaitable<Response> list_attempts(Context& context, const Request& request
 }  // namespace
 
 void add_delivery_routes(Routes& routes) {
-  routes.on("POST", "/api/subscriptions/:id/next", post_next)
+  routes.on("POST", "/api/subscriptions/:id/next", post_next, harmless_repeats)
       .on("GET", "/api/subscriptions/:id/next", stream_next)
-      .on("POST", "/api/subscriptions/:id/ack", post_ack)
-      .on("POST", "/api/subscriptions/:id/nack", post_nack)
-      .on("POST", "/api/subscriptions/:id/extend", post_extend)
+      .on("POST", "/api/subscriptions/:id/ack", post_ack, replayed_by(replay_answer))
+      .on("POST", "/api/subscriptions/:id/nack", post_nack, replayed_by(replay_answer))
+      .on("POST", "/api/subscriptions/:id/extend", post_extend, replayed_by(replay_answer))
       .on("GET", "/api/subscriptions/:id/attempts", list_attempts)
       .on("GET", "/api/subscriptions/:id/letters", list_letters)
       .on("POST", "/api/subscriptions/:id/letters/resend", resend_letter)

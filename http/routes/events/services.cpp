@@ -1,9 +1,7 @@
 #include "http/routes/events/services.hpp"
 
 #include <openssl/evp.h>
-#include <openssl/rand.h>
 
-#include <array>
 #include <utility>
 
 #include "base/hex.hpp"
@@ -12,6 +10,7 @@
 #include "http/front/errors.hpp"
 #include "http/requests/subscription_codes.hpp"
 #include "http/routes/partial_node.hpp"
+#include "http/routes/repeats.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -23,11 +22,13 @@ constexpr std::uint64_t revoked = 1;
 
 }  // namespace
 
-std::string draw_secret(std::string_view prefix) {
-  std::array<unsigned char, 32> random{};
-  if (RAND_bytes(random.data(), random.size()) != 1) return {};
-  return std::string{prefix} +
-         base64_url({reinterpret_cast<const char*>(random.data()), random.size()});
+asio::awaitable<tl::expected<std::string, Response>> draw_secret(Context& context,
+                                                                 const Request& request,
+                                                                 std::string_view prefix) {
+  auto claiming = attempt_of(context, request);
+  const auto attempt = co_await std::move(claiming);
+  if (!attempt) co_return tl::unexpected{attempt.error()};
+  co_return std::string{prefix} + base64_url(attempt->secret);
 }
 
 TokenId id_of_token(std::string_view secret) {

@@ -23,8 +23,9 @@ struct Caller {
   std::optional<TokenId> token = std::nullopt;
 };
 
-// 256 random bits behind the prefix; empty: there is no randomness.
-[[nodiscard]] std::string draw_secret(std::string_view prefix);
+// 256 bits behind the prefix, from attempt_of(): a repeated request gets the same.
+[[nodiscard]] asio::awaitable<tl::expected<std::string, Response>> draw_secret(
+    Context& context, const Request& request, std::string_view prefix);
 [[nodiscard]] TokenId id_of_token(std::string_view secret);
 [[nodiscard]] std::string id_text(const TokenId& id);
 

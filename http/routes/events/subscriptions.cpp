@@ -125,13 +125,35 @@ asio::awaitable<tl::expected<Subscription::Start, Response>> find_start(Context&
   co_return *std::move(found);
 }
 
+struct DrawnSecret {
+  std::string text;
+  bool is_current = false;  // an earlier request under the same key has set it
+};
+
+asio::awaitable<tl::expected<DrawnSecret, Response>> secret_for(Context& context,
+                                                                const Request& request,
+                                                                SubscriptionId id) {
+  auto drawing = draw_secret(context, request, "whsec_");
+  const auto secret = co_await std::move(drawing);
+  if (!secret) co_return tl::unexpected{secret.error()};
+  auto looking = get<Subscription>(context.market.subscriptions, std::move(id), context.deadline());
+  const auto seen = co_await std::move(looking);
+  if (!seen) co_return tl::unexpected{problem(seen.error())};
+  co_return DrawnSecret{
+      *secret, unseal(context.market.subscriptions.webhooks().key, seen->state->secret) == *secret};
+}
+
 // A new secret for a webhook; shown once.
 asio::awaitable<tl::expected<std::string, Response>> rotate(
-    Context& context, SubscriptionId id, DurationMs overlap_ms,
+    Context& context, const Request& request, SubscriptionId id, DurationMs overlap_ms,
     std::optional<Version> if_version = std::nullopt) {
-  auto secret = draw_secret("whsec_");
+  auto drawing = secret_for(context, request, id);
+  const auto drawn = co_await std::move(drawing);
+  if (!drawn) co_return tl::unexpected{drawn.error()};
+  const std::string& secret = drawn->text;
+  if (drawn->is_current) co_return secret;
   auto sealed = seal(context.market.subscriptions.webhooks().key, secret);
-  if (secret.empty() || sealed.empty()) co_return tl::unexpected{internal_error()};
+  if (sealed.empty()) co_return tl::unexpected{internal_error()};
   Subscription::Command command = Subscription::Rotate{std::move(sealed), overlap_ms};
   const AskOptions options{.deadline = context.deadline(), .if_version = if_version};
   auto asking =
@@ -181,10 +203,11 @@ bool needs_secret(const Subscription::State& subscription) {
 // Of a webhook that has none; empty: it needs none, or has one. Copies of a service may make it at
 // the same moment: one of them draws the secret, and it is the one that counts.
 asio::awaitable<tl::expected<std::string, Response>> draw_first_secret(Context& context,
+                                                                       const Request& request,
                                                                        SubscriptionId id,
                                                                        Seen<Subscription> now) {
   while (needs_secret(*now.state)) {
-    auto rotating = rotate(context, id, 0, now.version);
+    auto rotating = rotate(context, request, id, 0, now.version);
     auto secret = co_await std::move(rotating);
     if (secret || secret.error().status != 412) co_return secret;
     auto looking_again = get<Subscription>(context.market.subscriptions, id, context.deadline());
@@ -255,11 +278,38 @@ asio::awaitable<Response> put_subscription(Context& context, const Request& requ
                              "The subscription already exists with a different start position, or "
                              "its subjects were changed too often: delete it first, or replay it");
   if (!put) co_return problem(put.error());
-  auto drawing = draw_first_secret(context, meant->id, *put);
+  auto drawing = draw_first_secret(context, request, meant->id, *put);
   auto secret = co_await std::move(drawing);
   if (!secret) co_return std::move(secret.error());
   auto answering = answer_subscription(context, meant->id, known ? 200 : 201, *std::move(secret));
   co_return co_await std::move(answering);
+}
+
+asio::awaitable<Response> replay_subscription(Context& context, const Request& request) {
+  auto asking = meant_by(context, request);
+  const auto meant = co_await std::move(asking);
+  if (!meant) co_return meant.error();
+  auto drawing = secret_for(context, request, meant->id);
+  const auto secret = co_await std::move(drawing);
+  if (!secret) co_return secret.error();
+  const std::string shown = secret->is_current ? secret->text : "";
+  auto answering = answer_subscription(context, meant->id, 200, shown);
+  co_return co_await std::move(answering);
+}
+
+Response secret_response(const std::string& secret) {
+  return private_json(200, json_of([&](JsonWriter& json) {
+                        json.begin_object().field("secret", secret).end_object();
+                      }));
+}
+
+asio::awaitable<Response> replay_rotation(Context& context, const Request& request) {
+  auto asking = meant_by(context, request);
+  const auto meant = co_await std::move(asking);
+  if (!meant) co_return meant.error();
+  auto drawing = draw_secret(context, request, "whsec_");
+  const auto secret = co_await std::move(drawing);
+  co_return secret ? secret_response(*secret) : secret.error();
 }
 
 // POST /api/subscriptions/:id/rotate {overlapMs?}  ->  200 {secret} | 400 | 401 | 403 | 404 | 503
@@ -270,13 +320,12 @@ asio::awaitable<Response> post_rotate(Context& context, const Request& request) 
   constexpr DurationMs day = 86'400'000;
   const auto overlap_ms = read_number(meant->body, "overlapMs", 0, 7 * day, day);
   if (!overlap_ms) co_return problem(overlap_ms.error());
-  auto rotating = rotate(context, meant->id, *overlap_ms);
+  auto rotating = rotate(context, request, meant->id, *overlap_ms);
   const auto secret = co_await std::move(rotating);
   if (!secret) co_return secret.error();
-  co_return private_json(200, json_of([&](JsonWriter& json) {
-                           json.begin_object().field("secret", *secret).end_object();
-                         }));
+  co_return secret_response(*secret);
 }
+
 // DELETE /api/subscriptions/:id  ->  204 | 401 | 403 | 404 | 503
 asio::awaitable<Response> delete_subscription(Context& context, const Request& request) {
   auto asking = meant_by(context, request);
@@ -305,10 +354,10 @@ asio::awaitable<Response> post_replay(Context& context, const Request& request) 
 void add_subscription_routes(Routes& routes) {
   routes.on("GET", "/api/subscriptions", list_subscriptions)
       .on("GET", "/api/subscriptions/:id", get_subscription)
-      .on("PUT", "/api/subscriptions/:id", put_subscription)
+      .on("PUT", "/api/subscriptions/:id", put_subscription, replayed_by(replay_subscription))
       .on("DELETE", "/api/subscriptions/:id", delete_subscription)
       .on("POST", "/api/subscriptions/:id/replay", post_replay)
-      .on("POST", "/api/subscriptions/:id/rotate", post_rotate);
+      .on("POST", "/api/subscriptions/:id/rotate", post_rotate, replayed_by(replay_rotation));
 }
 
 }  // namespace usher::http

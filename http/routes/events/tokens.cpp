@@ -65,16 +65,21 @@ asio::awaitable<Response> post_token(Context& context, const Request& request) {
   if (!all_nodes_read_scopes(grant->scopes))
     co_return error_response(409,
                              "Not all nodes support the scope cluster yet: upgrade them first");
-  const auto secret = draw_secret(token_prefix);
-  if (secret.empty()) co_return internal_error();
-  const TokenId id = id_of_token(secret);
+  auto drawing = draw_secret(context, request, token_prefix);
+  const auto secret = co_await std::move(drawing);
+  if (!secret) co_return secret.error();
+  const TokenId id = id_of_token(*secret);
   ServiceToken::Command command = ServiceToken::Issue{*std::move(grant)};
   auto asking = ask<ServiceToken>(context.market.subscriptions, id, std::move(command),
                                   context.ask_options());
-  const auto token = co_await std::move(asking);
+  auto token = co_await std::move(asking);
+  if (!token && is(token.error(), Rejection::already_exists)) {  // a repeat
+    auto reading = get<ServiceToken>(context.market.subscriptions, id, context.deadline());
+    token = co_await std::move(reading);
+  }
   if (!token) co_return problem(token.error());
   co_return json_response(
-      201, json_of([&](JsonWriter& json) { write_token(json, id, *token->state, secret); }));
+      201, json_of([&](JsonWriter& json) { write_token(json, id, *token->state, *secret); }));
 }
 
 // DELETE /api/admin/tokens/:id  ->  204 | 401 | 404 | 503
@@ -99,7 +104,7 @@ asio::awaitable<Response> delete_token(Context& context, const Request& request)
 
 void add_token_routes(Routes& routes) {
   routes.on("GET", tokens_path, list_tokens)
-      .on("POST", tokens_path, post_token)
+      .on("POST", tokens_path, post_token, replayed_by(post_token))
       .on("DELETE", "/api/admin/tokens/:id", delete_token);
 }
 

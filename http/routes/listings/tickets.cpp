@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "actors/market/admission/resale.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "base/shared_calls.hpp"
 #include "http/front/errors.hpp"
@@ -333,7 +334,7 @@ asio::awaitable<Response> put_ticket(Context& context, const Request& request) {
   co_return ticket_response(context, 200, *id, ticket->version, *ticket->state);
 }
 
-// DELETE /api/tickets/:id  ->  204 | 400 | 401 | 404 | 409 | 412 | 503
+// DELETE /api/tickets/:id  ->  202 | 204 | 400 | 401 | 404 | 409 | 412 | 503
 asio::awaitable<Response> delete_ticket(Context& context, const Request& request) {
   auto asking_who = signed_in(context, request);
   const auto session = co_await std::move(asking_who);
@@ -346,7 +347,12 @@ asio::awaitable<Response> delete_ticket(Context& context, const Request& request
   const auto version = co_await std::move(judging);
   if (!version) co_return version.error();
   auto asking = amend_ticket(context, *id, Ticket::Withdraw{session->user}, *version);
-  const auto ticket = co_await std::move(asking);
+  auto ticket = co_await std::move(asking);
+  if (!ticket && is(ticket.error(), Rejection::resale_in_progress)) {
+    auto withdrawing = amend_ticket(context, *id, resale_withdrawal(session->user), *version);
+    ticket = co_await std::move(withdrawing);
+    if (ticket && ticket->state->resale) co_return json_response(202, "{}");
+  }
   if (!ticket && is(ticket.error(), Rejection::ticket_reserved))
     co_return error_response(400, code::ticket_reserved,
                              "Cannot withdraw a reserved or sold ticket");
@@ -360,10 +366,10 @@ asio::awaitable<Response> delete_ticket(Context& context, const Request& request
 
 void add_ticket_routes(Routes& routes) {
   routes.on("GET", "/api/tickets", std::bind_front(list_tickets, FirstPages{}))
-      .on("POST", "/api/tickets", post_ticket)
+      .on("POST", "/api/tickets", post_ticket, claims_key)
       .on("GET", "/api/tickets/mine", list_my_tickets)
       .on("GET", "/api/tickets/:id", get_ticket)
-      .on("PUT", "/api/tickets/:id", put_ticket, Conditions::judged)
+      .on("PUT", "/api/tickets/:id", put_ticket, Conditions::judged, claims_key)
       .on("DELETE", "/api/tickets/:id", delete_ticket, Conditions::judged)
       .on("GET", "/api/tickets/:id/history", get_ticket_history);
 }

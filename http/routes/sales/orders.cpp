@@ -12,6 +12,7 @@
 #include "http/requests/validation.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/listing.hpp"
+#include "http/routes/occasions.hpp"
 #include "http/routes/preconditions.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/routes/shows/waiting_room.hpp"
@@ -26,16 +27,21 @@ namespace {
 // The time that is left runs on: an order must not be taken from a cache by itself.
 constexpr const char* never_stored = "private, no-store";
 
-Response order_response(const Context& context, int status, const OrderId& id, Version version,
-                        const Order::State& order, bool lists_tickets = false) {
-  auto response = json_response(status, json_of([&](JsonWriter& json) {
-                                  write_order(json, id, version, order, context.market.now(),
-                                              context.options.currency(),
-                                              context.options.marks_test_orders(), lists_tickets);
-                                }));
+asio::awaitable<Response> order_response(Context& context, int status, OrderId id,
+                                         const Seen<Order>& seen) {
+  const Order::State& order = *seen.state;
+  const Version version = seen.version;
+  auto reading = occasions_for(context, order);
+  const Occasions shows = co_await std::move(reading);
+  auto response = json_response(
+      status, json_of([&](JsonWriter& json) {
+        write_order(json, id, version, order, context.market.now(), context.options.currency(),
+                    context.options.marks_test_orders(), /*lists_tickets=*/status == 201, shows);
+      }));
+  if (status == 201) response.header("Location", "/api/orders/" + id.hex());
   response.header("ETag", order_etag(version, order));
   response.header("Cache-Control", never_stored);
-  return response;
+  co_return response;
 }
 
 // GET /api/orders?limit&after  ->  200 | 400 | 401 | 503
@@ -51,20 +57,15 @@ asio::awaitable<Response> list_orders(Context& context, const Request& request) 
                            std::move(*page_request));
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
+  auto dating = occasions_for(context, page->rows);
+  const Occasions shows = co_await std::move(dating);
   auto response =
       json_response(200, json_array(page->rows, context.market.now(), context.options.currency(),
-                                    context.options.marks_test_orders()));
+                                    context.options.marks_test_orders(), shows));
   response.header("ETag", list_etag(*page));
   response.header("Cache-Control", never_stored);
   add_next_link(response, request, "/api/orders", scope, page->next, limits);
   co_return response;
-}
-
-Response placed_response(const Context& context, const OrderId& id, Version version,
-                         const Order::State& order) {
-  auto response = order_response(context, 201, id, version, order, /*lists_tickets=*/true);
-  response.header("Location", "/api/orders/" + id.hex());
-  return response;
 }
 
 // Clients that send ticketId may send other fields, which have always been ignored.
@@ -112,8 +113,10 @@ asio::awaitable<Response> post_order(Context& context, const Request& request) {
   auto placing = result_of(place_order(context.call_by(session->user), std::move(checkout)));
   const auto placed = co_await std::move(placing);
   if (!placed) co_return problem(placed.error());
-  if (const auto* order = std::get_if<Seen<Order>>(&placed->order))
-    co_return placed_response(context, placed->id, order->version, *order->state);
+  if (const auto* order = std::get_if<Seen<Order>>(&placed->order)) {
+    auto answering = order_response(context, 201, placed->id, *order);
+    co_return co_await std::move(answering);
+  }
   const auto* reserved = std::get_if<Reservation>(&placed->order);
   // A repeated request may find a deadline from before the clock was set back.
   const TimeMs now =
@@ -139,7 +142,8 @@ asio::awaitable<Response> get_order(Context& context, const Request& request) {
   const auto order = co_await std::move(asking);
   if (!order) co_return problem(order.error());
 
-  co_return order_response(context, 200, *id, order->version, *order->state);
+  auto answering = order_response(context, 200, *id, *order);
+  co_return co_await std::move(answering);
 }
 
 // GET /api/orders/:id/history?limit&after  ->  200 | 400 | 401 | 404 | 503
@@ -220,7 +224,7 @@ asio::awaitable<Response> delete_order(Context& context, const Request& request)
 
 void add_order_routes(Routes& routes) {
   routes.on("GET", "/api/orders", list_orders)
-      .on("POST", "/api/orders", post_order)
+      .on("POST", "/api/orders", post_order, claims_key)
       .on("GET", "/api/orders/:id", get_order)
       .on("DELETE", "/api/orders/:id", delete_order, Conditions::judged)
       .on("GET", "/api/orders/:id/history", get_order_history);

@@ -13,14 +13,10 @@ asio::awaitable<Answered<Seen<Order>>> sync_payment(Context& context, PaymentLoc
 
 asio::awaitable<tl::expected<SaleAccess, Response>> access_sale(Context& context,
                                                                 const Request& request) {
-  Principal caller;
-  caller.is_operator = is_operator(context.options.auth, request);
-  if (!caller.is_operator) {
-    auto asking_who = signed_in(context, request);
-    const auto session = co_await std::move(asking_who);
-    if (!session) co_return tl::unexpected{session.error()};
-    caller.user = session->user;
-  }
+  auto asking_who = caller_or_operator(context, request);
+  const auto known = co_await std::move(asking_who);
+  if (!known) co_return tl::unexpected{known.error()};
+  Principal caller = *known;
   const auto id = OrderId::parse(request.path_param("id"));
   if (!id) co_return tl::unexpected{not_found()};
   auto reading = result_of(view_sale(context.call_by(caller), *id));

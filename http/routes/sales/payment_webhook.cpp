@@ -63,7 +63,7 @@ asio::awaitable<Response> post_stripe_event(Context& context, const Request& req
 }  // namespace
 
 void add_payment_webhook_routes(Routes& routes) {
-  routes.on("POST", "/api/payments/webhook", post_stripe_event);
+  routes.on("POST", "/api/payments/webhook", post_stripe_event, harmless_repeats);
 }
 
 }  // namespace usher::http

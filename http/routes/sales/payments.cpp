@@ -11,6 +11,7 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/validation.hpp"
 #include "http/routes/context.hpp"
+#include "http/routes/occasions.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
@@ -75,11 +76,13 @@ asio::awaitable<Response> post_payment(Context& context, const Request& request)
   co_return payment_response(*order->state, id);
 }
 
-Response sale_response(const Context& context, const SaleAccess& sale) {
-  return private_json(200, json_of([&](JsonWriter& json) {
-                        write_sale(json, sale.id, *sale.order.state, sale.viewer,
-                                   context.options.currency());
-                      }));
+asio::awaitable<Response> sale_response(Context& context, const SaleAccess& sale) {
+  auto reading = occasions_for(context, *sale.order.state);
+  const Occasions shows = co_await std::move(reading);
+  co_return private_json(200, json_of([&](JsonWriter& json) {
+                           write_sale(json, sale.id, *sale.order.state, sale.viewer,
+                                      context.options.currency(), shows);
+                         }));
 }
 
 // GET /api/orders/:id/payment  ->  200 | 401 | 404 | 503
@@ -87,7 +90,8 @@ asio::awaitable<Response> get_sale(Context& context, const Request& request) {
   auto accessing = access_sale(context, request);
   const auto sale = co_await std::move(accessing);
   if (!sale) co_return sale.error();
-  co_return sale_response(context, *sale);
+  auto answering = sale_response(context, *sale);
+  co_return co_await std::move(answering);
 }
 
 std::vector<SyncTopic> topics_to_sync(const SaleAccess& sale) {
@@ -128,15 +132,16 @@ asio::awaitable<Response> post_sale_sync(Context& context, const Request& reques
     if (!order) co_return problem(order.error());
     sale->order = *order;
   }
-  co_return sale_response(context, *sale);
+  auto answering = sale_response(context, *sale);
+  co_return co_await std::move(answering);
 }
 
 }  // namespace
 
 void add_payment_routes(Routes& routes) {
-  routes.on("POST", "/api/payments", post_payment)
+  routes.on("POST", "/api/payments", post_payment, claims_key)
       .on("GET", "/api/orders/:id/payment", get_sale)
-      .on("POST", "/api/orders/:id/payment/sync", post_sale_sync);
+      .on("POST", "/api/orders/:id/payment/sync", post_sale_sync, harmless_repeats);
 }
 
 }  // namespace usher::http

@@ -52,7 +52,7 @@ asio::awaitable<Response> serve_reconciliation(Context& context, const Request& 
 
 void add_reconciliation_routes(Routes& routes) {
   for (const char* method : {"GET", "POST"})
-    routes.on(method, "/api/admin/payments/reconciliation", serve_reconciliation);
+    routes.on(method, "/api/admin/payments/reconciliation", serve_reconciliation, harmless_repeats);
 }
 
 }  // namespace usher::http

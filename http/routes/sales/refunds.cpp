@@ -1,12 +1,15 @@
 // Refunds of a sale: /api/orders/:id/refunds.
+#include <algorithm>
 #include <utility>
 
+#include "actors/market/admission/give_back.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/refund_request.hpp"
 #include "http/routes/sales/payment_access.hpp"
+#include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -31,29 +34,57 @@ Response refund_response(const Context& context, const Order::State& order, cons
                        }));
 }
 
-// POST /api/orders/:id/refunds {ticketIds?, relist?}  ->  201 | 400 | 401 | 404 | 422 | 503
+struct Refunder {
+  OrderId order;
+  Principal caller;
+  bool is_for_show = false;
+  bool is_holder = false;  // who may only give free tickets back
+};
+
+// The use cases decide this too. Asking early puts 401 before the errors of the body.
+asio::awaitable<tl::expected<Refunder, Response>> refunder_of(Context& context,
+                                                              const Request& request) {
+  auto asking_who = caller_or_operator(context, request);
+  const auto known = co_await std::move(asking_who);
+  if (!known) co_return tl::unexpected{known.error()};
+  const Principal& caller = *known;
+  const auto id = OrderId::parse(request.path_param("id"));
+  if (!id) co_return tl::unexpected{not_found()};
+  auto reading = result_of(read_sale(context.market, *id, context.deadline()));
+  const auto sale = co_await std::move(reading);
+  if (!sale) co_return tl::unexpected{problem(sale.error())};
+  const bool is_holder = !sale->is_refundable_by(caller);
+  const auto items = sale->order.state->items();
+  if (is_holder && std::none_of(items.begin(), items.end(),
+                                [](const LineItem& item) { return item.price == Money{}; }))
+    co_return tl::unexpected{not_authorized()};
+  Refunder refunder{*id, caller, sale->order.state->show.has_value(), is_holder};
+  co_return refunder;
+}
+
+// POST /api/orders/:id/refunds {ticketIds?, relist?}  ->  201 | 400 | 401 | 403 | 404 | 409 | 422 |
+// 503
 asio::awaitable<Response> post_refund(Context& context, const Request& request) {
-  auto accessing = access_sale(context, request);
+  auto accessing = refunder_of(context, request);
   const auto sale = co_await std::move(accessing);
   if (!sale) co_return sale.error();
-  // The service decides this too. Asking early puts 401 before the errors of the body.
-  if (!sale->is_refundable_by(sale->caller)) co_return not_authorized();
-  const Order::State& sold = *sale->order.state;
-  auto refund = read_refund_request(request, /*relists_by_default=*/sold.show.has_value());
+  auto refund = read_refund_request(request, /*relists_by_default=*/sale->is_for_show);
   if (!refund) co_return problem(refund.error());
   refund->seller = sale->caller.user;
   const auto key = key_of(request, context.options.idempotency_key_length_max);
   if (!key) co_return problem(Complaints{key.error()});
 
-  auto claiming =
-      result_of(usher::claim(context.market, refund_once(context, request, *key, sale->id, *refund),
-                             context.market.ids.new_payment_id(sale->id.slot()).bytes()));
+  auto claiming = result_of(
+      usher::claim(context.market, refund_once(context, request, *key, sale->order, *refund),
+                   context.market.ids.new_payment_id(sale->order.slot()).bytes()));
   const auto claim = co_await std::move(claiming);
   if (!claim) co_return problem(claim.error());
   refund->id = RefundId{claim->id};
   end_turn(request);
-  auto refunding = result_of(context.market.payments, &PaymentService::refund, sale->id, *refund,
-                             context.deadline());
+  auto refunding = sale->is_holder
+                       ? result_of(give_back(context.call_by(sale->caller), sale->order, *refund))
+                       : result_of(context.market.payments, &PaymentService::refund, sale->order,
+                                   *refund, context.deadline());
   const auto order = co_await std::move(refunding);
   if (!order) co_return problem(order.error());
   co_return refund_response(context, *order->state, refund->id);
@@ -72,7 +103,7 @@ asio::awaitable<Response> list_refunds(Context& context, const Request& request)
 }  // namespace
 
 void add_refund_routes(Routes& routes) {
-  routes.on("POST", "/api/orders/:id/refunds", post_refund)
+  routes.on("POST", "/api/orders/:id/refunds", post_refund, claims_key)
       .on("GET", "/api/orders/:id/refunds", list_refunds);
 }
 

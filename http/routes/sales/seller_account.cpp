@@ -160,7 +160,7 @@ asio::awaitable<std::optional<Response>> refuse_unready_seller(Context& context,
 
 void add_seller_account_routes(Routes& routes) {
   routes.on("GET", "/api/seller/account", get_payout_account)
-      .on("POST", "/api/seller/onboarding", post_onboarding);
+      .on("POST", "/api/seller/onboarding", post_onboarding, harmless_repeats);
 }
 
 }  // namespace usher::http

@@ -3,6 +3,7 @@
 
 #include "http/front/json.hpp"
 #include "http/routes/listing.hpp"
+#include "http/routes/occasions.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
@@ -12,10 +13,11 @@ namespace {
 
 constexpr std::string_view seller_sales_path = "/api/seller/sales";
 
-std::string sales_json(const std::vector<OrderRow>& rows, const Currency& currency) {
+std::string sales_json(const std::vector<OrderRow>& rows, const Currency& currency,
+                       const Occasions& shows) {
   return json_of([&](JsonWriter& json) {
     json.array(rows, [&](JsonWriter& out, const OrderRow& row) {
-      write_sale(out, row.id, row.state, {.is_seller = true}, currency);
+      write_sale(out, row.id, row.state, {.is_seller = true}, currency, shows);
     });
   });
 }
@@ -35,7 +37,9 @@ asio::awaitable<Response> list_seller_sales(Context& context, const Request& req
     if (!page) co_return list_problem(page.error());
     wanted->after = page->next;
     if (page->rows.empty() && page->next) continue;  // only unsold tickets so far
-    auto response = private_json(200, sales_json(page->rows, context.options.currency()));
+    auto dating = occasions_for(context, page->rows);
+    const Occasions shows = co_await std::move(dating);
+    auto response = private_json(200, sales_json(page->rows, context.options.currency(), shows));
     add_next_link(response, request, seller_sales_path, scope, page->next, context.options.pages);
     co_return response;
   }

@@ -140,6 +140,14 @@ tl::expected<Settlement, Complaints> read_settlement(const Request& request, con
   return settlement;
 }
 
+Response payment_response(const Context& context, const OrderId& id, const Order::State& order,
+                          const PaymentId& wanted) {
+  const Order::Payment* payment = order.find_payment(wanted);
+  if (!payment) return not_found();
+  return json_response(
+      200, json_of([&](JsonWriter& json) { write_payment(json, context, id, order, *payment); }));
+}
+
 // POST /api/admin/payments/:id/settle {orderId, verdict, charge?, note}  ->  200 | 400 | 401 | 404
 // What the operator has found out becomes an event of the order.
 asio::awaitable<Response> post_settlement(Context& context, const Request& request) {
@@ -155,17 +163,27 @@ asio::awaitable<Response> post_settlement(Context& context, const Request& reque
                            context.ask_options());
   const auto order = co_await std::move(asking);
   if (!order) co_return problem(order.error());
-  co_return json_response(200, json_of([&](JsonWriter& json) {
-                            write_payment(json, context, settlement->order, *order->state,
-                                          *order->state->find_payment(payment));
-                          }));
+  co_return payment_response(context, settlement->order, *order->state, payment);
+}
+
+asio::awaitable<Response> replay_settlement(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  const auto settlement = read_settlement(request, *body);
+  if (!settlement) co_return problem(settlement.error());
+  auto reading = get<Order>(context.market.orders, settlement->order, context.deadline());
+  const auto order = co_await std::move(reading);
+  if (!order) co_return problem(order.error());
+  co_return payment_response(context, settlement->order, *order->state,
+                             settlement->command.payment);
 }
 
 }  // namespace
 
 void add_settlement_routes(Routes& routes) {
   routes.on("GET", unsettled_path, list_unsettled)
-      .on("POST", "/api/admin/payments/:id/settle", post_settlement);
+      .on("POST", "/api/admin/payments/:id/settle", post_settlement,
+          replayed_by(replay_settlement));
 }
 
 }  // namespace usher::http

@@ -168,6 +168,8 @@ asio::awaitable<Response> put_seats(Context& context, const Request& request) {
   if (!show) co_return show.error();
   if (show->state->stage != Show::Stage::draft)
     co_return error_response(400, code::invalid_show, "Only the seats of a draft can be changed");
+  if (const auto version = required_version(request, *show->state); !version)
+    co_return version.error();
   const auto query = read_seat_query(request);
   if (!query) co_return problem(query.error());
   const auto upload = std::make_shared<SeatUpload>();
@@ -195,8 +197,17 @@ asio::awaitable<Response> put_seats(Context& context, const Request& request) {
   co_return co_await std::move(storing);
 }
 
+asio::awaitable<Response> replay_seats(Context& context, const Request& request) {
+  const auto query = read_seat_query(request);
+  const bool stores_nothing = query && (query->is_preview || query->is_columns_only);
+  return stores_nothing ? put_seats(context, request) : get_show(context, request);
+}
+
 }  // namespace
 
-void add_seat_import_routes(Routes& routes) { routes.on("PUT", "/api/shows/:id/seats", put_seats); }
+void add_seat_import_routes(Routes& routes) {
+  routes.on("PUT", "/api/shows/:id/seats", put_seats, Conditions::judged,
+            replayed_by(replay_seats));
+}
 
 }  // namespace usher::http

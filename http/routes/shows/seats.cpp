@@ -69,7 +69,8 @@ asio::awaitable<Response> get_plan(std::shared_ptr<Plans> plans, Context& contex
   auto response = json_response(200, {});
   response.shared_body = std::shared_ptr<const std::string>(*plan, &(*plan)->json);
   response.header("ETag", (*plan)->etag);
-  if (show->state->was_published) response.header("Cache-Control", "public, max-age=3600");
+  if (show->state->was_published && !show->state->is_taken_down)
+    response.header("Cache-Control", "public, max-age=3600");
   co_return response;
 }
 
@@ -138,7 +139,7 @@ void load_updates(Context* context, ShowId id, Updates::Value previous,
   const TimeMs deadline = context->deadline();
   market->shows.get(id, deadline, [=](const Answered<Seen<Show>>& show) {
     if (!show) return done(tl::unexpected(show.error()));
-    if (!show->state->was_published)
+    if (!show->state->was_published || show->state->is_taken_down)
       return done(tl::unexpected(Refusal{Rejection::not_found, 0, {}}));
     market->allocation.allocate(
         id, Allocator::ReadAvailability{true}, deadline,

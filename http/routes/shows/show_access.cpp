@@ -15,7 +15,7 @@ asio::awaitable<ShowLookup> visible_show(Context& context, const Request& reques
   auto reading = get<Show>(context.market.shows, *id, context.deadline());
   const auto show = co_await std::move(reading);
   if (!show) co_return tl::unexpected{problem(show.error())};
-  if (!show->state->was_published) {
+  if (!show->state->was_published || show->state->is_taken_down) {
     auto asking_who = current_session(context, request);
     const auto session = co_await std::move(asking_who);
     if (!session) co_return tl::unexpected{problem(session.error())};
@@ -34,6 +34,23 @@ asio::awaitable<ShowLookup> own_show(Context& context, const Request& request) {
   if (show && !may(session->user, Action::manage_show, show->state->seller))
     co_return tl::unexpected{not_authorized()};
   co_return show;
+}
+
+// A tag is the version, alone or as the first part of the show's ETag.
+tl::expected<std::optional<Version>, Response> required_version(const Request& request,
+                                                                const Show::State& show) {
+  if (request.headers.find("If-None-Match") || request.headers.find("If-Unmodified-Since"))
+    return tl::unexpected{
+        error_response(400, code::invalid_precondition, "Only If-Match is supported here")};
+  const std::string header = request.headers.joined("If-Match").value_or("*");
+  if (header == "*") return std::nullopt;
+  for (std::string_view list = is_etag_list(header) ? std::string_view{header} : "";
+       !list.empty();) {
+    const std::string_view tag = without_weakness(take_tag(list));
+    if (tag.substr(0, tag.find_first_of(".-\"", 1)) == '"' + std::to_string(show.version - 1))
+      return show.version;
+  }
+  return tl::unexpected{problem(Refusal{Rejection::stale_version, show.version, {}})};
 }
 
 asio::awaitable<Answered<Seen<Allocator>>> read_allocation(Context& context, FoundShow show,
@@ -60,6 +77,14 @@ asio::awaitable<Response> show_response(Context& context, const Request& request
   response.header(
       "ETag", '"' + std::to_string(show.state->version - 1) + '.' + hex_hash(response.body) + '"');
   co_return response;
+}
+
+asio::awaitable<Response> get_show(Context& context, const Request& request) {
+  auto finding = visible_show(context, request);
+  const auto show = co_await std::move(finding);
+  if (!show) co_return show.error();
+  auto answering = show_response(context, request, *show, 200);
+  co_return co_await std::move(answering);
 }
 
 Response show_problem(const Refusal& refusal) {

@@ -16,7 +16,7 @@ asio::awaitable<std::optional<ShowHead>> show_head(Context& context, const Reque
   if (!id) co_return std::nullopt;
   auto reading = get<Show>(context.market.shows, *id, context.deadline());
   const auto seen = co_await std::move(reading);
-  if (!seen || !seen->state->was_published) co_return std::nullopt;
+  if (!seen || !seen->state->was_published || seen->state->is_taken_down) co_return std::nullopt;
 
   const FoundShow show{*id, seen->state};
   auto counting = read_allocation(context, show, Allocator::ReadAvailability{});

@@ -1,4 +1,8 @@
 // Lists of shows: the public search, and a seller's own.
+#include <algorithm>
+#include <array>
+
+#include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "http/front/json.hpp"
 #include "http/front/text.hpp"
@@ -52,20 +56,31 @@ Validated<ShowSearch> read_show_search(const Context& context, const Request& re
   return search;
 }
 
-Response show_list(const Context& context, const Request& request, std::string_view path,
-                   const ListScope& scope, const Page<ShowRow>& page) {
+asio::awaitable<Response> show_list(Context& context, const Request& request, std::string_view path,
+                                    const ListScope& scope, const Page<ShowRow>& page) {
+  std::vector<ShowId> listed;
+  for (const ShowRow& row : page.rows)
+    if (row.state.is_listed()) listed.push_back(row.id);
+  auto reading =
+      result_of(context.market.allocation, &AllocationService::sold_out_among, std::move(listed));
+  const auto sold_out = co_await std::move(reading);
+  if (!sold_out) co_return problem(sold_out.error());
   const auto write_one = [&](JsonWriter& json, const ShowRow& row) {
-    write_show(json,
-               {row.id, row.state, nullptr, context.options.currency(), context.market.now()});
+    const bool is_sold_out =
+        std::find(sold_out->begin(), sold_out->end(), row.id) != sold_out->end();
+    write_show(json, {row.id, row.state, nullptr, context.options.currency(), context.market.now(),
+                      is_sold_out});
   };
   auto response =
       json_response(200, json_of([&](JsonWriter& json) { json.array(page.rows, write_one); }));
-  if (!page.next) return response;
-  Query query{{"after", cursor_in(scope, *page.next)}};
-  for (const std::string_view name : {"limit", "q", "from", "to"})
+  if (!page.next) co_return response;
+  Query query;
+  query.emplace_back("after", cursor_in(scope, *page.next));
+  static constexpr std::array<std::string_view, 4> kept{"limit", "q", "from", "to"};
+  for (const std::string_view name : kept)
     query.emplace_back(name, request.query_param(name).value_or(""));
   response.header("Link", next_link(path, query));
-  return response;
+  co_return response;
 }
 
 asio::awaitable<Response> list_shows(Context& context, const Request& request) {
@@ -77,7 +92,8 @@ asio::awaitable<Response> list_shows(Context& context, const Request& request) {
   auto reading = result_of(context.market.shows, &ShowService::search, *search);
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
-  co_return show_list(context, request, path, scope, *page);
+  auto rendering = show_list(context, request, path, scope, *page);
+  co_return co_await std::move(rendering);
 }
 
 asio::awaitable<Response> list_my_shows(Context& context, const Request& request) {
@@ -91,7 +107,8 @@ asio::awaitable<Response> list_my_shows(Context& context, const Request& request
   auto reading = result_of(context.market.shows, &ShowService::shows_of, session->user, *wanted);
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
-  auto response = show_list(context, request, path, scope, *page);
+  auto rendering = show_list(context, request, path, scope, *page);
+  auto response = co_await std::move(rendering);
   response.header("Cache-Control", "private, no-cache");
   co_return response;
 }

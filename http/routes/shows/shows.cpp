@@ -1,12 +1,15 @@
-// One show: create, read, edit, publish, stop and cancel.
+// One show: create, read, edit, publish, stop, cancel and take down.
 #include <algorithm>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/listings/hidden_listings.hpp"
 #include "actors/market/shows/calendar.hpp"
+#include "actors/market/shows/show_control.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/shows/show_form.hpp"
 #include "http/routes/accounts/access.hpp"
+#include "http/routes/repeats.hpp"
 #include "http/routes/sales/seller_account.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/routes/shows/show_access.hpp"
@@ -16,6 +19,19 @@ namespace usher::http {
 namespace {
 
 constexpr int show_edit_attempts_max = 5;
+
+asio::awaitable<std::optional<Response>> refuse_over_quota(Context& context, UserId seller,
+                                                           ShowId id, bool is_repeat) {
+  auto counting = result_of(require_show_quota(context.call_by(std::move(seller))));
+  const auto within = co_await std::move(counting);
+  if (within) co_return std::nullopt;
+  if (is_repeat) {
+    auto reading = get<Show>(context.market.shows, id, context.deadline());
+    const auto created = co_await std::move(reading);
+    if (created) co_return std::nullopt;
+  }
+  co_return problem(within.error());
+}
 
 asio::awaitable<Response> post_show(Context& context, const Request& request) {
   const auto body = parse_body(request, context.options.body);
@@ -37,6 +53,9 @@ asio::awaitable<Response> post_show(Context& context, const Request& request) {
   const auto claim = co_await std::move(claiming);
   if (!claim) co_return problem(claim.error());
   const ShowId id = aligned_show_id(claim->id);
+  auto counting = refuse_over_quota(context, session->user, id, claim->is_repeat);
+  const auto refusal = co_await std::move(counting);
+  if (refusal) co_return *refusal;
   auto creating = ask<Show>(context.market.shows, id, create, context.ask_options());
   const auto show = co_await std::move(creating);
   if (!show) co_return show_problem(show.error());
@@ -46,33 +65,10 @@ asio::awaitable<Response> post_show(Context& context, const Request& request) {
   co_return response;
 }
 
-asio::awaitable<Response> get_show(Context& context, const Request& request) {
-  auto finding = visible_show(context, request);
-  const auto show = co_await std::move(finding);
-  if (!show) co_return show.error();
-  auto answering = show_response(context, request, *show, 200);
-  co_return co_await std::move(answering);
-}
-
-// A tag is the version, alone or as the first part of the show's ETag.
-bool allows_show_version(const Request& request, Version version) {
-  const std::string header = request.headers.joined("If-Match").value_or("*");
-  if (header == "*") return true;
-  if (!is_etag_list(header)) return false;
-  for (std::string_view list = header; !list.empty();) {
-    const std::string_view tag = without_weakness(take_tag(list));
-    if (tag.substr(0, tag.find_first_of(".-\"", 1)) == '"' + std::to_string(version - 1))
-      return true;
-  }
-  return false;
-}
-
 // The body is merged into the version that was read, so only that version may be replaced.
 asio::awaitable<Response> put_show(Context& context, const Request& request) {
   const auto body = parse_body(request, context.options.body);
   if (!body) co_return problem(body.error());
-  if (request.headers.find("If-None-Match") || request.headers.find("If-Unmodified-Since"))
-    co_return error_response(400, code::invalid_precondition, "Only If-Match is supported here");
   for (int attempt = 1;; ++attempt) {
     auto finding = own_show(context, request);
     const auto show = co_await std::move(finding);
@@ -80,8 +76,7 @@ asio::awaitable<Response> put_show(Context& context, const Request& request) {
     const Show::State& state = *show->state;
     const auto form = read_show_form(request.body, &state, context.options.validation);
     if (!form) co_return problem(form.error());
-    if (!allows_show_version(request, state.version))
-      co_return problem(Refusal{Rejection::stale_version, state.version, {}});
+    if (const auto version = required_version(request, state); !version) co_return version.error();
 
     const Show::Edit edit{state.seller, form->details, form->categories};
     const AskOptions options{context.deadline(), state.version};
@@ -107,6 +102,8 @@ asio::awaitable<Response> move_show(Show::Stage stage, Context& context, const R
   auto finding = by_operator ? visible_show(context, request) : own_show(context, request);
   const auto show = co_await std::move(finding);
   if (!show) co_return show.error();
+  const auto version = required_version(request, *show->state);
+  if (!version) co_return version.error();
   if (stage == Show::Stage::published && context.options.connect && takes_money(*show->state)) {
     auto checking = refuse_unready_seller(context, show->state->seller);
     const auto refusal = co_await std::move(checking);
@@ -120,11 +117,37 @@ asio::awaitable<Response> move_show(Show::Stage stage, Context& context, const R
     if (refusal) co_return *refusal;
     command.by.reset();
   }
-  auto moving = ask<Show>(context.market.shows, show->id, command, context.ask_options());
+  const AskOptions options{context.deadline(), *version};
+  auto moving = ask<Show>(context.market.shows, show->id, command, options);
   const auto moved = co_await std::move(moving);
   if (!moved) co_return show_problem(moved.error());
   auto answering = show_response(context, request, {show->id, moved->state}, 200);
   co_return co_await std::move(answering);
+}
+
+// DELETE /api/admin/shows/:id {reason}  ->  204 | 400 | 401 | 404 | 412 | 503
+asio::awaitable<Response> delete_show(Context& context, const Request& request) {
+  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+  const auto id = ShowId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  auto reading = get<Show>(context.market.shows, *id, context.deadline());
+  const auto show = co_await std::move(reading);
+  if (!show) co_return problem(show.error());
+  const auto version = required_version(request, *show->state);
+  if (!version) co_return version.error();
+  auto auditing = refuse_unless_audited(context, request, AuditAction::take_down_show, id->hex());
+  const auto refusal = co_await std::move(auditing);
+  if (refusal) co_return *refusal;
+  const AskOptions options{context.deadline(), *version};
+  auto removing = ask<Show>(context.market.shows, *id, Show::TakeDown{}, options);
+  const auto removed = co_await std::move(removing);
+  if (!removed) co_return problem(removed.error());
+  hide_show(*id);
+  // It is answered with the allocator's first batch, which has all tickets of a small show.
+  const FoundShow found{*id, removed->state};
+  auto following = read_allocation(context, found, Allocator::ReadAvailability{});
+  static_cast<void>(co_await std::move(following));
+  co_return no_content();
 }
 
 asio::awaitable<Response> get_show_calendar(Context& context, const Request& request) {
@@ -141,12 +164,17 @@ asio::awaitable<Response> get_show_calendar(Context& context, const Request& req
 }  // namespace
 
 void add_show_routes(Routes& routes) {
-  routes.on("POST", "/api/shows", post_show)
+  const Repeats as_it_is = replayed_by(get_show);
+  const auto moving = [](Show::Stage stage) { return std::bind_front(move_show, stage); };
+  routes.on("POST", "/api/shows", post_show, claims_key)
       .on("GET", "/api/shows/:id", get_show)
-      .on("PUT", "/api/shows/:id", put_show, Conditions::judged)
-      .on("POST", "/api/shows/:id/publish", std::bind_front(move_show, Show::Stage::published))
-      .on("POST", "/api/shows/:id/stop", std::bind_front(move_show, Show::Stage::stopped))
-      .on("POST", "/api/shows/:id/cancel", std::bind_front(move_show, Show::Stage::cancelled))
+      .on("PUT", "/api/shows/:id", put_show, Conditions::judged, as_it_is)
+      .on("POST", "/api/shows/:id/publish", moving(Show::Stage::published), Conditions::judged,
+          as_it_is)
+      .on("POST", "/api/shows/:id/stop", moving(Show::Stage::stopped), Conditions::judged, as_it_is)
+      .on("POST", "/api/shows/:id/cancel", moving(Show::Stage::cancelled), Conditions::judged,
+          as_it_is)
+      .on("DELETE", "/api/admin/shows/:id", delete_show, Conditions::judged)
       .on("GET", "/api/shows/:id/calendar.ics", get_show_calendar);
   add_show_list_routes(routes);
   add_show_seat_routes(routes);

@@ -67,11 +67,18 @@ asio::awaitable<Response> use_waiting_list(Context& context, const Request& requ
   co_return private_json(joins ? 201 : 200, std::move(body));
 }
 
+asio::awaitable<Response> replay_joining(Context& context, const Request& request) {
+  Request read = request;
+  read.method = "GET";
+  auto reading = use_waiting_list(context, read);
+  co_return co_await std::move(reading);
+}
+
 }  // namespace
 
 void add_waiting_list_routes(Routes& routes) {
   routes.on("GET", "/api/shows/:id/waiting-list", use_waiting_list)
-      .on("POST", "/api/shows/:id/waiting-list", use_waiting_list)
+      .on("POST", "/api/shows/:id/waiting-list", use_waiting_list, replayed_by(replay_joining))
       .on("DELETE", "/api/shows/:id/waiting-list", use_waiting_list);
 }
 

@@ -71,9 +71,9 @@ void add_waiting_room_routes(Routes& routes) {
   const auto route = [](WaitingRoom::Action action) {
     return std::bind_front(room_routes::queue, action);
   };
-  routes.on("POST", "/api/shows/:id/queue", route(WaitingRoom::Action::join))
+  routes.on("POST", "/api/shows/:id/queue", route(WaitingRoom::Action::join), harmless_repeats)
       .on("GET", "/api/shows/:id/queue", route(WaitingRoom::Action::check))
-      .on("DELETE", "/api/shows/:id/queue", route(WaitingRoom::Action::leave));
+      .on("DELETE", "/api/shows/:id/queue", route(WaitingRoom::Action::leave), harmless_repeats);
 }
 
 }  // namespace usher::http

@@ -4,17 +4,10 @@
 
 #include "actors/market/shows/local_time.hpp"
 #include "http/front/json.hpp"
+#include "http/views/occasion_view.hpp"
 
 namespace usher::http {
 namespace {
-
-void write_show_time(JsonWriter& json, const std::string& name, std::optional<TimeMs> time,
-                     const std::string& zone) {
-  if (time)
-    json.field(name, local_time_text(*time, zone)).field(name + "Utc", iso_time(*time));
-  else
-    json.key(name).null().key(name + "Utc").null();
-}
 
 std::optional<std::uint64_t> unless_zero(std::uint64_t number) {
   return number == 0 ? std::nullopt : std::optional{number};
@@ -86,6 +79,11 @@ void write_show(JsonWriter& json, const ShowView& view) {
   json.field("venue", details.venue).field("organizer", details.organizer);
   json.field("timeZone", details.time_zone);
   write_show_time(json, "startsAt", details.starts_at, details.time_zone);
+  const Occasion occasion = details.occasion();
+  json.field("address", occasion.address);
+  write_show_time(json, "doorsAt", occasion.doors_at, details.time_zone);
+  write_show_time(json, "endsAt", occasion.end(), details.time_zone);
+  json.field("hasDefaultEnd", !occasion.ends_at);
   write_show_time(json, "saleOpensAt", details.sale_opens_at, details.time_zone);
   write_show_time(json, "saleClosesAt", details.sale_closes_at, details.time_zone);
   json.field("limitPerBuyer", unless_zero(details.limit_per_buyer));
@@ -94,6 +92,9 @@ void write_show(JsonWriter& json, const ShowView& view) {
   json.field("resaleCapPercent", details.resale_cap_percent);
   json.field("seats", show.plan.seats()).field("capacity", total_capacity(show));
   if (view.availability) json.field("available", view.availability->total.free);
+  json.field("soldOut", show.is_listed() && (view.availability ? view.availability->total.free == 0
+                                                               : view.is_sold_out));
+  if (show.is_taken_down) json.field("takenDown", true);
   if (show.stage == Show::Stage::cancelled)
     json.field("cancellationFinished", show.cancellation_finished);
   json.key("categories").begin_array();
@@ -109,11 +110,17 @@ std::string show_schema_json(const ShowView& view, std::string_view url) {
     json.field("name", details.title).field("description", details.description);
     if (!url.empty()) json.field("url", url);
     json.field("startDate", offset_time_text(details.starts_at, details.time_zone));
+    const Occasion occasion = details.occasion();
+    json.field("endDate", offset_time_text(occasion.end(), details.time_zone));
+    if (occasion.doors_at)
+      json.field("doorTime", offset_time_text(*occasion.doors_at, details.time_zone));
     json.key("eventStatus")
         .text(view.show.stage == Show::Stage::cancelled ? "https://schema.org/EventCancelled"
                                                         : "https://schema.org/EventScheduled");
     json.key("location").begin_object().field("@type", "Place");
-    json.field("name", details.venue).field("address", details.venue).end_object();
+    json.field("name", details.venue)
+        .field("address", details.address.value_or(details.venue))
+        .end_object();
     if (!details.organizer.empty()) {
       json.key("organizer").begin_object().field("@type", "Organization");
       json.field("name", details.organizer).end_object();

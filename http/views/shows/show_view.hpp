@@ -16,6 +16,7 @@ struct ShowView {
   const Availability* availability;  // null: the counts are left out
   const Currency& currency;
   TimeMs now;
+  bool is_sold_out = false;  // used if there is no availability
 
   // Zero for a category that is newer than the availability.
   [[nodiscard]] QuotaCounts counts_of(std::size_t category) const;

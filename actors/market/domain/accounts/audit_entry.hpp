@@ -20,9 +20,11 @@ enum class AuditAction : std::uint8_t {
   block,
   unblock,
   take_down,
-  cancel_show
+  cancel_show,
+  take_down_show,  // this and the next need cluster version 13
+  end_hold,
 };
-constexpr AuditAction last_of(AuditAction) { return AuditAction::cancel_show; }
+constexpr AuditAction last_of(AuditAction) { return AuditAction::end_hold; }
 
 struct AuditEntry {
   using Key = AuditId;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "actors/market/domain/rejection.hpp"
+
 namespace usher {
 
 std::string_view name_of(MailKind kind) {
@@ -15,7 +17,11 @@ std::string_view name_of(MailKind kind) {
                                 "show_cancelled",
                                 "waiting_list_offer",
                                 "transfer_received",
-                                "transfer_sent"};
+                                "transfer_sent",
+                                "show_changed",
+                                "hold_ended",
+                                "ticket_voided",
+                                "resale_ended"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }
@@ -28,9 +34,17 @@ std::string_view name_of(MailOutcome outcome) {
 
 Mail::Decision Mail::decide(const State* state, const Command& command, TimeMs now) {
   if (!state) return reject(rejections::not_found);
+  if (std::holds_alternative<Resend>(command)) {
+    if (!state->can_be_resent(now)) return reject(Rejection::mail_not_resendable);
+    if (!state->outcome && state->attempts == 0) return Accepted<Event, Effect>{};
+    return Accepted<Event, Effect>{{Requeued{now}}, {}};
+  }
   if (state->outcome) return Accepted<Event, Effect>{};
-  if (const auto* finish = std::get_if<Finish>(&command))
-    return Accepted<Event, Effect>{{Finished{finish->outcome}}, {}};
+  if (const auto* finish = std::get_if<Finish>(&command)) {
+    Finished finished{finish->outcome};
+    if (finish->error) finished.failure = Failed{*finish->error, now};
+    return Accepted<Event, Effect>{{std::move(finished)}, {}};
+  }
   const std::string& error = std::get<Defer>(command).error;
   const DurationMs delay =
       error == over_limit
@@ -48,8 +62,15 @@ Mail::State Mail::evolve(const State* state, const Event& event) {
     ++next.attempts;
     next.error = deferred->error;
     next.due = deferred->due;
+  } else if (const auto* finished = std::get_if<Finished>(&event)) {
+    next.outcome = finished->outcome;
+    if (finished->failure) {
+      next.error = finished->failure->error;
+      next.failed_at = finished->failure->at;
+    }
   } else {
-    next.outcome = std::get<Finished>(event).outcome;
+    const TimeMs at = std::get<Requeued>(event).at;
+    next = {std::move(next.request), at, at, 0, {}, std::nullopt};
   }
   return next;
 }

@@ -12,6 +12,7 @@
 
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/money.hpp"
+#include "actors/runtime/model/added_field.hpp"
 #include "actors/runtime/model/decision.hpp"
 #include "actors/runtime/model/reminder.hpp"
 
@@ -31,8 +32,13 @@ enum class MailKind : std::uint8_t {
   waiting_list_offer,  // id of the order that holds the tickets, title, quantity, until
   transfer_received,   // with the PDF: ticket id, title
   transfer_sent,       // ticket id, title
+  // The rest need cluster version 13.
+  show_changed,   // to a holder, with the PDF: order id, title
+  hold_ended,     // to the buyer: order id, title, quantity
+  ticket_voided,  // to a holder who got it by transfer: ticket id, title
+  resale_ended,   // to the reseller: ticket id, title
 };
-constexpr MailKind last_of(MailKind) { return MailKind::transfer_sent; }
+constexpr MailKind last_of(MailKind) { return MailKind::resale_ended; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
@@ -46,7 +52,8 @@ constexpr MailKind last_of(MailKind) { return MailKind::transfer_sent; }
 [[nodiscard]] constexpr bool is_essential(MailKind kind) {
   return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
          kind == MailKind::refund || kind == MailKind::show_cancelled ||
-         kind == MailKind::waiting_list_offer;
+         kind == MailKind::waiting_list_offer || kind == MailKind::show_changed ||
+         kind == MailKind::ticket_voided;
 }
 
 struct MailRequest {
@@ -87,9 +94,15 @@ struct Mail {
   };
   struct Finish {
     MailOutcome outcome = MailOutcome::sent;
+    AddedField<std::string, 13> error = {};  // set: it stays in the operator's list of failed mail
     bool operator==(const Finish&) const = default;
   };
-  using Command = std::variant<Defer, Finish>;
+  // Puts a failed mail back into the outbox, and makes a waiting one due now.
+  struct Resend {
+    static constexpr std::uint16_t since = 13;
+    bool operator==(const Resend&) const = default;
+  };
+  using Command = std::variant<Defer, Finish, Resend>;
 
   struct Queued {
     MailRequest request;
@@ -101,11 +114,21 @@ struct Mail {
     TimeMs due = 0;
     bool operator==(const Deferred&) const = default;
   };
+  struct Failed {
+    std::string error;
+    TimeMs at = 0;
+    bool operator==(const Failed&) const = default;
+  };
   struct Finished {
     MailOutcome outcome = MailOutcome::sent;
+    AddedField<Failed, 13> failure = {};
     bool operator==(const Finished&) const = default;
   };
-  using Event = std::variant<Queued, Deferred, Finished>;
+  struct Requeued {
+    TimeMs at = 0;
+    bool operator==(const Requeued&) const = default;
+  };
+  using Event = std::variant<Queued, Deferred, Finished, Requeued>;
 
   struct State {
     MailRequest request;
@@ -114,7 +137,13 @@ struct Mail {
     std::uint64_t attempts = 0;
     std::string error;
     std::optional<MailOutcome> outcome;
+    AddedField<TimeMs, 13> failed_at = {};
     bool operator==(const State&) const = default;
+
+    // A link or an offer that has expired is of no use to its recipient.
+    [[nodiscard]] bool can_be_resent(TimeMs now) const {
+      return (!outcome || failed_at) && (request.until == 0 || now < request.until);
+    }
   };
 
   using Effect = std::monostate;

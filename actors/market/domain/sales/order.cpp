@@ -174,8 +174,7 @@ Order::Decision handle(const Order::State& order, const Order::LetGo& let_go, Ti
   return accept({cancelled(order, Order::Reason::payment_unclear, now)});
 }
 
-Order::Decision handle(const Order::State& order, const Order::Cancel& cancel, TimeMs now) {
-  if (!may(cancel.by, Action::cancel_order, order.buyer)) return reject(Rejection::not_owner);
+Order::Decision cancel_for(Order::Reason reason, const Order::State& order, TimeMs now) {
   switch (order.status) {
     case Status::cancelled:
       return accept({});  // a retry
@@ -186,12 +185,38 @@ Order::Decision handle(const Order::State& order, const Order::Cancel& cancel, T
         return accept({Order::PaymentDeclined{order.buyer, challenged->id,
                                               std::string{Order::written_off_reason},
                                               std::string{decline::authentication_required}},
-                       cancelled(order, Order::Reason::by_buyer, now)});
+                       cancelled(order, reason, now)});
       return reject(Rejection::payment_in_flight);  // O2
     case Status::created:
       break;
   }
-  return accept({cancelled(order, Order::Reason::by_buyer, now)});
+  return accept({cancelled(order, reason, now)});
+}
+
+Order::Decision handle(const Order::State& order, const Order::Cancel& cancel, TimeMs now) {
+  if (!may(cancel.by, Action::cancel_order, order.buyer)) return reject(Rejection::not_owner);
+  return cancel_for(Order::Reason::by_buyer, order, now);
+}
+
+Order::Decision handle(const Order::State& order, const Order::EndHold& end, TimeMs now) {
+  return cancel_for(end.by_operator ? Order::Reason::by_operator : Order::Reason::by_seller, order,
+                    now);
+}
+
+Order::Decision handle(const Order::State& order, const Order::LimitDeadline& limit, TimeMs) {
+  const bool follows_show = order.resale || (order.show && order.show->is_offer);
+  if (!follows_show || order.has_ended() || order.deadline <= limit.latest) return accept({});
+  return accept({Order::DeadlineMoved{order.buyer, limit.latest}});
+}
+
+Order::Decision handle(const Order::State& order, const Order::TellOfChange& tell, TimeMs) {
+  if (order.status == Status::cancelled || order.is_called_off || order.placed_at > tell.changed_at)
+    return accept({});
+  if (const auto& told = order.told;
+      told && told->changed_at >= tell.changed_at &&
+      std::count(told->holders.begin(), told->holders.end(), tell.holder) > 0)
+    return accept({});
+  return accept({Order::ShowChanged{order.buyer, tell.changed_at, tell.holder}});
 }
 
 Order::Decision handle(const Order::State& order, const Order::Observe& observed, TimeMs now) {
@@ -392,6 +417,8 @@ void set_off(const Order::State&, const Order::TransferReversed&, Effects&) {}
 void set_off(const Order::State&, const Order::RecheckScheduled&, Effects&) {}
 void set_off(const Order::State&, const Order::TicketResold&, Effects&) {}
 void set_off(const Order::State&, const Order::CalledOff&, Effects&) {}
+void set_off(const Order::State&, const Order::DeadlineMoved&, Effects&) {}
+void set_off(const Order::State&, const Order::ShowChanged&, Effects&) {}
 
 // ---- events
 
@@ -521,6 +548,14 @@ void apply(Order::State& order, const Order::RecheckScheduled& e) {
 void apply(Order::State& order, const Order::TicketResold& e) { order.resold.push_back(e.resale); }
 
 void apply(Order::State& order, const Order::CalledOff&) { order.is_called_off = true; }
+
+void apply(Order::State& order, const Order::DeadlineMoved& e) { order.deadline = e.deadline; }
+
+void apply(Order::State& order, const Order::ShowChanged& e) {
+  if (!order.told || order.told->changed_at != e.changed_at)
+    order.told = Order::ToldOfChange{e.changed_at, {}};
+  order.told->holders.push_back(e.holder);
+}
 
 // When the payment wants the reminder, if it does.
 std::optional<TimeMs> due_for(const Order::State& order, const Order::Payment& payment,

@@ -34,6 +34,7 @@
 #include "actors/market/domain/reminder_name.hpp"
 #include "actors/market/domain/sales/order_parts.hpp"
 #include "actors/market/domain/sales/payment.hpp"
+#include "actors/runtime/model/added_field.hpp"
 #include "actors/runtime/model/decision.hpp"
 
 namespace usher {
@@ -67,6 +68,8 @@ struct Order {
     expired = 2,
     payment_unclear = 3,  // writes the payment in flight off
     show_cancelled = 4,
+    by_seller = 5,
+    by_operator = 6,
   };
 
   // The ticket as it was when it was reserved; `version` is the ticket's version before that.
@@ -142,6 +145,7 @@ struct Order {
     bool by_operator = false;
     std::vector<TicketId> tickets = {};  // empty: all that are not refunded yet
     bool relist = false;
+    AddedField<bool, 13> by_holder = {};  // then it names its tickets, and all must be free
     bool operator==(const RequestRefund&) const = default;
   };
   // The charges API has no record of the payment. It may still complete it, so the payment is
@@ -164,9 +168,27 @@ struct Order {
   struct CallOff {  // its show is cancelled
     bool operator==(const CallOff&) const = default;
   };
-  using Command =
-      std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, Cancel, Remind,
-                   LetGo, Observe, RequestRefund, ChargeNotFound, Place, NoteResale, CallOff>;
+  struct EndHold {  // as Cancel; the caller has checked who asks
+    static constexpr std::uint16_t since = 13;
+    bool by_operator = false;  // otherwise by the seller
+    bool operator==(const EndHold&) const = default;
+  };
+  // Brings the deadline of a resale or of a waiting-list offer forward. Other orders ignore it.
+  struct LimitDeadline {
+    static constexpr std::uint16_t since = 13;
+    TimeMs latest = 0;
+    bool operator==(const LimitDeadline&) const = default;
+  };
+  // Each holder of the order's tickets is told once of each change of the show since the order.
+  struct TellOfChange {
+    static constexpr std::uint16_t since = 13;
+    TimeMs changed_at = 0;
+    UserId holder;
+    bool operator==(const TellOfChange&) const = default;
+  };
+  using Command = std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, Cancel,
+                               Remind, LetGo, Observe, RequestRefund, ChargeNotFound, Place,
+                               NoteResale, CallOff, EndHold, LimitDeadline, TellOfChange>;
 
   // ---- events: each names the buyer, so that the feed can be filtered by one record
   struct Placed {
@@ -282,10 +304,21 @@ struct Order {
     UserId buyer;
     bool operator==(const CalledOff&) const = default;
   };
-  using Event =
-      std::variant<Placed, PaymentStarted, PaymentDeclined, Paid, Cancelled, RefundDue, Refunded,
-                   RefundRefused, OperatorSettled, IntentChanged, RefundChanged, DisputeChanged,
-                   TransferReversed, TicketReturned, RecheckScheduled, TicketResold, CalledOff>;
+  struct DeadlineMoved {
+    UserId buyer;
+    TimeMs deadline = 0;
+    bool operator==(const DeadlineMoved&) const = default;
+  };
+  struct ShowChanged {
+    UserId buyer;
+    TimeMs changed_at = 0;
+    UserId holder;  // who is told
+    bool operator==(const ShowChanged&) const = default;
+  };
+  using Event = std::variant<Placed, PaymentStarted, PaymentDeclined, Paid, Cancelled, RefundDue,
+                             Refunded, RefundRefused, OperatorSettled, IntentChanged, RefundChanged,
+                             DisputeChanged, TransferReversed, TicketReturned, RecheckScheduled,
+                             TicketResold, CalledOff, DeadlineMoved, ShowChanged>;
 
   // ---- state
   enum class PaymentStatus : std::uint8_t {
@@ -322,6 +355,11 @@ struct Order {
     // Whether it is one that the order's reminder of this name is about.
     [[nodiscard]] bool is_in_doubt(ReminderName kind) const;
   };
+  struct ToldOfChange {
+    TimeMs changed_at = 0;
+    std::vector<UserId> holders;
+    bool operator==(const ToldOfChange&) const = default;
+  };
   struct State {
     Bought ticket;
     UserId buyer;
@@ -335,12 +373,17 @@ struct Order {
     std::optional<OrderedResale> resale = {};
     std::vector<TicketResale> resold = {};
     bool is_called_off = false;
+    AddedField<ToldOfChange, 13> told = {};  // of the show's latest change
     bool operator==(const State&) const = default;
     [[nodiscard]] bool has_ended() const {
       return status == Status::complete || status == Status::cancelled;
     }
     [[nodiscard]] const Payment* find_payment(const PaymentId& id) const;
     [[nodiscard]] std::vector<LineItem> items() const;
+    [[nodiscard]] std::size_t places() const { return show ? show->seats.size() : 1; }
+    [[nodiscard]] std::optional<ShowId> show_id() const {
+      return show ? std::optional{show->id} : std::nullopt;
+    }
     [[nodiscard]] Money total() const;
     [[nodiscard]] const Payment* captured_payment() const;    // null unless complete
     [[nodiscard]] const Payment* challenged_payment() const;  // null unless a challenge is open

@@ -218,6 +218,7 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
   const auto& refunds = payment->refunds;
   Refund refund{.id = request.refund, .relist = request.relist, .at = now};
   if (request.by_operator) refund.origin = Refund::Origin::shop_operator;
+  if (request.by_holder) refund.origin = Refund::Origin::holder;
   std::int64_t prices = 0;
   std::int64_t stays_paid = 0;
   for (const LineItem& item : items) {
@@ -236,6 +237,9 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
                             (has_refund_in(*payment, Refund::Status::failed) ? stays_paid : 0);
   refund.amount.minor = std::min(std::max<std::int64_t>(most, 0),
                                  std::max(prices, order.amounts().owed.minor - in_flight));
+  if (request.by_holder && (prices != 0 || request.tickets.empty()))
+    return reject(Rejection::not_owner);
+  if (request.by_holder) refund.amount = {};
   const bool are_free = prices == 0 && !refund.tickets.empty();
   if (refund.amount.minor <= 0 && !are_free) return change.finish();
   if (is_disputed(*payment)) return reject(Rejection::payment_disputed);

@@ -61,6 +61,7 @@ struct Refund {
     manual = 5,     // the operator returned the money outside the gateway
     resale = 6,     // pays the buyer for a ticket that was sold on
     show_cancelled = 7,
+    holder = 8,  // gave a free ticket back
   };
   // Only advances. A bank can return a refund, so `failed` may follow `succeeded`.
   enum class Status : std::uint8_t { requested = 1, pending = 2, succeeded = 3, failed = 4 };
@@ -179,7 +180,7 @@ enum class SyncTopic : std::uint8_t { payment, refunds, disputes };
 
 constexpr PaymentMode last_of(PaymentMode) { return PaymentMode::live; }
 constexpr Intent::Phase last_of(Intent::Phase) { return Intent::Phase::closed; }
-constexpr Refund::Origin last_of(Refund::Origin) { return Refund::Origin::show_cancelled; }
+constexpr Refund::Origin last_of(Refund::Origin) { return Refund::Origin::holder; }
 constexpr Refund::Status last_of(Refund::Status) { return Refund::Status::failed; }
 constexpr Dispute::Status last_of(Dispute::Status) { return Dispute::Status::won; }
 constexpr GatewayEndpoint last_of(GatewayEndpoint) { return GatewayEndpoint::reports; }

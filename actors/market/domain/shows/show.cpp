@@ -63,6 +63,10 @@ std::string fault_of_category(const Show::State& show, const Show::CategoryIndex
 std::string fault_of(Show::State show) {
   if (show.details.sale_opens_at >= show.sale_closes_at())
     return "The sale must open before it closes";
+  if (show.details.ends_at && *show.details.ends_at <= show.details.starts_at)
+    return "The show must end after it starts";
+  if (show.details.doors_at && *show.details.doors_at > show.details.starts_at)
+    return "The doors must not open after the show starts";
   if (show.categories.size() > Show::categories_max)
     return "A show can have at most " + std::to_string(Show::categories_max) + " categories";
   const Show::CategoryIndex index{show.categories};
@@ -97,6 +101,11 @@ Outcome handle(const Show::State& show, const Show::Create& create, TimeMs) {
   return Events{};
 }
 
+bool concerns_tickets(const Show::Details& before, const Show::Details& after) {
+  return before.occasion() != after.occasion() || before.sale_closes_at != after.sale_closes_at ||
+         before.resale_cap_percent != after.resale_cap_percent;
+}
+
 Outcome handle(const Show::State& show, const Show::Edit& edit, TimeMs now) {
   if (!may(edit.by, Action::manage_show, show.seller)) return refused(Rejection::not_owner);
   if (show.stage == Stage::cancelled) return invalid("A cancelled show cannot be edited");
@@ -117,7 +126,10 @@ Outcome handle(const Show::State& show, const Show::Edit& edit, TimeMs now) {
   for (std::size_t i = 0; i < wanted.size(); ++i)
     if (is_added[i]) ordered.push_back(wanted[i]);
   if (edit.details == show.details && ordered == show.categories) return Events{};
-  return checked(&show, Show::Edited{edit.details, std::move(ordered), now});
+  Show::Edited edited{edit.details, std::move(ordered), now};
+  if (show.was_published && concerns_tickets(show.details, edit.details))
+    edited.follows_up = edit.follows_up;
+  return checked(&show, std::move(edited));
 }
 
 Show::PlanAdopted adoption(Categories categories, std::vector<Show::SeatGroup> groups) {
@@ -156,7 +168,8 @@ Outcome handle(const Show::State& show, const Show::MoveTo& move, TimeMs now) {
   if (show.stage == Stage::cancelled) return invalid("The show is cancelled");
   if (move.stage == Stage::draft) return invalid("A published show cannot become a draft again");
   if (move.stage == Stage::stopped && !show.was_published) return invalid("A draft is not on sale");
-  const Show::Moved moved{move.stage, now};
+  Show::Moved moved{move.stage, now};
+  if (show.was_published && move.stage != Stage::cancelled) moved.follows_up = move.follows_up;
   if (move.stage != Stage::published) return Events{moved};
   if (now >= show.sale_closes_at())
     return invalid("The sale would already be closed: move the start or the end of the sale");
@@ -175,6 +188,13 @@ Outcome handle(const Show::State& show, const Show::FinishCancellation&, TimeMs)
 
 Outcome handle(const Show::State&, const Show::Remind&, TimeMs) { return Events{}; }
 
+Outcome handle(const Show::State& show, const Show::TakeDown&, TimeMs now) {
+  Events events;
+  if (show.stage != Stage::cancelled) events.emplace_back(Show::Moved{Stage::cancelled, now});
+  if (!show.is_taken_down) events.emplace_back(Show::TakenDown{now});
+  return events;
+}
+
 Outcome outcome_of(const Show::State* show, const Show::Command& command, TimeMs now) {
   if (show) return std::visit([&](const auto& each) { return handle(*show, each, now); }, command);
   const auto* create = std::get_if<Show::Create>(&command);
@@ -190,7 +210,16 @@ void fold(Show::State& show, const Show::Created& event) {
   show.created_at = show.changed_at = event.at;
 }
 
+void start_follow_up(Show::State& show, TimeMs at) {
+  show.follow_up_at = std::max(at, show.follow_up_at.value_or(0) + 1);
+}
+
 void fold(Show::State& show, const Show::Edited& event) {
+  if (event.follows_up) {
+    start_follow_up(show, event.at);
+    if (Occasion before = show.details.occasion(); before != event.details.occasion())
+      show.notice = Show::Notice{*show.follow_up_at, std::move(before)};
+  }
   show.details = event.details;
   show.categories = event.categories;
   show.changed_at = event.at;
@@ -208,6 +237,7 @@ void fold(Show::State& show, const Show::PlanAdopted& event) {
 }
 
 void fold(Show::State& show, const Show::Moved& event) {
+  if (event.follows_up) start_follow_up(show, event.at);
   show.stage = event.stage;
   show.changed_at = event.at;
   show.upload = {};
@@ -217,6 +247,18 @@ void fold(Show::State& show, const Show::Moved& event) {
 
 void fold(Show::State& show, const Show::CancellationFinished&) {
   show.cancellation_finished = true;
+}
+
+// The categories keep their names, because the plan refers to them. Nobody but the seller sees
+// them.
+void fold(Show::State& show, const Show::TakenDown& event) {
+  Show::Details& details = show.details;
+  details.title = Show::removed_title;
+  details.description = details.venue = details.organizer = "";
+  details.address.reset();
+  show.notice.reset();
+  show.is_taken_down = true;
+  if (show.was_published) start_follow_up(show, event.at);
 }
 
 }  // namespace
@@ -289,6 +331,22 @@ TimeMs Show::State::sale_closes_at() const {
   return details.sale_closes_at.value_or(details.starts_at);
 }
 
+TimeMs Show::State::trade_ends_at() const { return std::max(details.starts_at, sale_closes_at()); }
+
+std::string Show::Details::searchable_text() const {
+  return title + ' ' + venue + ' ' + address.value_or("") + ' ' + description;
+}
+
+Occasion Show::Details::occasion() const {
+  return {title,
+          venue,
+          address.value_or(""),
+          time_zone,
+          starts_at,
+          doors_at.as_optional(),
+          ends_at.as_optional()};
+}
+
 Show::Status Show::State::status(TimeMs now) const {
   if (stage == Stage::draft) return Status::draft;
   if (stage == Stage::cancelled) return Status::cancelled;
@@ -303,7 +361,7 @@ Show::Decision Show::decide(const State* state, const Command& command, TimeMs n
   Accepted<Event, Effect> accepted{*std::move(events), {}};
   if (!state) return accepted;
   const bool is_public = state->was_published || std::holds_alternative<MoveTo>(command);
-  const bool resumes = std::holds_alternative<Remind>(command) && show_rules::is_cancelling(*state);
+  const bool resumes = std::holds_alternative<Remind>(command) && !reminders(*state).empty();
   if (resumes || (is_public && !accepted.events.empty())) accepted.effects.emplace_back(Changed{});
   return accepted;
 }
@@ -317,8 +375,11 @@ Show::State Show::evolve(const State* state, const Event& event) {
 }
 
 std::vector<Reminder> Show::reminders(const State& state) {
-  if (!show_rules::is_cancelling(state)) return {};
-  return {{ReminderName::show_work, state.changed_at}};
+  std::vector<Reminder> wanted;
+  if (show_rules::is_cancelling(state))
+    wanted.push_back({ReminderName::show_work, state.changed_at});
+  if (state.follow_up_at) wanted.push_back({ReminderName::follow_up, *state.follow_up_at});
+  return wanted;
 }
 
 std::string Show::objection(const State* state, const Command& command) {

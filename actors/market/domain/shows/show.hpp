@@ -5,6 +5,8 @@
 //   S1  Once published, places and categories keep their numbers, and none is removed.
 //   S2  A plan takes effect with its last piece, so an interrupted import changes nothing.
 //   S3  A quota is a category with either seats or a capacity. Other categories may share it.
+//   S4  A change that concerns tickets or orders sets the reminder `follow_up`. The allocator
+//   clears it once all of them have followed, without writing to the show (sale_progress.hpp).
 #pragma once
 
 #include <cstddef>
@@ -17,9 +19,11 @@
 
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/money.hpp"
+#include "actors/market/domain/occasion.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/market/domain/reminder_name.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
+#include "actors/runtime/model/added_field.hpp"
 #include "actors/runtime/model/decision.hpp"
 
 namespace usher {
@@ -32,6 +36,7 @@ struct Show {
   static constexpr std::size_t standing_ranges_max = 1'000;
   static constexpr std::size_t plan_piece_bytes_max = 64 * 1024;
   static constexpr std::uint64_t plan_pieces_max = 512;
+  static constexpr std::string_view removed_title = "Removed by the operator";
 
   struct Details {
     std::string title;
@@ -46,7 +51,12 @@ struct Show {
     std::uint64_t waiting_room = 0;                   // visitors who may shop at once; 0: no room
     DurationMs offer_ms = 24 * 3'600'000;             // how long a waiting-list offer lasts
     std::optional<std::uint64_t> resale_cap_percent;  // of the original price
+    AddedField<std::string, 13> address = {};
+    AddedField<TimeMs, 13> doors_at = {};
+    AddedField<TimeMs, 13> ends_at = {};  // default: see Occasion
     bool operator==(const Details&) const = default;
+    [[nodiscard]] Occasion occasion() const;
+    [[nodiscard]] std::string searchable_text() const;
   };
   struct Category {
     std::string name;
@@ -107,6 +117,7 @@ struct Show {
     UserId by;
     Details details;
     std::vector<Category> categories;
+    AddedField<bool, 13> follows_up = {};  // S4; ShowService sets it once all nodes can
     bool operator==(const Edit&) const = default;
   };
   struct StorePlanPiece {  // in order; another plan's first piece abandons this import
@@ -121,6 +132,7 @@ struct Show {
   struct MoveTo {              // publish or resume, stop, cancel
     std::optional<UserId> by;  // nullopt: the operator
     Stage stage = Stage::published;
+    AddedField<bool, 13> follows_up = {};  // as in Edit
     bool operator==(const MoveTo&) const = default;
   };
   struct FinishCancellation {  // every order has been cancelled or has its refund recorded
@@ -130,7 +142,12 @@ struct Show {
     ReminderName name = ReminderName::show_work;
     bool operator==(const Remind&) const = default;
   };
-  using Command = std::variant<Create, Edit, StorePlanPiece, MoveTo, FinishCancellation, Remind>;
+  struct TakeDown {  // by the operator: cancels the show and removes its text
+    static constexpr std::uint16_t since = 13;
+    bool operator==(const TakeDown&) const = default;
+  };
+  using Command =
+      std::variant<Create, Edit, StorePlanPiece, MoveTo, FinishCancellation, Remind, TakeDown>;
 
   struct Created {
     UserId seller;
@@ -143,6 +160,7 @@ struct Show {
     Details details;
     std::vector<Category> categories;
     TimeMs at = 0;
+    AddedField<bool, 13> follows_up = {};
     bool operator==(const Edited&) const = default;
   };
   struct PlanPieceStored {
@@ -159,13 +177,25 @@ struct Show {
   struct Moved {
     Stage stage = Stage::published;
     TimeMs at = 0;
+    AddedField<bool, 13> follows_up = {};
     bool operator==(const Moved&) const = default;
   };
   struct CancellationFinished {
     bool operator==(const CancellationFinished&) const = default;
   };
-  using Event =
-      std::variant<Created, Edited, PlanPieceStored, PlanAdopted, Moved, CancellationFinished>;
+  struct TakenDown {
+    TimeMs at = 0;
+    bool operator==(const TakenDown&) const = default;
+  };
+  using Event = std::variant<Created, Edited, PlanPieceStored, PlanAdopted, Moved,
+                             CancellationFinished, TakenDown>;
+
+  // A change of which the holders are told.
+  struct Notice {
+    TimeMs at = 0;  // of its follow-up
+    Occasion before;
+    bool operator==(const Notice&) const = default;
+  };
 
   struct State {
     UserId seller;
@@ -180,17 +210,23 @@ struct Show {
     TimeMs created_at = 0;
     TimeMs changed_at = 0;  // last edit or change of stage
     Version version = 0;
+    AddedField<TimeMs, 13> follow_up_at = {};  // of the latest one; always grows
+    AddedField<Notice, 13> notice = {};        // the latest one
+    AddedField<bool, 13> is_taken_down = {};   // true or empty
     bool operator==(const State&) const = default;
 
+    [[nodiscard]] bool is_listed() const { return was_published && stage != Stage::cancelled; }
     // Of a published show. Lowering a capacity removes no place, so check quotas() too.
     [[nodiscard]] std::uint64_t places() const;
     // One for each category.
     [[nodiscard]] std::vector<Quota> quotas() const;
     [[nodiscard]] TimeMs sale_closes_at() const;
+    // The start or the end of the sale, whichever is later. Resales end then.
+    [[nodiscard]] TimeMs trade_ends_at() const;
     [[nodiscard]] Status status(TimeMs now) const;
   };
 
-  // Tells the allocator to read the show again and to resume cancelling.
+  // Tells the allocator to read the show again, and to resume cancelling or following up.
   // Follows every change of a published show, and the reminder repeats it while work remains.
   struct Changed {
     bool operator==(const Changed&) const = default;

@@ -1,10 +1,17 @@
 #include "actors/market/domain/tickets/door_staff.hpp"
 
+#include <algorithm>
+
 namespace usher {
 
 DoorStaff::Decision DoorStaff::decide(const State* state, const Command& command, TimeMs) {
   using Done = Accepted<Event, Effect>;
   if (const auto* grant = std::get_if<Grant>(&command)) {
+    const auto is_same = [grant](const StaffLink& link) {
+      return link.id == grant->link.id && link.digest == grant->link.digest;
+    };
+    if (state && std::any_of(state->links.begin(), state->links.end(), is_same))
+      return Done{};  // a retry
     if (state && state->links.size() >= links_max) return reject(Rejection::too_many_staff_links);
     return Done{{Granted{grant->link}}, {}};
   }

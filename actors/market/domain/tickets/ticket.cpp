@@ -39,13 +39,12 @@ Ticket::Decision handle(const Ticket::State* ticket, const Ticket::Reserve& rese
   if (!ticket) return reject(Rejection::not_found);
   if (is_held_by(*ticket, reserve.order)) return accept({});    // a retry
   if (ticket->hold) return reject(Rejection::ticket_reserved);  // T1
-  if (ticket->withdrawn || ticket_rules::has_lapsed_offer(*ticket, now))
-    return reject(Rejection::ticket_withdrawn);
-  if (const auto& resale = ticket->resale)
-    return accept({Ticket::ResaleReserved{ticket->listing, reserve.order, reserve.buyer, now,
-                                          now + reserve.hold_ms, *resale->sale.holder,
-                                          resale->by_payout, ticket->seat}});
+  if (ticket->withdrawn) return reject(Rejection::ticket_withdrawn);
   if (ticket->listing.show) return reject(Rejection::ticket_in_show);
+  if (ticket->is_suspended) return reject(Rejection::ticket_withdrawn);
+  if (ticket->resale)
+    return ticket_rules::decide(
+        *ticket, Ticket::ReserveResale{reserve.order, reserve.buyer, now + reserve.hold_ms}, now);
   return accept({Ticket::Reserved{ticket->listing, reserve.order, reserve.buyer, now,
                                   now + reserve.hold_ms}});
 }

@@ -20,6 +20,7 @@
 #include "actors/market/domain/money.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/market/domain/reminder_name.hpp"
+#include "actors/runtime/model/added_field.hpp"
 #include "actors/runtime/model/decision.hpp"
 #include "actors/runtime/model/reminder.hpp"
 
@@ -172,9 +173,38 @@ struct Ticket {
     ReminderName name = ReminderName::pay_reseller;  // any name does all that is due
     bool operator==(const Remind&) const = default;
   };
-  using Command = std::variant<Create, Edit, Reserve, Release, Sell, Relist, Void, CallOff,
-                               HoldSeat, CheckIn, UndoCheckIn, Reissue, OfferResale, EndResale,
-                               CapResale, Withdraw, TakeDown, Remind>;
+  // Reserve for the resale of a show's ticket. The allocator has checked the show's rules.
+  struct ReserveResale {
+    static constexpr std::uint16_t since = 13;
+    OrderId order;
+    UserId buyer;
+    TimeMs deadline = 0;
+    bool operator==(const ReserveResale&) const = default;
+  };
+  // As EndResale, but a reserved offer ends when its hold does.
+  struct WithdrawResale {
+    static constexpr std::uint16_t since = 13;
+    UserId by;
+    bool operator==(const WithdrawResale&) const = default;
+  };
+  struct Suspend {  // while its seller is blocked
+    static constexpr std::uint16_t since = 13;
+    bool is_suspended = true;
+    bool operator==(const Suspend&) const = default;
+  };
+  struct FollowShow {  // updates all that the ticket has copied from its show
+    static constexpr std::uint16_t since = 13;
+    std::string title;
+    TimeMs trade_ends_at = 0;
+    std::optional<std::uint64_t> cap_percent;
+    bool is_stopped = false;
+    bool is_taken_down = false;
+    bool operator==(const FollowShow&) const = default;
+  };
+  using Command =
+      std::variant<Create, Edit, Reserve, Release, Sell, Relist, Void, CallOff, HoldSeat, CheckIn,
+                   UndoCheckIn, Reissue, OfferResale, EndResale, CapResale, Withdraw, TakeDown,
+                   Remind, ReserveResale, WithdrawResale, Suspend, FollowShow>;
 
   // ---- events
   struct Created {
@@ -273,9 +303,28 @@ struct Ticket {
   struct CalledOff {
     bool operator==(const CalledOff&) const = default;
   };
-  // Persisted by position: append only.
+  struct Retitled {
+    bool operator==(const Retitled&) const = default;
+  };
+  struct Suspended {
+    bool is_suspended = true;
+    bool operator==(const Suspended&) const = default;
+  };
+  struct ResaleDeadlineMoved {
+    TimeMs until = 0;
+    bool operator==(const ResaleDeadlineMoved&) const = default;
+  };
+  struct ResaleClosing {    // the offer takes no further reservation
+    bool by_holder = true;  // otherwise its price is above the show's cap
+    bool operator==(const ResaleClosing&) const = default;
+  };
+  struct ShowTakenDown {
+    bool operator==(const ShowTakenDown&) const = default;
+  };
+  // Persisted by position: append only. Those from Retitled on need cluster version 13.
   using Change = std::variant<Voided, Admitted, AdmissionUndone, Reissued, ResaleOffered,
-                              ResaleEnded, ResaleCapped, Withdrawn, TakenDown, CalledOff>;
+                              ResaleEnded, ResaleCapped, Withdrawn, TakenDown, CalledOff, Retitled,
+                              Suspended, ResaleDeadlineMoved, ResaleClosing, ShowTakenDown>;
   // The public sees only `listing` and `order`, which are those after the change.
   struct Amended {
     Listing listing;
@@ -307,6 +356,7 @@ struct Ticket {
     bool by_payout = false;
     bool relists = false;  // see Voided
     TimeMs until = 0;
+    AddedField<bool, 13> is_closing = {};  // this and the other added flags are true or empty
     bool operator==(const Resale&) const = default;
   };
   struct Resold {
@@ -332,13 +382,17 @@ struct Ticket {
     bool taken_down = false;  // then it is also withdrawn
     bool called_off = false;  // likewise
     UserId buyer = {};        // of the last SeatHeld, whoever holds the ticket now
+    // Off sale for now: its seller is blocked, or it is on resale and its show's sale is stopped.
+    AddedField<bool, 13> is_suspended = {};
+    AddedField<bool, 13> is_show_taken_down = {};  // then it is also taken_down
     bool operator==(const State&) const = default;
     // In the public list, and open to Reserve.
     [[nodiscard]] bool is_for_sale() const {
-      return !hold && !withdrawn && (resale || !listing.show);
+      return !hold && !withdrawn && !is_suspended && (resale || !listing.show);
     }
     // Still the seller's to sell. A show's ticket is then open to HoldSeat.
     [[nodiscard]] bool is_unsold() const { return !hold && !resale && !withdrawn; }
+    [[nodiscard]] bool is_being_resold() const { return resale && hold; }
     // The completed sale, even if it is void or offered again. Null if there is none.
     [[nodiscard]] const Hold* sale() const;
     [[nodiscard]] std::optional<CodeId> valid_code() const;

@@ -12,14 +12,17 @@ namespace {
 
 Ticket::Decision unchanged() { return Accepted<Ticket::Event, Ticket::Effect>{}; }
 
-bool is_being_resold(const Ticket::State& ticket) { return ticket.resale && ticket.hold; }
+void forget_resale(Ticket::State& ticket) {
+  ticket.resale.reset();
+  if (ticket.listing.show) ticket.is_suspended.reset();
+}
 
 std::optional<Rejection> why_not_passed_on(const Ticket::State& ticket,
                                            const Ticket::Claimant& by) {
   if (!ticket.belongs_to(by)) return Rejection::not_owner;
   if (!ticket.valid_code()) return Rejection::ticket_void;
   if (ticket.admission) return Rejection::ticket_used;
-  if (is_being_resold(ticket)) return Rejection::resale_in_progress;
+  if (ticket.is_being_resold()) return Rejection::resale_in_progress;
   return std::nullopt;
 }
 
@@ -34,7 +37,7 @@ Ticket::Decision take_back(const Ticket::State& ticket, const OrderId& order, Ti
   const Ticket::Hold* sale = steps.ticket().sale();
   if (!sale || sale->order != order || sale->voided) return unchanged();
   // The next buyer may have been charged already, so that purchase goes on.
-  if (is_being_resold(steps.ticket()))
+  if (steps.ticket().is_being_resold())
     return steps.amend(Ticket::Voided{order, at, relists}).finish();
   steps.end_open_resale();
   if (relists && !ticket.admission) return steps.relist(order, at).finish();
@@ -75,7 +78,7 @@ struct ApplyChange {
     if (!ticket.resale) return;
     ticket.hold = ticket.resale->sale;
     ticket.listing.price = ticket.resale->paid;
-    ticket.resale.reset();
+    forget_resale(ticket);
   }
   void operator()(const Ticket::ResaleCapped& e) const { ticket.resale_cap = e.cap; }
   void operator()(const Ticket::Withdrawn&) const { ticket.withdrawn = true; }
@@ -83,6 +86,21 @@ struct ApplyChange {
   void operator()(const Ticket::TakenDown&) const {
     ticket.withdrawn = ticket.taken_down = true;
     ticket.listing.title = Ticket::removed_title;
+  }
+  void operator()(const Ticket::Retitled&) const {}  // the event's listing has the title
+  void operator()(const Ticket::Suspended& e) const {
+    ticket.is_suspended.reset();
+    if (e.is_suspended) ticket.is_suspended = true;
+  }
+  void operator()(const Ticket::ResaleDeadlineMoved& e) const {
+    if (ticket.resale) ticket.resale->until = e.until;
+  }
+  void operator()(const Ticket::ResaleClosing&) const {
+    if (ticket.resale) ticket.resale->is_closing = true;
+  }
+  void operator()(const Ticket::ShowTakenDown&) const {
+    (*this)(Ticket::TakenDown{});
+    ticket.is_show_taken_down = true;
   }
 };
 
@@ -102,7 +120,7 @@ void complete_resale(Ticket::State& ticket, const Ticket::Sold& sold) {
       ticket.resales.empty() ? sold.at : std::max(sold.at, ticket.resales.back().at + 1);
   ticket.resales.push_back(
       {resale.sale.order, sold.order, resale.paid, sold.listing.price, resale.by_payout, at});
-  ticket.resale.reset();
+  forget_resale(ticket);
 }
 
 Steps& Steps::record(Ticket::Event event) {
@@ -142,7 +160,8 @@ Ticket::Decision release_resale(const Ticket::State& ticket, const Ticket::Relea
   Steps steps{ticket};
   steps.record(Ticket::Released{ticket.listing, release.order, release.ended_at});
   const Ticket::Resale& resale = *ticket.resale;
-  if (resale.sale.voided || ticket.withdrawn || is_above_cap(ticket)) steps.end_open_resale();
+  if (resale.sale.voided || resale.is_closing || ticket.withdrawn || is_above_cap(ticket))
+    steps.end_open_resale();
   if (resale.relists) steps.relist(resale.sale.order, release.ended_at);
   return steps.finish();
 }
@@ -160,7 +179,7 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::CheckIn& chec
   if (!ticket.valid_code()) return reject(Rejection::ticket_void);
   if (ticket.valid_code() != check_in.code) return reject(Rejection::code_replaced);
   if (ticket.admission) return unchanged();
-  if (is_being_resold(ticket)) return reject(Rejection::resale_in_progress);
+  if (ticket.is_being_resold()) return reject(Rejection::resale_in_progress);
   Steps steps{ticket};
   return steps.end_open_resale().amend(Ticket::Admitted{check_in.code, check_in.scan}).finish();
 }
@@ -185,7 +204,8 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Reissue& reis
 
 Ticket::Decision decide(const Ticket::State& ticket, const Ticket::OfferResale& offer, TimeMs now) {
   if (const auto why = why_not_passed_on(ticket, offer.by)) return reject(*why);
-  if (ticket.withdrawn || (offer.until != 0 && now >= offer.until))
+  if (ticket.withdrawn || (ticket.is_suspended && !ticket.listing.show) ||
+      (offer.until != 0 && now >= offer.until))
     return reject(Rejection::ticket_withdrawn);
   if (ticket.resales.size() >= Ticket::resales_max) return reject(Rejection::too_many_reissues);
   const auto limit = ticket.resale_limit(offer.by_payout, offer.cap_percent);
@@ -198,7 +218,7 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::OfferResale& 
 
 Ticket::Decision decide(const Ticket::State& ticket, const Ticket::EndResale& end, TimeMs) {
   if (!ticket.belongs_to({end.by})) return reject(Rejection::not_owner);
-  if (is_being_resold(ticket)) return reject(Rejection::resale_in_progress);
+  if (ticket.is_being_resold()) return reject(Rejection::resale_in_progress);
   return Steps{ticket}.end_open_resale().finish();
 }
 
@@ -238,6 +258,54 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Remind&, Time
       has_lapsed_offer(ticket, now) ? Steps{ticket}.end_open_resale().finish() : unchanged();
   decided->effects = ticket.resales;
   return decided;
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::ReserveResale& reserve,
+                        TimeMs now) {
+  if (ticket.hold && ticket.hold->order == reserve.order) return unchanged();  // a retry
+  if (ticket.hold) return reject(Rejection::ticket_reserved);                  // T1
+  if (!ticket.resale || ticket.withdrawn || has_lapsed_offer(ticket, now))
+    return reject(Rejection::ticket_withdrawn);
+  const Ticket::Resale& resale = *ticket.resale;
+  return Steps{ticket}
+      .record(Ticket::ResaleReserved{ticket.listing, reserve.order, reserve.buyer, now,
+                                     reserve.deadline, *resale.sale.holder, resale.by_payout,
+                                     ticket.seat})
+      .finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::WithdrawResale& withdraw,
+                        TimeMs now) {
+  if (!ticket.is_being_resold() || !ticket.belongs_to({withdraw.by}))
+    return decide(ticket, Ticket::EndResale{withdraw.by}, now);
+  if (ticket.resale->is_closing) return unchanged();
+  return Steps{ticket}.amend(Ticket::ResaleClosing{}).finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Suspend& suspend, TimeMs) {
+  if (ticket.listing.show) return reject(Rejection::ticket_in_show);
+  if (suspend.is_suspended == ticket.is_suspended.has_value()) return unchanged();
+  return Steps{ticket}.amend(Ticket::Suspended{suspend.is_suspended}).finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::FollowShow& show, TimeMs) {
+  if (ticket.is_show_taken_down) return unchanged();
+  if (show.is_taken_down)
+    return Steps{ticket}.amend(Ticket::ShowTakenDown{}).end_open_resale().finish();
+  if (ticket.withdrawn) return unchanged();
+  Ticket::State retitled = ticket;
+  retitled.listing.title = show.title;
+  Steps steps{std::move(retitled)};
+  if (ticket.listing.title != show.title) steps.amend(Ticket::Retitled{});
+  if (!ticket.resale || ticket.resale->is_closing) return steps.finish();
+  const auto limit = ticket.resale_limit(ticket.resale->by_payout, show.cap_percent);
+  if (limit && ticket.listing.price > *limit)
+    return steps.amend(Ticket::ResaleClosing{/*by_holder=*/false}).end_open_resale().finish();
+  if (ticket.resale->until != show.trade_ends_at)
+    steps.amend(Ticket::ResaleDeadlineMoved{show.trade_ends_at});
+  if (ticket.is_suspended.has_value() != show.is_stopped)
+    steps.amend(Ticket::Suspended{show.is_stopped});
+  return steps.finish();
 }
 
 }  // namespace ticket_rules

@@ -37,6 +37,10 @@ Ticket::Decision decide(const Ticket::State&, const Ticket::Withdraw&, TimeMs);
 Ticket::Decision decide(const Ticket::State&, const Ticket::TakeDown&, TimeMs);
 Ticket::Decision decide(const Ticket::State&, const Ticket::Remind&, TimeMs);
 Ticket::Decision decide(const Ticket::State&, const Ticket::CallOff&, TimeMs);
+Ticket::Decision decide(const Ticket::State&, const Ticket::ReserveResale&, TimeMs);
+Ticket::Decision decide(const Ticket::State&, const Ticket::WithdrawResale&, TimeMs);
+Ticket::Decision decide(const Ticket::State&, const Ticket::Suspend&, TimeMs);
+Ticket::Decision decide(const Ticket::State&, const Ticket::FollowShow&, TimeMs);
 Ticket::Decision release_resale(const Ticket::State& ticket, const Ticket::Release& release);
 
 [[nodiscard]] inline bool has_lapsed_offer(const Ticket::State& ticket, TimeMs now) {

@@ -31,7 +31,10 @@ TicketKeys::Decision TicketKeys::decide(const State* state, const Command& comma
   if (const auto* add = std::get_if<Add>(&command)) {
     if (!state) return Done{{Added{add->key}}, {}};
     if (add->only_as_first) return Done{};
-    if (state->find(add->key.number())) return reject(Rejection::already_exists);
+    if (const SigningKey* known = state->find(add->key.number())) {
+      if (known->seed == add->key.seed) return Done{};  // a retry
+      return reject(Rejection::already_exists);
+    }
     if (state->keys.size() >= keys_max && !state->keys.front().revoked)
       return reject(Rejection::too_many_keys);
     return Done{{Added{add->key}}, {}};

@@ -418,10 +418,12 @@ class Host {
       });
     else if (const auto* refused = std::get_if<Delivery::Refuse>(&ask.command))
       each(refused->leases, [&](const LeaseId& lease) {
+        liveness_.note_acknowledged(lease);
         return dispatcher_->refuse(lease, refused->pause_ms, now());
       });
     else if (const auto* extended = std::get_if<Delivery::Extend>(&ask.command))
       each(extended->leases, [&](const LeaseId& lease) {
+        liveness_.note_acknowledged(lease);
         const auto wait_ms = dispatcher_->extend(lease, extended->lease_ms_max, now());
         if (wait_ms && (state.ack_wait_ms == 0 || *wait_ms < state.ack_wait_ms))
           state.ack_wait_ms = *wait_ms;
@@ -498,6 +500,10 @@ class Host {
     if (!liveness_.finish(members_, now())) return;
     for (auto behind = members_.begin(); behind != members_.end();) {
       const auto member = behind++;
+      if (liveness_.passes_over(*member, members_, now())) {
+        member->room = 0;
+        continue;
+      }
       const auto& next = std::get<Delivery::Next>(member->ask.command);
       Delivery::State state;
       state.refused = dispatcher_->ended(next.given);
@@ -510,9 +516,30 @@ class Host {
       asked_for_ = next.limit;
       count(state.leases);
       state.ack_wait_ms = state.leases.front().wait_ms;
+      if (liveness_.follows_expiry(state.leases.front().id) &&
+          liveness_.is_unproved_stream(*member))
+        behind = share(state, behind);
       tell(confirmed(), std::move(state), std::move(member->ask));
       members_.erase(member);
     }
+  }
+
+  // Gives the answer to the idle unproved streams from `first` on. Returns the first member left.
+  LivenessCheck::Members::iterator share(Delivery::State answer,
+                                         LivenessCheck::Members::iterator first) {
+    const auto before = std::prev(first);
+    for (auto member = first; member != members_.end();) {
+      const auto& given = std::get<Delivery::Next>(member->ask.command).given;
+      answer.refused = dispatcher_->ended(given);
+      if (answer.refused.size() < given.size() || !liveness_.is_unproved_stream(*member)) {
+        ++member;
+        continue;
+      }
+      liveness_.note_shared(answer.leases.front().id);
+      tell(confirmed(), answer, std::move(member->ask));
+      member = members_.erase(member);
+    }
+    return std::next(before);
   }
 
   // Who has waited long enough: behind all that work() begins, as that may bring something.

@@ -19,6 +19,9 @@ bool is_long_poll(const WaitingMember& member) {
 LivenessCheck::Members LivenessCheck::start(Members& members, const std::vector<LeaseId>& expired,
                                             DurationMs ack_wait_ms, TimeMs now) {
   for (const LeaseId& lease : expired) remember(expired_, lease);
+  expired_at_.insert(expired_at_.end(), expired.size(), now);
+  while (expired_at_.size() > expired_.size()) expired_at_.pop_front();
+  ack_wait_ms_ = ack_wait_ms;
   idle_since_ = now - ack_wait_ms / 2;
   // The newest request is the most likely to be alive, and stays open. If there is a stream it
   // does not: a stream has no way to overtake it.
@@ -41,6 +44,8 @@ LivenessCheck::Members LivenessCheck::start(Members& members, const std::vector<
 }
 
 bool LivenessCheck::finish(Members& members, TimeMs now) {
+  for (; !expired_.empty() && now - expired_at_.front() >= passed_over_ms; expired_at_.pop_front())
+    expired_.pop_front();
   if (!is_running_) return true;
   const auto is_responsive = [this](const auto& member) {
     return health_of(member) == Health::responsive;
@@ -57,6 +62,34 @@ bool LivenessCheck::finish(Members& members, TimeMs now) {
   }
   for (auto& [health, group] : by_health) members.splice(members.end(), group);
   return true;
+}
+
+bool LivenessCheck::passes_over(const WaitingMember& member, const Members& members,
+                                TimeMs now) const {
+  const auto is_unresponsive = [this](const WaitingMember& each) {
+    return health_of(each) == Health::unresponsive;
+  };
+  if (expired_.empty() || !is_unresponsive(member)) return false;
+  return last_poll_at_ > now - ack_wait_ms_ ||
+         !std::all_of(members.begin(), members.end(), is_unresponsive);
+}
+
+bool LivenessCheck::is_unproved_stream(const WaitingMember& member) const {
+  return !is_long_poll(member) && health_of(member) == Health::unknown;
+}
+
+bool LivenessCheck::follows_expiry(const LeaseId& lease) const {
+  return lease.delivery > 1 &&
+         std::any_of(expired_.begin(), expired_.end(), [&](const LeaseId& old) {
+           return old.shard == lease.shard && old.place == lease.place &&
+                  old.delivery + 1 == lease.delivery;
+         });
+}
+
+void LivenessCheck::note_acknowledged(const LeaseId& lease) {
+  // Nobody knows which of the streams that share a lease has answered.
+  if (std::find(shared_.begin(), shared_.end(), lease) == shared_.end())
+    remember(acknowledged_, lease);
 }
 
 void LivenessCheck::note_request(const WaitingMember& member) {

@@ -15,7 +15,7 @@ namespace {
 constexpr double page_width = 595, page_height = 842, margin = 56;
 constexpr double text_width = page_width - 2 * margin;
 constexpr double code_size = 230, label_width = 80, gap = 8;
-constexpr double title_height_max = 130, fact_height_max = 40, font_size_min = 7;
+constexpr double title_height_max = 100, fact_height_max = 40, font_size_min = 7;
 
 template <auto Free>
 struct Deleter {

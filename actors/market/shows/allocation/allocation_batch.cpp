@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/market/core/hosting.hpp"
+#include "actors/market/domain/sales/purchase.hpp"
 
 namespace usher {
 
@@ -22,8 +23,13 @@ void AllocationBatch::run(Transaction::Done done) {
   }
   done_ = std::move(done);
   for (const Request& request : requests_) {
-    if (const auto* hold = std::get_if<Allocator::Hold>(&request.ask.command))
+    if (const auto* hold = std::get_if<Allocator::Hold>(&request.ask.command)) {
       transaction_.include<Order>(hold->order);
+      if (const auto ticket = sold_ticket_in(*hold)) {
+        sold_tickets_.insert(*ticket);
+        transaction_.include<Ticket>(*ticket);
+      }
+    }
     const auto* settle = std::get_if<Allocator::Settle>(&request.ask.command);
     if (!settle || is_settled(*settle)) continue;
     // The order and the request that ended it both send one.
@@ -34,6 +40,7 @@ void AllocationBatch::run(Transaction::Done done) {
     for (const auto& tell : settle->outcome.tickets) transaction_.include<Ticket>(tell.ticket);
   }
   include_cancelled_tickets();
+  include_followed_tickets();
   acquire_then(&AllocationBatch::settle_and_plan);
 }
 
@@ -60,7 +67,7 @@ void AllocationBatch::stage_ticket(const TicketId& id, const Ticket::Command& co
   if (after.version == before.version) return;
   const Ticket::State& ticket = *after.state;
   stock_->inventory.observe(ticket.seat.index, &ticket);
-  if (ticket.is_unsold() && before.state && !before.state->sale())
+  if (ticket.is_unsold() && before.state && before.state->hold && !before.state->sale())
     released_.emplace(ticket.buyer.text, stock_->inventory.quota_of(ticket.seat.category));
 }
 
@@ -70,6 +77,7 @@ void AllocationBatch::settle_and_plan() {
     for (const auto& tell : settle->outcome.tickets)
       stage_ticket(tell.ticket, ticket_command(settle->order, tell));
   call_off_tickets();
+  follow_tickets();
   plan_offers();
   for (Request& request : requests_) {
     if (!request.ask.done) continue;
@@ -87,12 +95,19 @@ void AllocationBatch::settle_and_plan() {
       request.answer.emplace(answer_from_stock(command));
     }
   }
+  plan_progress();
   acquire_then(&AllocationBatch::stage_and_commit);
 }
 
 void AllocationBatch::stage_and_commit() {
-  for (const OrderId& order : cancelled_orders_)
-    static_cast<void>(transaction_.stage<Order>(order, Order::CallOff{}, now_));
+  for (const auto& [order, command] : order_changes_)
+    static_cast<void>(transaction_.stage<Order>(order, command, now_));
+  if (progress_) {
+    const ShowId& show = stock_->inventory.id();
+    stock_->progress = *progress_;
+    static_cast<void>(transaction_.stage<SaleProgress>(
+        SaleProgressId{show.bytes()}, SaleProgress::Record{show, *progress_}, now_));
+  }
   for (const Placement& placement : placements_) {
     const bool is_placed = stage_order(placement);
     if (placement.request) {
@@ -125,15 +140,18 @@ void AllocationBatch::include_cancelled_tickets() {
 
 // The ticket is locked, so no resale can add an order to those found here.
 void AllocationBatch::call_off_tickets() {
+  const auto call_off = [this](const OrderId& order) {
+    transaction_.include<Order>(order);
+    order_changes_.emplace_back(order, Order::CallOff{});
+  };
   for (const TicketId& id : cancelled_tickets_) {
     const auto ticket = transaction_.seen<Ticket>(id).state;
     if (!ticket) continue;
-    if (ticket->hold) cancelled_orders_.push_back(ticket->hold->order);
-    if (ticket->resale) cancelled_orders_.push_back(ticket->resale->sale.order);
-    for (const Ticket::Resold& resold : ticket->resales) cancelled_orders_.push_back(resold.from);
+    if (ticket->hold) call_off(ticket->hold->order);
+    if (ticket->resale) call_off(ticket->resale->sale.order);
+    for (const Ticket::Resold& resold : ticket->resales) call_off(resold.from);
     stage_ticket(id, Ticket::CallOff{});
   }
-  for (const OrderId& order : cancelled_orders_) transaction_.include<Order>(order);
 }
 
 // ---- the waiting list
@@ -218,10 +236,44 @@ void AllocationBatch::plan_hold(Request& request, const Allocator::Hold& hold) {
   }
   const bool repeats_one_of_this_batch = stock_->inventory.held_until(hold.order).has_value();
   if (owes_offers_ || repeats_one_of_this_batch) return;
+  if (const auto id = sold_ticket_in(hold); id && sold_tickets_.contains(*id))
+    if (const auto ticket = transaction_.seen<Ticket>(*id).state; ticket && ticket->resale)
+      return hold_resale(request, hold, *id);
   auto picks = stock_->inventory.claim(hold, now_);
   if (picks)
     return plan({hold.order, hold.buyer, now_ + hold.hold_ms, *std::move(picks), &request});
   request.answer.emplace(tl::unexpected(std::move(picks.error())));
+}
+
+std::optional<TicketId> AllocationBatch::sold_ticket_in(const Allocator::Hold& hold) const {
+  if (hold.items.size() != 1 || !hold.items.front().ticket || !hold.items.front().category.empty())
+    return std::nullopt;
+  const Inventory& inventory = stock_->inventory;
+  const auto place = place_of(inventory.id(), *hold.items.front().ticket);
+  return place && inventory.is_sold(*place) ? hold.items.front().ticket : std::nullopt;
+}
+
+// The ticket's event gives birth to the order, as it does for a standalone ticket.
+void AllocationBatch::hold_resale(Request& request, const Allocator::Hold& hold,
+                                  const TicketId& id) {
+  const Inventory& inventory = stock_->inventory;
+  const auto ticket = transaction_.seen<Ticket>(id);
+  if (auto allowed = inventory.check_resale(hold, *ticket.state, now_); !allowed) {
+    request.answer.emplace(tl::unexpected(std::move(allowed.error())));
+    return;
+  }
+  const Ticket::Command reserve = Ticket::ReserveResale{
+      hold.order, hold.buyer, std::min(now_ + hold.hold_ms, inventory.show().trade_ends_at())};
+  const auto decided = Ticket::decide(ticket.state.get(), reserve, now_);
+  if (!decided) {
+    request.answer.emplace(refused_for(decided.error()));
+    return;
+  }
+  stage_ticket(id, reserve);
+  const auto& reserved = std::get<Ticket::ResaleReserved>(decided->events.front());
+  auto answer = std::make_shared<Allocator::State>();
+  answer->order = Order::evolve(nullptr, placed_by(id, reserved, ticket.version));
+  request.answer.emplace(Seen<Allocator>{1, std::move(answer)});
 }
 
 void AllocationBatch::plan(Placement placement) {
@@ -300,6 +352,8 @@ Seen<Allocator> AllocationBatch::answer_from_stock(const Allocator::Command& com
     answer->place = stock_->waiting.place_for(join->buyer, stock_->inventory);
   if (const auto* look = std::get_if<Allocator::ReadPlace>(&command))
     answer->place = stock_->waiting.place_for(look->buyer, stock_->inventory);
+  if (const auto* wanted = std::get_if<Allocator::ReadHolds>(&command))
+    answer->holds = stock_->inventory.holds(*wanted);
   return {1, std::move(answer)};
 }
 

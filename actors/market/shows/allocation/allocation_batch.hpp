@@ -1,5 +1,5 @@
 // The commands that an allocator decides together, in one transaction with two rounds of locks:
-//   1. Orders that have ended sell or release their tickets.
+//   1. Orders that have ended sell or release their tickets, and tickets follow a changed show.
 //   2. Free places go to the waiting list, and then to new orders.
 // So a returned ticket is offered in the same append that frees it.
 #pragma once
@@ -38,7 +38,7 @@ class AllocationBatch {
 
   // `done` may destroy the batch.
   void run(Transaction::Done done);
-  // Offers or cancellations remain for another batch.
+  // Offers, cancellations or follow-ups remain for another batch.
   [[nodiscard]] bool has_more() const { return has_more_; }
   [[nodiscard]] static std::size_t tickets_in(const Allocator::Command& command);
 
@@ -60,8 +60,13 @@ class AllocationBatch {
   void stage_ticket(const TicketId& id, const Ticket::Command& command);
   void include_cancelled_tickets();
   void call_off_tickets();
+  void include_followed_tickets();  // these three are in follow_up.cpp
+  void follow_tickets();
+  void plan_progress();
   void plan_offers();
   void plan_hold(Request& request, const Allocator::Hold& hold);
+  [[nodiscard]] std::optional<TicketId> sold_ticket_in(const Allocator::Hold& hold) const;
+  void hold_resale(Request& request, const Allocator::Hold& hold, const TicketId& id);
   Answered<void> plan_join(const Allocator::JoinList& join);
   void plan_leave(const UserId& buyer);
   void plan(Placement placement);
@@ -79,7 +84,11 @@ class AllocationBatch {
   std::vector<Placement> placements_;
   std::vector<std::pair<WaiterId, Waiter::Command>> list_changes_;
   std::vector<TicketId> cancelled_tickets_;
-  std::vector<OrderId> cancelled_orders_;
+  std::vector<TicketId> followed_tickets_;
+  std::vector<std::pair<OrderId, Order::Command>> order_changes_;
+  std::set<TicketId> sold_tickets_;              // that a Hold names, and which may be on resale
+  std::optional<SaleProgress::State> progress_;  // if it changes
+  bool ends_follow_up_ = false;
   std::set<std::pair<std::string, std::size_t>> released_;  // buyer and quota of ended holds
   bool has_more_ = false;
   bool owes_offers_ = false;

@@ -1,17 +1,102 @@
 #include "actors/market/shows/allocation/allocation_service.hpp"
 
+#include <algorithm>
+
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/list_query.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
 #include "actors/runtime/door.hpp"
 
 namespace usher {
+namespace allocation_query {
+namespace {
+
+struct SoldOutShows {
+  static constexpr QueryId id = QueryNumber::sold_out_shows;
+  using Item = ShowId;
+  std::vector<ShowId> shows;  // ascending
+
+  [[nodiscard]] ListPlan plan(const Runtime& runtime) const {
+    return {runtime.lists, "sold out shows"};
+  }
+  [[nodiscard]] std::string share_key() const { return query_bytes(shows); }
+  [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
+    Page<Item> page;
+    for (const ShowId& show : shows) {
+      const ShardNumber shard = runtime.shards.shard_of(show.slot());
+      if (!scan.covers(shard)) continue;
+      const auto progress =
+          stored_aggregate<SaleProgress>(runtime.journal, shard, SaleProgressId{show.bytes()});
+      if (!progress) return failed_with(Failure::unavailable);
+      if (!progress->state || !progress->state->is_sold_out) continue;
+      scan.add_entry(show.hex());
+      page.rows.push_back(show);
+    }
+    return page;
+  }
+};
+
+struct AwaitedShows {
+  static constexpr QueryId id = QueryNumber::awaited_shows;
+  static constexpr std::size_t scanned_max = 20'000;
+  using Item = ShowId;
+  UserId buyer;
+  PageRequest page;
+
+  [[nodiscard]] ListPlan plan(const Runtime& runtime) const { return paged(runtime.lists, page); }
+  [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
+    using WaiterRow = AggregateRow<Waiter>;
+    std::size_t scanned = 0;
+    const RowQuery query{static_cast<std::uint8_t>(View::waiters_by_show), {}, {}};
+    const auto waiters = read_view_page<Waiter, WaiterRow>(
+        runtime.journal, query, page, scan, [&] { return scanned >= scanned_max; },
+        [&](const WaiterRow& row) {
+          ++scanned;
+          return row.state.status == Waiter::Status::waiting && row.state.wish.buyer == buyer;
+        });
+    if (!waiters) return tl::unexpected(waiters.error());
+    Page<Item> found{{}, waiters->next};
+    for (const WaiterRow& row : waiters->rows) found.rows.push_back(row.state.wish.show);
+    return found;
+  }
+};
+
+}  // namespace
+}  // namespace allocation_query
+
+AllocationService::AllocationService(RemoteQueries& queries, std::size_t live_orders_max,
+                                     std::size_t unpaid_places_max)
+    : queries_(queries), live_orders_max_(live_orders_max), unpaid_places_max_(unpaid_places_max) {
+  define_lists<allocation_query::SoldOutShows, allocation_query::AwaitedShows>(queries,
+                                                                               queries.runtime());
+}
 
 void AllocationService::allocate(ShowId show, Allocator::Command command, TimeMs deadline,
                                  Callback<Seen<Allocator>> done) const {
   if (!all_nodes_read_shows() || !all_nodes_read(command))
     return done(failed_with(Failure::unavailable));
-  if (auto* hold = std::get_if<Allocator::Hold>(&command)) hold->live_orders_max = live_orders_max_;
-  door_.ask<Allocator>({show}, std::move(command), {deadline, std::nullopt}, std::move(done));
+  if (auto* hold = std::get_if<Allocator::Hold>(&command)) {
+    hold->live_orders_max = live_orders_max_;
+    if (unpaid_places_max_ != 0 && all_nodes_read_release_0_4())
+      hold->unpaid_places_max = unpaid_places_max_;
+  }
+  queries_.door().ask<Allocator>({show}, std::move(command), {deadline, std::nullopt},
+                                 std::move(done));
+}
+
+void AllocationService::sold_out_among(std::vector<ShowId> shows,
+                                       Callback<std::vector<ShowId>> done) const {
+  if (shows.empty() || !all_nodes_read_release_0_4()) return done(std::vector<ShowId>{});
+  std::sort(shows.begin(), shows.end());
+  run_list(queries_, queries_.runtime(), allocation_query::SoldOutShows{std::move(shows)},
+           rows_only(std::move(done)));
+}
+
+void AllocationService::shows_awaited_by(UserId buyer, PageRequest page,
+                                         Callback<Page<ShowId>> done) const {
+  if (!all_nodes_read_release_0_4()) return done(Page<ShowId>{});
+  run_list(queries_, queries_.runtime(),
+           allocation_query::AwaitedShows{std::move(buyer), std::move(page)}, std::move(done));
 }
 
 }  // namespace usher

@@ -1,26 +1,35 @@
-// Sends commands to a show's allocator. Orders and waiting lists use
-// actors/market/sales/checkout.hpp instead, which checks the waiting room first.
+// Sends commands to a show's allocator, and reads what allocators have stored. Orders and waiting
+// lists use actors/market/sales/checkout.hpp instead, which checks the waiting room first.
 #pragma once
+
+#include <vector>
 
 #include "actors/market/core/answers.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
 
 namespace usher {
 
-class Door;
+class RemoteQueries;
 
 class AllocationService {
  public:
-  // Every Hold gets `live_orders_max`.
-  AllocationService(Door& door, std::size_t live_orders_max)
-      : door_(door), live_orders_max_(live_orders_max) {}
+  // Defines the queries. Every Hold gets the two limits; 0 means none.
+  AllocationService(RemoteQueries& queries, std::size_t live_orders_max,
+                    std::size_t unpaid_places_max);
 
   void allocate(ShowId show, Allocator::Command command, TimeMs deadline,
                 Callback<Seen<Allocator>> done) const;
 
+  // These two start no allocator, and find nothing below cluster version 13.
+  void sold_out_among(std::vector<ShowId> shows, Callback<std::vector<ShowId>> done) const;
+  // The shows on whose waiting lists the buyer is. It scans all waiting lists, a part for each
+  // page.
+  void shows_awaited_by(UserId buyer, PageRequest page, Callback<Page<ShowId>> done) const;
+
  private:
-  Door& door_;
+  RemoteQueries& queries_;
   const std::size_t live_orders_max_;
+  const std::size_t unpaid_places_max_;
 };
 
 }  // namespace usher

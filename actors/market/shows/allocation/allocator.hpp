@@ -67,25 +67,35 @@ struct WaitingPlace {
   TimeMs offer_until = 0;
 };
 
+// An unpaid order.
+struct HeldOrder {
+  OrderId id;
+  UserId buyer;
+  std::uint64_t tickets = 0;
+  TimeMs deadline = 0;
+};
+
 struct Allocator {
   using Key = AllocatorId;
 
   static constexpr std::size_t waiters_max = 100'000;
 
   // Places an order for all items or none. A repeat is answered with the existing order.
+  // If the only item is a ticket that is on resale, the order is for that resale.
   struct Hold {
     OrderId order;  // in the show's slot
     UserId buyer;
     std::vector<WantedItem> items;
     DurationMs hold_ms = 0;
     std::uint64_t live_orders_max = 0;  // of the buyer in this show; 0: any number
+    AddedField<std::uint64_t, 13> unpaid_places_max = {};  // likewise
   };
   // Records in its tickets how an order ended.
   struct Settle {
     OrderId order;
     Order::TellSeats outcome;
   };
-  // The show has changed, or its cancellation is unfinished.
+  // The show has changed, or its cancellation or follow-up is unfinished.
   struct Refresh {};
   struct ReadAvailability {
     bool with_seats = false;
@@ -105,14 +115,20 @@ struct Allocator {
   struct ReadPlace {
     UserId buyer;
   };
+  struct ReadHolds {  // by order id
+    static constexpr std::uint16_t since = 13;
+    std::optional<OrderId> after;
+    std::uint64_t limit = 0;
+  };
   using Command = std::variant<Hold, Settle, Refresh, ReadAvailability, ReadSales, JoinList,
-                               LeaveList, ReadPlace>;
+                               LeaveList, ReadPlace, ReadHolds>;
 
   struct State {
     std::optional<Order::State> order;  // to Hold; Seen::version is then the order's
     Availability availability;
     ShowSales sales;
     WaitingPlace place;
+    std::vector<HeldOrder> holds = {};
   };
 };
 

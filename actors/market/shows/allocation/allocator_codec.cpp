@@ -1,5 +1,6 @@
-// The wire form of an allocator's commands and answers, and the stored form of its waiters.
+// The wire form of an allocator's commands and answers, and the stored form of what it writes.
 #include "actors/market/core/codec_definitions.hpp"
+#include "actors/market/domain/shows/sale_progress.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
 
 namespace usher {
@@ -17,12 +18,14 @@ struct EncodedAllocation {
   Availability availability;
   ShowSales sales;
   WaitingPlace place;
+  AddedField<std::vector<HeldOrder>, 13> holds = {};
 };
 
 std::string encode_with(StateCodec<Allocator>, const Allocator::State& state) {
-  const auto& [order, availability, sales, place] = state;
-  return write_versioned_state(
-      EncodedAllocation{order ? encode_state(*order) : "", availability, sales, place});
+  const auto& [order, availability, sales, place, holds] = state;
+  EncodedAllocation encoded{order ? encode_state(*order) : "", availability, sales, place};
+  if (!holds.empty()) encoded.holds = holds;
+  return write_versioned_state(encoded);
 }
 
 StateCodec<Allocator>::Decoded decode_with(StateCodec<Allocator>, std::string_view bytes) {
@@ -30,6 +33,7 @@ StateCodec<Allocator>::Decoded decode_with(StateCodec<Allocator>, std::string_vi
   if (!read) return tl::unexpected{read.error()};
   Allocator::State state{std::nullopt, std::move(read->availability), std::move(read->sales),
                          std::move(read->place)};
+  if (read->holds) state.holds = std::move(*read->holds);
   if (read->order.empty()) return state;
   auto order = decode_state<Order>(read->order);
   if (!order) return tl::unexpected{order.error()};
@@ -51,5 +55,6 @@ CommandCodec<Waiter>::Decoded decode_with(CommandCodec<Waiter>, std::string_view
 
 USHER_EVENT_CODEC(Waiter)
 USHER_STATE_CODEC(Waiter)
+USHER_CODEC(SaleProgress)
 
 }  // namespace usher

@@ -3,7 +3,9 @@
 #include <list>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/options.hpp"
 #include "actors/market/shows/allocation/allocation_batch.hpp"
+#include "actors/market/shows/allocation/stock_cache.hpp"
 #include "actors/market/shows/show_hosting.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/exactly_once.hpp"
@@ -43,6 +45,7 @@ class AllocatorActor {
     waiting_.remove_if([](const Ask<Allocator>& ask) { return !ask.done; });
   }
   void on(Farewell) {
+    if (const auto idle = idle_stock_.lock()) stocks().drop(idle.get());
     self_->send(place_.shard_actor, Gone<Allocator>{place_.key, std::move(unheard_), {}});
     self_->quit();
   }
@@ -54,6 +57,7 @@ class AllocatorActor {
       requests_.push_back({std::move(waiting_.front())});
       waiting_.pop_front();
     }
+    if (!stock_) stock_ = idle_stock_.lock();
     if (is_deposed_) return finish(Failure::unavailable);
     const bool is_published = stock_ && stock_->inventory.show().stage != Show::Stage::draft;
     if (!std::exchange(is_stale_, false) && is_published) return run_batch();
@@ -74,6 +78,8 @@ class AllocatorActor {
   }
 
  private:
+  StockCache& stocks() const { return *static_cast<MarketGauges&>(runtime_.gauges).stocks; }
+
   // By a message to itself, so that the batch includes all that is in the mailbox.
   void schedule() {
     if (is_busy_ || has_left_) return;
@@ -95,7 +101,9 @@ class AllocatorActor {
   void finish(std::optional<Failure> failure) {
     has_more_ = !failure && batch_->has_more();
     batch_.reset();
+    const auto previous = std::exchange(idle_stock_, {}).lock();
     if (failure) stock_.reset();
+    if (previous && previous != stock_) stocks().drop(previous.get());
     const auto first_waiting = waiting_.begin();
     for (auto& request : std::exchange(requests_, {})) {
       if (!request.ask.done) continue;
@@ -109,6 +117,9 @@ class AllocatorActor {
         request.ask.done(*std::move(request.answer));
     }
     report_cancellation();
+    if (stock_) stocks().keep(stock_, stock_->bytes());
+    idle_stock_ = stock_;
+    if (!has_more_ && waiting_.empty()) stock_.reset();
     is_busy_ = false;
     schedule();
   }
@@ -144,7 +155,8 @@ class AllocatorActor {
   caf::event_based_actor* self_;
   AggregateHost<Allocator>::Place place_;
   const Runtime& runtime_;
-  std::shared_ptr<Stock> stock_;  // null: it must be read
+  std::shared_ptr<Stock> stock_;     // while there is work
+  std::weak_ptr<Stock> idle_stock_;  // expired: it must be read
   std::list<Ask<Allocator>> waiting_;
   std::vector<AllocationBatch::Request> requests_;  // of the batch in flight
   std::unique_ptr<AllocationBatch> batch_;
@@ -178,6 +190,7 @@ void Hosted<Show>::perform(const Outbox& outbox, const ShowId& id, const Show::E
 }
 
 template struct Compiled<Allocator>;
+template struct Compiled<SaleProgress>;
 template struct Compiled<Waiter>;
 
 }  // namespace usher

@@ -9,6 +9,13 @@ std::vector<ViewRow> Hosted<Waiter>::rows(const WaiterId& id, const Waiter::Stat
   return {{View::waiters_by_show, raw_key(waiter.wish.show) + raw_key(id)}};
 }
 
+std::optional<ReminderKey> Hosted<SaleProgress>::clears_reminder(const SaleProgress::Event& event) {
+  const auto* followed = std::get_if<SaleProgress::FollowedUp>(&event);
+  if (!followed) return std::nullopt;
+  return ReminderKey{followed->at, stream_of(followed->show),
+                     static_cast<std::uint8_t>(ReminderName::follow_up)};
+}
+
 bool Hosted<Allocator>::is_repeatable(const Allocator::Command& command) {
   return !std::holds_alternative<Allocator::JoinList>(command) &&
          !std::holds_alternative<Allocator::LeaveList>(command);

@@ -1,7 +1,8 @@
-// What the runtime needs to route to allocators, and to host the waiters that they write.
+// What the runtime needs to route to allocators, and to host the aggregates that they write.
 #pragma once
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/domain/shows/sale_progress.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
 #include "actors/runtime/hosting.hpp"
 
@@ -17,6 +18,11 @@ struct Hosted<Allocator> {
 template <>
 struct Hosted<Waiter> : HostedPlainly<Waiter> {
   static std::vector<ViewRow> rows(const WaiterId& id, const Waiter::State& waiter);
+};
+
+template <>
+struct Hosted<SaleProgress> : HostedPlainly<SaleProgress> {
+  static std::optional<ReminderKey> clears_reminder(const SaleProgress::Event& event);
 };
 
 }  // namespace usher

@@ -19,6 +19,24 @@ tl::unexpected<Refusal> too_few_left(const std::string& category, std::uint64_t 
   return refused_for(Rejection::sold_out, category + " has only " + tickets_text(left) + " left");
 }
 
+// With the picker's index. A label may not fit into its string, and a seat may be a block alone.
+std::size_t bytes_of_plan(const SeatPlan& plan) {
+  constexpr std::size_t block_bytes = 200, inline_label_max = 15;
+  const auto label_bytes = [](const std::string& label) {
+    return label.size() > inline_label_max ? label.size() + 16 : 0;
+  };
+  std::size_t bytes = plan.seats.capacity() * (sizeof(SeatPlan::Seat) + sizeof(std::uint32_t));
+  std::uint32_t category = 0;
+  for (const SeatPlan::Seat& seat : plan.seats) {
+    const bool is_new_category = std::exchange(category, seat.category) != seat.category;
+    bytes += label_bytes(seat.label) + (!seat.joins_previous || is_new_category ? block_bytes : 0);
+  }
+  for (const SeatPlan::Row& row : plan.rows) bytes += sizeof row + label_bytes(row.label);
+  for (const std::string& section : plan.sections)
+    bytes += sizeof(std::string) + label_bytes(section);
+  return bytes;
+}
+
 }  // namespace
 
 tl::unexpected<Refusal> refused_for(Rejection why, std::string message) {
@@ -26,7 +44,7 @@ tl::unexpected<Refusal> refused_for(Rejection why, std::string message) {
 }
 
 Inventory::Inventory(ShowId id, Show::State show, SeatPlan plan)
-    : id_(id), plan_(std::move(plan)), picker_(plan_) {
+    : id_(id), plan_(std::move(plan)), picker_(plan_), plan_bytes_(bytes_of_plan(plan_)) {
   const std::uint64_t seats = show.plan.seats();
   free_seats_.assign(seats / 8, '\xff');
   if (seats % 8 != 0) free_seats_.push_back(static_cast<char>((1U << (seats % 8)) - 1));
@@ -71,13 +89,31 @@ void Inventory::occupy(const Pick& pick, Use use, const Taker& taker) {
   ++categories_[quota_at(pick.place)].taken;
   if (pick.place < plan_.seats.size()) mark_seat(pick.place, false);
   if (use == Use::blocked) return;
-  place.buyer = &*buyers_.try_emplace(taker.buyer.text).first;
-  ++place.buyer->second.tickets;
+  place.buyer = count_ticket(taker, use == Use::sold);
   ++(use == Use::held ? categories_[pick.category].held : categories_[pick.category].sold);
-  if (use != Use::held) return;
+}
+
+Inventory::Buyers::value_type* Inventory::count_ticket(const Taker& taker, bool is_paid) {
+  auto* buyer = &*buyers_.try_emplace(taker.buyer.text).first;
+  ++buyer->second.tickets;
+  if (is_paid) return buyer;
+  ++buyer->second.unpaid;
   LiveOrder& order = live_orders_[taker.order];
   order.deadline = taker.deadline;
-  if (order.tickets++ == 0) ++place.buyer->second.live_orders;
+  order.buyer = buyer;
+  if (order.tickets++ == 0) ++buyer->second.live_orders;
+  return buyer;
+}
+
+void Inventory::end_unpaid(Buyers::value_type& buyer, const OrderId& order) {
+  --buyer.second.unpaid;
+  if (--live_orders_.at(order).tickets > 0) return;
+  live_orders_.erase(order);
+  --buyer.second.live_orders;
+}
+
+void Inventory::uncount_ticket(Buyers::value_type& buyer) {
+  if (--buyer.second.tickets == 0) buyers_.erase(buyers_.find(buyer.first));
 }
 
 void Inventory::vacate(std::uint64_t index) {
@@ -93,25 +129,44 @@ void Inventory::vacate(std::uint64_t index) {
   if (use == Use::blocked) return;
   --(use == Use::held ? categories_[place.category].held : categories_[place.category].sold);
   auto* buyer = std::exchange(place.buyer, nullptr);
-  if (use == Use::held && --live_orders_.at(place.order).tickets == 0) {
-    live_orders_.erase(place.order);
-    --buyer->second.live_orders;
-  }
-  if (--buyer->second.tickets == 0) buyers_.erase(buyers_.find(buyer->first));
+  if (use == Use::held) end_unpaid(*buyer, place.order);
+  uncount_ticket(*buyer);
 }
 
-void Inventory::observe(std::uint64_t place, const Ticket::State* ticket) {
+void Inventory::observe_resales(std::uint64_t place, const Ticket::State* ticket,
+                                const UserId* resale_buyer) {
+  std::vector<ResaleOrder> before, after;
+  if (auto known = resales_.extract(place)) before = std::move(known.mapped());
+  const Ticket::Hold* sale = ticket ? ticket->sale() : nullptr;
+  if (sale && !sale->voided && !ticket->resales.empty() &&
+      ticket->resales.back().to == sale->order) {
+    for (const ResaleOrder& order : before)
+      if (order.id == sale->order) resale_buyer = &order.buyer;
+    after.push_back({sale->order, resale_buyer ? *resale_buyer : *sale->holder, std::nullopt});
+  }
+  if (ticket && ticket->is_being_resold())
+    after.push_back({ticket->hold->order, *ticket->hold->holder, ticket->hold->deadline});
+  for (const ResaleOrder& order : before) {
+    auto& buyer = *buyers_.find(order.buyer.text);
+    if (order.deadline) end_unpaid(buyer, order.id);
+    uncount_ticket(buyer);
+  }
+  for (const ResaleOrder& order : after)
+    count_ticket({order.buyer, order.id, order.deadline.value_or(0)}, !order.deadline);
+  if (!after.empty()) resales_.emplace(place, std::move(after));
+}
+
+void Inventory::observe(std::uint64_t place, const Ticket::State* ticket,
+                        const UserId* resale_buyer) {
   if (place >= place_count_) return;
+  observe_resales(place, ticket, resale_buyer);
   Place& known = places_.edit(place);
   const Ticket::Hold* sale = ticket ? ticket->sale() : nullptr;
   if (known.use == Use::held && sale && sale->order == known.order && !sale->voided) {
     known.use = Use::sold;  // the usual case, which need not touch the picker
     --categories_[known.category].held;
     ++categories_[known.category].sold;
-    if (--live_orders_.at(known.order).tickets > 0) return;
-    live_orders_.erase(known.order);
-    --known.buyer->second.live_orders;
-    return;
+    return end_unpaid(*known.buyer, known.order);
   }
   vacate(place);
   known.has_ticket = ticket != nullptr;
@@ -159,6 +214,29 @@ Answered<void> Inventory::check_limit(const UserId& buyer, std::uint64_t more) c
   return refused_for(Rejection::buyer_limit, std::move(message));
 }
 
+Answered<void> Inventory::check_buyer(const Allocator::Hold& hold, std::uint64_t count) const {
+  if (auto within = check_limit(hold.buyer, count); !within) return within;
+  const auto found = buyers_.find(hold.buyer.text);
+  const Buyer buyer = found == buyers_.end() ? Buyer{} : found->second;
+  if (hold.live_orders_max != 0 && buyer.live_orders >= hold.live_orders_max)
+    return refused_for(Rejection::too_many_reservations);
+  if (hold.unpaid_places_max && buyer.unpaid + count > *hold.unpaid_places_max)
+    return refused_for(Rejection::too_many_unpaid_places);
+  return {};
+}
+
+Answered<void> Inventory::check_resale(const Allocator::Hold& hold, const Ticket::State& ticket,
+                                       TimeMs now) const {
+  if (show_.stage == Show::Stage::cancelled || now >= show_.trade_ends_at())
+    return refused_for(Rejection::resale_closed);
+  if (show_.stage == Show::Stage::stopped)
+    return refused_for(Rejection::not_on_sale, "The seller has stopped the sale");
+  if (ticket.hold) return refused_for(Rejection::ticket_reserved);
+  const auto cap = ticket.resale_limit(ticket.resale->by_payout, show_.details.resale_cap_percent);
+  if (cap && ticket.listing.price > *cap) return refused_for(Rejection::ticket_withdrawn);
+  return check_buyer(hold, 1);
+}
+
 Answered<std::size_t> Inventory::category_named(const std::string& name) const {
   if (name.empty() && categories_.size() == 1) return std::size_t{0};
   if (name.empty()) return refused_for(Rejection::invalid_order, "Each item must name a category");
@@ -171,12 +249,8 @@ Answered<std::vector<Inventory::Pick>> Inventory::claim(const Allocator::Hold& h
   std::uint64_t count = 0;
   for (const WantedItem& item : hold.items)
     count += item.ticket ? 1 : std::min<std::uint64_t>(item.quantity, Order::tickets_max + 1);
-  if (auto within = check_limit(hold.buyer, count); !within)
+  if (auto within = check_buyer(hold, count); !within)
     return tl::unexpected(std::move(within.error()));
-  const auto buyer = buyers_.find(hold.buyer.text);
-  if (hold.live_orders_max != 0 && buyer != buyers_.end() &&
-      buyer->second.live_orders >= hold.live_orders_max)
-    return refused_for(Rejection::too_many_reservations);
 
   std::vector<Pick> picks;
   auto taken = take_items(hold.items, {hold.buyer, hold.order, now + hold.hold_ms}, picks);
@@ -266,6 +340,40 @@ std::uint64_t Inventory::free_in(std::size_t category) const {
 std::optional<TimeMs> Inventory::held_until(const OrderId& order) const {
   const auto found = live_orders_.find(order);
   return found == live_orders_.end() ? std::nullopt : std::optional{found->second.deadline};
+}
+
+bool Inventory::is_sold_out() const {
+  return std::all_of(categories_.begin(), categories_.end(),
+                     [](const Category& quota) { return quota.taken >= quota.capacity; });
+}
+
+std::vector<HeldOrder> Inventory::holds(const Allocator::ReadHolds& wanted) const {
+  std::vector<OrderId> ids;
+  for (const auto& entry : live_orders_)
+    if (entry.first > wanted.after) ids.push_back(entry.first);
+  const auto end =
+      ids.begin() + static_cast<std::ptrdiff_t>(std::min<std::uint64_t>(ids.size(), wanted.limit));
+  std::partial_sort(ids.begin(), end, ids.end());
+  std::vector<HeldOrder> found;
+  for (auto id = ids.begin(); id != end; ++id) {
+    const LiveOrder& order = live_orders_.at(*id);
+    found.push_back({*id, UserId{order.buyer->first}, order.tickets, order.deadline});
+  }
+  return found;
+}
+
+std::vector<std::uint64_t> Inventory::places_being_resold() const {
+  std::vector<std::uint64_t> found;
+  for (const auto& [place, orders] : resales_)
+    if (orders.back().deadline) found.push_back(place);
+  return found;
+}
+
+std::size_t Inventory::bytes() const {
+  constexpr std::size_t entry_bytes = 128, category_bytes = 512;
+  return sizeof(Inventory) + plan_bytes_ + places_.bytes() + show_.details.description.size() +
+         categories_.size() * category_bytes +
+         (buyers_.size() + live_orders_.size() + 2 * resales_.size()) * entry_bytes;
 }
 
 OrderedSeat Inventory::describe(const Pick& pick) const {

@@ -34,20 +34,31 @@ class Inventory {
 
   // After an edit of a published show.
   void update(Show::State show);
-  // Adopts the state of a place's ticket; null if it does not exist.
-  void observe(std::uint64_t place, const Ticket::State* ticket);
+  // Adopts the state of a place's ticket; null if it does not exist. A ticket that was resold and
+  // then transferred does not name its last buyer, so pass `resale_buyer` when it is first
+  // observed.
+  void observe(std::uint64_t place, const Ticket::State* ticket,
+               const UserId* resale_buyer = nullptr);
   void note_ticket(std::uint64_t place) { places_.edit(place).has_ticket = true; }
   // Marks places for all items as held by the order, or changes nothing.
   [[nodiscard]] Answered<std::vector<Pick>> claim(const Allocator::Hold& hold, TimeMs now);
 
   [[nodiscard]] Answered<void> check_on_sale(TimeMs now) const;
   [[nodiscard]] Answered<void> check_limit(const UserId& buyer, std::uint64_t more) const;
+  // The limits on the buyer of a new order of `count` tickets.
+  [[nodiscard]] Answered<void> check_buyer(const Allocator::Hold& hold, std::uint64_t count) const;
+  [[nodiscard]] Answered<void> check_resale(const Allocator::Hold& hold,
+                                            const Ticket::State& ticket, TimeMs now) const;
   [[nodiscard]] Answered<std::size_t> category_named(const std::string& name) const;
 
   [[nodiscard]] const ShowId& id() const { return id_; }
   [[nodiscard]] const Show::State& show() const { return show_; }
   [[nodiscard]] std::uint64_t places() const { return place_count_; }
   [[nodiscard]] bool has_ticket(std::uint64_t place) const { return places_.get(place).has_ticket; }
+  [[nodiscard]] bool is_sold(std::uint64_t place) const {
+    return places_.get(place).use == Use::sold;
+  }
+  [[nodiscard]] bool is_sold_out() const;
   // The category that owns the places which `category` sells.
   [[nodiscard]] std::size_t quota_of(std::size_t category) const {
     return categories_[category].quota;
@@ -57,12 +68,16 @@ class Inventory {
   [[nodiscard]] std::optional<TimeMs> held_until(const OrderId& order) const;
   [[nodiscard]] OrderedSeat describe(const Pick& pick) const;
   [[nodiscard]] Availability availability(bool with_seats) const;
+  [[nodiscard]] std::vector<HeldOrder> holds(const Allocator::ReadHolds& wanted) const;
+  [[nodiscard]] std::vector<std::uint64_t> places_being_resold() const;
+  [[nodiscard]] std::size_t bytes() const;  // an estimate
 
  private:
   enum class Use : std::uint8_t { free, held, sold, blocked };  // blocked: void or taken down
   struct Buyer {
     std::uint32_t tickets = 0;
     std::uint32_t live_orders = 0;
+    std::uint32_t unpaid = 0;  // of `tickets`
   };
   using Buyers = std::unordered_map<std::string, Buyer>;
   struct Place {
@@ -87,6 +102,13 @@ class Inventory {
   struct LiveOrder {
     std::uint32_t tickets = 0;
     TimeMs deadline = 0;
+    const Buyers::value_type* buyer = nullptr;
+  };
+  // It counts towards its buyer's limit, while the place stays sold to its first buyer.
+  struct ResaleOrder {
+    OrderId id;
+    UserId buyer;
+    std::optional<TimeMs> deadline;  // nullopt: paid
   };
   struct Taker {
     const UserId& buyer;
@@ -97,6 +119,11 @@ class Inventory {
   [[nodiscard]] std::size_t quota_at(std::uint64_t place) const;
   void occupy(const Pick& pick, Use use, const Taker& taker);
   void vacate(std::uint64_t index);
+  Buyers::value_type* count_ticket(const Taker& taker, bool is_paid);
+  void end_unpaid(Buyers::value_type& buyer, const OrderId& order);
+  void uncount_ticket(Buyers::value_type& buyer);
+  void observe_resales(std::uint64_t place, const Ticket::State* ticket,
+                       const UserId* resale_buyer);
   void mark_seat(std::uint64_t seat, bool is_free);
   Answered<void> take_items(const std::vector<WantedItem>& items, const Taker& taker,
                             std::vector<Pick>& picks);
@@ -114,6 +141,8 @@ class Inventory {
   std::string free_seats_;  // see Availability
   Buyers buyers_;
   std::unordered_map<OrderId, LiveOrder> live_orders_;
+  std::unordered_map<std::uint64_t, std::vector<ResaleOrder>> resales_;  // by place
+  std::size_t plan_bytes_ = 0;
 };
 
 }  // namespace usher

@@ -22,13 +22,20 @@ class SparseArray {
   [[nodiscard]] T& edit(std::size_t index) {
     const std::size_t page = index / page_size;
     if (page >= pages_.size()) pages_.resize(page + 1);
-    if (!pages_[page]) pages_[page] = std::make_unique<Page>();
+    if (!pages_[page]) {
+      pages_[page] = std::make_unique<Page>();
+      ++page_count_;
+    }
     return (*pages_[page])[index % page_size];
+  }
+  [[nodiscard]] std::size_t bytes() const {
+    return page_count_ * sizeof(Page) + pages_.capacity() * sizeof(pages_[0]);
   }
 
  private:
   using Page = std::array<T, page_size>;
   std::vector<std::unique_ptr<Page>> pages_;
+  std::size_t page_count_ = 0;
 };
 
 }  // namespace usher

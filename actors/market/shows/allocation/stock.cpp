@@ -72,8 +72,17 @@ Answered<std::shared_ptr<Stock>> read_stock(const Journal& journal, ShardNumber 
   auto plan = read_plan(journal, id, show);
   if (!plan) return failed_with(Failure::unavailable);
   auto stock = std::make_shared<Stock>(id, show, *std::move(plan));
+  const auto progress = stored_aggregate<SaleProgress>(journal, shard, SaleProgressId{id.bytes()});
+  if (!progress) return failed_with(Failure::unavailable);
+  if (progress->state) stock->progress = *progress->state;
+  bool are_orders_read = true;
   const auto add_ticket = [&](const TicketId&, const Ticket::State& ticket) {
-    stock->inventory.observe(ticket.seat.index, &ticket);
+    const Ticket::Hold* sale = ticket.sale();
+    if (!sale || !sale->transferred || ticket.resales.empty())
+      return stock->inventory.observe(ticket.seat.index, &ticket);
+    const auto order = stored_aggregate<Order>(journal, shard, sale->order);
+    are_orders_read = are_orders_read && order && order->state;
+    if (are_orders_read) stock->inventory.observe(ticket.seat.index, &ticket, &order->state->buyer);
   };
   const auto add_waiter = [&](const WaiterId& key, const Waiter::State& waiter) {
     if (waiter.status == Waiter::Status::waiting)
@@ -82,7 +91,8 @@ Answered<std::shared_ptr<Stock>> read_stock(const Journal& journal, ShardNumber 
       stock->waiting.note_offer({key, waiter.wish});
   };
   if (!visit_show_rows<Ticket>(journal, id, View::tickets_by_show, show_prefix(id), add_ticket) ||
-      !visit_show_rows<Waiter>(journal, id, View::waiters_by_show, raw_key(id), add_waiter))
+      !visit_show_rows<Waiter>(journal, id, View::waiters_by_show, raw_key(id), add_waiter) ||
+      !are_orders_read)
     return failed_with(Failure::unavailable);
   return stock;
 }

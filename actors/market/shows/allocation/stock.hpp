@@ -3,11 +3,20 @@
 
 #include <memory>
 #include <utility>
+#include <vector>
 
+#include "actors/market/domain/shows/sale_progress.hpp"
 #include "actors/market/shows/allocation/waiting_list.hpp"
 #include "persistence/journal.hpp"
 
 namespace usher {
+
+// How far the tickets have followed the show's latest change. It starts again after a reload.
+struct FollowUp {
+  TimeMs at = 0;                      // Show::State::follow_up_at
+  std::vector<std::uint64_t> urgent;  // places whose resale could still be paid on the old terms
+  std::uint64_t next_place = 0;
+};
 
 struct Stock {
   Stock(ShowId id, Show::State show, SeatPlan plan)
@@ -16,6 +25,10 @@ struct Stock {
   Inventory inventory;
   WaitingList waiting;
   std::uint64_t called_off = 0;  // of a cancelled show: the places below this are done
+  SaleProgress::State progress;  // as stored
+  FollowUp follow_up;
+
+  [[nodiscard]] std::size_t bytes() const { return inventory.bytes() + waiting.bytes(); }
 };
 
 // Both block on the disk.

@@ -63,7 +63,7 @@ WaitingPlace WaitingList::place_for(const UserId& buyer, const Inventory& invent
     const auto deadline = inventory.held_until(order);
     if (!deadline) return place;
     place.offer = order;
-    place.offer_until = *deadline;
+    place.offer_until = std::min(*deadline, inventory.show().sale_closes_at());
   }
   if (entry->wish.category)
     place.category = inventory.show().categories[*entry->wish.category].name;

@@ -26,6 +26,10 @@ class WaitingList {
   void note_offer(const Entry& entry) { offers_.insert_or_assign(entry.wish.buyer.text, entry); }
 
   [[nodiscard]] std::size_t size() const { return entries_.size(); }
+  [[nodiscard]] std::size_t bytes() const {  // an estimate
+    constexpr std::size_t entry_bytes = 384;
+    return (entries_.size() + offers_.size()) * entry_bytes;
+  }
   [[nodiscard]] std::uint64_t next_rank() const { return next_rank_; }
   [[nodiscard]] const Entry* find(const UserId& buyer) const;
   [[nodiscard]] bool has_room_for(const UserId& buyer) const {

@@ -45,6 +45,7 @@ auto WaitingRooms::enter(Invocation call, ShowId id, WaitingRoom::Action action,
   if (!show) co_return tl::unexpected{show.error()};
   Visited visited{show->state};
   const TimeMs now = call.market.now();
+  if (show->state->is_taken_down) co_return rejected_as(Rejection::not_found);
   const bool is_draft = !show->state->was_published;
   if (is_draft && !may(call.caller, Action::view_draft, show->state->seller))
     co_return rejected_as(Rejection::not_found);

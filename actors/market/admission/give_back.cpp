@@ -1,0 +1,52 @@
+#include "actors/market/admission/give_back.hpp"
+
+#include <algorithm>
+
+#include "actors/market/admission/admission_service.hpp"
+#include "actors/market/sales/order_service.hpp"
+
+namespace usher {
+
+namespace {
+
+// Leaves out those that are already returned. The order checks that the rest are free.
+Answered<std::vector<TicketId>> tickets_to_give_back(const std::vector<Pass>& passes,
+                                                     const std::vector<TicketId>& named) {
+  std::vector<TicketId> tickets;
+  std::size_t known = 0;
+  for (const Pass& pass : passes) {
+    if (!named.empty() && std::find(named.begin(), named.end(), pass.id) == named.end()) continue;
+    if (pass.status == Pass::Status::transferred || pass.status == Pass::Status::resold) continue;
+    ++known;
+    if (pass.status == Pass::Status::refunded) continue;
+    if (pass.status == Pass::Status::unconfirmed)
+      return rejected_as(Rejection::address_unconfirmed);
+    if (pass.status == Pass::Status::admitted) return rejected_as(Rejection::ticket_used);
+    if (pass.ticket.is_being_resold()) return rejected_as(Rejection::resale_in_progress);
+    tickets.push_back(pass.id);
+  }
+  if (known == 0 || known < named.size()) return rejected_as(Rejection::not_owner);
+  return tickets;
+}
+
+}  // namespace
+
+Task<Seen<Order>> give_back(Invocation call, OrderId id, RefundRequest request) {
+  Market& market = call.market;
+  const auto order = co_await task_of(market.orders, &OrderService::get, id, call.deadline());
+  if (!order) co_return order;
+  const Order::Payment* payment = order->state->captured_payment();
+  if (payment && payment->find_refund(request.id)) co_return order;  // a repeat
+  const auto passes = co_await task_of(market.admission, &AdmissionService::passes_of, id,
+                                       call.user(), call.deadline());
+  if (!passes) co_return tl::unexpected{passes.error()};
+  auto tickets = tickets_to_give_back(*passes, request.tickets);
+  if (!tickets) co_return tl::unexpected{tickets.error()};
+  if (tickets->empty()) co_return order;
+  const RefundRequest checked{request.id, call.user(), *std::move(tickets), /*relist=*/true,
+                              /*by_holder=*/true};
+  co_return co_await task_of(market.payments, &PaymentService::refund, id, checked,
+                             call.deadline());
+}
+
+}  // namespace usher

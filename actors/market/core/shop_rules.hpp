@@ -1,0 +1,19 @@
+// The limits that an operator sets on accounts. Zero or false turns a rule off.
+#pragma once
+
+#include <cstddef>
+
+#include "base/ids.hpp"
+
+namespace usher {
+
+struct ShopRules {
+  std::size_t unpaid_places_max = 0;
+  std::size_t repeated_holds_max = 0;  // orders that ended unpaid within the window
+  DurationMs repeat_window_ms = 86'400'000;
+  std::size_t shows_per_account_max = 0;  // drafts and upcoming shows
+  bool transfer_needs_confirmation = false;
+  bool operator==(const ShopRules&) const = default;
+};
+
+}  // namespace usher

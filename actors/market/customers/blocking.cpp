@@ -1,0 +1,110 @@
+#include "actors/market/customers/blocking.hpp"
+
+#include <utility>
+
+#include "actors/market/admission/admission_service.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/customers/activity.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/sales/order_access.hpp"
+#include "actors/market/shows/allocation/allocation_service.hpp"
+#include "actors/market/shows/show_control.hpp"
+
+namespace usher {
+namespace blocking {
+namespace {
+
+using activity::Step;
+
+// A rejection means that the thing has ended in some other way since it was listed.
+template <class T>
+Answered<std::monostate> unless_rejected(const Answered<T>& answer) {
+  if (answer || std::holds_alternative<Rejection>(answer.error().why)) return std::monostate{};
+  return tl::unexpected{answer.error()};
+}
+
+Step take_off_sale(Invocation call, TicketId id, Ticket::Command command) {
+  const auto ticket =
+      co_await task_of(call.market.tickets, &TicketService::ask, id, command, call.ask_options());
+  if (!ticket || !ticket->state->hold || ticket->state->hold->sold)
+    co_return unless_rejected(ticket);
+  const auto ended = co_await end_hold(call, ticket->state->hold->order);
+  co_return unless_rejected(ended);
+}
+
+Step stop_show(Invocation call, UserId /*seller*/, ShowSummary show) {
+  constexpr std::uint64_t holds_per_page = 200;
+  if (!show.is_upcoming) co_return std::monostate{};
+  const auto stopped = co_await stop_sale(call, show.id);
+  if (!stopped) co_return unless_rejected(stopped);
+  for (Allocator::ReadHolds wanted{std::nullopt, holds_per_page};;) {
+    const auto page = co_await task_of(call.market.allocation, &AllocationService::allocate,
+                                       show.id, wanted, call.deadline());
+    if (!page || page->state->holds.empty()) co_return unless_rejected(page);
+    for (const HeldOrder& order : page->state->holds) {
+      const auto ended = co_await end_hold(call, order.id);
+      if (auto done = unless_rejected(ended); !done) co_return done;
+    }
+    wanted.after = page->state->holds.back().id;
+  }
+}
+
+// Sold tickets too, because a refund or a resale could put them on sale again.
+Step suspend_listing(Invocation call, UserId /*seller*/, TicketRow ticket) {
+  if (ticket.state.withdrawn || ticket.state.admission) co_return std::monostate{};
+  const Ticket::Command suspend = Ticket::Suspend{};
+  co_return co_await take_off_sale(call, ticket.id, suspend);
+}
+
+Step resume_listing(Invocation call, UserId /*seller*/, TicketRow ticket) {
+  if (!ticket.state.is_suspended) co_return std::monostate{};
+  const Ticket::Command resume = Ticket::Suspend{/*is_suspended=*/false};
+  co_return co_await activity::change_ticket(call, ticket.id, resume);
+}
+
+Step withdraw_resale(Invocation call, UserId holder, TicketRow ticket) {
+  if (!activity::is_offered_by(ticket.state, holder)) co_return std::monostate{};
+  const Ticket::Command withdraw = Ticket::WithdrawResale{std::move(holder)};
+  co_return co_await take_off_sale(call, ticket.id, withdraw);
+}
+
+Step cancel_order(Invocation call, UserId /*buyer*/, OrderRow order) {
+  if (order.state.has_ended()) co_return std::monostate{};
+  const auto ended = co_await end_hold(call, order.id);
+  co_return unless_rejected(ended);
+}
+
+Step revoke_staff_links(Invocation call, UserId seller) {
+  AdmissionService& admission = call.market.admission;
+  const auto staff = co_await task_of(admission, &AdmissionService::staff, seller, call.deadline());
+  if (!staff) co_return unless_rejected(staff);
+  for (const StaffLink& link : staff->state->links) {
+    const DoorStaff::Command revoke = DoorStaff::Revoke{link.id};
+    const auto revoked = co_await task_of(admission, &AdmissionService::change_staff, seller,
+                                          revoke, call.deadline());
+    if (auto done = unless_rejected(revoked); !done) co_return done;
+  }
+  co_return std::monostate{};
+}
+
+}  // namespace
+}  // namespace blocking
+
+Task<std::monostate> stop_activity(Invocation call, UserId user) {
+  if (!all_nodes_read_release_0_4()) co_return std::monostate{};
+  auto done = co_await activity::each_show(call, user, blocking::stop_show);
+  if (done) done = co_await activity::each_listing(call, user, blocking::suspend_listing);
+  if (done) done = co_await activity::each_held_ticket(call, user, blocking::withdraw_resale);
+  // The lists come before the orders, so that no new offer is missed.
+  if (done) done = co_await activity::leave_waiting_lists(call, user);
+  if (done) done = co_await activity::each_order(call, user, blocking::cancel_order);
+  if (done) done = co_await blocking::revoke_staff_links(call, user);
+  co_return done;
+}
+
+Task<std::monostate> resume_listings(Invocation call, UserId user) {
+  if (!all_nodes_read_release_0_4()) co_return std::monostate{};
+  co_return co_await activity::each_listing(call, std::move(user), blocking::resume_listing);
+}
+
+}  // namespace usher

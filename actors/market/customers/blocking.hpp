@@ -1,0 +1,19 @@
+// What a block does beyond ending the account's sessions. Both calls are for the operator, and both
+// can be repeated after a failure. Below cluster version 13 they do nothing.
+#pragma once
+
+#include <variant>
+
+#include "actors/market/core/task.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+// Stops the account's shows, suspends its listings, withdraws its resales, and ends the unpaid
+// orders of all three. Also cancels its own unpaid orders, takes it off waiting lists, and revokes
+// its staff links. An order whose payment is in flight is left to finish.
+Task<std::monostate> stop_activity(Invocation call, UserId user);
+// Puts the suspended listings back on sale. The seller resumes the shows.
+Task<std::monostate> resume_listings(Invocation call, UserId user);
+
+}  // namespace usher

@@ -1,0 +1,20 @@
+// What a mail needs beyond its request. It is read when the mail is sent, so it is always current.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/mail/printed_tickets.hpp"
+#include "actors/market/shows/show_summary.hpp"
+
+namespace usher {
+
+struct MailFacts {
+  std::optional<ShowSummary> show;
+  std::vector<PrintedTicket> tickets;  // to attach
+};
+
+Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency);
+
+}  // namespace usher

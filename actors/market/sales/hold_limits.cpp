@@ -1,0 +1,106 @@
+#include "actors/market/sales/hold_limits.hpp"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "actors/market/core/hosting.hpp"
+#include "actors/market/core/list_query.hpp"
+#include "actors/market/core/rows.hpp"
+
+namespace usher {
+namespace hold_query {
+namespace {
+
+struct UnpaidOrder {
+  TimeMs placed_at = 0;
+  std::uint64_t places = 0;
+  bool is_live = false;
+};
+
+// The buyer's orders since a time that are unpaid, newest first.
+struct RecentHolds {
+  static constexpr QueryId id = QueryNumber::recent_holds;
+  using Item = UnpaidOrder;
+  UserId buyer;
+  TimeMs since = 0;
+
+  [[nodiscard]] ListPlan plan(const Runtime& runtime) const {
+    return {runtime.lists, "buyer " + buyer.text, list_limit_max, keys_descending};
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
+    const RowQuery query{static_cast<std::uint8_t>(View::orders_by_buyer),
+                         owner_prefix(buyer),
+                         {},
+                         Direction::descending};
+    Page<Item> page;
+    bool is_past = false;
+    const auto take = [&](const Row& row, const RowState<Order>& found) {
+      const Order::State& order = found.state;
+      is_past = order.placed_at < since;
+      if (is_past || order.status == Order::Status::complete || order.is_called_off) return;
+      page.rows.push_back({order.placed_at, order.places(), !order.has_ended()});
+      scan.add_entry(row.key);
+    };
+    if (!read_page_of<Order>(
+            runtime.journal, query, [&] { return is_past; }, take, scan))
+      return failed_with(Failure::unavailable);
+    return page;
+  }
+};
+
+Task<Page<UnpaidOrder>> recent_holds(RemoteQueries& queries, const RecentHolds& query) {
+  return Task<Page<UnpaidOrder>>{[&queries, query](Callback<Page<UnpaidOrder>> done) {
+    run_list(queries, queries.runtime(), query, std::move(done));
+  }};
+}
+
+Answered<std::monostate> judge(const ShopRules& rules, const std::vector<UnpaidOrder>& orders,
+                               std::uint64_t places, TimeMs now) {
+  std::uint64_t held = 0;
+  std::size_t ended = 0;
+  for (const UnpaidOrder& order : orders) {
+    if (order.is_live) held += order.places;
+    const DurationMs counts_ms = order.placed_at + rules.repeat_window_ms - now;
+    if (order.is_live || counts_ms <= 0 || places == 0 || ++ended != rules.repeated_holds_max)
+      continue;
+    constexpr DurationMs minute_ms = 60'000;
+    Refusal refusal{Rejection::too_many_holds, 0,
+                    "Too many of your recent orders were not paid. You can order again in " +
+                        std::to_string((counts_ms + minute_ms - 1) / minute_ms) + " min"};
+    refusal.retry_after_ms = counts_ms;
+    return tl::unexpected{std::move(refusal)};
+  }
+  if (rules.unpaid_places_max == 0 || held + places <= rules.unpaid_places_max)
+    return std::monostate{};
+  std::string message = "You can hold at most " + std::to_string(rules.unpaid_places_max) +
+                        " unpaid tickets at a time";
+  if (held > 0 && places > 0)
+    message += ", and you hold " + std::to_string(held) + ". Pay or cancel an order first";
+  return rejected_as(Rejection::too_many_unpaid_places, std::move(message));
+}
+
+}  // namespace
+}  // namespace hold_query
+
+HoldLimits::HoldLimits(RemoteQueries& queries) : queries_(queries) {
+  define_lists<hold_query::RecentHolds>(queries, queries.runtime());
+}
+
+bool HoldLimits::are_on(const ShopRules& rules) {
+  return (rules.unpaid_places_max != 0 || rules.repeated_holds_max != 0) &&
+         all_nodes_read_release_0_4();
+}
+
+Task<std::monostate> HoldLimits::require_room(Invocation call, std::uint64_t places,
+                                              DurationMs hold_ms) const {
+  const ShopRules& rules = call.market.rules;
+  if (!are_on(rules)) co_return std::monostate{};
+  const TimeMs now = call.market.now();
+  const hold_query::RecentHolds query{call.user(), now - std::max(rules.repeat_window_ms, hold_ms)};
+  const auto orders = co_await hold_query::recent_holds(queries_, query);
+  if (!orders) co_return tl::unexpected{orders.error()};
+  co_return hold_query::judge(rules, orders->rows, places, now);
+}
+
+}  // namespace usher

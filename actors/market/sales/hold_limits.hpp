@@ -1,0 +1,30 @@
+// The limits on what one buyer holds without paying (ShopRules). They are counted from the buyer's
+// stored orders, so they hold across shows, nodes and restarts. They apply from cluster version 13.
+#pragma once
+
+#include <cstdint>
+#include <variant>
+
+#include "actors/market/core/task.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+class RemoteQueries;
+
+class HoldLimits {
+ public:
+  // Defines the query. The argument must outlive this object.
+  explicit HoldLimits(RemoteQueries& queries);
+
+  [[nodiscard]] static bool are_on(const ShopRules& rules);
+  // Whether the caller may hold so many more places. With 0, whether those held now are within
+  // the limit. Rejections: too_many_unpaid_places, and too_many_holds unless `places` is 0.
+  Task<std::monostate> require_room(Invocation call, std::uint64_t places,
+                                    DurationMs hold_ms) const;
+
+ private:
+  RemoteQueries& queries_;
+};
+
+}  // namespace usher

@@ -1,0 +1,24 @@
+// Use cases that limit or stop a seller's shows. Like show_summary.hpp, it needs no Show types.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <variant>
+
+#include "actors/market/core/task.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+// Rejected as too_many_shows if the caller has ShopRules::shows_per_account_max drafts and upcoming
+// shows. Concurrent creations are not counted.
+Task<std::monostate> require_show_quota(Invocation call);
+
+// ShowService::compute, for callers that do not know shows.
+Task<std::monostate> compute_on_worker(Market& market, std::string client,
+                                       std::function<void()> work);
+
+// As the operator.
+Task<std::monostate> stop_sale(Invocation call, ShowId id);
+
+}  // namespace usher

@@ -1,0 +1,36 @@
+// The conventions of every write: Idempotency-Key, and If-Match where the route does not judge it.
+//
+// Under a key, a success is recorded as its status and a keyed hash of the request. No response is
+// stored, so neither is an address, a code or a token. A repeat gets that status, with a body made
+// from the present state. A repeat that comes before the record runs the route again, so a route
+// that draws an id or a secret takes it from attempt_of().
+#pragma once
+
+#include <string>
+#include <tl/expected.hpp>
+
+#include "actors/runtime/model/request_key.hpp"
+#include "http/routes/context.hpp"
+
+namespace usher::http {
+
+[[nodiscard]] asio::awaitable<Response> serve_write(Context& context, const RouteEntry& entry,
+                                                    const Request& request);
+
+// Without a key both are new. With one, every repeat of the request gets the same.
+struct WriteAttempt {
+  RequestKey::AnyId id{};
+  std::string secret;  // 32 bytes; never stored, and derived from the key and JWT_KEY
+  bool is_repeat = false;
+};
+// With a key it writes, so call it once the caller is known.
+[[nodiscard]] asio::awaitable<tl::expected<WriteAttempt, Response>> attempt_of(
+    Context& context, const Request& request);
+
+[[nodiscard]] inline Response no_content() {
+  Response response;
+  response.status = 204;
+  return response;
+}
+
+}  // namespace usher::http
