@@ -1,9 +1,16 @@
-# Codes, check-in, resale and takedown, against the real program.
-find_package(Python3 COMPONENTS Interpreter)
-if(Python3_FOUND AND TARGET usher)
+# Codes, check-in, transfer, resale and takedown, against the real program.
+# Debian's Python has aiosmtpd, which ../customers/shared_shop.py needs.
+if(TARGET usher)
   add_custom_target(admission_tests DEPENDS usher)
-  add_test(NAME admission
-           COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/admission_test.py -v)
-  set_tests_properties(admission PROPERTIES TIMEOUT 300 ENVIRONMENT
-    "USHER_BIN=$<TARGET_FILE:usher>;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/compat")
+  set(helpers ${CMAKE_SOURCE_DIR}/tests/compat:${CMAKE_SOURCE_DIR}/tests/customers)
+  foreach(name admission give_back reference resale unconfirmed_transfer)
+    set(test admission_${name})
+    if(name STREQUAL admission)
+      set(test admission)
+    endif()
+    add_test(NAME ${test}
+             COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py -v)
+    set_tests_properties(${test} PROPERTIES TIMEOUT 300
+                         ENVIRONMENT "USHER_BIN=$<TARGET_FILE:usher>;PYTHONPATH=${helpers}")
+  endforeach()
 endif()

@@ -2,66 +2,20 @@
 import base64
 import contextlib
 import http.client
-import itertools
 import os
 import tempfile
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from person import Person, outcome
 from program import OPERATOR, SMALL, TIMEOUT_S, Program, eventually
 
 SETTINGS = SMALL | {"rate.signups_per_minute_per_client": "0"}
-NUMBERS = itertools.count()
 
 
 def program_in(folder):
     return Program(Path(os.environ["USHER_BIN"]).resolve(), Path(folder))
-
-
-def outcome(answer):
-    if answer.status < 300:
-        return str(answer.status)
-    return f"{answer.status} {answer.json['errors'][0]['code']}"
-
-
-class Person:
-    def __init__(self, node, headers=None):
-        self.node, self.email = node, f"person{next(NUMBERS)}@example.com"
-        self.headers = headers or node.post(
-            "/api/users/signup", {"email": self.email, "password": "a password"}).session
-
-    def call(self, method, path, **body):
-        return self.node.call(method, f"/api/{path}", body or None, self.headers)
-
-    def tries(self, method, path, **body):
-        return outcome(self.call(method, path, **body))
-
-    def does(self, method, path, **body):
-        answer = self.call(method, path, **body)
-        assert answer.status < 300, f"{method} {path}: {answer.status} {answer.text}"
-        return answer.json if answer.text else None
-
-    def sell(self, title="Concert"):
-        return self.does("POST", "tickets", title=title, price=20)["id"]
-
-    def pay(self, order):
-        self.does("POST", "payments", orderId=order["id"], token="tok_visa")
-        return self.does("GET", f"orders/{order['id']}/tickets")
-
-    def buy(self, ticket):
-        return self.pay(self.does("POST", "orders", ticketId=ticket))[0]
-
-    def scan(self, ticket, **more):
-        return self.tries("POST", "check-ins", code=ticket["code"], **more)
-
-    def hire(self, **body):
-        link = self.does("POST", "staff-links", label="Gate", **body)
-        return Person(self.node, {"Authorization": f"Bearer {link['token']}"}), link
-
-    def refunded(self, ticket):
-        refunds = self.does("GET", f"orders/{ticket['orderId']}/refunds")
-        return sum(each["amount"] for each in refunds if each["status"] == "succeeded")
 
 
 @contextlib.contextmanager

@@ -42,6 +42,7 @@ class MailServer:
         self.on_mail: Callable[[Mail], None] = self.mails.append
         self.silent = False  # accept connections and say nothing
         self.refusals: list[str] = []  # replies to the next messages
+        self.unknown_prefix = "unknown"  # addresses that start with it do not exist
         self.connections = 0
         self.recipients: list[str] = []  # also the refused ones
         self.sessions: list[Any] = []
@@ -69,7 +70,7 @@ class MailServer:
     async def handle_RCPT(self, server: Any, session: Any, envelope: Any, address: str,
                           options: Any) -> str:
         self.recipients.append(address)
-        if address.startswith("unknown"):
+        if address.startswith(self.unknown_prefix):
             return f"550 {address} does not exist"
         if address.startswith("remote"):
             return "550 relay not permitted"
