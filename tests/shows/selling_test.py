@@ -133,10 +133,11 @@ class Selling(ShopTest):
     def test_repeats_and_stale_edits_change_nothing(self):
         self.seller = self.seller | {"Idempotency-Key": "once"}
         self.assertEqual(self.create(), self.create())
+        self.node.post("/api/shows", DETAILS | {"title": "Another"}, self.seller, 422)
+        del self.seller["Idempotency-Key"]
         seen = {"If-Match": self.call("GET").headers["ETag"]}
         self.call("PUT", body={"title": "First"}, headers=seen)
         self.call("PUT", body={"title": "Second"}, headers=seen, expect=412)
-        self.create(422, title="Another")
 
     def test_search_by_words_and_by_the_date_at_the_venue(self):
         for title, start, zone in [("East", "02T00:30", "Pacific/Auckland"),
