@@ -87,15 +87,17 @@ class UnpaidPlaces(SharedShop):
         self.assertEqual(self.ann.place_on_list(show)["status"], "offered")
         self.assertEqual(self.ann.tries_to_hold(other), TOO_MANY_PLACES)
 
-    def test_offers_from_several_waiting_lists_cannot_pass_the_limit(self):
+    def test_the_limit_is_checked_on_joining_a_list_and_not_when_an_offer_is_made(self):
         shows = [self.seller.publish(capacity=4) for _ in range(2)]
         tickets = [self.ben.book(show, 4) for show in shows]
         for show in shows:
-            self.ann.call("POST", f"shows/{show}/waiting-list", quantity=4)
+            self.ann.wait_for(show, 4)
         for sold in tickets:
             self.seller.does("POST", f"orders/{sold[0]['orderId']}/refunds")
-        eventually("the limit to be kept",
-                   lambda: sorted(map(self.available, shows)) == [0, 4])
+        eventually("both offers", lambda: len(self.ann.does("GET", "orders")) == 2)
+        self.assertEqual(self.ann.tries_to_reserve(self.seller.sell()), TOO_MANY_PLACES)
+        for offer in self.ann.does("GET", "orders"):
+            self.assertEqual(len(self.ann.pay(offer)), 4)
 
 
 class RepeatedHolds(SharedShop):
