@@ -92,6 +92,7 @@ endforeach()
 add_subdirectory(docs)
 add_subdirectory(compat)
 add_subdirectory(admission)
+add_subdirectory(routes)
 
 # `--seeds -4` was tried for ever.
 foreach(program usher-sim usher-explore usher-consensus-sim)

@@ -1,0 +1,215 @@
+"""Idempotency-Key and If-Match on every write operation."""
+import base64
+import re
+import unittest
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+
+from call import content
+from cases import case_of
+from operations import WRITES
+from route_case import RouteCase
+
+CLUSTER = ("addNode removeNode drainNode undrainNode replaceNode setReplicas balanceLeads "
+           "unbalanceLeads moveShard unmoveShard forceNode")
+
+# These accept a key, but do not record it.
+UNRECORDED = {
+    "It names the wanted state, and must work while a key's shard has no quorum.": CLUSTER,
+    "It only starts or ends sessions.": "signIn signOut",
+    "It is a read, and a POST only to keep an address out of logs.": "lookUp lookUpTickets",
+    "A user has one place, and a key would cost a write for each visitor.": "joinQueue leaveQueue",
+    "It copies the gateway's present state.": "receiveStripeEvent syncSale startReconciliation",
+    "A repeat is meant to get a new link or new events.": "startOnboarding nextEvents"}
+
+# These refuse If-Match: a POST with 400, and a DELETE with 412, because no ETag can match.
+UNVERSIONED = {
+    "It creates a resource.":
+        "signUp createTicket createShow createOrder createPayment createRefund checkIn "
+        "createStaffLink rotateTicketKey createServiceToken makeBackup joinQueue joinWaitingList "
+        "startOnboarding startReconciliation",
+    "It is an action on an account, which shows no version.":
+        "signIn signOut changePassword requestPasswordReset resetPassword requestConfirmation "
+        "confirmAddress blockAccount unblockAccount",
+    "It is a read.": "lookUp lookUpTickets",
+    "It reports what has happened at the gateway.": "receiveStripeEvent syncSale settlePayment",
+    "It is an action on a subscription or a mail, which show no version.":
+        "nextEvents acknowledgeEvents refuseEvents extendLeases replayEvents settleDeadLetter "
+        "resendDeadLetter rotateSecret resendMail",
+    "A place in a queue changes with every poll.": "leaveQueue",
+    "What it deletes never changes, and has no GET.":
+        "revokeStaffLink revokeTicketKey revokeServiceToken",
+    "The membership is changed by stating the goal.": CLUSTER}
+
+# A second execution of these would make a second id or secret.
+CREATING = ("signUp createTicket createShow createOrder createPayment createRefund checkIn "
+            "replaceTicketCode transferTicket createStaffLink createServiceToken rotateSecret "
+            "rotateTicketKey").split()
+
+# They change by themselves between a request and its repeat.
+VOLATILE = {"expiresInMs", "ageMs", "cancellationFinished", "behind"}
+CHANGING_IN_ANSWER = {"cancelShow": "version", "extendLeases": "ackWaitMs"}
+SECRET_FIELDS = {"code", "token", "secret", "password", "currentPassword"}
+
+
+def names_in(reasons):
+    return set(" ".join(reasons.values()).split())
+
+
+def stable(value):
+    if isinstance(value, dict):
+        return {name: stable(each) for name, each in value.items() if name not in VOLATILE}
+    return [stable(each) for each in value] if isinstance(value, list) else value
+
+
+def outcome(operation, answer):
+    changing = CHANGING_IN_ANSWER.get(operation.id)
+    return answer.status, stable(answer.json | {changing: None} if changing else content(answer))
+
+
+def state(call):
+    return stable(call.read()) if call.read else None
+
+
+def other_requests(call):
+    if isinstance(call.body, bytes):
+        yield replace(call, body=call.body + b"\n")
+    else:
+        yield replace(call, body=(call.body or {}) | call.other)
+    if call.args:
+        first = call.args[0]
+        yield replace(call, args=call.other_args or (first[:-1] + "10"[first[-1] == "1"],))
+
+
+def secrets_of(call, answer):
+    found = [value for part in (call.body, content(answer)) if isinstance(part, dict)
+             for name, value in part.items() if name in SECRET_FIELDS]
+    found += [cookie.split(";")[0].split("=", 1)[1]
+              for cookie in answer.headers.get_all("Set-Cookie", [])]
+    # The sandbox's cards are names of test cases, which a payment keeps to be retried.
+    texts = [text for text in found if text and not text.startswith("tok_")]
+    random_parts = [match[0] for text in texts if (match := re.search(r"[\w-]{43}$", text, re.A))]
+    return ([text.encode() for text in texts]
+            + [base64.urlsafe_b64decode(part + "=") for part in random_parts])
+
+
+def stored_bytes(shop):
+    """The data directory. New records are in write-ahead logs, which are not compressed."""
+    block, header, parts = 32768, 7, []
+    for file in (shop.folder / "data").rglob("*"):
+        try:
+            data = file.read_bytes()
+        except (IsADirectoryError, FileNotFoundError):
+            continue
+        if file.suffix == ".log":  # join the records that cross a block's end
+            data = b"".join(data[at + header:at + block] for at in range(0, len(data), block))
+        parts.append(data)
+    return b"".join(parts)
+
+
+class Conventions(RouteCase):
+    def setUp(self):
+        super().setUp()
+        self.start_without_mail()
+
+    def for_each(self, is_wanted, check):
+        for operation in filter(is_wanted, WRITES):
+            with self.subTest(operation.id):
+                check(operation, case_of(operation)(self))
+
+    def test_the_lists_name_only_write_operations(self):
+        listed = names_in(UNRECORDED) | names_in(UNVERSIONED) | set(CREATING)
+        self.assertEqual(listed - {operation.id for operation in WRITES}, set())
+
+    def test_a_repeat_takes_effect_once_and_its_key_stores_no_secret(self):
+        secrets = []
+
+        def check(operation, call):
+            key = str(uuid.uuid4())
+            first = call.send(operation, Idempotency_Key=key)
+            call.check(first)
+            secrets.extend((operation.id, call.shop, each) for each in secrets_of(call, first))
+            after = state(call)
+            repeat = call.send(operation, Idempotency_Key=key)
+            self.assertEqual(outcome(operation, repeat), outcome(operation, first))
+            if "Set-Cookie" in first.headers and first.status != 204:  # it starts a session
+                call.shop.node.get("/api/users/me", repeat.session)
+            for other in other_requests(call):
+                refusal = other.send(operation, Idempotency_Key=key)
+                self.assertEqual(refusal.status, 422, refusal.text[:300])
+            self.assertEqual(state(call), after)
+            if call.undo:
+                call.undo()
+                undone = state(call)
+                self.assertNotEqual(undone, after)
+                self.assertEqual(call.send(operation, Idempotency_Key=key).status, first.status)
+                self.assertEqual(state(call), undone)
+
+        self.for_each(lambda operation: operation.id not in names_in(UNRECORDED), check)
+        stored = {shop: stored_bytes(shop) for shop in (self, self.with_mail)}
+        self.assertTrue(self.seller.email.encode() in stored[self], "the records are not readable")
+        self.assertEqual([name for name, shop, secret in secrets if secret in stored[shop]], [])
+
+    def test_a_key_stores_no_address(self):
+        """An account stores its own address, so the same request without a key is the measure."""
+        def copies_added(operation, call, **headers):
+            address = call.address.encode()
+            before = stored_bytes(call.shop).count(address)
+            call.check(call.send(operation, **headers))
+            return stored_bytes(call.shop).count(address) - before
+
+        def check(operation, call):
+            if call.address:
+                keyed = case_of(operation)(self)
+                self.assertLessEqual(copies_added(operation, keyed, Idempotency_Key=keyed.address),
+                                     copies_added(operation, call))
+
+        self.for_each(lambda operation: operation.id not in names_in(UNRECORDED), check)
+
+    def test_simultaneous_repeats_create_once(self):
+        def check(operation, call):
+            key = str(uuid.uuid4())
+            with ThreadPoolExecutor(4) as pool:
+                answers = list(pool.map(lambda _: call.send(operation, Idempotency_Key=key),
+                                        range(4)))
+            for answer in answers:
+                call.check(answer)
+            made = [{name: answer.json.get(name) for name in ("id", "code", "token", "secret")}
+                    for answer in answers]
+            self.assertEqual(made, made[:1] * 4)
+
+        self.for_each(lambda operation: operation.id in CREATING, check)
+
+    def test_the_other_writes_accept_a_key(self):
+        def check(operation, call):
+            call.check(call.send(operation, Idempotency_Key="key"))
+            self.assertEqual(call.send(operation, Idempotency_Key="key").status, call.status)
+
+        self.for_each(lambda operation: operation.id in names_in(UNRECORDED), check)
+
+    def test_if_match_needs_the_current_version(self):
+        def check(operation, call):
+            self.assertTrue(call.resource, "name the case's resource, or list it in UNVERSIONED")
+            before = state(call)
+            tag = call.shop.node.get(call.resource, call.owner or call.headers).headers["ETag"]
+            version = re.match(r'(?:W/)?"(\d{1,3})[".]', tag)
+            stale = int(version[1]) - 1 if version and version[1] != "0" else 999
+            refusal = call.send(operation, If_Match=f'"{stale}"')
+            self.assertEqual(refusal.status, 412, refusal.text[:300])
+            self.assertEqual(state(call), before)
+            call.check(call.send(operation, If_Match=tag))
+
+        self.for_each(lambda operation: operation.id not in names_in(UNVERSIONED), check)
+
+    def test_if_match_is_never_ignored(self):
+        def check(operation, call):
+            refusal = call.send(operation, If_Match='"999"')
+            self.assertEqual(refusal.status, 400 if operation.method == "POST" else 412)
+            self.assertIn("If-Match", refusal.text)
+
+        self.for_each(lambda operation: operation.id in names_in(UNVERSIONED), check)
+
+
+if __name__ == "__main__":
+    unittest.main()

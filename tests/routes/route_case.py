@@ -1,0 +1,185 @@
+"""A shop that makes the users, shows and orders that the cases of the routes need."""
+import itertools
+import os
+import sys
+from functools import cached_property
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "customers"))
+
+from shop_case import PASSWORD, PUBLIC_URL, ShopCase  # noqa: E402
+from program import OPERATOR, Answer, eventually, serve_cluster  # noqa: E402
+from stand_in import stand_in_url  # noqa: E402
+
+__all__ = ["OPERATOR", "PASSWORD", "PUBLIC_URL", "Answer", "RouteCase", "eventually"]
+
+IS_LONG = os.environ.get("USHER_TEST_LONG") == "1"
+WIDE = "\ufdfa"  # three bytes that become 18 characters when they are folded for comparison
+TITLE = WIDE * 200
+REASON = WIDE * 333
+PRICE_MAX = 1_000_000
+WEBHOOK_SECRET = "whsec_of_the_route_tests"
+SETTINGS = {"accounts.password_length_max": "128", "log.access": "false",
+            "orders.live_per_buyer_max": "0", "subscriptions.count_max": "1000",
+            "rate.signins_per_minute_per_client": "0", "rate.signups_per_minute_per_client": "0",
+            "webhooks.http": "true", "webhooks.private_addresses": "true"}
+NUMBERS = itertools.count(1)
+
+
+def category(number):
+    """A name of the greatest length: 100 bytes."""
+    return f"{WIDE * 32}c{number:03}"
+
+
+def largest_show(**fields):
+    """All categories share the places of the last one, and name it in another letter case."""
+    categories = [{"name": category(number), "price": 9999.99, "sharesWith": category(99).upper()}
+                  for number in range(99)]
+    categories.append({"name": category(99), "price": 9999.99, "capacity": 250_000})
+    return {"title": TITLE, "venue": TITLE, "organizer": TITLE, "address": TITLE,
+            "description": WIDE * 5000, "timeZone": "America/Argentina/Buenos_Aires",
+            "startsAt": "2047-06-14T19:30", "doorsAt": "2047-06-14T18:00",
+            "endsAt": "2047-06-15T04:00", "limitPerBuyer": 250_000, "offerMinutes": 10_080,
+            "resaleCapPercent": 1000, "categories": categories, **fields}
+
+
+def seat_file(seats):
+    return ("section,row,seat,category\n" + "".join(
+        f"{WIDE * 30}{seat // 1000},{seat // 100},{seat % 100},{category(0)}\n"
+        for seat in range(seats))).encode()
+
+
+def longest_address(prefix="user"):
+    local = f"{prefix}{next(NUMBERS)}x".ljust(64, "x")
+    return f"{local}@{'a' * 63}.{'b' * 63}.{'c' * 53}.example"
+
+
+class RouteCase(ShopCase):
+    is_full_size = False  # whether `most` gives the limits
+
+    def setUp(self):
+        super().setUp()
+        self.settings |= SETTINGS
+
+    def start_without_mail(self, settings=None):
+        """Mail is printed in the background, which would be charged to the next request."""
+        self.start({"mail.enabled": "false"} | (settings or {}))
+
+    def another_shop(self):
+        other = RouteCase()
+        other.setUp()
+        self.addCleanup(other.doCleanups)
+        return other
+
+    @cached_property
+    def with_mail(self):
+        """A second shop, which sends mail and pays its sellers through payout accounts."""
+        other = self.another_shop()
+        other.start({"payments.connect": "true"})
+        return other
+
+    @cached_property
+    def with_stripe(self):
+        other = self.another_shop()
+        other.program.environment["STRIPE_WEBHOOK_SECRET"] = WEBHOOK_SECRET
+        other.start_without_mail({"payments.gateway": "stripe_intents",
+                                  "payments.stripe_publishable_key": "pk_test_routes",
+                                  "payments.stripe_base_url": stand_in_url()})
+        return other
+
+    @cached_property
+    def clustered(self):
+        other = self.another_shop()
+        if not other.program.binary.with_name("libusher_raft.so").exists():
+            self.skipTest("this build has no Raft library")
+        settings = other.settings | {"mail.enabled": "false"}
+        other.node = other.enterContext(serve_cluster([other.program] * 3, settings))[0]
+        return other
+
+    def most(self, limit):
+        return limit if self.is_full_size else 2
+
+    def get(self, path, headers=None):
+        return self.node.get(path, headers).json
+
+    def reader(self, path, headers=None):
+        return lambda: self.get(path, headers)
+
+    def status_reader(self, path, headers=None):
+        return lambda: self.node.call("GET", path, None, headers).status
+
+    def user(self):
+        return self.sign_up(longest_address())
+
+    @cached_property
+    def seller(self):
+        return self.user()
+
+    def listing(self, seller):
+        """It has been edited once, so its version 0 is stale."""
+        ticket = self.offer(seller)
+        self.node.call("PUT", f"/api/tickets/{ticket}", {"title": TITLE, "price": 20},
+                       seller.session, 200)
+        return ticket
+
+    def draft(self, **fields):
+        """It has been edited once, so its version 0 is stale."""
+        body = largest_show(**fields)
+        show = self.node.post("/api/shows", body | {"title": "Draft"}, self.seller.session).json
+        self.node.call("PUT", f"/api/shows/{show['id']}", {"title": TITLE}, self.seller.session,
+                       200)
+        return show["id"]
+
+    def show(self, seats=0, **fields):
+        show = self.draft(**fields)
+        if seats:
+            self.node.call("PUT", f"/api/shows/{show}/seats", seat_file(seats),
+                           self.seller.session | {"Content-Type": "text/csv"}, 200)
+        self.node.post(f"/api/shows/{show}/publish", {}, self.seller.session, 200)
+        return show
+
+    @cached_property
+    def common_show(self):
+        return self.show()
+
+    def hold(self, buyer, quantity, show=None):
+        body = {"showId": show or self.common_show,
+                "items": [{"category": category(0), "quantity": quantity}]}
+        return self.node.post("/api/orders", body, buyer.session).json["id"]
+
+    def purchase(self, buyer, quantity, show=None):
+        order = self.buy(buyer, showId=show or self.common_show,
+                         items=[{"category": category(0), "quantity": quantity}])
+        return order, eventually("the codes", lambda: self.passes(buyer, order))
+
+    def passes(self, buyer, order):
+        passes = self.get(f"/api/orders/{order}/tickets", buyer.session)
+        return passes if all("code" in each for each in passes) else None
+
+    def held_ticket(self):
+        holder = self.user()
+        return holder, self.purchase(holder, 1)[1][0]
+
+    @cached_property
+    def large_sale(self):
+        """A buyer, a show, a paid order of the most tickets, and its passes."""
+        buyer, show = self.user(), self.show()
+        return buyer, show, *self.purchase(buyer, self.most(100), show)
+
+    @cached_property
+    def busy_seller(self):
+        """Has more listings than fit a page, and enough events for the largest batch."""
+        seller = self.user()
+        for _ in range(self.most(500)):
+            self.offer(seller, TITLE)
+        return seller
+
+    def audit_reader(self, target):
+        def read():
+            rows, path = [], "/api/admin/audit?limit=200"
+            while path:
+                answer = self.node.get(path, OPERATOR)
+                rows += [row for row in answer.json if row["target"] == target]
+                path = "Link" in answer.headers and answer.next_path
+            return rows
+        return read
