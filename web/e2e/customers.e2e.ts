@@ -1,4 +1,5 @@
 // Password reset, account settings, moderation and the waiting room in the browser.
+import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, expect, test } from 'vitest';
 import { withNode } from './support/house';
@@ -41,8 +42,9 @@ test('a user confirms the address, resets and changes the password, and closes t
   await submit(page, 'Change password', { 'Current password': 'second word', 'New password': 'third word' });
   await page.getByRole('main').getByText('Your password is changed').waitFor();
   await expectToFit(page, 'account');
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Download your data').click()]);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Download your data' }).click()]);
   expect(download.suggestedFilename()).toBe('usher-account.json');
+  expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject({ account: { email }, truncated: false });
   await submit(page, 'Close account for good', { 'Password, to confirm': 'third word' });
   await page.getByRole('navigation').getByRole('link', { name: 'Sign in' }).waitFor();
 });

@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import type { Pass } from '../src/lib/schema';
 import type { Client } from './support/client';
 import { withNode } from './support/house';
 import { repository } from './support/node';
@@ -178,6 +179,54 @@ test('a buyer who holds the last places is led to the order, and then to resale 
     await page.waitForURL('**/wallet');
     await sees(page, 'Last Call');
   }
+});
+
+test('of two nights with one title, the seller ends a hold, a guest gives a ticket back, and the door admits to one', async () => {
+  const [seller, sellerApi] = await house.signedIn('seller', phone);
+  const [guest, api] = await house.signedIn('guest', phone);
+  const night = (day: string, price: number) => ({ title: 'Two Nights', address: '1 Main Street', startsAt: `${day}T19:30`, doorsAt: `${day}T18:45`, categories: [{ name: 'Floor', price, capacity: 2 }] });
+  const [first, second] = [await publish(sellerApi, night('2047-06-14', 5)), await publish(sellerApi, night('2047-06-15', 0))];
+  const order = (showId: string, quantity: number) => api.send('POST', '/api/orders', { showId, items: [{ category: 'Floor', quantity }] });
+
+  const held = await order(first, 2);
+  await guest.goto('/shows?q=nights');
+  await sees(guest.page, 'Sold out');
+  await guest.goto(`/orders/${held.id}`);
+  await sees(guest.page, 'Fri 14 Jun 2047, 19:30 (Asia/Kolkata) · Hall');
+  await inspect(guest.page, 'phone-checkout');
+  await seller.goto(`/shows/${first}/manage`);
+  await press(seller.page, `End the hold of order ${held.id}`);
+  await inspect(seller.page, 'phone-holds');
+  await press(seller.page, 'Cancel this order');
+  await sees(guest.page, 'The seller ended the hold');
+
+  const taken = await order(second, 2);
+  await guest.goto(`/orders/${taken.id}`);
+  await guest.page.getByRole('button', { name: 'Give back' }).first().click();
+  await inspect(guest.page, 'phone-give-back');
+  await press(guest.page, 'Give the ticket back');
+  await sees(guest.page, 'given back by its holder');
+  const pass = (await api.send<Pass[]>('GET', `/api/orders/${taken.id}/tickets`)).find(({ code }) => code);
+  await sees(guest.page, `Door reference: ${pass?.reference}`);
+
+  const { page } = seller;
+  await seller.goto('/door');
+  await page.getByRole('button', { name: /Jun 14/ }).waitFor();
+  await inspect(page, 'phone-door-choice');
+  for (const choice of [/Jun 14/, 'Tickets without a show']) {
+    await page.getByRole('button', { name: choice }).click();
+    await page.getByLabel('Ticket code').fill(pass?.code ?? '');
+    await press(page, 'Check');
+    await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/^Refused\s+This ticket is for another event\s+.*Jun 15, 2047/);
+    await page.getByRole('link', { name: 'Choose another show' }).click();
+  }
+  await page.getByRole('button', { name: /Jun 15/ }).click();
+  await sees(page, 'Offline list: 1 sold');
+  await page.getByLabel('Door reference').fill(pass?.reference ?? '');
+  await press(page, 'Look up');
+  await press(page, 'Admit');
+  await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/^Admitted\s+.*15 Jun 2047/);
+  await inspect(page, 'phone-door');
 });
 
 test('among 80,000 seats one chooses by touch, keyboard or list, and sees others buy', { timeout: 400_000 }, async () => {
