@@ -108,6 +108,19 @@ def stored_bytes(shop):
     return b"".join(parts)
 
 
+def copies_of_address(operation, call, **headers):
+    """How many the request adds to the data directory."""
+    before = stored_bytes(call.shop).count(call.address.encode())
+    call.check(call.send(operation, **headers))
+    return stored_bytes(call.shop).count(call.address.encode()) - before
+
+
+class Lists(unittest.TestCase):
+    def test_the_lists_name_only_write_operations(self):
+        listed = names_in(UNRECORDED) | names_in(UNVERSIONED) | set(CREATING)
+        self.assertEqual(listed - {operation.id for operation in WRITES}, set())
+
+
 class Conventions(RouteCase):
     def setUp(self):
         super().setUp()
@@ -118,9 +131,11 @@ class Conventions(RouteCase):
             with self.subTest(operation.id):
                 check(operation, case_of(operation)(self))
 
-    def test_the_lists_name_only_write_operations(self):
-        listed = names_in(UNRECORDED) | names_in(UNVERSIONED) | set(CREATING)
-        self.assertEqual(listed - {operation.id for operation in WRITES}, set())
+    def check_that_no_address_is_stored(self, operation):
+        """An account stores its own address, so the same request without a key is the measure."""
+        keyed, plain = case_of(operation)(self), case_of(operation)(self)
+        self.assertLessEqual(copies_of_address(operation, keyed, Idempotency_Key=keyed.address),
+                             copies_of_address(operation, plain))
 
     def test_a_repeat_takes_effect_once_and_its_key_stores_no_secret(self):
         secrets = []
@@ -145,27 +160,13 @@ class Conventions(RouteCase):
                 self.assertNotEqual(undone, after)
                 self.assertEqual(call.send(operation, Idempotency_Key=key).status, first.status)
                 self.assertEqual(state(call), undone)
+            if call.address:
+                self.check_that_no_address_is_stored(operation)
 
         self.for_each(lambda operation: operation.id not in names_in(UNRECORDED), check)
         stored = {shop: stored_bytes(shop) for shop in (self, self.with_mail)}
         self.assertTrue(self.seller.email.encode() in stored[self], "the records are not readable")
         self.assertEqual([name for name, shop, secret in secrets if secret in stored[shop]], [])
-
-    def test_a_key_stores_no_address(self):
-        """An account stores its own address, so the same request without a key is the measure."""
-        def copies_added(operation, call, **headers):
-            address = call.address.encode()
-            before = stored_bytes(call.shop).count(address)
-            call.check(call.send(operation, **headers))
-            return stored_bytes(call.shop).count(address) - before
-
-        def check(operation, call):
-            if call.address:
-                keyed = case_of(operation)(self)
-                self.assertLessEqual(copies_added(operation, keyed, Idempotency_Key=keyed.address),
-                                     copies_added(operation, call))
-
-        self.for_each(lambda operation: operation.id not in names_in(UNRECORDED), check)
 
     def test_simultaneous_repeats_create_once(self):
         def check(operation, call):
