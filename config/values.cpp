@@ -194,6 +194,7 @@ std::string render_toml(const Config& config) {
       {"accounts", "Passwords."},
       {"tickets", "Ticket validation."},
       {"orders", "Reservations."},
+      {"shows", "Shows (docs/shows.md)."},
       {"payments", "Payment gateway. The secret key comes from the environment: STRIPE_KEY."},
       {"journal", "Storage."},
       {"actors", "Aggregates and their shards."},

@@ -9,7 +9,7 @@
 #include <string>
 #include <tl/expected.hpp>
 
-#include "actors/runtime/model/request_key.hpp"
+#include "actors/market/core/once.hpp"
 #include "http/routes/context.hpp"
 
 namespace usher::http {

@@ -1,5 +1,6 @@
 #include "http/views/problem.hpp"
 
+#include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/sales/decline.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/views/json_views.hpp"
@@ -133,6 +134,11 @@ void name_version(Response& response, Version version) {
 
 Response problem(const Refusal& refusal) {
   const auto* rejection = std::get_if<Rejection>(&refusal.why);
+  if (!rejection && refusal.code == awaits_upgrade_code) {
+    auto answer = usher::answer_to(Failure::unavailable);
+    answer.message = "This is not available until the operator has upgraded all nodes";
+    return response_of(answer, refusal);
+  }
   if (!rejection) return refused(refusal);
   auto answer = answer_to(*rejection);
   const bool is_of_allocator =

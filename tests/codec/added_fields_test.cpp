@@ -1,6 +1,8 @@
 // One struct as three releases declare it, nested in every way that the codec supports.
 #include <doctest/doctest.h>
 
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "actors/runtime/codec/versioned.hpp"
 #include "base/hex.hpp"
 #include "tests/support/dice.hpp"
@@ -167,6 +169,15 @@ TEST_CASE("a node that hears late of an upgrade keeps a field that another node 
   CHECK(write_versioned_state(received) == sent);
   received.age = 18U;  // nothing has shown that all nodes read version 14
   CHECK(write_versioned_state(received) == sent);
+}
+
+TEST_CASE("a command that a release adds waits until all nodes read it") {
+  const Order::Command added = Order::EndHold{}, released = Order::CallOff{};
+  for (const std::uint16_t version : {12, 13}) {
+    const NodeAt node{version};
+    CHECK(all_nodes_read(added) == (version == 13));
+    CHECK(all_nodes_read(released));
+  }
 }
 
 TEST_CASE("an added field is assigned and compared like an optional") {

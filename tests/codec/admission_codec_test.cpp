@@ -1,5 +1,6 @@
 // The stored bytes of a ticket's changes and extensions, of signing keys and of staff links.
 #include "actors/market/core/codec.hpp"
+#include "actors/market/domain/shows/sale_progress.hpp"
 #include "actors/market/domain/tickets/door_staff.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/domain/tickets/ticket_keys.hpp"
@@ -53,6 +54,15 @@ TEST_CASE("a show's ticket, keys and staff links are stored as their golden file
                          amended(next, Ticket::Voided{sample_order, 21, true}),
                          Ticket::Sold{listing, next, 22}, amended(next, Ticket::Withdrawn{}),
                          amended(next, Ticket::TakenDown{}), amended(next, Ticket::CalledOff{})});
+  check_history<Ticket>(
+      "ticket_following_its_show",
+      {Ticket::SeatHeld{listing, seat, sample_order, sample_buyer, 14, 15},
+       Ticket::Sold{listing, sample_order, 16}, amended(sample_order, Ticket::Retitled{}),
+       amended({}, Ticket::ResaleOffered{sample_buyer, false, 17}),
+       amended({}, Ticket::ResaleDeadlineMoved{18}), amended({}, Ticket::Suspended{true}),
+       amended({}, Ticket::ResaleClosing{false}), amended({}, Ticket::ShowTakenDown{})});
+  check_history<SaleProgress>("sale_progress", {SaleProgress::SoldOutChanged{true},
+                                                SaleProgress::FollowedUp{*listing.show, 19}});
   check_history<TicketKeys>("keys",
                             {TicketKeys::Added{{{1}, {2, 3}, 4}}, TicketKeys::Revoked{{2, 3}}});
   const StaffLink link{StaffLinkId::mint(0, 1, 2), "Gate", {sample_seller, listing.show}, "sum", 3};

@@ -111,7 +111,7 @@ TEST_CASE("a number outside its enum is malformed") {
     std::string payload = record.payload;
     payload[reason_at] = static_cast<char>(number);
     const auto read = decode_event<Order>(record.type, 1, payload);
-    CHECK(read.has_value() == (number >= 1 && number <= 4));
+    CHECK(read.has_value() == (number >= 1 && number <= 6));
   }
 }
 

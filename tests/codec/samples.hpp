@@ -99,6 +99,8 @@ inline Samples<Order> samples(const Order*) {
        Order::RecheckScheduled{sample_buyer, sample_payment, sample_time}},
       {"order_ticket_resold", Order::TicketResold{sample_buyer, sample_sold_on}},
       {"order_called_off", Order::CalledOff{sample_buyer}},
+      {"order_deadline_moved", Order::DeadlineMoved{sample_buyer, sample_deadline}},
+      {"order_show_changed", Order::ShowChanged{sample_buyer, sample_time, {"c"}}},
   };
 }
 
@@ -220,27 +222,32 @@ template <class A>
 using CommandSamples = std::vector<std::pair<std::string, typename A::Command>>;
 
 inline CommandSamples<Ticket> command_samples(const Ticket*) {
-  return {{"ticket_create", Ticket::Create{sample_listing}},
-          {"ticket_edit", Ticket::Edit{sample_seller, "Fête №2", Money{2'000}}},
-          {"ticket_reserve", Ticket::Reserve{sample_order, sample_buyer, 900'000}},
-          {"ticket_release", Ticket::Release{sample_order, sample_time}},
-          {"ticket_relist", Ticket::Relist{sample_order, sample_time}},
-          {"ticket_void", Ticket::Void{sample_order, sample_time}},
-          {"ticket_call_off", Ticket::CallOff{}},
-          {"ticket_hold_seat",
-           Ticket::HoldSeat{
-               {sample_seller, "T", Money{1}, ShowId{}}, {2, 3}, sample_order, sample_buyer, 4}},
-          {"ticket_check_in",
-           Ticket::CheckIn{{sample_seller, ShowId{}}, CodeId::mint(0, 1, 2), {{}, 3, "Gate"}}},
-          {"ticket_undo_check_in", Ticket::UndoCheckIn{{sample_seller}, ScanId{}}},
-          {"ticket_reissue", Ticket::Reissue{{sample_buyer, sample_order}, {"c"}, {}}},
-          {"ticket_offer_resale", Ticket::OfferResale{{sample_buyer}, Money{1}, true, 110}},
-          {"ticket_end_resale", Ticket::EndResale{sample_buyer}},
-          {"ticket_cap_resale", Ticket::CapResale{sample_seller, Money{1}}},
-          {"ticket_withdraw", Ticket::Withdraw{sample_seller}},
-          {"ticket_take_down", Ticket::TakeDown{}},
-          {"ticket_remind", Ticket::Remind{}},
-          {"ticket_sell", Ticket::Sell{sample_order, sample_time}}};
+  return {
+      {"ticket_create", Ticket::Create{sample_listing}},
+      {"ticket_edit", Ticket::Edit{sample_seller, "Fête №2", Money{2'000}}},
+      {"ticket_reserve", Ticket::Reserve{sample_order, sample_buyer, 900'000}},
+      {"ticket_release", Ticket::Release{sample_order, sample_time}},
+      {"ticket_relist", Ticket::Relist{sample_order, sample_time}},
+      {"ticket_void", Ticket::Void{sample_order, sample_time}},
+      {"ticket_call_off", Ticket::CallOff{}},
+      {"ticket_hold_seat",
+       Ticket::HoldSeat{
+           {sample_seller, "T", Money{1}, ShowId{}}, {2, 3}, sample_order, sample_buyer, 4}},
+      {"ticket_check_in",
+       Ticket::CheckIn{{sample_seller, ShowId{}}, CodeId::mint(0, 1, 2), {{}, 3, "Gate"}}},
+      {"ticket_undo_check_in", Ticket::UndoCheckIn{{sample_seller}, ScanId{}}},
+      {"ticket_reissue", Ticket::Reissue{{sample_buyer, sample_order}, {"c"}, {}}},
+      {"ticket_offer_resale", Ticket::OfferResale{{sample_buyer}, Money{1}, true, 110}},
+      {"ticket_end_resale", Ticket::EndResale{sample_buyer}},
+      {"ticket_cap_resale", Ticket::CapResale{sample_seller, Money{1}}},
+      {"ticket_withdraw", Ticket::Withdraw{sample_seller}},
+      {"ticket_take_down", Ticket::TakeDown{}},
+      {"ticket_remind", Ticket::Remind{}},
+      {"ticket_reserve_resale", Ticket::ReserveResale{sample_order, sample_buyer, sample_deadline}},
+      {"ticket_withdraw_resale", Ticket::WithdrawResale{sample_buyer}},
+      {"ticket_suspend", Ticket::Suspend{}},
+      {"ticket_follow_show", Ticket::FollowShow{"Fête", sample_time, 110, true, false}},
+      {"ticket_sell", Ticket::Sell{sample_order, sample_time}}};
 }
 
 inline CommandSamples<Order> command_samples(const Order*) {
@@ -282,6 +289,9 @@ inline CommandSamples<Order> command_samples(const Order*) {
        Order::Place{{sample_ticket, "Fête", Money{9}, 3}, sample_buyer, sample_time, sample_seats}},
       {"order_note_resale", sample_sold_on},
       {"order_call_off", Order::CallOff{}},
+      {"order_end_hold", Order::EndHold{true}},
+      {"order_limit_deadline", Order::LimitDeadline{sample_deadline}},
+      {"order_tell_of_change", Order::TellOfChange{sample_time, {"c"}}},
   };
 }
 

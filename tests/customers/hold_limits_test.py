@@ -116,6 +116,12 @@ class RepeatedHolds(SharedShop):
         self.ben.hold(show, 2)
         self.assertEqual(self.ann.tries("POST", f"shows/{show}/waiting-list"), TOO_MANY_HOLDS)
 
+    def test_a_free_order_that_was_given_back_counts(self):
+        show = self.seller.publish(price=0)
+        for _ in range(3):
+            self.ann.refund(self.ann.book(show)[0])
+        self.assertEqual(self.ann.tries_to_hold(show), TOO_MANY_HOLDS)
+
     def test_a_buyer_who_must_wait_can_still_repeat_and_pay_an_open_order(self):
         show = self.seller.publish()
         order = self.ann.does("POST", "orders", key="first", **places(show))

@@ -24,6 +24,8 @@ TEST_CASE("records and commands are written and read as their golden files say")
                            same);
   check_golden_command<Mail>(folder, "mail_defer", Mail::Defer{"451"}, read, same);
   check_golden_command<Mail>(folder, "mail_finish", Mail::Finish{}, read, same);
+  check_golden_command<Mail>(folder, "mail_resend", Mail::Resend{}, read, same);
+  check_golden_event<Mail>(folder, "mail_requeued", Mail::Requeued{7}, read, same);
 
   const AuditEntry::State entry{AuditAction::block, "ann", "fraud", "::1", 7};
   check_golden_event<AuditEntry>(folder, "audit_recorded", AuditEntry::Recorded{entry}, read, same);

@@ -267,6 +267,10 @@ TEST_CASE("after one expired lease an event reaches the live member, past twelve
   SUBCASE("the silent members are streams") { are_silent_streams = true; }
   SUBCASE("the live member is a stream") { is_live_stream = true, silent_after = 5; }
   SUBCASE("all are streams") { is_live_stream = are_silent_streams = true; }
+  SUBCASE("the live stream is among newer silent ones") {
+    is_live_stream = are_silent_streams = true;
+    silent_after = 5;
+  }
 
   std::atomic<std::uint64_t> delivery{0};
   std::function<void()> poll;

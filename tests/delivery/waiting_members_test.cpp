@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
+
 namespace usher::waiting_members_test {
 
 constexpr DurationMs ack_wait_ms = 1'000;
@@ -35,6 +37,21 @@ TEST_CASE("a stream that acknowledges comes first, and one whose lease expired c
   REQUIRE(queue.check.finish(queue.members, expiry));
   CHECK(queue.members.front().since == 1);
   CHECK(queue.members.back().since == 3);
+}
+
+TEST_CASE("a stream that let a lease expire is passed over for a while, unless it is alone") {
+  Queue queue;
+  queue.add_stream(1, {lost});
+  queue.expire();
+  const auto is_passed_over = [&](TimeMs now) {
+    REQUIRE(queue.check.finish(queue.members, now));
+    const auto silent = std::ranges::find(queue.members, 1, &WaitingMember::since);
+    return queue.check.passes_over(*silent, queue.members, now);
+  };
+  CHECK_FALSE(is_passed_over(expiry + ack_wait_ms));
+  queue.add_stream(2);
+  CHECK(is_passed_over(expiry + LivenessCheck::passed_over_ms - 1));
+  CHECK_FALSE(is_passed_over(expiry + LivenessCheck::passed_over_ms));
 }
 
 TEST_CASE("a redelivery waits for a client that pauses between polls, but only for one wait") {

@@ -120,6 +120,80 @@ TEST_CASE_FIXTURE(SoldToAnn, "an offer ends when its show begins, even if the re
   CHECK(Ticket::reminders(*state).empty());
 }
 
+TEST_CASE_FIXTURE(SoldToAnn, "a withdrawal takes effect when the current hold ends") {
+  ben_reserves();
+  CHECK(run(Ticket::WithdrawResale{ben}) == "not_owner");
+  CHECK(run(Ticket::WithdrawResale{ann}) == "ok");
+  CHECK(run(Ticket::WithdrawResale{ann}) == "unchanged");
+  SUBCASE("the buyer does not pay") {
+    run(Ticket::Release{second, 9});
+    CHECK_FALSE(state->is_for_sale());
+    CHECK(scan(first_code) == "ok");
+  }
+  SUBCASE("the buyer pays") {
+    run(Ticket::Sell{second, 9});
+    CHECK(scan(second_code) == "ok");
+  }
+}
+
+TEST_CASE("a suspended listing cannot be reserved until it is resumed") {
+  Subject<Ticket> ticket;
+  ticket.run(Ticket::Create{{seller, "Concert", Money{2'000}}});
+  CHECK(ticket.run(Ticket::Suspend{true}) == "ok");
+  CHECK(ticket.run(Ticket::Suspend{true}) == "unchanged");
+  CHECK_FALSE(ticket.state->is_for_sale());
+  CHECK(ticket.run(Ticket::Reserve{first, ann, 100}) == "ticket_withdrawn");
+  CHECK(ticket.run(Ticket::Suspend{false}) == "ok");
+  CHECK(ticket.run(Ticket::Reserve{first, ann, 100}) == "ok");
+}
+
+TEST_CASE("the last event of a suspended listing whose hold ends says that it is suspended") {
+  Subject<Ticket> ticket;
+  ticket.run(Ticket::Create{{seller, "Concert", Money{2'000}}});
+  ticket.run(Ticket::Reserve{first, ann, 100});
+  ticket.run(Ticket::Suspend{true});
+  const auto events = Ticket::decide(&*ticket.state, Ticket::Release{first, 6}, 6)->events;
+  CHECK(std::holds_alternative<Ticket::Suspended>(std::get<Ticket::Amended>(events.back()).change));
+  CHECK(ticket.run(Ticket::Release{first, 6}) == "ok");
+  CHECK(ticket.run(Ticket::Release{first, 6}) == "unchanged");
+}
+
+TEST_CASE("the resale of a show's ticket follows the show") {
+  Subject<Ticket> ticket;
+  ticket.run(Ticket::HoldSeat{{seller, "Concert", Money{2'000}, ShowId{}}, {}, first, ann, 100});
+  ticket.run(Ticket::Sell{first, 6});
+  REQUIRE(ticket.run(Ticket::OfferResale{as_ann, Money{1'500}, false, {}, 900}) == "ok");
+  Ticket::FollowShow show{"Concert", 900};
+  CHECK(ticket.run(show) == "unchanged");
+  CHECK(ticket.run(Ticket::Reserve{second, ben, 100}) == "ticket_in_show");
+  SUBCASE("a new title") {
+    show.title = "Recital";
+    CHECK(ticket.run(show) == "ok");
+    CHECK(ticket.state->listing.title == "Recital");
+    CHECK(ticket.run(Ticket::ReserveResale{second, ben, 100}) == "ok");
+  }
+  SUBCASE("an earlier start") {
+    show.trade_ends_at = ticket.now;
+    CHECK(ticket.run(show) == "ok");
+    CHECK(ticket.run(Ticket::ReserveResale{second, ben, 100}) == "ticket_withdrawn");
+  }
+  SUBCASE("a sale that stops and resumes") {
+    show.is_stopped = true;
+    CHECK(ticket.run(show) == "ok");
+    CHECK_FALSE(ticket.state->is_for_sale());
+    show.is_stopped = false;
+    CHECK(ticket.run(show) == "ok");
+    CHECK(ticket.state->is_for_sale());
+  }
+  SUBCASE("a cap below its price") {
+    show.cap_percent = 50;
+    CHECK(ticket.run(show) == "ok");
+    CHECK_FALSE(ticket.state->is_for_sale());
+    CHECK(ticket.state->valid_code() == first_code);
+  }
+  CHECK(ticket.run(show) == "unchanged");
+}
+
 TEST_CASE_FIXTURE(SoldToAnn, "a scan ends an offer that nobody has reserved") {
   offer(100);
   CHECK(run(Ticket::Edit{seller, "Other", Money{1}}) == "ticket_locked");

@@ -55,6 +55,45 @@ TEST_CASE("refunding the only paid ticket leaves a free one valid") {
   CHECK(party.order.amounts().refunded.minor == 2'000);
 }
 
+TEST_CASE("a holder can give back a free ticket, and no other") {
+  Party party{{2'000, 0}};
+  party.capture();
+  const auto giving_back = [](std::vector<TicketId> tickets) {
+    return Order::RequestRefund{RefundId::mint(0, slot, 1), false, std::move(tickets), true, true};
+  };
+  for (const auto& tickets : {std::vector<TicketId>{}, {seat(0)}, {seat(0), seat(1)}})
+    CHECK(Order::decide(&party.order, giving_back(tickets), paid_at).error() ==
+          Rejection::not_owner);
+  party.run(giving_back({seat(1)}));
+  CHECK(party.order.returns.size() == 1);
+  CHECK(party.order.amounts().refunded.minor == 0);
+}
+
+TEST_CASE("each holder is told once of each change that came after the order") {
+  Party party{{2'000, 2'000}};
+  party.capture();
+  const auto is_told = [&](TimeMs changed_at, const UserId& holder) {
+    const Order::State before = party.order;
+    party.run(Order::TellOfChange{changed_at, holder});
+    return party.order != before;
+  };
+  CHECK_FALSE(is_told(placed_at - 1, bob));
+  CHECK(is_told(5'000, bob));
+  CHECK(is_told(5'000, eve));
+  CHECK_FALSE(is_told(5'000, bob));
+  CHECK(is_told(6'000, bob));
+}
+
+TEST_CASE("the seller or the operator ends a hold, but not one that is being paid or is paid") {
+  order_created.when(Order::EndHold{false}, 4'000)
+      .then({cancelled(Order::Reason::by_seller, 4'000)});
+  order_created.when(Order::EndHold{true}, 4'000)
+      .then({cancelled(Order::Reason::by_operator, 4'000)});
+  order_awaiting.when(Order::EndHold{}, 4'000).then_rejected(Rejection::payment_in_flight);
+  order_paid.when(Order::EndHold{}, 4'000).then_rejected(Rejection::order_complete);
+  order_cancelled.when(Order::EndHold{}, 5'000).then_nothing();
+}
+
 TEST_CASE("every ticket of the largest order can be refunded on its own") {
   Party party{std::vector<std::int64_t>(Order::tickets_max, 100)};
   party.capture();

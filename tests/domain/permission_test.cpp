@@ -28,9 +28,10 @@ TEST_CASE("an owner may do everything except refund a resale") {
   CHECK_FALSE(may(ada, Action::refund_resale, ada));
 }
 
-TEST_CASE("the operator may cancel shows, see sales and refund, and cannot act as a user") {
+TEST_CASE(
+    "the operator may cancel shows, see sales, end holds and refund, and cannot act as a user") {
   CHECK(allowed_to(Principal::the_operator()) == std::set{Action::cancel_show, Action::view_sale,
-                                                          Action::refund_sale,
+                                                          Action::end_hold, Action::refund_sale,
                                                           Action::refund_resale});
 }
 

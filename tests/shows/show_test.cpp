@@ -113,12 +113,14 @@ TEST_CASE_FIXTURE(Life, "the stored form of a show matches its golden files") {
   const auto folder = testing::source_folder() / "tests/shows/golden";
   std::set<std::string> read;
   check_golden_state<Show>(folder, "state", state, read);
-  events.emplace_back(Show::CancellationFinished{});
-  commands.insert(commands.end(), {Show::FinishCancellation{}, Show::Remind{}});
+  events.insert(events.end(), {Show::CancellationFinished{}, Show::TakenDown{1'000}});
+  commands.insert(commands.end(), {Show::FinishCancellation{}, Show::Remind{}, Show::TakeDown{}});
   const std::array event_names{"created",      "edited", "plan_piece_stored",
-                               "plan_adopted", "moved",  "cancellation_finished"};
+                               "plan_adopted", "moved",  "cancellation_finished",
+                               "taken_down"};
   const std::array command_names{
-      "create", "edit", "store_plan_piece", "move_to", "finish_cancellation", "remind"};
+      "create", "edit",     "store_plan_piece", "move_to", "finish_cancellation",
+      "remind", "take_down"};
   for (const auto& event : events)
     check_golden_event<Show>(folder, event_names.at(event.index()), event, read);
   for (const auto& command : commands)
@@ -132,6 +134,45 @@ TEST_CASE_FIXTURE(Life, "the stored form of a show matches its golden files") {
   CHECK(decode_plan(encode_plan(plan)) == plan);
   read.insert("plan_v1.hex");
   check_all_read(folder, read);
+}
+
+TEST_CASE_FIXTURE(Life, "only an edit that concerns sold tickets is followed up") {
+  REQUIRE(run(Show::MoveTo{seller}));
+  Show::Edit edit{seller, details, state.categories, /*follows_up=*/true};
+  edit.details.description = "Another text";
+  REQUIRE(run(edit));
+  CHECK(Show::reminders(state).empty());
+
+  edit.details.resale_cap_percent = 100;
+  REQUIRE(run(edit));
+  const TimeMs first = Show::reminders(state).at(0).due;
+  CHECK_FALSE(state.notice.has_value());
+
+  edit.details.starts_at += 500;
+  REQUIRE(run(edit));
+  CHECK(Show::reminders(state).at(0).due > first);  // though the clock has not moved
+  REQUIRE(state.notice.has_value());
+  CHECK(state.notice->before.starts_at == details.starts_at);
+}
+
+TEST_CASE_FIXTURE(Life, "a show ends after it starts, and its doors open no later than that") {
+  Show::Edit edit{seller, details, state.categories};
+  edit.details.ends_at = details.starts_at;
+  CHECK_FALSE(run(edit));
+  edit.details.ends_at = details.starts_at + 1;
+  edit.details.doors_at = details.starts_at + 1;
+  CHECK_FALSE(run(edit));
+  edit.details.doors_at = details.starts_at;
+  CHECK(run(edit));
+}
+
+TEST_CASE_FIXTURE(Life, "a takedown cancels the show and removes its text, once") {
+  REQUIRE(run(Show::MoveTo{seller}));
+  REQUIRE(run(Show::TakeDown{}));
+  CHECK(state.stage == Show::Stage::cancelled);
+  CHECK(state.details.title == Show::removed_title);
+  CHECK(state.details.description + state.details.venue + state.details.organizer == "");
+  CHECK(Show::decide(&state, Show::TakeDown{}, 2'000)->events.empty());
 }
 
 TEST_CASE("visitors share one read until it is too old or is evicted") {

@@ -105,6 +105,9 @@ std::string describe(const Order::Command& command) {
     std::string operator()(const Order::Place&) { return "Place"; }
     std::string operator()(const Order::NoteResale&) { return "NoteResale"; }
     std::string operator()(const Order::CallOff&) { return "CallOff"; }
+    std::string operator()(const Order::EndHold&) { return "EndHold"; }
+    std::string operator()(const Order::LimitDeadline&) { return "LimitDeadline"; }
+    std::string operator()(const Order::TellOfChange&) { return "TellOfChange"; }
     std::string operator()(const Order::ChargeNotFound& c) {
       return "ChargeNotFound " + brief(c.payment);
     }

@@ -2,6 +2,7 @@
 
 #include "actors/market/accounts/account_hosting.hpp"
 #include "actors/market/core/list_query.hpp"
+#include "actors/market/core/upgrade.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/routing/forwarding.hpp"
 #include "persistence/key_layout.hpp"
@@ -84,7 +85,7 @@ class Service final : public AccountService {
 
   void ask(Email id, Account::Command command, AskOptions options,
            Callback<Seen<Account>> done) override {
-    if (!all_nodes_read(command)) return done(failed_with(Failure::unavailable));
+    if (!all_nodes_read(command)) return done(awaits_upgrade());
     if (std::holds_alternative<Account::Update>(command) && !all_nodes_read_customer_records())
       return done(failed_with(Failure::unavailable));
     queries_.door().ask<Account>(std::move(id), std::move(command), options, std::move(done));

@@ -3,6 +3,7 @@
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/making.hpp"
+#include "actors/market/core/upgrade.hpp"
 #include "actors/market/listings/limited_reservations.hpp"
 #include "actors/market/listings/listings.hpp"
 #include "actors/market/search/list_readers.hpp"
@@ -78,7 +79,7 @@ class Service final : public TicketService {
 
   void ask(TicketId id, Ticket::Command command, AskOptions options,
            Callback<Seen<Ticket>> done) override {
-    if (!all_nodes_read(command)) return done(failed_with(Failure::unavailable));
+    if (!all_nodes_read(command)) return done(awaits_upgrade());
     if (auto* reserve = std::get_if<Ticket::Reserve>(&command); reserve && reservations_.is_on())
       return reservations_.reserve(id, std::move(*reserve), options, std::move(done));
     queries_.door().ask<Ticket>(id, std::move(command), options, std::move(done));

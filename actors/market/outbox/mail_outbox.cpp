@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "actors/market/core/list_query.hpp"
+#include "actors/market/core/upgrade.hpp"
 #include "actors/market/outbox/mail_hosting.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "persistence/key_layout.hpp"
@@ -76,8 +77,7 @@ void MailOutbox::ask(MailId id, Mail::Command command, AskOptions options,
   // Until all nodes can list a failure, it is only logged.
   if (auto* finish = std::get_if<Mail::Finish>(&command); finish && !all_nodes_read_release_0_4())
     finish->error.reset();
-  if (!all_nodes_read_customer_records() || !all_nodes_read(command))
-    return done(failed_with(Failure::unavailable));
+  if (!all_nodes_read_customer_records() || !all_nodes_read(command)) return done(awaits_upgrade());
   queries_.door().ask<Mail>(id, std::move(command), options, std::move(done));
 }
 

@@ -108,15 +108,19 @@ std::string describe(const HttpsAnswer& answer, const Json& body) {
   return out;
 }
 
-// Discarded, so no object, when it is no JSON or nested deeper than anything of Stripe's.
+bool is_deeper_than(int levels, const Json& json) {
+  return levels < 0 ||
+         (json.is_structured() && std::any_of(json.begin(), json.end(), [&](const Json& each) {
+            return is_deeper_than(levels - 1, each);
+          }));
+}
+
+// Discarded, so no object, when it is no JSON or nested deeper than anything of Stripe's. The depth
+// is checked afterwards, because the parser takes quadratic time when it is given a callback.
 Json parsed(std::string_view text) {
-  bool is_deep = false;
-  auto keep = [&is_deep](int depth, Json::parse_event_t, const Json&) {
-    is_deep = is_deep || depth > depth_max;
-    return !is_deep;
-  };
-  auto json = Json::parse(text, keep, /*allow_exceptions=*/false);
-  return is_deep ? Json(Json::value_t::discarded) : json;
+  auto json = Json::parse(text, nullptr, /*allow_exceptions=*/false);
+  if (is_deeper_than(depth_max, json)) return Json(Json::value_t::discarded);
+  return json;
 }
 
 // Any of them: a proxy, or another gateway that speaks the same, may say 201 for 200.

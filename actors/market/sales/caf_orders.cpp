@@ -1,6 +1,7 @@
 #include "actors/market/sales/caf_orders.hpp"
 
 #include "actors/market/core/kept_deadline.hpp"
+#include "actors/market/core/upgrade.hpp"
 #include "actors/market/sales/order_queries.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
 #include "actors/runtime/routing/forwarding.hpp"
@@ -103,7 +104,7 @@ void CafOrders::ask(OrderId id, Order::Command command, AskOptions options,
 }
 void CafOrders::ask_until(OrderId id, Order::Command command, std::optional<PaymentId> awaited,
                           AskOptions options, Callback<Seen<Order>> done) {
-  if (!all_nodes_read(command)) return done(failed_with(Failure::unavailable));
+  if (!all_nodes_read(command)) return done(awaits_upgrade());
   auto when_both = with_ticket(id, options.deadline, std::move(done));
   const auto until = awaited ? std::optional{PaymentSettled{*awaited}} : std::nullopt;
   door_.ask<Order>(id, std::move(command), options, until,

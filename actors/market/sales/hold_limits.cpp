@@ -18,6 +18,16 @@ struct UnpaidOrder {
   bool is_live = false;
 };
 
+// Ordering free tickets and giving them back is a hold that has ended, too.
+bool is_kept(const Order::State& order) {
+  const Order::Payment* payment = order.captured_payment();
+  const auto is_by_holder = [](const Refund& refund) {
+    return refund.origin == Refund::Origin::holder;
+  };
+  if (!payment || order.total().minor > 0) return order.status == Order::Status::complete;
+  return std::none_of(payment->refunds.begin(), payment->refunds.end(), is_by_holder);
+}
+
 // The buyer's orders since a time that are unpaid, newest first.
 struct RecentHolds {
   static constexpr QueryId id = QueryNumber::recent_holds;
@@ -38,7 +48,7 @@ struct RecentHolds {
     const auto take = [&](const Row& row, const RowState<Order>& found) {
       const Order::State& order = found.state;
       is_past = order.placed_at < since;
-      if (is_past || order.status == Order::Status::complete || order.is_called_off) return;
+      if (is_past || is_kept(order) || order.is_called_off) return;
       page.rows.push_back({order.placed_at, order.places(), !order.has_ended()});
       scan.add_entry(row.key);
     };
@@ -65,9 +75,10 @@ Answered<std::monostate> judge(const ShopRules& rules, const std::vector<UnpaidO
     if (order.is_live || counts_ms <= 0 || places == 0 || ++ended != rules.repeated_holds_max)
       continue;
     constexpr DurationMs minute_ms = 60'000;
-    Refusal refusal{Rejection::too_many_holds, 0,
-                    "Too many of your recent orders were not paid. You can order again in " +
-                        std::to_string((counts_ms + minute_ms - 1) / minute_ms) + " min"};
+    Refusal refusal{
+        Rejection::too_many_holds, 0,
+        "Too many of your recent orders were not paid or were given back. You can order again in " +
+            std::to_string((counts_ms + minute_ms - 1) / minute_ms) + " min"};
     refusal.retry_after_ms = counts_ms;
     return tl::unexpected{std::move(refusal)};
   }

@@ -5,6 +5,7 @@
 
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
+#include "actors/market/core/upgrade.hpp"
 #include "actors/market/search/list_readers.hpp"
 #include "actors/market/search/query.hpp"
 #include "actors/market/search/show_entry.hpp"
@@ -202,8 +203,7 @@ ShowService::ShowService(RemoteQueries& queries, const ListReaders& readers)
 
 void ShowService::ask(ShowId id, Show::Command command, AskOptions options,
                       Callback<Seen<Show>> done) const {
-  if (!all_nodes_read_shows() || !all_nodes_read(command))
-    return done(failed_with(Failure::unavailable));
+  if (!all_nodes_read_shows() || !all_nodes_read(command)) return done(awaits_upgrade());
   if (all_nodes_read_release_0_4()) {
     if (auto* edit = std::get_if<Show::Edit>(&command)) edit->follows_up = true;
     if (auto* move = std::get_if<Show::MoveTo>(&command)) move->follows_up = true;

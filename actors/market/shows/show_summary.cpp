@@ -36,9 +36,12 @@ Task<ShowSummary> show_summary(Invocation call, ShowId id) {
 }
 
 Task<ShowSummary> show_summary_for(Invocation call, Action action, ShowId id) {
-  auto show = co_await show_summary(call, id);
-  if (show && !may(call.caller, action, show->seller)) co_return rejected_as(Rejection::not_owner);
-  co_return show;
+  const auto found = co_await task_of(call.market.shows, &ShowService::get, id, call.deadline());
+  if (!found) co_return tl::unexpected{found.error()};
+  const Show::State& show = *found->state;
+  if (may(call.caller, action, show.seller)) co_return summarize(id, show, call.market.now());
+  const bool is_public = show.was_published && !show.is_taken_down;
+  co_return rejected_as(is_public ? Rejection::not_owner : Rejection::not_found);
 }
 
 Task<Occasions> occasions_of(Invocation call, std::vector<ShowId> shows) {

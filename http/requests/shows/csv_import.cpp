@@ -144,7 +144,7 @@ class Table {
     const auto cell = [&](SeatField field) { return header_.cell(cells, field); };
     SeatEntry entry{line, cell(SeatField::section), cell(SeatField::row), cell(SeatField::seat),
                     cell(SeatField::category)};
-    if (folded(entry.seat) == "aisle") {
+    if (keyword_in(entry.seat) == "aisle") {
       follows_aisle_ = true;
       return {};
     }
@@ -178,10 +178,16 @@ class Table {
   SeatImport finish() && { return std::move(seats_).finish(); }
 
  private:
+  // Folded, or empty if it is too long for one: folding is slow for some letters.
+  static std::string keyword_in(std::string_view cell) {
+    constexpr std::size_t keyword_bytes_max = 24;  // "subtotal" in full-width letters
+    return cell.size() <= keyword_bytes_max ? folded(cell) : std::string{};
+  }
+
   // A complete seat in a section called "Total" is still a seat.
   static bool is_total(const Cells& cells, const SeatEntry& entry) {
     if (!entry.row.empty() && !entry.seat.empty() && !entry.category.empty()) return false;
-    const std::string first = folded(trimmed(cells.front(), ":"));
+    const std::string first = keyword_in(trimmed(cells.front(), ":"));
     return first == "total" || first == "totals" || first == "subtotal" || first == "sum";
   }
 

@@ -45,6 +45,15 @@ tl::unexpected<std::string> too_many_seats(std::size_t line) {
                        "a show can have at most " + std::to_string(Show::places_max) + " seats");
 }
 
+// Folding is slow for some letters, and a file repeats a few names in every line.
+const std::string& SeatCollector::key_for(const std::string& name) {
+  constexpr std::size_t remembered_max = 4'096;
+  if (name_keys_.size() == remembered_max) name_keys_.clear();
+  const auto [found, is_new] = name_keys_.try_emplace(name);
+  if (is_new) found->second = name_key(name);
+  return found->second;
+}
+
 // Empty if several categories have that price.
 std::string SeatCollector::name_for(Money price) const {
   std::string name;
@@ -60,7 +69,7 @@ SeatCollector::Group SeatCollector::add_group(const SeatEntry& entry, const std:
   const std::string key = name_key(name);
   const auto known =
       std::find_if(rules_.categories.begin(), rules_.categories.end(),
-                   [&](const auto& category) { return name_key(category.name) == key; });
+                   [&](const auto& category) { return key_for(category.name) == key; });
   const bool is_new = known == rules_.categories.end();
   if (is_new && !entry.price && !rules_.allows_unpriced)
     return error_in_line(entry.line, "the show has no category " + quoted_cell(name) +
@@ -83,7 +92,7 @@ SeatCollector::Group SeatCollector::group_of(const SeatEntry& entry, std::string
   if (name.empty()) name = name_for(*entry.price);
   if (name.empty())
     return error_in_line(entry.line, "several categories have this price: name the category");
-  const auto found = group_numbers_.find(name_key(name));
+  const auto found = group_numbers_.find(key_for(name));
   if (found == group_numbers_.end()) return add_group(entry, name);
 
   Show::SeatGroup& group = groups_[found->second];
@@ -119,7 +128,7 @@ ImportStep SeatCollector::add(const SeatEntry& entry) {
     return error_in_line(entry.line, "either every seat has a position, or none");
 
   const auto [in_section, is_new_section] = section_numbers_.try_emplace(
-      name_key(*section), static_cast<std::uint32_t>(draft_.sections.size()));
+      key_for(*section), static_cast<std::uint32_t>(draft_.sections.size()));
   if (is_new_section) draft_.sections.push_back(*section);
   const auto [in_row, is_new_row] = row_numbers_.try_emplace(
       LabelIn{in_section->second, label_key(*row)}, static_cast<std::uint32_t>(draft_.rows.size()));

@@ -45,11 +45,13 @@ class SeatCollector {
   [[nodiscard]] Group group_of(const SeatEntry& entry, std::string name);
   [[nodiscard]] Group add_group(const SeatEntry& entry, const std::string& name);
   [[nodiscard]] std::string name_for(Money price) const;
+  [[nodiscard]] const std::string& key_for(const std::string& name);  // valid until the next call
 
   const ImportRules& rules_;
   PlanDraft draft_;
   std::vector<Show::SeatGroup> groups_;
   std::vector<std::size_t> group_lines_;
+  std::map<std::string, std::string> name_keys_;
   std::map<std::string, std::uint32_t> group_numbers_;  // by folded name
   std::map<std::string, std::uint32_t> section_numbers_;
   std::map<LabelIn, std::uint32_t> row_numbers_;

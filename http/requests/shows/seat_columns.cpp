@@ -150,9 +150,10 @@ void SeatHeader::use_mapping(const ColumnMapping& mapping) {
     const std::string wanted = mapping[field].value_or("");
     if (wanted.empty()) continue;
     auto place = std::find(titles_.begin(), titles_.end(), wanted) - titles_.begin();
-    if (place == std::ssize(titles_)) {
+    if (place == std::ssize(titles_) && wanted.size() <= label_bytes_max) {
       if (folded_titles.empty())
-        for (const std::string& title : titles_) folded_titles.push_back(folded(title));
+        for (const std::string& title : titles_)
+          folded_titles.push_back(title.size() <= label_bytes_max ? folded(title) : title);
       place = std::find(folded_titles.begin(), folded_titles.end(), folded(wanted)) -
               folded_titles.begin();
     }

@@ -8,6 +8,7 @@
 
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/upgrade.hpp"
 #include "actors/market/customers/blocking.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/mail/mime.hpp"
@@ -231,7 +232,7 @@ asio::awaitable<std::optional<Response>> refuse_unless_audited(Context& context,
   const auto given = moderation_routes::read_action(context, request);
   if (!given) co_return given.error();
   if (action >= AuditAction::take_down_show && !all_nodes_read_release_0_4())
-    co_return problem(failed_with(Failure::unavailable).value());
+    co_return problem(awaits_upgrade().value());
 
   auto recording =
       moderation_routes::record(context, request, action, std::move(target), given->reason);

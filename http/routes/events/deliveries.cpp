@@ -222,8 +222,7 @@ asio::awaitable<Response> replay_answer(Context& context, const Request& request
   auto refusal = co_await std::move(looking);
   if (refusal) co_return *std::move(refusal);
   if (!*meant->known) co_return not_found();
-  const bool extends = trimmed(request.path, "/").ends_with("extend");
-  co_return ack_wait_response(extends ? (*meant->known)->state->definition.ack_wait_ms : 0);
+  co_return ack_wait_response((*meant->known)->state->definition.ack_wait_ms);
 }
 
 // POST /api/subscriptions/:id/ack {leases}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/upgrade.hpp"
 #include "actors/market/listings/hidden_listings.hpp"
 #include "actors/market/shows/calendar.hpp"
 #include "actors/market/shows/show_control.hpp"
@@ -45,6 +46,8 @@ asio::awaitable<Response> post_show(Context& context, const Request& request) {
   if (!key) co_return problem(Complaints{key.error()});
 
   const Show::Command create = Show::Create{session->user, form->details, form->categories};
+  // Its encoding would lack fields, and the key would then not match after the upgrade.
+  if (!all_nodes_read(create)) co_return problem(awaits_upgrade().value());
   const Parts parts(1, encode_command(create));
   const auto once =
       once_of(*key, request, session->user.text, "POST /api/shows", parts, context.deadline());

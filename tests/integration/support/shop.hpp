@@ -26,7 +26,7 @@ class Shop {
   // The first ones found it, the others join.
   explicit Shop(int founders) : founders_(founders) {}
   // Three stopped nodes. With USHER_TEST_GROWN they already are a cluster that grew from node 1.
-  // That node was first started with `founding`, for settings that count only then.
+  // They were first started with `founding`, for settings that count only then or must agree.
   explicit Shop(const Arguments& founding = {}) : Shop(std::getenv("USHER_TEST_GROWN") ? 1 : 3) {
     if (founders_ == 1) grow(founding);
   }
@@ -119,7 +119,7 @@ inline void Shop::grow(const Arguments& founding) {
   start(1, founding);
   for (const int node : {2, 3}) {
     const auto has_joined = [&] { return shown((*this)[1], node).value("state", "") == "member"; };
-    if (!add_node(*this, node) || !testing::eventually(has_joined))
+    if (!add_node(*this, node, founding) || !testing::eventually(has_joined))
       throw std::runtime_error("the cluster did not grow: " + (*this)[node].log());
   }
   for (const int node : all_nodes) kill(node);

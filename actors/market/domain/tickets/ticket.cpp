@@ -131,7 +131,12 @@ void apply(Ticket::State& ticket, const Ticket::Amended& e) {
 }  // namespace
 
 Ticket::Decision Ticket::decide(const State* state, const Command& command, TimeMs now) {
-  return std::visit([&](const auto& c) { return handle(state, c, now); }, command);
+  Decision decided = std::visit([&](const auto& c) { return handle(state, c, now); }, command);
+  // Readers of the feed take a release for "on sale again", so the suspension is repeated.
+  if (state && state->is_suspended && !state->listing.show && decided && !decided->events.empty())
+    if (const auto* released = std::get_if<Released>(&decided->events.back()))
+      decided->events.emplace_back(Amended{released->listing, std::nullopt, Suspended{true}});
+  return decided;
 }
 
 Ticket::State Ticket::evolve(const State* state, const Event& event) {

@@ -4,6 +4,7 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/list_query.hpp"
+#include "actors/market/core/upgrade.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
 #include "actors/runtime/door.hpp"
 
@@ -73,8 +74,7 @@ AllocationService::AllocationService(RemoteQueries& queries, std::size_t live_or
 
 void AllocationService::allocate(ShowId show, Allocator::Command command, TimeMs deadline,
                                  Callback<Seen<Allocator>> done) const {
-  if (!all_nodes_read_shows() || !all_nodes_read(command))
-    return done(failed_with(Failure::unavailable));
+  if (!all_nodes_read_shows() || !all_nodes_read(command)) return done(awaits_upgrade());
   if (auto* hold = std::get_if<Allocator::Hold>(&command)) {
     hold->live_orders_max = live_orders_max_;
     if (unpaid_places_max_ != 0 && all_nodes_read_release_0_4())
