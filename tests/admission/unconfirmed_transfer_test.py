@@ -44,6 +44,7 @@ class WithMail(SharedShop):
         mail = self.only_mail(self.ben, "You received")
         self.assertEqual(mail.pdf, b"")
         self.assertIn("once you have confirmed your address", mail.text)
+        self.assertRegex(mail.text, r"(?m)/account\r?$")
         self.confirm(self.ben)
         self.assertEqual(self.seller.scan(self.ben.pass_of(self.ticket)), "201")
 

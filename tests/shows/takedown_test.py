@@ -60,8 +60,9 @@ class Takedown(SharedShop):
                    lambda: (self.ann.refunded(kept), self.ben.refunded(bought)) == (40, 10))
         self.assertEqual(self.ben.why_cancelled(order), "show_cancelled")
         self.assertEqual(self.seller.scan(kept), "410 ticket_void")
-        self.assertEqual(self.only_mail(self.ann, "Cancelled").subject,
-                         "Cancelled: Fraud title, Sun 14 Jun 2037, 19:30")
+        mail = self.only_mail(self.ann, "Cancelled")
+        self.assertEqual(mail.subject, "Cancelled: Fraud title, Sun 14 Jun 2037, 19:30")
+        self.assertTrue(mail.text.rstrip().endswith("/orders"), "the show has no page any more")
         self.assertEqual(self.mails(self.ann, "Changed"), [])
 
     def test_the_seller_sees_what_happened_and_cannot_undo_it(self):

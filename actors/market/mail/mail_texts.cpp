@@ -101,7 +101,7 @@ MailText mail_text(const MailRequest& request, const MailDetails& details) {
               quoted +
                   " has been cancelled, and its tickets are no longer valid.\nPaid tickets are "
                   "refunded to the card that bought them.\n" +
-                  link("/shows/" + request.about)};
+                  link(details.is_taken_down ? "/orders" : "/shows/" + request.about)};
     case MailKind::waiting_list_offer:
       return {"Offer from the waiting list: " + title,
               "We are holding " + tickets + " for you until " + until +
@@ -111,8 +111,11 @@ MailText mail_text(const MailRequest& request, const MailDetails& details) {
       return {"You received a ticket: " + title,
               "A ticket for " + quoted + " was transferred to you.\n" + attachment +
                   (details.needs_confirmation
-                       ? "Its code appears once you have confirmed your address. If you did not "
-                         "create this account, do not confirm it, but choose a new password:\n" +
+                       ? "Its code appears once you have confirmed your address. You can ask for "
+                         "the link here:\n" +
+                             url("/account") +
+                             "\nIf you did not create this account, do not confirm it, but choose "
+                             "a new password:\n" +
                              url("/auth/forgot")
                        : "") +
                   link("/wallet")};

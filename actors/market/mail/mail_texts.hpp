@@ -22,6 +22,7 @@ struct MailDetails {
   bool needs_confirmation = false;        // a transferred ticket has no code yet
   std::optional<Occasion> occasion = {};  // of the show, if there is one
   std::optional<Occasion> former = {};    // before its latest change
+  bool is_taken_down = false;             // the show has no page any more
 };
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);

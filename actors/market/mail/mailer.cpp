@@ -225,6 +225,7 @@ MailMessage Mailer::compose(const MailRow& mail, const Account::State& account, 
   details.needs_confirmation = call_.market.rules.transfer_needs_confirmation && !account.confirmed;
   if (facts.show) {
     details.occasion = facts.show->occasion;
+    details.is_taken_down = facts.show->is_taken_down;
     details.former = facts.show->former;
     // The recipient knows the show by the title that was removed.
     if (facts.show->is_taken_down) details.occasion->title = request.title;
