@@ -44,25 +44,23 @@ if(PYTHON3)
     add_test(NAME bench_smoke_${bench}
       COMMAND ${PYTHON3} ${CMAKE_CURRENT_SOURCE_DIR}/${bench} --smoke --build ${CMAKE_BINARY_DIR}
               --results ${CMAKE_CURRENT_BINARY_DIR}/smoke)
-    set_tests_properties(bench_smoke_${bench} PROPERTIES TIMEOUT 300 PROCESSORS 4)
+    set_tests_properties(bench_smoke_${bench} PROPERTIES TIMEOUT 300 PROCESSORS 4 LABELS long)
   endforeach()
-  set_tests_properties(bench_smoke_front_bench bench_smoke_flat_cost bench_smoke_before_after
-                       bench_smoke_run PROPERTIES LABELS long)
   if(TARGET usher_raft)
     foreach(bench IN ITEMS on_sale headline expiry footprint scale_out)
       usher_add_test(bench_smoke_${bench} ${PYTHON3} TIMEOUT 900
         ARGS ${CMAKE_CURRENT_SOURCE_DIR}/${bench} --smoke --build ${CMAKE_BINARY_DIR}
              --results ${CMAKE_CURRENT_BINARY_DIR}/smoke)
     endforeach()
-    set_tests_properties(bench_smoke_expiry bench_smoke_footprint bench_smoke_scale_out
-                         PROPERTIES LABELS long)
+    set_tests_properties(bench_smoke_headline bench_smoke_expiry bench_smoke_footprint
+                         bench_smoke_scale_out PROPERTIES LABELS long)
   endif()
   if(TARGET usher-events)
     add_test(NAME bench_smoke_events
       COMMAND ${PYTHON3} ${CMAKE_CURRENT_SOURCE_DIR}/events --smoke --build ${CMAKE_BINARY_DIR}
               --results ${CMAKE_CURRENT_BINARY_DIR}/smoke)
-    set_tests_properties(bench_smoke_events PROPERTIES TIMEOUT 300 PROCESSORS 4 ENVIRONMENT_MODIFICATION
-      "PATH=path_list_append:${CMAKE_SOURCE_DIR}/build/nats/usr/sbin")
+    set_tests_properties(bench_smoke_events PROPERTIES TIMEOUT 300 PROCESSORS 4 LABELS long
+      ENVIRONMENT_MODIFICATION "PATH=path_list_append:${CMAKE_SOURCE_DIR}/build/nats/usr/sbin")
   endif()
   add_test(NAME bench_report
     COMMAND ${PYTHON3} ${CMAKE_CURRENT_SOURCE_DIR}/report_test.py)

@@ -38,7 +38,7 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
                     Kubernetes API server (needs micromamba)
   test --release [STEP...]
                     run the checks that `test` leaves out (needs root and takes hours), or only the
-                    named steps: tsan, fuzz, web, deploy, upgrade, long, asan, image. Steps and
+                    named steps: lint, tsan, fuzz, web, deploy, upgrade, long, asan, image. Steps and
                     tests that have passed on the same sources are not repeated
   package           build a Debian package, including the web page, in build/package
   build [PRESET]    configure and build: dev (default), release, asan, fuzz, or tsan (the lab only)
@@ -60,8 +60,9 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
   screenshots       capture every page in both themes and two widths into web/screenshots;
                     SHOTS=list,sell selects pages, and SHOTS=readme retakes the README's pictures
   format            format all C++
-  lint --quick      the CI's checks: formatting, shell scripts, clang-tidy on the storage and domain
-                    code, and each language's linters on files not in scripts/lint/baseline.txt
+  lint --quick      the CI's checks: formatting, shell scripts, and each language's linters on
+                    files not in scripts/lint/baseline.txt
+  lint --core       formatting, shell scripts, and clang-tidy on the older storage and domain code
   lint --new [PATH...]
                     only the linters for files not in the baseline, optionally limited to PATHs
   lint [FILE...]    check formatting and shell scripts, and run clang-tidy on FILEs; without FILEs,

@@ -16,10 +16,10 @@ older_files() {  # PATTERN...: those that lint_new does not check
   source_files "$@" | grep -vxF -e "$new"
 }
 
-# The older files that the CI gives to clang-tidy: the domain rules and the code that decides what is
+# The older files that `lint --core` gives to clang-tidy: the domain rules and the code that decides what is
 # stored. Each folder is one translation unit, because most of the time goes to headers. The name
 # UnifiedSource makes the analyzer look into the included files.
-quick_lint_files() {
+core_lint_files() {
   local folder pattern file
   mkdir -p build/lint
   for folder in actors/runtime persistence actors/market base; do
@@ -70,7 +70,10 @@ lint() {
   case "${1:-}" in
     --quick)
       lint_new
-      mapfile -t files < <(quick_lint_files)
+      return
+      ;;
+    --core)
+      mapfile -t files < <(core_lint_files)
       # A tenth of the analyzer's usual depth takes a quarter of the time.
       how=(-- -std=c++20 -I"$PWD" -Xclang -analyzer-config -Xclang max-nodes=20000)
       ;;
@@ -80,7 +83,7 @@ lint() {
       ;;
     *) mapfile -t files < <(cd "$called_from" && realpath -e "$@") ;;
   esac
-  [ "${1:-}" = --quick ] || cmake --preset dev >/dev/null
+  [ "${1:-}" = --core ] || cmake --preset dev >/dev/null
   say "running clang-tidy on ${#files[@]} files"
   # Standard error counts the warnings in third-party headers; ours go to standard output.
   printf '%s\0' "${files[@]}" | xargs -0 -P "$jobs" -I {} clang-tidy --quiet {} "${how[@]}" \

@@ -2,7 +2,7 @@
 # The steps of ./dev test --release. scripts/resume.sh runs them and remembers what has passed.
 
 # Quick steps come first, so that their failures show early.
-readonly release_steps=(tsan fuzz web deploy upgrade long asan image)
+readonly release_steps=(lint tsan fuzz web deploy upgrade long asan image)
 readonly upgrade_tests='last_release|placement_upgrade'
 
 test_release() {  # [STEP...]
@@ -20,6 +20,8 @@ need_test_programs() {  # some tests are skipped without these
   build_web
   build_listener
 }
+
+step_lint() { lint --core; }
 
 step_tsan() {
   build tsan
