@@ -26,6 +26,18 @@ def without_tokens(mails):
 # that was recorded for another one.
 CORRECTED = {(caller, f"GET /shows/$show_draft/{path}"): (caller, "GET /shows/$show_draft")
              for caller in ("stranger", "buyer") for path in ("queue", "waiting-list")}
+DRAFT_LINK = ["POST /staff-links", {"label": "Gate", "showId": "$show_draft"}]
+START, END = "DTSTART:20470614T173000Z\r\n", "DTEND:20470614T203000Z\r\n"
+
+
+def with_date_and_venue(mail):
+    """Release 0.3.0 named a show by its title alone, and gave the end of an offer in UTC."""
+    if not mail["Subject"].endswith((": general", ": full", ": cancelled")):
+        return mail
+    facts = "When: Fri 14 Jun 2047, 19:30 (Europe/Berlin)\r\nWhere: Town Hall\r\n\r\n"
+    text = mail["text"].replace("https://", facts + "https://")
+    text = text.replace("19:55 (UTC)", "20:55 (Europe/Berlin)")
+    return mail | {"Subject": mail["Subject"] + ", Fri 14 Jun 2047, 19:30, Town Hall", "text": text}
 
 
 class Replaying(unittest.TestCase):
@@ -47,17 +59,30 @@ class Replaying(unittest.TestCase):
     def changed(self, node, old):
         new = response_of(self.client(node).send(*old["request"]))
         model = CORRECTED.get(tuple(old["request"][:2]))
+        if old["request"][0] in ("stranger", "buyer") and old["request"][1:3] == DRAFT_LINK:
+            model = (old["request"][0], "GET /shows/$show_draft")
+        calendar = old["response"]["body"]
+        if isinstance(calendar, str) and START in calendar:
+            if not self.has_former_nodes or END in new["body"]:  # 0.3.0 gave a show no end
+                with_end = old["response"] | {"body": calendar.replace(START, START + END)}
+                old = old | {"response": with_end}
         if model and not (self.has_former_nodes and new["status"] == old["response"]["status"]):
             right = next(each for each in self.recorded["reads"]
                          if tuple(each["request"][:2]) == model)
             self.assertEqual(right["response"]["status"], 404)
-            old = right | {"request": old["request"]}
+            kept = {name: value for name, value in old["response"]["headers"].items()
+                    if name == "Cache-Control" and old["request"][1].startswith("POST")}
+            response = right["response"] | {"headers": right["response"]["headers"] | kept}
+            old = right | {"request": old["request"], "response": response}
         return [f"{old['request']} {path}: was {was!r}, is {now!r}"
                 for path, (was, now) in differences(old["response"], new, old["varies"]).items()]
 
     def replay_mail_and_reads(self, nodes, restored=False):
         sent = self.client(nodes[0]).sent_mail(self.program.folder)
-        self.assertEqual(without_tokens(sent), without_tokens(self.recorded["mail"]), self.label)
+        expected = [old if self.has_former_nodes and new["Subject"] == old["Subject"]
+                    else with_date_and_venue(old)
+                    for old, new in zip(self.recorded["mail"], sent, strict=True)]
+        self.assertEqual(without_tokens(sent), without_tokens(expected), self.label)
         found = [line for turn, old in enumerate(self.recorded["reads"])
                  if not (restored and "/events" in old["request"][1])  # a restore voids cursors
                  for line in self.changed(nodes[turn % len(nodes)], old)]
