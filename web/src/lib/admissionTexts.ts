@@ -11,7 +11,7 @@ export const passTexts = {
   status: {
     valid: 'Admits one person, once. Keep the code private.',
     admitted: 'Checked in',
-    on_resale: 'Offered for resale. The code works until somebody buys it.',
+    on_resale: 'Offered for resale. The code works until a buyer reserves it, so stop reselling before you go.',
     unconfirmed: 'This ticket was given to you. Its code appears once you have confirmed your e-mail address: open the link that we mailed you.',
     void: 'No longer valid',
     transferred: 'Given to another account',
@@ -20,8 +20,7 @@ export const passTexts = {
   reference: (reference: string): string => `Door reference: ${reference}`,
   doors: (time: string): string => `Doors: ${time}`,
   confirm: 'Get a new confirmation link',
-  withdrawalPending: 'A buyer has it on hold. The resale stops when the hold ends, unless they pay first. Until then the code does not admit.',
-  endHold: 'End the buyer’s hold now',
+  withdrawalPending: 'A buyer has it on hold. The resale stops when the hold ends, unless they pay first. Until then the code does not admit. The seller can end the hold sooner.',
   pdf: 'Download PDF',
   allPdf: 'Download all as PDF',
   back: 'Back',

@@ -37,7 +37,7 @@ export const orderTexts = {
     trail: 'What happened',
     events: {
       placed: 'Held for you',
-      payment_started: 'Card sent to the bank',
+      payment_started: 'Payment started',
       payment_declined: 'Not paid',
       paid: 'Paid',
       cancelled: 'Cancelled',

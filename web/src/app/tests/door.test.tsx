@@ -46,6 +46,11 @@ test('the seller chooses a night, finds a guest by reference but not by order, a
   await user.click(await button('Admit'));
   await waitFor(() => expect(screen.getByRole('alert')).toHaveTextContent(/^AdmittedGala · Fri 14 Jun 2047/));
   expect(server.requests('POST /api/check-ins')[0]?.body).toMatchObject({ showId: show.id });
+
+  answer(server, `GET /api/door/lists/${show.id}`, [ticket, { ...ticket, id: newId(), reference: 'LATE-2345' }]);
+  await user.clear(field);
+  await user.type(field, 'late2345{Enter}');
+  await screen.findByText(/LATE-2345/);
 });
 
 test('without shows nothing is asked, and a show’s ticket is refused with its date before it is sent', async () => {

@@ -50,18 +50,17 @@ test('the order says that its ticket was given back', async () => {
   await screen.findByText(/given back by its holder/);
 });
 
-test('a pending withdrawal is explained, and the holder can end the buyer’s hold', async () => {
+test('a pending withdrawal is explained, and only the seller is said to end the hold', async () => {
   const buyers = newId();
   const pass = passOf({ id: server.addTicket({ orderId: buyers }).id, status: 'on_resale' });
   holds(pass);
   server.routes.set(`DELETE /api/tickets/${pass.id}/resale`, () => (holds({ ...pass, withdrawalPending: true }), { status: 202, body: {} }));
-  server.routes.set(`DELETE /api/orders/${buyers}/hold`, () => (holds({ ...pass, status: 'valid' }), { status: 204 }));
   const { user } = openPage('/wallet', server);
   await user.click(await button('Stop reselling'));
   await screen.findByText(/The resale stops when the hold ends/);
   expect(screen.queryByText(/The code works/)).not.toBeInTheDocument();
-  await user.click(await button('End the buyer’s hold now'));
-  await screen.findByText(/^Admits one person/);
+  expect(screen.getByText(/The seller can end the hold/)).toBeInTheDocument();
+  expect(screen.queryByRole('button', { name: /hold/ })).not.toBeInTheDocument();
 });
 
 test.each(['/wallet', '/my-tickets'])('%s: a ticket for an unconfirmed address says how to get its code', async (path) => {

@@ -12,7 +12,7 @@ import { formatDateTime, money, serial } from '@/lib/format';
 import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
 import { tidyPrice } from '@/lib/price';
-import type { Pass, Ticket } from '@/lib/schema';
+import type { Pass } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import { timeBeside } from '@/lib/venueTime';
 import css from './admission.module.css';
@@ -28,13 +28,6 @@ export function PassCard({ pass }: { pass: Pass }): ReactNode {
   const [wasChanged, setWasChanged] = useState(false);
   const endResale = useMutation({
     mutationFn: () => send('DELETE', `/api/tickets/${pass.id}/resale`),
-    onSettled: () => client.invalidateQueries({ queryKey: keys.orders }),
-  });
-  const endHold = useMutation({
-    mutationFn: async () => {
-      const { orderId } = (await send<Ticket>('GET', `/api/tickets/${pass.id}`, { fresh: true })).data;
-      if (orderId && orderId !== pass.orderId) await send('DELETE', `/api/orders/${orderId}/hold`);
-    },
     onSettled: () => client.invalidateQueries({ queryKey: keys.orders }),
   });
   const isOffered = pass.status === 'on_resale';
@@ -72,12 +65,12 @@ export function PassCard({ pass }: { pass: Pass }): ReactNode {
           </div>
         )}
         {pass.withdrawalPending && (
-          <Notice tone="wait" outcome actions={<Button busy={endHold.isPending} onClick={() => endHold.mutate()}>{passTexts.endHold}</Button>}>
+          <Notice tone="wait" outcome>
             {passTexts.withdrawalPending}
           </Notice>
         )}
         {pass.code && <a href={`/api/tickets/${pass.id}/ticket.pdf`}>{passTexts.pdf}</a>}
-        <ErrorNotice error={endHold.error ?? endResale.error} />
+        <ErrorNotice error={endResale.error} />
         {(isOffered || pass.status === 'valid') && !pass.withdrawalPending && (
           <div className={css.buttons}>
             {isOffered && (

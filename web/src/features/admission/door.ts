@@ -136,7 +136,11 @@ export class Door {
       (wanted.length > 5 && ticket.id.includes(wanted)) ||
       compact(`${ticket.section ?? ''}${ticket.row ?? ''}${ticket.seat ?? ''}`).endsWith(wanted) ||
       compact(ticket.title + seatText(ticket)).includes(wanted);
-    return [...this.tickets.values()].filter(matches);
+    const listed = (): DoorTicket[] => [...this.tickets.values()].filter(matches);
+    // The guest may have bought the ticket a moment ago. A large list is reloaded less often.
+    const mayReload = this.line === 'online' && Date.now() - (this.list?.at ?? 0) >= list_age_ms_per_ticket * this.tickets.size;
+    if (mayReload && listed().length === 0) await this.loadList().catch(() => undefined);
+    return listed();
   }
 
   /** Call it every few seconds. */
