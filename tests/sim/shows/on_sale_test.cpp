@@ -199,6 +199,7 @@ class OnSale {
                               {shop_.new_refund_id(), the_seller, {seat.ticket}, !dice.one_in(5)},
                               shop_.deadline(), ignored);
     if (dice.one_in(10) && seat.price != Money{}) {
+      offered_.emplace_back(seat.ticket, old.hold.buyer);
       market.tickets.ask(seat.ticket, Ticket::OfferResale{{old.hold.buyer}, seat.price}, options,
                          ignored);
       reserve_ticket(market, seat.ticket, the_buyer, 2'000, {{}, shop_.deadline()},
@@ -226,6 +227,15 @@ class OnSale {
       if (const auto* paid = row.state.captured_payment())
         static_cast<void>(shop_.sync({row.id, paid->id}, SyncTopic::refunds));
     shop_.pass(3'000);
+    withdraw_offers();
+  }
+
+  // An open offer has a reminder for the start of the show, which this run does not reach.
+  void withdraw_offers() {
+    for (const auto& [ticket, holder] : offered_)
+      shop_.market().tickets.ask(ticket, Ticket::EndResale{holder}, {shop_.deadline(), {}},
+                                 ignored);
+    shop_.pass(1'000);
   }
 
   void expect(bool holds, const std::string& otherwise) {
@@ -283,6 +293,7 @@ class OnSale {
   ShowId show_;
   Show::Details details_;
   std::vector<Placed> placed_;
+  std::vector<std::pair<TicketId, UserId>> offered_;
   std::vector<OrderId> resales_;
   std::set<OrderId> refused_;
   std::string failed_;
