@@ -41,9 +41,12 @@ void add_cluster_routes(http::Router& router, const std::shared_ptr<http::Contex
                                     "the id of a ticket"};
   // These must work when a key's shard has no quorum, and each names the state that it wants.
   for (const ClusterRoute& route : cluster_routes(part, runtime, options))
-    routes.on(route.method, route.path, [route](http::Context& shared, const Request& request) {
-      return if_allowed(shared, request, route);
-    }, http::harmless_repeats);
+    routes.on(
+        route.method, route.path,
+        [route](http::Context& shared, const Request& request) {
+          return if_allowed(shared, request, route);
+        },
+        http::harmless_repeats);
 }
 
 }  // namespace usher::cli

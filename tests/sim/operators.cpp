@@ -291,9 +291,8 @@ void Operators::begin() {
     case Kind::upgrade:
       operation.node = 0;
       // Back again, too: two neighbouring versions run side by side.
-      operation.version = at(free.front()).version == link_version
-                              ? older_link_version
-                              : link_version;
+      operation.version =
+          at(free.front()).version == link_version ? older_link_version : link_version;
       break;
     case Kind::restore:
       if (!backup_) return;
