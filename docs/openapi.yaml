@@ -4031,6 +4031,8 @@ components:
             hold_ended, ticket_voided and resale_ended. New kinds may come.
         userId: {type: string}
         queuedAt: {type: string, format: date-time}
+        about: {type: string, description: "The id of the order, ticket or show, if the mail is about one."}
+        title: {type: string, description: The title of that ticket or show.}
         attempts: {type: integer}
         error: {type: string, description: "The server's last reply, with addresses masked."}
         outcome: {type: string, enum: [rejected, expired], description: Only failed mail has this field and the next two.}
@@ -4086,6 +4088,7 @@ components:
         section: {type: string}
         row: {type: string}
         seat: {type: string}
+        categoryIndex: {type: integer, description: "Of a show's ticket that is on resale: its position in the show's `categories`."}
       example: {title: Concert, price: 19.99, userId: 65a1f0c2b3d4e5f60718293a, version: 0, id: 65a1f0c2b3d4e5f60718293b}
     OrderStatus:
       type: string
@@ -4528,6 +4531,7 @@ components:
         when: {type: string}
         admittedAt: {type: string, format: date-time}
         received: {type: boolean, description: It came by a transfer.}
+        beingResold: {type: boolean, description: "Present while a buyer has reserved the resale, so the code does not admit."}
         withdrawalPending: {type: boolean, description: Present if the resale offer ends with the order that has reserved it.}
         resalePaidBy: {type: string, enum: [payout, refund]}
         resaleLimit: {type: number}
@@ -4541,6 +4545,7 @@ components:
         reference: {type: string, description: "As on the holder's ticket. Absent if the ticket is void."}
         title: {type: string}
         status: {type: string, enum: [valid, admitted, on_resale, void]}
+        beingResold: {type: boolean, description: "Present while a buyer has reserved the resale, so the code does not admit."}
         showId: {$ref: '#/components/schemas/Id'}
         show: {$ref: '#/components/schemas/ShowFacts'}
         section: {type: string}
