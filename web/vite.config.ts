@@ -4,6 +4,7 @@ import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { offlineWorker } from './scripts/offlineWorker';
 import { precompress } from './scripts/precompress';
+import { reactModules } from './scripts/reactModules';
 
 // `blocking="render"`: the browser paints nothing until the script has drawn the first view, so the
 // page never flashes empty, in the wrong theme or signed out.
@@ -20,7 +21,7 @@ function paintOnce(): Plugin {
 }
 
 export default defineConfig({
-  plugins: [react(), paintOnce(), offlineWorker(), precompress()],
+  plugins: [react(), reactModules(), paintOnce(), offlineWorker(), precompress()],
   css: { modules: { generateScopedName: '[hash:base64:5]' } },
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
   build: {
