@@ -60,6 +60,8 @@ test('the operator finds a seller, blocks the account and takes the listing down
   await submit(page, 'Look up', { Address: seller.email, Reason: 'a complaint' });
   await submit(page, 'Block account', { Reason: 'fraud' });
   await submit(page, 'Take down', { 'Ticket ID': `${house.url}/tickets/${ticket.id}`, Reason: 'no such concert' });
+  await expectToFit(page, 'operator asked to confirm');
+  await page.getByRole('button', { name: 'Yes, take it down' }).click();
   for (const entry of ['Viewed account: a complaint', 'Blocked: fraud', 'Took down: no such concert']) await page.getByText(entry).waitFor();
   await expectToFit(page, 'operator');
   await page.setViewportSize(phone.viewport);

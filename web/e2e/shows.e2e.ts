@@ -117,7 +117,7 @@ test.runIf(process.env.USHER_TEST_LONG)('a seller in another zone enters rows on
   await press(page, 'Save changes');
   await sees(page, 'Saved.');
   await press(page, 'Publish');
-  await sees(page, /opens on Fri, Mar 1, 2047.*10:00\sAM \(Asia\/Kolkata\)/);
+  await sees(page, 'opens on Fri 01 Mar 2047, 10:00 (Asia/Kolkata)');
   expect(await api.send('GET', `/api/shows/${id}`)).toMatchObject({ saleOpensAtUtc: '2047-03-01T04:30:00.000Z' });
 });
 
@@ -146,6 +146,13 @@ test('nothing is published while the page shows unsaved details or seats', async
   const { page } = seller;
   const { id } = await api.send('POST', '/api/shows', { ...details, categories: [{ name: 'Floor', price: 9, capacity: 50 }] });
   await seller.goto(`/shows/${id}/manage`);
+  // The form recognizes these refusals by the server's words.
+  for (const [label, wrong] of Object.entries({ End: '2047-06-14T19:00', 'Doors open': '2047-06-14T20:00', 'Sale opens': '2047-06-15T10:00' })) {
+    await fill(page, { [label]: wrong });
+    await press(page, 'Save changes');
+    await expect.poll(() => page.getByLabel(label, { exact: true }).getAttribute('aria-invalid')).toBe('true');
+    await fill(page, { [label]: '' });
+  }
   await fill(page, { 'Sale opens': '2047-03-01T10:00', 'Waiting room': '20' });
   await press(page, 'Publish');
   await sees(page, 'Save your changes to the details first.');
@@ -191,6 +198,7 @@ test('of two nights with one title, the seller ends a hold, a guest gives a tick
   const held = await order(first, 2);
   await guest.goto('/shows?q=nights');
   await sees(guest.page, 'Sold out');
+  await inspect(guest.page, 'phone-sold-out');
   await guest.goto(`/orders/${held.id}`);
   await sees(guest.page, 'Fri 14 Jun 2047, 19:30 (Asia/Kolkata) · Hall');
   await inspect(guest.page, 'phone-checkout');
@@ -211,16 +219,16 @@ test('of two nights with one title, the seller ends a hold, a guest gives a tick
 
   const { page } = seller;
   await seller.goto('/door');
-  await page.getByRole('button', { name: /Jun 14/ }).waitFor();
+  await page.getByRole('button', { name: /14 Jun/ }).waitFor();
   await inspect(page, 'phone-door-choice');
-  for (const choice of [/Jun 14/, 'Tickets without a show']) {
+  for (const choice of [/14 Jun/, 'Tickets without a show']) {
     await page.getByRole('button', { name: choice }).click();
     await page.getByLabel('Ticket code').fill(pass?.code ?? '');
     await press(page, 'Check');
-    await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/^Refused\s+This ticket is for another event\s+.*Jun 15, 2047/);
+    await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/^Refused\s+The ticket is for another show: Two Nights.*Sat 15 Jun 2047, 19:30.*Hall/);
     await page.getByRole('link', { name: 'Choose another show' }).click();
   }
-  await page.getByRole('button', { name: /Jun 15/ }).click();
+  await page.getByRole('button', { name: /15 Jun/ }).click();
   await sees(page, 'Offline list: 1 sold');
   await page.getByLabel('Door reference').fill(pass?.reference ?? '');
   await press(page, 'Look up');

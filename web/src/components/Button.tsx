@@ -1,4 +1,4 @@
-import type { ButtonHTMLAttributes, ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import { useLiveState } from '@/lib/liveState';
 import { Link } from '@/lib/router';
 import { texts } from '@/lib/texts';
@@ -6,7 +6,7 @@ import css from './controls.module.css';
 
 export type ButtonLook = 'primary' | 'plain' | 'danger' | 'stamped' | 'quiet';
 
-interface Props extends ButtonHTMLAttributes<HTMLButtonElement> {
+interface Props extends ComponentProps<'button'> {
   look?: ButtonLook;
   busy?: boolean; // its command is on the way: it takes no further click, but keeps the focus
   wide?: boolean;

@@ -13,7 +13,7 @@ export function SaleStatus({ sale }: { sale: Sale }): ReactNode {
       {sale.test && <li>{saleTexts.test}</li>}
       {sale.refunds.map(({ id, status, amount, source, createdAt, reason }) => (
         <li key={id} data-status={status}>
-          <strong>{`${saleTexts.refund[status]}: ${money(amount, currency)}`}</strong>
+          <strong>{amount === 0 ? saleTexts.returned : `${saleTexts.refund[status]}: ${money(amount, currency)}`}</strong>
           <p>{`${formatDateTime(new Date(createdAt))}, ${saleTexts.source[source]}`}</p>
           {reason && <p>{reason.replaceAll('_', ' ')}</p>}
         </li>

@@ -2500,6 +2500,10 @@ export interface components {
             userId: string;
             /** Format: date-time */
             queuedAt: string;
+            /** @description The id of the order, ticket or show, if the mail is about one. */
+            about?: string;
+            /** @description The title of that ticket or show. */
+            title?: string;
             attempts: number;
             /** @description The server's last reply, with addresses masked. */
             error?: string;
@@ -2573,6 +2577,8 @@ export interface components {
             section?: string;
             row?: string;
             seat?: string;
+            /** @description Of a show's ticket that is on resale: its position in the show's `categories`. */
+            categoryIndex?: number;
         };
         /** @enum {string} */
         OrderStatus: "created" | "awaiting:payment" | "complete" | "cancelled";
@@ -3028,6 +3034,8 @@ export interface components {
             admittedAt?: string;
             /** @description It came by a transfer. */
             received?: boolean;
+            /** @description Present while a buyer has reserved the resale, so the code does not admit. */
+            beingResold?: boolean;
             /** @description Present if the resale offer ends with the order that has reserved it. */
             withdrawalPending?: boolean;
             /** @enum {string} */
@@ -3043,6 +3051,8 @@ export interface components {
             title: string;
             /** @enum {string} */
             status: "valid" | "admitted" | "on_resale" | "void";
+            /** @description Present while a buyer has reserved the resale, so the code does not admit. */
+            beingResold?: boolean;
             showId?: components["schemas"]["Id"];
             show?: components["schemas"]["ShowFacts"];
             section?: string;

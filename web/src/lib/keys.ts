@@ -18,7 +18,7 @@ export const keys = {
   myTickets: ['tickets', 'mine'] as const,
   ticket: (id: string) => ['tickets', 'one', id] as const,
   history: (id: string) => ['tickets', 'history', id] as const,
-  lastEvent: (id: string, version: number) => ['tickets', 'last-event', id, version] as const,
+  lastEvents: (id: string, version: number) => ['tickets', 'last-events', id, version] as const,
   orders: ['orders'] as const,
   myOrders: ['orders', 'mine'] as const,
   order: (id: string) => ['orders', 'one', id] as const,

@@ -18,6 +18,7 @@ export const payoutTexts = {
     relist: 'Put the ticket back on sale',
     warning: 'The buyer’s ticket stops being valid. A refund cannot be undone.',
     confirm: (amount: string): string => `Refund ${amount}`,
+    confirmFree: 'Take back, with nothing to refund',
     close: 'Do not refund',
     requested: 'The refund has been requested.',
   },

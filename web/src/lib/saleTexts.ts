@@ -2,6 +2,7 @@
 export const saleTexts = {
   test: 'Test payment: no real money moved',
   refund: { requested: 'Refund requested', pending: 'Refund pending', succeeded: 'Refunded', failed: 'Refund failed' },
+  returned: 'Returned, with nothing to refund',
   source: { seller: 'by the seller', operator: 'by the operator', holder: 'given back by its holder', gateway: 'at the payment provider', automatic: 'automatically' },
   dispute: {
     inquiry: 'Bank inquiry open',

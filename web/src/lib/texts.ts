@@ -64,6 +64,7 @@ export const texts = {
     yours: 'Your ticket',
     held: 'On hold',
     sold: 'Sold',
+    unavailable: 'Not for sale',
     heldFor: 'Held for you',
   },
 

@@ -49,7 +49,7 @@ function Situation({ ticket, state, buy }: Props) {
   const price = money(ticket.price, useCurrency());
   const { open, ...spoken } = ticketTexts.ticketPage.spoken;
   const unavailable = ticket.status === 'suspended' ? ticketTexts.ticketPage.suspended : spoken.void;
-  const news = { open: open(price), taken: null, ...spoken, void: unavailable }[state.is];
+  const news = { open: open(price), taken: null, ...spoken, void: unavailable }[state.is === 'sold' && state.wasKept ? 'kept' : state.is];
   useAnnounced(order === null && !buy.isPending ? news : null); // what others do under one's eyes
   if (state.is === 'void') return <Notice title={unavailable} />;
   return (
@@ -79,8 +79,8 @@ function Standing({ ticket, state, order }: { ticket: Ticket; state: TicketState
       </Notice>
     );
   }
-  if (state.is === 'held') return <HeldNotice since={state.since} />;
-  if (state.is === 'sold') return user?.id === ticket.userId ? <Notice tone="good" title={ticketTexts.ticketPage.soldByYou} /> : <SoldNotice />;
+  if (state.is === 'held') return <HeldNotice since={state.since} isResale={ticket.status === 'on_resale'} />;
+  if (state.is === 'sold') return user?.id === ticket.userId ? <Notice tone="good" title={ticketTexts.ticketPage.soldByYou} /> : <SoldNotice wasKept={state.wasKept} />;
   if (ticket.status === 'on_resale') return <Notice>{ticketTexts.ticketPage.resale}</Notice>;
   if (state.is === 'open' && user?.id === ticket.userId) {
     return (

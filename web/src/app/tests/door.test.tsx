@@ -33,7 +33,7 @@ test('the seller chooses a night, finds a guest by reference but not by order, a
   answer(server, `GET /api/door/lists/${show.id}`, [ticket]);
   answer(server, 'POST /api/check-ins', { ...ticket, status: 'admitted', show: occasion }, 201);
   const { user } = openPage('/door', server);
-  const night = await button(/^Gala · Fri, Jun 14/);
+  const night = await button(/^Gala · Fri 14 Jun/);
   expect(screen.queryByLabelText('Ticket code')).not.toBeInTheDocument();
   await user.click(night);
   await screen.findByText(/Offline list: 1 sold/);
@@ -60,7 +60,7 @@ test('without shows nothing is asked, and a show’s ticket is refused with its 
   await user.click(await screen.findByLabelText('Ticket code'));
   await user.paste(codeFor(ticket.id));
   await user.keyboard('{Enter}');
-  await waitFor(() => expect(screen.getByRole('alert')).toHaveTextContent(/another event.*Jun 14, 2047/));
+  await waitFor(() => expect(screen.getByRole('alert')).toHaveTextContent(/another show.*14 Jun 2047/));
   expect(server.requests('POST')).toEqual([]);
 });
 
@@ -80,4 +80,28 @@ test('staff cannot choose another seller’s show, keep their link, and can choo
   answer(server, 'GET /api/shows', {}, 503);
   openPage('/door#door_secret', server);
   await button(/^Gala/);
+});
+
+test('a show’s door gives the server’s words for a ticket of another night', async () => {
+  const show = addShow(server);
+  const message = `The ticket is for another show: Gala, ${occasion.when}, Town Hall`;
+  answer(server, `GET /api/door/lists/${show.id}`, []);
+  answer(server, 'POST /api/check-ins', { errors: [{ code: 'wrong_door', message }] }, 403);
+  const { user } = openPage(`/door?show=${show.id}`, server);
+  await user.click(await screen.findByLabelText('Ticket code'));
+  await user.paste(codeFor(server.addTicket({ showId: addShow(server).id }).id));
+  await user.keyboard('{Enter}');
+  await waitFor(() => expect(screen.getByRole('alert')).toHaveTextContent(`Refused${message}`));
+});
+
+test('the look-up does not offer to admit while a buyer holds the resale, even if the list is older than the hold', async () => {
+  const show = addShow(server);
+  const ticket = { id: newId(), title: 'Gala', status: 'on_resale', orderId: newId(), codeId: newId(), showId: show.id, reference: 'ABCD-2345' };
+  answer(server, `GET /api/door/lists/${show.id}`, [ticket]);
+  const { user } = openPage(`/door?show=${show.id}`, server);
+  await screen.findByText(/Offline list: 1 sold/);
+  answer(server, `GET /api/door/lists/${show.id}`, [{ ...ticket, beingResold: true }]);
+  await user.type(screen.getByLabelText(/^Door reference/), 'ABCD-2345{Enter}');
+  await screen.findByText(/A buyer has its resale on hold/);
+  expect(screen.queryByRole('button', { name: 'Admit' })).not.toBeInTheDocument();
 });

@@ -214,3 +214,12 @@ test('an order that there is not sorts as usual', async () => {
   await screen.findByRole('heading', { name: 'Opera' });
   expect(server.requests('GET /api/tickets')[0]?.query.get('sort')).toBe('-created');
 });
+
+test('a reserved resale that changes is not called sold, because its holder may have withdrawn it', async () => {
+  const ticket = server.addTicket({ title: 'Opera', status: 'on_resale' });
+  const { feed } = openPage('/', server, { tickets: { rows: [ticket], next: null } });
+  const { status: _, ...data } = ticket;
+  for (const version of [1, 2]) (await feed()).send({ seq: version, subject: 'ticket:updated', data: { ...data, version, price: version, orderId: 'o1' } });
+  await within(paper('Opera')).findByText('$2.00');
+  within(paper('Opera')).getByText('Not for sale');
+});

@@ -39,12 +39,16 @@ async function submit(name: string, ...values: string[]): Promise<void> {
 
 const deletions = () => server.requests('DELETE').map(({ path, body, headers }) => [path, body, headers.get('Authorization')]);
 
-test('a show is taken down by its link, and the audit log names the new actions', async () => {
+test('a show is taken down by its link after a confirmation, and the audit log names the new actions', async () => {
   const id = newId();
   answer(server, `DELETE /api/admin/shows/${id}`, undefined, 204);
   answer(server, 'GET /api/admin/audit', ['take_down_show', 'end_hold'].map((action) => ({ id: action, action, at, target: id, reason: 'fraud' })));
   open();
   await submit('Take the show down', `https://tickets.example/shows/${id}`, 'fraud');
+  await user.click(screen.getByRole('button', { name: 'Keep the show' }));
+  await user.dblClick(screen.getByRole('button', { name: 'Take the show down' }));
+  expect(deletions()).toEqual([]);
+  await user.click(screen.getByRole('button', { name: 'Yes, take it down' }));
   await screen.findByText('The show is taken down, and its text is hidden.');
   expect(deletions()).toEqual([[`/api/admin/shows/${id}`, { reason: 'fraud' }, 'Bearer secret']]);
   screen.getByText('Took down show: fraud');
@@ -65,14 +69,16 @@ test('a hold is ended with a reason, from the show’s list or by its order', as
 });
 
 test('failed mail shows the reply, and is sent again unless it has expired', async () => {
-  const mail = { id: newId(), kind: 'confirmation', userId: 'ben', queuedAt: at, failedAt: at, attempts: 9, outcome: 'expired', error: '554 quota used up', canResend: true };
-  const stale = { ...mail, id: newId(), kind: 'reset_password', error: '550 unknown', canResend: false };
+  const mail = { id: newId(), kind: 'confirmation', about: newId(), title: 'Gala', userId: 'ben', queuedAt: at, failedAt: at, attempts: 9, outcome: 'expired', error: '554 quota used up', canResend: true };
+  const stale = { ...mail, id: newId(), kind: 'reset_password', about: undefined, title: undefined, error: '550 unknown', canResend: false };
   answer(server, 'GET /api/admin/mail', { transport: 'smtp', waiting: 0, next: [], failed: [mail, stale] });
   answer(server, 'GET /api/admin/mail/failed', [mail, stale]);
   server.routes.set(`POST /api/admin/mail/${mail.id}/resend`, () => (answer(server, 'GET /api/admin/mail/failed', [stale]), { status: 204 }));
   open();
-  await screen.findByText(/554 quota used up/);
+  expect((await screen.findByText(/554 quota used up/)).closest('li')).toHaveTextContent(new RegExp(`Gala.*About ${mail.about}`));
+  answer(server, 'GET /api/admin/mail', { transport: 'smtp', waiting: 1, next: [], failed: [] });
   await user.click(screen.getByRole('button', { name: 'Send again' }));
   await waitFor(() => expect(screen.queryByText(/554 quota used up/)).not.toBeInTheDocument());
+  await screen.findByText('Queued again: confirmation · Gala');
   screen.getByText(/It cannot be sent again/);
 });

@@ -23,7 +23,7 @@ test('a pass has the date, the place, the door time and the private reference', 
   holds(passOf());
   openPage('/wallet', server);
   await screen.findByText('Door reference: ABCD-2345');
-  for (const fact of [/^Fri 14 Jun 2047/, 'Town Hall', '1 Main Street', /^Doors: 6:45\sPM$/]) screen.getByText(fact);
+  for (const fact of [/^Fri 14 Jun 2047/, 'Town Hall', '1 Main Street', 'Doors: 18:45']) screen.getByText(fact);
   expect(screen.queryByRole('button', { name: 'Give back' })).not.toBeInTheDocument();
 });
 
@@ -43,11 +43,20 @@ test('a free ticket is given back alone, and once although the response is lost'
 });
 
 test('the order says that its ticket was given back', async () => {
-  const order = server.addOrder(server.addTicket({ price: 0 }), { status: 'complete' });
+  const ticket = server.addTicket({ price: 0 });
+  const tickets = [{ id: ticket.id, section: null, row: null, seat: null, price: 0, status: 'relisted' as const }];
+  const order = server.addOrder(ticket, { status: 'complete', showId: newId(), tickets, total: 0, refundStatus: 'succeeded' });
+  server.settle(order, 'complete', 'refund_changed');
   const refund = { id: newId(), status: 'succeeded', amount: 0, source: 'holder', createdAt: '2026-06-01T12:00:00.000Z' };
   answer(server, `GET /api/orders/${order.id}/payment`, { ...saleOf(order), refunds: [refund] });
-  openPage(`/orders/${order.id}`, server);
+  const { unmount } = openPage(`/orders/${order.id}`, server);
   await screen.findByText(/given back by its holder/);
+  await screen.findByText('What happened');
+  screen.getByText('Returned');
+  expect(screen.getByRole('main')).not.toHaveTextContent('Refund');
+  unmount();
+  openPage('/orders', server);
+  await screen.findByText('Returned, with nothing to refund');
 });
 
 test('a pending withdrawal is explained, and only the seller is said to end the hold', async () => {
@@ -69,4 +78,13 @@ test.each(['/wallet', '/my-tickets'])('%s: a ticket for an unconfirmed address s
   await screen.findByText(/once you have confirmed your e-mail address/);
   expect(screen.getByRole('link', { name: 'Get a new confirmation link' })).toHaveAttribute('href', '/account');
   expect(screen.queryByRole('button', { name: 'Give away' })).not.toBeInTheDocument();
+});
+
+test('a pass says that a buyer holds its resale, and offers only to stop reselling', async () => {
+  holds(passOf({ status: 'on_resale', beingResold: true }));
+  openPage('/wallet', server);
+  await screen.findByText(/A buyer has it on hold. Until the hold ends, the code does not admit/);
+  expect(screen.queryByText(/The code works/)).not.toBeInTheDocument();
+  await button('Stop reselling');
+  expect(screen.queryByRole('button', { name: /Give away|Replace code/ })).not.toBeInTheDocument();
 });

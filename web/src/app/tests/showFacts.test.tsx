@@ -21,19 +21,19 @@ test.each(['checkout', 'orders', 'sales'] as const)('%s: the date and the venue 
   expect((await screen.findByText(date_and_venue)).closest('article')).toHaveTextContent('Concert');
 });
 
-test.each(['list', 'ticket'])('%s: a resale has the date and the venue of its show', async (page) => {
-  const ticket = server.addTicket({ showId: addShow(server).id, status: 'on_resale' });
+test.each(['list', 'ticket'])('%s: a resale has the date, the venue and the category', async (page) => {
+  const ticket = server.addTicket({ showId: addShow(server).id, status: 'on_resale', categoryIndex: 0 });
   openPage(page === 'list' ? '/' : `/tickets/${ticket.id}`, server);
-  await screen.findByText(/Jun 14, 2047.*7:30\sPM \(Asia\/Kolkata\) · Town Hall/);
+  await screen.findByText(`${date_and_venue} · Floor`);
 });
 
 test('the show page has the address and the door time, and an end only if the seller gave one', async () => {
   const first = openPage(`/shows/${addShow(server, { status: 'stopped' }).id}`, server);
   await screen.findByText('Town Hall, 1 Main Street');
-  screen.getByText(/^Doors: 6:45\sPM$/);
+  screen.getByText('Doors: 18:45');
   first.unmount();
   openPage(`/shows/${addShow(server, { status: 'stopped', hasDefaultEnd: false, endsAt: '2047-06-15T01:00' }).id}`, server);
-  await screen.findByText(/End: Sat, Jun 15, 2047.*1:00\sAM/);
+  await screen.findByText(/End: Sat 15 Jun 2047, 01:00/);
 });
 
 test('the form leaves a default end empty, and sends the address and the times that were typed', async () => {
@@ -54,6 +54,7 @@ test('a sold-out show is listed as sold out while its sale is open', async () =>
   openPage('/shows', server);
   const states = await screen.findAllByText(/^(Sold out|On sale|Sale ended)$/);
   expect(states.map((state) => state.textContent)).toEqual(['Sold out', 'On sale', 'Sale ended']);
+  expect(states.map((state) => state.className)).toEqual(['closed', '', 'closed']);
 });
 
 test('the seller is told that the show was taken down', async () => {
@@ -68,4 +69,32 @@ test('the order history names a change of the show and of the deadline', async (
   openPage(`/orders/${order.id}`, server);
   await screen.findByText('Show changed');
   screen.getByText('Less time to pay');
+});
+
+test.each([
+  ['End', 'The show must end after it starts'],
+  ['Doors open', 'The doors must not open after the show starts'],
+  ['Sale opens', 'The sale must open before it closes'],
+])('the form marks a wrong time at the field “%s”', async (label, message) => {
+  const show = addShow(server, { status: 'draft' });
+  answer(server, `PUT /api/shows/${show.id}`, { errors: [{ message }] }, 400);
+  const { user } = openPage(`/shows/${show.id}/manage`, server);
+  await user.click(await button('Save changes'));
+  await screen.findByText(message);
+  expect(screen.getByLabelText(label)).toBeInvalid();
+  expect(screen.getByLabelText(label)).toHaveAccessibleDescription(new RegExp(message));
+});
+
+test.each([
+  ['Town Hall', 2],
+  ['', 0], // taken down
+])('an ended order with the venue “%s” has %i links to its show', async (venue, links) => {
+  const ticket = server.addTicket();
+  const tickets = [{ id: ticket.id, section: null, row: null, seat: null, category: 'Floor', price: 20, status: 'unpaid' as const }];
+  const order = server.addOrder(ticket, { showId: occasion.id, show: { ...occasion, venue }, tickets });
+  server.settle(order, 'cancelled', 'cancelled', 'expired');
+  openPage(`/orders/${order.id}`, server);
+  await screen.findByText('Time ran out');
+  screen.getByText('Floor');
+  expect(screen.queryAllByRole('link', { name: 'See the show' })).toHaveLength(links);
 });

@@ -33,6 +33,7 @@ export function PassCard({ pass }: { pass: Pass }): ReactNode {
   const isOffered = pass.status === 'on_resale';
   const actions: Action[] = isOffered || pass.resaleLimit === 0 ? ['transfer', 'code'] : ['transfer', 'resale', 'code'];
   if (pass.status === 'valid' && pass.price === 0) actions.push('giveBack');
+  const isHeld = pass.beingResold ?? pass.withdrawalPending;
   const { show } = pass;
   const doors = show?.doorsAt && passTexts.doors(timeBeside(show.doorsAt, show.startsAt));
   const facts = [pass.when, doors, pass.venue, show?.address, pass.category, seatText(pass), passTexts.number(serial(pass.id))].filter(Boolean);
@@ -57,13 +58,14 @@ export function PassCard({ pass }: { pass: Pass }): ReactNode {
         </div>
         <p {...(wasChanged ? outcomeProps : {})}>
           {isOffered && <strong>{money(pass.price, currency)} </strong>}
-          {!pass.withdrawalPending && passTexts.status[pass.status]} {pass.admittedAt && formatDateTime(new Date(pass.admittedAt))}
+          {!isHeld && passTexts.status[pass.status]} {pass.admittedAt && formatDateTime(new Date(pass.admittedAt))}
         </p>
         {pass.status === 'unconfirmed' && (
           <div className={css.buttons}>
             <ButtonLink to="/account">{passTexts.confirm}</ButtonLink>
           </div>
         )}
+        {isHeld && !pass.withdrawalPending && <Notice tone="wait">{passTexts.beingResold}</Notice>}
         {pass.withdrawalPending && (
           <Notice tone="wait" outcome>
             {passTexts.withdrawalPending}
@@ -78,14 +80,14 @@ export function PassCard({ pass }: { pass: Pass }): ReactNode {
                 {passTexts.endResale}
               </Button>
             )}
-            {actions.map((each) => (
+            {!isHeld && actions.map((each) => (
               <Button key={each} aria-expanded={action === each} onClick={() => setAction(action === each ? null : each)}>
                 {passTexts.actions[each].open}
               </Button>
             ))}
           </div>
         )}
-        {action && pass.code && <ActionForm key={action} pass={pass} action={action} close={close} />}
+        {action && pass.code && !isHeld && <ActionForm key={action} pass={pass} action={action} close={close} />}
       </div>
     </li>
   );

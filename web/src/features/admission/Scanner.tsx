@@ -168,9 +168,9 @@ function LookUp({ door, check, undo }: { door: Door; check: (what: Parameters<Do
           ?.slice(0, rows_shown)
           .map((ticket) => door.current(ticket))
           .map((ticket) => (
-            <Row key={ticket.id} lines={[door.labelOf(ticket), ticket.reference && passTexts.reference(ticket.reference), doorTexts.states[ticket.status]]}>
+            <Row key={ticket.id} lines={[door.labelOf(ticket), ticket.reference && passTexts.reference(ticket.reference), ticket.beingResold ? doorTexts.reasons.beingResold : doorTexts.states[ticket.status]]}>
               {ticket.status === 'admitted' && <Button onClick={() => undo(scanOf(ticket))}>{doorTexts.undo}</Button>}
-              {(ticket.status === 'valid' || ticket.status === 'on_resale') && <Button onClick={() => check({ ticketId: ticket.id, codeId: ticket.codeId })}>{doorTexts.admit}</Button>}
+              {(ticket.status === 'valid' || ticket.status === 'on_resale') && !ticket.beingResold && <Button onClick={() => check({ ticketId: ticket.id, codeId: ticket.codeId })}>{doorTexts.admit}</Button>}
             </Row>
           ))}
       </ul>

@@ -137,9 +137,10 @@ export class Door {
       compact(`${ticket.section ?? ''}${ticket.row ?? ''}${ticket.seat ?? ''}`).endsWith(wanted) ||
       compact(ticket.title + seatText(ticket)).includes(wanted);
     const listed = (): DoorTicket[] => [...this.tickets.values()].filter(matches);
-    // The guest may have bought the ticket a moment ago. A large list is reloaded less often.
+    // The guest may have bought the ticket a moment ago, and a resale's hold may have begun or ended.
+    // A large list is reloaded less often.
     const mayReload = this.line === 'online' && Date.now() - (this.list?.at ?? 0) >= list_age_ms_per_ticket * this.tickets.size;
-    if (mayReload && listed().length === 0) await this.loadList().catch(() => undefined);
+    if (mayReload && (listed().length === 0 || listed().some(({ status }) => status === 'on_resale'))) await this.loadList().catch(() => undefined);
     return listed();
   }
 
@@ -165,7 +166,7 @@ export class Door {
     const known = read ? { ...scan, ticketId: read.ticketId, codeId: read.codeId } : scan;
     const isPending = this.scans.some((earlier) => isWaiting(earlier) && earlier.ticketId === known.ticketId);
     const otherShow = await this.otherShowOf(known.ticketId ?? '');
-    if (otherShow) return { ...known, state: 'refused', reason: doorTexts.reasons.otherShow, label: otherShow };
+    if (otherShow) return { ...known, state: 'refused', reason: doorTexts.otherShow(otherShow) };
     const reply = this.line === 'offline' || isPending ? null : await this.post(known);
     if (this.line === 'unauthorized') return { ...known, state: 'refused', reason: doorTexts.unauthorized };
     const decided = reply ? this.answered(known, reply, 'refused') : this.decideOffline(known);
@@ -173,15 +174,16 @@ export class Door {
   }
 
   /**
-   * Names the show of a ticket that is not for this door. Without a show ID the server admits to
-   * all of the seller's shows, so this has to be known before the scan is sent.
+   * Names the show of a ticket at the door for tickets without a show. Without a show ID the server
+   * admits to all of the seller's shows, so this has to be known before the scan is sent. At a show's
+   * door the server refuses the ticket and names its show.
    */
   private async otherShowOf(ticketId: string): Promise<string | null> {
-    if (this.line === 'offline' || this.tickets.has(ticketId)) return null;
+    if (this.showId || this.line === 'offline' || this.tickets.has(ticketId)) return null;
     const read = async <T>(path: string): Promise<T> => (await send<T>('GET', path, { patience_ms: answer_ms_max })).data;
     try {
       const { showId, title } = await read<Ticket>(`/api/tickets/${ticketId}`);
-      if (!showId || showId === this.showId) return null;
+      if (!showId) return null;
       return await read<Dated>(`/api/shows/${showId}`).then((show) => `${title} · ${dateAndVenue(show)}`, () => title);
     } catch (error) {
       if (isTransient(error)) this.setLine('offline');
@@ -199,6 +201,7 @@ export class Door {
     if (ticket.status === 'admitted') return refuse(doorTexts.first(timeText(ticket.admittedAt ?? 0), ticket.device ?? ''));
     if (!listed) return refuse(doorTexts.reasons.unknown, true);
     if (ticket.codeId !== scan.codeId) return refuse(doorTexts.reasons.replaced, true);
+    if (ticket.beingResold) return refuse(doorTexts.reasons.beingResold, true);
     if (ticket.status !== 'valid') return refuse(doorTexts.reasons[ticket.status], ticket.status === 'on_resale');
     return { ...scan, label };
   }

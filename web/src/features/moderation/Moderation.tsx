@@ -66,6 +66,7 @@ export function Moderation({ token, children }: { token: string; children?: Reac
           look="danger"
           fields={[{ name: 'ticket', label: words.takeDown.ticket }, reason_field]}
           run={takeDown}
+          confirm={words.takeDown.confirm}
           done={words.takeDown.done}
         />
       </Section>
@@ -75,6 +76,7 @@ export function Moderation({ token, children }: { token: string; children?: Reac
           look="danger"
           fields={[{ name: 'show', label: words.cancelShow.show }, reason_field]}
           run={cancelShow}
+          confirm={words.cancelShow.confirm}
           done={words.cancelShow.done}
         />
       </Section>
@@ -85,6 +87,7 @@ export function Moderation({ token, children }: { token: string; children?: Reac
           look="danger"
           fields={[{ name: 'show', label: words.cancelShow.show }, reason_field]}
           run={takeShowDown}
+          confirm={words.takeShowDown.confirm}
           done={words.takeShowDown.done}
         />
       </Section>

@@ -1,8 +1,8 @@
 // Mail that waits to be sent, and failed mail, which the operator can send again.
 import { useInfiniteQuery, useMutation, useQueryClient } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/Button';
-import { ErrorNotice } from '@/components/Notice';
+import { ErrorNotice, Notice } from '@/components/Notice';
 import { Section } from '@/components/Page';
 import { announce } from '@/lib/announce';
 import { send } from '@/lib/api';
@@ -16,11 +16,14 @@ import { poll_ms, useAdmin } from './useAdmin';
 type Summary = components['schemas']['Outbox'];
 type Mail = NonNullable<Summary['failed']>[number];
 
-const kindOf = ({ kind }: { kind: string }): string => kind.replaceAll('_', ' ');
+const nameOf = ({ kind, title }: Pick<Mail, 'kind' | 'title'>): string => [kind.replaceAll('_', ' '), title].filter(Boolean).join(' · ');
 const when = (at: string): string => formatDateTime(new Date(at));
 
 export function Outbox({ token }: { token: string }): ReactNode {
   const { data: outbox } = useAdmin<Summary>('mail', token);
+  // The section stays when its last mail has been sent again, because it says so.
+  const [hadFailures, setHadFailures] = useState(false);
+  if (!hadFailures && outbox?.failed?.length) setHadFailures(true);
   if (!outbox) return null;
   return (
     <>
@@ -28,11 +31,11 @@ export function Outbox({ token }: { token: string }): ReactNode {
         <p>{words.mail.transports[outbox.transport]} {words.mail.waiting(outbox.waiting)}</p>
         <ul className={css.rows}>
           {outbox.next.map((mail) => (
-            <Row key={mail.id} text={kindOf(mail)} details={[mail.userId, when(mail.queuedAt), mail.error && words.mail.failed(mail.attempts, mail.error)]} />
+            <Row key={mail.id} text={nameOf(mail)} details={[words.mail.to(mail.userId), mail.about && words.mail.about(mail.about), when(mail.queuedAt), mail.error && words.mail.failed(mail.attempts, mail.error)]} />
           ))}
         </ul>
       </Section>
-      {Boolean(outbox.failed?.length) && <FailedMail token={token} />}
+      {hadFailures && <FailedMail token={token} />}
     </>
   );
 }
@@ -48,18 +51,19 @@ function FailedMail({ token }: { token: string }): ReactNode {
     refetchInterval: poll_ms,
   });
   const resend = useMutation({
-    mutationFn: (id: string) => send('POST', `/api/admin/mail/${id}/resend`, { bearer: token, own: false }),
-    onSuccess: () => announce(words.failedMail.queued),
+    mutationFn: ({ id }: Mail) => send('POST', `/api/admin/mail/${id}/resend`, { bearer: token, own: false }),
+    onSuccess: (_, mail) => announce(words.failedMail.queued(nameOf(mail))),
     onSettled: () => client.invalidateQueries({ queryKey: ['admin'] }),
   });
   return (
     <Section title={words.failedMail.title}>
       <ErrorNotice error={resend.error ?? list.failureReason} />
+      {resend.isSuccess && <Notice tone="good">{words.failedMail.queued(nameOf(resend.variables))}</Notice>}
       <ul className={css.rows}>
         {list.data?.pages.flatMap((page) => page.data).map((mail) => (
-          <Row key={mail.id} text={kindOf(mail)} details={[mail.userId, when(mail.failedAt ?? mail.queuedAt), words.failedMail.outcomes[mail.outcome ?? ''], mail.error]}>
+          <Row key={mail.id} text={nameOf(mail)} details={[words.mail.to(mail.userId), mail.about && words.mail.about(mail.about), when(mail.failedAt ?? mail.queuedAt), words.failedMail.outcomes[mail.outcome ?? ''], mail.error]}>
             {mail.canResend ? (
-              <Button busy={resend.isPending && resend.variables === mail.id} onClick={() => resend.mutate(mail.id)}>
+              <Button busy={resend.isPending && resend.variables.id === mail.id} onClick={() => resend.mutate(mail)}>
                 {words.failedMail.resend}
               </Button>
             ) : (

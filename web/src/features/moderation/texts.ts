@@ -1,5 +1,7 @@
 import { formatCount } from '@/lib/format';
 
+const voids = 'Every ticket becomes void, and every buyer is refunded. This cannot be undone.';
+
 export const words = {
   reason: 'Reason',
   reasonHint: 'Kept in the audit log.',
@@ -16,18 +18,21 @@ export const words = {
     title: 'Take a listing down',
     ticket: 'Ticket ID or link',
     action: 'Take down',
+    confirm: { question: 'Take this listing down for good?', consequence: 'Nobody can buy it, and its title is hidden. This cannot be undone.', yes: 'Yes, take it down', no: 'Keep the listing' },
     done: 'The listing is taken down, and its title is hidden.',
   },
   cancelShow: {
     title: 'Cancel a show',
     show: 'Show ID or link',
     action: 'Cancel and refund',
+    confirm: { question: 'Cancel this show for good?', consequence: voids, yes: 'Yes, cancel it', no: 'Keep the show' },
     done: 'The show is cancelled, and its buyers are being refunded.',
   },
   takeShowDown: {
     title: 'Take a show down',
     about: 'This cancels the show, refunds its buyers and hides its text. It cannot be undone.',
     action: 'Take the show down',
+    confirm: { question: 'Take this show down for good?', consequence: voids, yes: 'Yes, take it down', no: 'Keep the show' },
     done: 'The show is taken down, and its text is hidden.',
   },
   audit: {
@@ -47,6 +52,8 @@ export const words = {
   mail: {
     title: 'Outgoing mail',
     transports: { smtp: 'Sent by SMTP.', folder: 'Written to a folder.', off: 'Mail is off.' },
+    about: (id: string): string => `About ${id}`,
+    to: (user: string): string => `To ${user}`,
     waiting: (count: number): string => `Waiting: ${formatCount(count)}.`,
     failed: (attempts: number, error: string): string => `Attempt ${attempts}: ${error}`,
   },
@@ -54,7 +61,7 @@ export const words = {
     title: 'Failed mail',
     outcomes: { rejected: 'Recipient refused', expired: 'Not delivered in time', suppressed: 'Held back by the limit on mail to one address' } as Record<string, string>,
     resend: 'Send again',
-    queued: 'The mail is queued again.',
+    queued: (mail: string): string => `Queued again: ${mail}`,
     final: 'It cannot be sent again, because its link or offer has expired.',
     more: 'Show more',
   },

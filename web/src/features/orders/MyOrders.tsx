@@ -92,7 +92,7 @@ function Row({ order }: { order: Order }) {
         <p className={css.status} data-status={isVoid ? 'cancelled' : order.status}>
           {hasNoTicketLeft(order) ? lossOf(order).title : mineTexts.orders.status[order.status]}
         </p>
-        {order.refundStatus && <p className="soft">{saleTexts.refund[order.refundStatus]}</p>}
+        {order.refundStatus && <p className="soft">{totalOf(order) === 0 ? saleTexts.returned : saleTexts.refund[order.refundStatus]}</p>}
         {order.disputeStatus && <p className="soft">{saleTexts.dispute[order.disputeStatus]}</p>}
         {left_ms > 0 && <p className="soft">{mineTexts.orders.left(clockText(left_ms))}</p>}
       </div>

@@ -6,6 +6,7 @@ import { money } from '@/lib/format';
 import { orderTexts } from '@/lib/orderTexts';
 import type { Order } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
+import { isShowTakenDown } from './summary';
 import css from './OrderView.module.css';
 
 export function OrderSeats({ order }: { order: Order }): ReactNode {
@@ -18,7 +19,7 @@ export function OrderSeats({ order }: { order: Order }): ReactNode {
       <div className={css.seats}>
         <div>
           <h2>{words.count(tickets.length)}</h2>
-          <ButtonLink to={`/shows/${showId}`}>{words.show}</ButtonLink>
+          {!isShowTakenDown(order) && <ButtonLink to={`/shows/${showId}`}>{words.show}</ButtonLink>}
         </div>
         {order.offer && order.status === 'created' && <p>{words.offer}</p>}
         <ul>
@@ -26,7 +27,7 @@ export function OrderSeats({ order }: { order: Order }): ReactNode {
             <li key={id}>
               <span>
                 <bdi>{seat ? words.place(section, row, seat) : words.standing}</bdi>
-                <small className="soft">{[category, words.status[status]].filter(Boolean).join(' · ')}</small>
+                <small className="soft">{[category, price === 0 && status === 'relisted' ? words.returned : words.status[status]].filter(Boolean).join(' · ')}</small>
               </span>
               {money(price, currency)}
             </li>

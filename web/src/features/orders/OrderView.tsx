@@ -59,7 +59,7 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
           {!isOpen && <OrderSeats order={order} />}
           <Suspense fallback={null}>{(order.status === 'complete' || history.some(({ event }) => event === 'refund_changed')) && <AfterSale order={order} />}</Suspense>
         </div>
-        <OrderTrail history={history} />
+        <OrderTrail history={totalOf(order) === 0 ? history.filter(({ event }) => !event.startsWith('refund')) : history} />
       </div>
     </>
   );

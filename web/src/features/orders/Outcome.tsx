@@ -6,7 +6,7 @@ import { orderTexts } from '@/lib/orderTexts';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
 import { texts } from '@/lib/texts';
 import { words } from './outcomeTexts';
-import { hasNoTicketLeft, lossOf } from './summary';
+import { hasNoTicketLeft, isShowTakenDown, lossOf } from './summary';
 
 export interface OutcomeProps {
   order: Order;
@@ -48,9 +48,11 @@ export function Outcome({ order, expired, history, passes }: OutcomeProps): Reac
       title={unclear ? words.unclear : expired ? words.expired : (endedBy ?? words.cancelled)}
       actions={
         <>
-          <ButtonLink look="primary" to={showId ? `/shows/${showId}` : `/tickets/${order.ticket.id}`}>
-            {showId ? orderTexts.seats.show : words.lookAgain}
-          </ButtonLink>
+          {!isShowTakenDown(order) && (
+            <ButtonLink look="primary" to={showId ? `/shows/${showId}` : `/tickets/${order.ticket.id}`}>
+              {showId ? orderTexts.seats.show : words.lookAgain}
+            </ButtonLink>
+          )}
           <ButtonLink to="/">{words.back}</ButtonLink>
         </>
       }

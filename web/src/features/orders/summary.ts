@@ -11,3 +11,6 @@ export function lossOf({ showCancelled, ticketStatus }: Order): { title: string;
   if (showCancelled) return orderTexts.seats.showCancelled;
   return ticketStatus === 'resold' ? orderTexts.seats.resold : { title: orderTexts.order.returned, body: orderTexts.order.returnedBody };
 }
+
+/** Then the show has no page. Only a takedown leaves a show without a venue. */
+export const isShowTakenDown = ({ show }: Order): boolean => show?.venue === '';

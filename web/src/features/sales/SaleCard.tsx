@@ -83,7 +83,7 @@ function RefundForm({ sale, operatorToken }: Props): ReactNode {
         )}
         {isOpen && (
           <Button look="danger" disabled={isPartial && chosen.length === 0} busy={refund.isPending} onClick={() => refund.mutate()}>
-            {words.confirm(money(amount, currency))}
+            {amount === 0 && chosen.length > 0 ? words.confirmFree : words.confirm(money(amount, currency))}
           </Button>
         )}
       </div>

@@ -86,7 +86,7 @@ function Quantity({ category, number, left, cart, change, room, priced }: Shop &
       <div>
         <strong>{priced(category)}</strong>
         <p className={css.small}>
-          {category.sharesWith ? words.shared(category.sharesWith) : kind} · {words.left(left)}
+          {category.sharesWith ? words.shared(category.sharesWith) : kind} · {left === 0 ? <strong className={css.lost}>{words.left(0)}</strong> : words.left(left)}
         </p>
       </div>
       <Select

@@ -66,6 +66,7 @@ export function ShowList({ path, manage = false }: { path: string; manage?: bool
 function ShowCard({ show, to }: { show: Show; to: string }) {
   const currency = useCurrency();
   const prices = show.categories.filter(hasPlaces).map(({ price }) => price);
+  const isSoldOut = show.status === 'on_sale' && show.soldOut;
   return (
     <li className={css.card} data-stock={parseInt(show.id.slice(8, 16), 16) % paper_stocks}>
       <time dateTime={show.startsAtUtc}>{venueTime(show.startsAt, show.timeZone)}</time>
@@ -74,7 +75,7 @@ function ShowCard({ show, to }: { show: Show; to: string }) {
       </h2>
       <p dir="auto">{show.venue}</p>
       <p className={css.stub}>
-        <span>{show.status === 'on_sale' && show.soldOut ? words.soldOut : showTexts.status[show.status]}</span>
+        <span className={isSoldOut || ['stopped', 'ended', 'cancelled'].includes(show.status) ? css.closed : undefined}>{isSoldOut ? words.soldOut : showTexts.status[show.status]}</span>
         {prices.length > 0 && <strong>{Math.max(...prices) === 0 ? showTexts.buy.free : words.priceFrom(money(Math.min(...prices), currency))}</strong>}
       </p>
     </li>

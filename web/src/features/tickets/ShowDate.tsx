@@ -1,14 +1,14 @@
-// The date and venue of a show's ticket. A listing has only the show's ID.
+// The date, venue and category of a show's ticket. A listing has only the show's ID and the category's index.
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { send } from '@/lib/api';
 import { keys } from '@/lib/keys';
 import { dateAndVenue, type Dated } from '@/lib/venueTime';
 
-export function ShowDate({ showId }: { showId: string }): ReactNode {
+export function ShowDate({ showId, categoryIndex = -1 }: { showId: string; categoryIndex: number | undefined }): ReactNode {
   const { data } = useQuery({
     queryKey: [...keys.shows, showId],
-    queryFn: async ({ signal }) => (await send<Dated>('GET', `/api/shows/${showId}`, { signal })).data,
+    queryFn: async ({ signal }) => (await send<Dated & { categories: { name: string }[] }>('GET', `/api/shows/${showId}`, { signal })).data,
   });
-  return data && dateAndVenue(data);
+  return data && [dateAndVenue(data), data.categories[categoryIndex]?.name].filter(Boolean).join(' · ');
 }

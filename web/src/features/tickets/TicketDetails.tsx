@@ -43,7 +43,7 @@ export function TicketDetails({ id, action, about }: Props) {
         price={ticket.price}
         state={paper}
         note={ticket.seat && [ticket.section, ticket.row, ticket.seat].join(' ')}
-        stamp={state.is === 'held' || state.is === 'sold' ? { text: texts.ticket[state.is], tone: state.is === 'sold' ? 'bad' : 'quiet' } : null}
+        stamp={stampOf(state)}
       >
         {paper !== 'void' && action(ticket, state)}
       </TicketPaper>
@@ -52,8 +52,14 @@ export function TicketDetails({ id, action, about }: Props) {
   );
 }
 
+function stampOf(state: TicketState): { text: string; tone: 'bad' | 'quiet' } | null {
+  if (state.is === 'held') return { text: texts.ticket.held, tone: 'quiet' };
+  if (state.is !== 'sold') return null;
+  return state.wasKept ? { text: texts.ticket.unavailable, tone: 'quiet' } : { text: texts.ticket.sold, tone: 'bad' };
+}
+
 /** When a ticket that somebody else holds may come free. */
-export function HeldNotice({ since }: { since: string }) {
+export function HeldNotice({ since, isResale }: { since: string; isResale: boolean }) {
   const { orderLifetimeMs } = useConfig();
   const until = new Date(Date.parse(since) + orderLifetimeMs);
   const left_ms = useRemaining(until.toISOString());
@@ -62,17 +68,18 @@ export function HeldNotice({ since }: { since: string }) {
       {/* It counts: nobody wants to hear that aloud. */}
       <p aria-live="off">
         {left_ms > 0
-          ? ticketTexts.ticketPage.heldUntil(formatSoon(onThisClock(until)), durationText(left_ms))
+          ? ticketTexts.ticketPage[isResale ? 'resaleHeldUntil' : 'heldUntil'](formatSoon(onThisClock(until)), durationText(left_ms))
           : ticketTexts.ticketPage.heldOverdue}
       </p>
     </Notice>
   );
 }
 
-export function SoldNotice() {
+export function SoldNotice({ wasKept }: { wasKept: boolean | undefined }) {
+  const { soldTitle, soldBody, keptTitle, keptBody } = ticketTexts.ticketPage;
   return (
-    <Notice title={ticketTexts.ticketPage.soldTitle} actions={<ButtonLink to="/">{texts.notFound.action}</ButtonLink>}>
-      {ticketTexts.ticketPage.soldBody}
+    <Notice title={wasKept ? keptTitle : soldTitle} actions={<ButtonLink to="/">{texts.notFound.action}</ButtonLink>}>
+      {wasKept ? keptBody : soldBody}
     </Notice>
   );
 }

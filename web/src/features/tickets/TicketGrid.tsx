@@ -80,7 +80,9 @@ export function TicketGrid({ search, onClear }: { search: TicketSearch; onClear:
 
 const TicketCard = memo(function TicketCard({ ticket }: { ticket: ListedTicket }) {
   const user = useCurrentUser();
-  const state = ticket.orderId === undefined ? 'open' : ticket.sold ? 'sold' : 'held';
+  // The feed does not tell a sold resale from one that its holder has withdrawn.
+  const isResale = ticket.status === 'on_resale';
+  const state = ticket.orderId === undefined ? 'open' : ticket.sold && !isResale ? 'sold' : 'held';
   return (
     <TicketPaper
       id={ticket.id}
@@ -89,7 +91,7 @@ const TicketCard = memo(function TicketCard({ ticket }: { ticket: ListedTicket }
       price={ticket.price}
       to={`/tickets/${ticket.id}`}
       state={state}
-      stamp={state === 'open' ? null : { text: texts.ticket[state], tone: state === 'sold' ? 'bad' : 'quiet' }}
+      stamp={state === 'open' ? null : { text: texts.ticket[isResale ? 'unavailable' : state], tone: state === 'sold' ? 'bad' : 'quiet' }}
       fresh={ticket.fresh ?? false}
       note={user && user.id === ticket.userId ? texts.ticket.yours : texts.ticket.admit}
     />

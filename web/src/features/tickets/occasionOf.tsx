@@ -5,9 +5,9 @@ import type { Ticket } from '@/lib/schema';
 
 const ShowDate = lazy(async () => ({ default: (await patiently(() => import('./ShowDate'))).ShowDate }));
 
-export const occasionOf = ({ showId }: Ticket): ReactNode =>
+export const occasionOf = ({ showId, categoryIndex }: Ticket): ReactNode =>
   showId && (
     <Suspense fallback={null}>
-      <ShowDate showId={showId} />
+      <ShowDate showId={showId} categoryIndex={categoryIndex} />
     </Suspense>
   );

@@ -32,15 +32,20 @@ export function historyQuery(id: string) {
   });
 }
 
-/** The event that made a version: tells a ticket on hold from a sold one, and since when. */
-export function lastEventQuery(id: string, version: number) {
+const last_events_max = 20;
+
+/** The events up to a version: they tell a ticket on hold from a sold one, and since when. */
+export function lastEventsQuery(id: string, version: number) {
   return queryOptions({
-    queryKey: keys.lastEvent(id, version),
+    queryKey: keys.lastEvents(id, version),
     queryFn: async ({ signal }) => {
-      const after = version > 0 ? `&after=${version - 1}` : '';
-      const path = `/api/tickets/${id}/history?limit=1${after}`;
-      return (await send<TicketHistoryEntry[]>('GET', path, { signal })).data[0] ?? null;
+      const range = version < last_events_max ? `limit=${version + 1}` : `limit=${last_events_max}&after=${version - last_events_max}`;
+      return (await send<TicketHistoryEntry[]>('GET', `/api/tickets/${id}/history?${range}`, { signal })).data;
     },
     staleTime: Infinity, // a version never changes
   });
 }
+
+/** The history has no name for the end of a resale: the ticket returns to its holder's order without being reserved. */
+export const endsResale = (entry: TicketHistoryEntry | undefined, before: TicketHistoryEntry | undefined): boolean =>
+  entry?.event === 'updated' && entry.ticket.orderId !== undefined && before !== undefined && before.ticket.orderId === undefined;

@@ -64,3 +64,10 @@ test('a mistake in the form of rows and seats is shown', async () => {
   await press('Preview');
   await screen.findByText(/must be whole numbers/);
 });
+
+test('only a price that is missing has a field', async () => {
+  await choose(() => ({ ...preview, categories: [...preview.categories, { name: 'Box', seats: 2 }] }));
+  await screen.findByLabelText('Price of Box');
+  screen.getByText('$5.00');
+  expect(screen.queryByLabelText('Price of Stalls')).not.toBeInTheDocument();
+});

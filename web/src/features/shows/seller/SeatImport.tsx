@@ -6,6 +6,7 @@ import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, outcomeProps } from '@/components/Notice';
 import { command } from '@/lib/api';
+import { money } from '@/lib/format';
 import { readPrice, signOf } from '@/lib/price';
 import { useCurrency } from '@/lib/session';
 import { isSameName, planQuery, type SeatPlan, type SeatPreview, type Show, showKey } from '../api';
@@ -124,18 +125,25 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
       <AisleChoices found={found} source={source} onChange={onChange} />
       <PlanMap plan={found.plan} />
       <div className={css.fields}>
-        {found.categories.map(({ name, seats }, i) => (
-          <Field
-            key={name}
-            label={words.priceOf(name)}
-            hint={counted(seats, 'seat')}
-            affix={signOf(currency)}
-            inputMode="decimal"
-            readOnly={known[i] !== undefined}
-            value={known[i]?.toFixed(currency.decimals) ?? typed.get(name) ?? ''}
-            onChange={(event) => setTyped(new Map(typed).set(name, event.target.value))}
-          />
-        ))}
+        {found.categories.map(({ name, seats }, i) =>
+          known[i] === undefined ? (
+            <Field
+              key={name}
+              label={words.priceOf(name)}
+              hint={counted(seats, 'seat')}
+              affix={signOf(currency)}
+              inputMode="decimal"
+              value={typed.get(name) ?? ''}
+              onChange={(event) => setTyped(new Map(typed).set(name, event.target.value))}
+            />
+          ) : (
+            <div key={name}>
+              <strong>{words.priceOf(name)}</strong>
+              <p>{money(known[i], currency)}</p>
+              <p className={css.small}>{words.knownPrice(seats)}</p>
+            </div>
+          ),
+        )}
       </div>
       {store.isPending && <Progress share={share} />}
       <ErrorNotice error={store.error} />

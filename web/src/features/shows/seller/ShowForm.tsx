@@ -1,6 +1,6 @@
 // Creates or edits a show. An edit sends only what was typed, and times stay text in the venue's zone.
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { type InputHTMLAttributes, useId, useState } from 'react';
+import { type InputHTMLAttributes, useId, useMemo, useState } from 'react';
 import { Button } from '@/components/Button';
 import controls from '@/components/controls.module.css';
 import { Field } from '@/components/Field';
@@ -16,6 +16,7 @@ import { type Show, showKey } from '../api';
 import css from '../shows.module.css';
 import { type CategoryDraft, CategoryFields } from './CategoryFields';
 import { sellerTexts } from './texts';
+import { withTimeFields } from './timeErrors';
 import { type OnUnsaved, useUnsaved } from './useUnsaved';
 
 const words = sellerTexts.form;
@@ -44,6 +45,7 @@ export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsav
       return show ? command<Show>('PUT', `/api/shows/${show.id}`, { body }) : once<Show>('create-show', '/api/shows', body);
     },
   });
+  const error = useMemo(() => withTimeFields(save.error), [save.error]);
   const onSuccess = (saved: Show, sent: Edits) => {
     client.setQueryData(showKey(saved.id), saved);
     if (show) setEdits((now) => (now === sent ? {} : now));
@@ -52,17 +54,17 @@ export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsav
 
   const valueOf = (name: Name) => edits[name] ?? (name === 'endsAt' && show?.hasDefaultEnd ? '' : String(show?.[name] ?? ''));
   const field = (name: Name, input: InputHTMLAttributes<HTMLInputElement> = {}) => (
-    <Field label={words.labels[name]} hint={words.hints[name]} value={valueOf(name)} errors={fieldErrors(save.error, name)} onChange={(event) => setEdits({ ...edits, [name]: event.target.value })} {...input} />
+    <Field label={words.labels[name]} hint={words.hints[name]} value={valueOf(name)} errors={fieldErrors(error, name)} onChange={(event) => setEdits({ ...edits, [name]: event.target.value })} {...input} />
   );
   // A time that occurs twice needs its UTC offset, which the browser's picker cannot hold.
   const time = (name: Name) => {
-    const needsOffset = /T.*[+Z-]/.test(valueOf(name) + fieldErrors(save.error, name).map((message) => /T\d\S+/.exec(message)).join());
+    const needsOffset = /T.*[+Z-]/.test(valueOf(name) + fieldErrors(error, name).map((message) => /T\d\S+/.exec(message)).join());
     return field(name, { type: needsOffset ? 'text' : 'datetime-local' });
   };
   const shownAtFields = [...Object.keys(words.labels).filter((name) => name !== 'description'), ...categories.flatMap((_, i) => ['name', 'price', 'capacity'].map((name) => `categories[${i}].${name}`))];
 
   return (
-    <Form label={words.title} error={save.error} onSubmit={() => save.mutate(edits, { onSuccess })}>
+    <Form label={words.title} error={error} onSubmit={() => save.mutate(edits, { onSuccess })}>
       <div className={css.fields}>
         {field('title', { dir: 'auto' })}
         {field('venue', { dir: 'auto' })}
@@ -92,9 +94,9 @@ export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsav
           <option key={zone} value={zone} />
         ))}
       </datalist>
-      <CategoryFields categories={categories} error={save.error} onChange={(changed) => setEdits({ ...edits, categories: changed })} />
+      <CategoryFields categories={categories} error={error} onChange={(changed) => setEdits({ ...edits, categories: changed })} />
       {show && show.status !== 'draft' && <p className={css.small}>{words.holdersTold}</p>}
-      <ErrorNotice error={save.error} fields={shownAtFields} />
+      <ErrorNotice error={error} fields={shownAtFields} />
       <div className={css.row}>
         <Button type="submit" look="primary" busy={save.isPending}>
           {show ? words.save : words.create}

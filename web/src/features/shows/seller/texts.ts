@@ -89,6 +89,7 @@ export const sellerTexts = {
       undo: 'Remove the added aisles',
     },
     priceOf: (category: string) => `Price of ${category}`,
+    knownPrice: (seats: number) => `${counted(seats, 'seat')}. You can change the price in the details after the import.`,
     badPrice: (category: string) => `Enter a price for ${category}.`,
     import: (count: number) => `Import ${counted(count, 'seat')}`,
     discard: 'Discard',
