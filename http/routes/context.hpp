@@ -160,4 +160,10 @@ auto result_of(Service& service, Method method, Arguments&&... arguments) {
   return result_of(task_of(service, method, std::forward<Arguments>(arguments)...));
 }
 
+[[nodiscard]] inline Response no_content() {
+  Response response;
+  response.status = 204;
+  return response;
+}
+
 }  // namespace usher::http

@@ -27,10 +27,4 @@ struct WriteAttempt {
 [[nodiscard]] asio::awaitable<tl::expected<WriteAttempt, Response>> attempt_of(
     Context& context, const Request& request);
 
-[[nodiscard]] inline Response no_content() {
-  Response response;
-  response.status = 204;
-  return response;
-}
-
 }  // namespace usher::http

@@ -61,7 +61,9 @@ void write_listing_extras(JsonWriter& json, const Ticket::State& ticket, const C
   if (const auto status = listing_status_name(ticket); !status.empty())
     json.field("status", status);
   if (ticket.resale_cap) json.key("resaleCap").raw(to_decimal(*ticket.resale_cap, currency));
-  if (!ticket.taken_down) write_ticket_seat(json, ticket);
+  if (ticket.taken_down) return;
+  write_ticket_seat(json, ticket);
+  if (ticket.resale && ticket.listing.show) json.field("categoryIndex", ticket.seat.category);
 }
 
 void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSummary>& show,
@@ -83,6 +85,7 @@ void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSumm
   if (ticket.admission) json.field("admittedAt", iso_time(ticket.admission->at));
   if (!pass.code.empty()) {
     json.field("received", ticket.sale()->transferred);
+    if (ticket.is_being_resold()) json.field("beingResold", true);
     if (ticket.resale && ticket.resale->is_closing) json.field("withdrawalPending", true);
     json.field("resalePaidBy", std::string_view{by_payout ? "payout" : "refund"});
     const auto percent = show ? show->resale_cap_percent : std::nullopt;
@@ -99,6 +102,7 @@ void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State
   if (!ticket.valid_code()) status = Pass::Status::refunded;
   json.field("id", id.hex()).field("title", ticket.listing.title);
   json.field("status", pass_status_name(status));
+  if (ticket.is_being_resold()) json.field("beingResold", true);
   if (const Ticket::Hold* sale = ticket.sale())
     json.field("orderId", sale->order.hex()).field("codeId", sale->code_id().hex());
   if (ticket.valid_code()) json.field("reference", door_reference(keys, id, ticket));

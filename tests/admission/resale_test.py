@@ -44,6 +44,21 @@ class Withdrawal(ResaleCase):
             self.assertEqual(self.ann.pass_of(ticket), ticket)
             self.assertEqual(self.seller.scan(ticket), "201")
 
+    def test_the_pass_and_the_door_say_while_a_buyer_holds_the_resale(self):
+        def flags():
+            rows = self.seller.does("POST", "door/look-up", email=self.ann.email)
+            [row] = [row for row in rows if row["id"] == self.id]
+            return [each.get("beingResold") for each in (self.ann.pass_of(self.ticket), row)]
+        self.assertEqual(flags(), [None, None])
+        order = self.ben.reserve(self.id)
+        self.assertEqual(flags(), [True, True])
+        self.ben.cancel(order)
+        self.assertEqual(flags(), [None, None])
+
+    def test_the_offer_and_its_order_have_the_category(self):
+        self.assertEqual(self.visitor.does("GET", f"tickets/{self.id}")["categoryIndex"], 0)
+        self.assertEqual(self.ben.reserve(self.id)["tickets"][0]["category"], "Floor")
+
     def test_deleting_the_ticket_is_a_withdrawal_too(self):
         order = self.ben.reserve(self.id)
         self.assertEqual(self.ann.tries("DELETE", f"tickets/{self.id}"), "202")

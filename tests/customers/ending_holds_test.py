@@ -39,7 +39,7 @@ class EndingHolds(SharedShop):
         self.assertEqual(self.ann.tries_to_pay(self.order), "400 order_cancelled")
         mail = self.only_mail(self.ann, "Reservation cancelled")
         self.assertIn("Gala, Sun 14 Jun 2037, 19:30, Town Hall", mail.subject)
-        self.assertIn("3 tickets", mail.text)
+        self.assertIn("The seller has cancelled your reservation of 3 tickets", mail.text)
 
     def test_the_operator_ends_a_hold_with_a_reason_that_is_recorded_once(self):
         self.assertEqual(self.operator.call("DELETE", self.hold).status, 400)

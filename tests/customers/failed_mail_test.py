@@ -22,13 +22,14 @@ class FailedMail(SharedShop):
         return self.operator.tries("POST", f"admin/mail/{mail['id']}/resend", **more)
 
     def test_a_refused_mail_is_listed_with_the_reply_and_without_the_address(self):
-        self.lost.buy(self.seller.sell())
+        ticket = self.lost.buy(self.seller.sell())
         mails = {mail["kind"]: mail for mail in self.failed()}
         self.assertEqual(set(mails), {"confirm_address", "confirmation"})
         mail = mails["confirmation"]
         self.assertEqual((mail["outcome"], mail["canResend"], mail["error"]),
                          ("rejected", True,
                           "The mail server answered 550 [address] does not exist"))
+        self.assertEqual((mail["about"], mail["title"]), (ticket["orderId"], ticket["title"]))
         summary = self.operator.call("GET", "admin/mail")
         self.assertIn(mail, summary.json["failed"])
         self.assertNotRegex(summary.text, "@|unknown")
@@ -54,6 +55,20 @@ class FailedMail(SharedShop):
         self.assertEqual(self.resend(mail), "409 mail_not_resendable")
         self.assertEqual([each["kind"] for each in self.failed()], ["confirm_address"])
         self.assertEqual(len(self.mails(self.lost, "Your ticket")), 1)
+
+    def test_a_late_confirmation_says_that_its_tickets_are_gone(self):
+        show = self.seller.publish()
+        self.lost.book(show, 2)
+        self.seller.refund(self.lost.buy(self.seller.sell()))
+        self.seller.does("POST", f"shows/{show}/cancel")
+        mails = [each for each in self.failed() if each["kind"] == "confirmation"]
+        self.mail_server.unknown_prefix = "nobody"
+        self.assertEqual([self.resend(mail) for mail in mails], ["204"] * 2)
+        for subject, news in (("Your tickets:", "the show has since been cancelled"),
+                              ("Your ticket:", "is no longer yours")):
+            mail = self.only_mail(self.lost, subject)
+            self.assertIn(news, mail.text.splitlines()[0])
+            self.assertEqual(mail.pdf, b"")
 
     def test_a_mail_that_fails_again_is_listed_once(self):
         [mail] = self.failed()

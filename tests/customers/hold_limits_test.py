@@ -87,17 +87,33 @@ class UnpaidPlaces(SharedShop):
         self.assertEqual(self.ann.place_on_list(show)["status"], "offered")
         self.assertEqual(self.ann.tries_to_hold(other), TOO_MANY_PLACES)
 
-    def test_the_limit_is_checked_on_joining_a_list_and_not_when_an_offer_is_made(self):
-        shows = [self.seller.publish(capacity=4) for _ in range(2)]
-        tickets = [self.ben.book(show, 4) for show in shows]
+    def sold_out_shows(self, count):
+        shows = [self.seller.publish(capacity=4) for _ in range(count)]
         for show in shows:
-            self.ann.wait_for(show, 4)
-        for sold in tickets:
-            self.seller.does("POST", f"orders/{sold[0]['orderId']}/refunds")
-        eventually("both offers", lambda: len(self.ann.does("GET", "orders")) == 2)
-        self.assertEqual(self.ann.tries_to_reserve(self.seller.sell()), TOO_MANY_PLACES)
-        for offer in self.ann.does("GET", "orders"):
-            self.assertEqual(len(self.ann.pay(offer)), 4)
+            self.ben.book(show, 4)
+        return shows
+
+    def tries_to_wait(self, show, quantity):
+        return self.ann.tries("POST", f"shows/{show}/waiting-list", quantity=quantity)
+
+    def test_wishes_for_several_shows_share_the_limit_also_after_a_restart(self):
+        first, second, third = self.sold_out_shows(3)
+        self.ann.wait_for(first, 4)
+        self.restart()
+        self.assertEqual(self.tries_to_wait(second, 1), TOO_MANY_PLACES)
+        self.assertEqual([self.tries_to_wait(first, 3), self.tries_to_wait(second, 1)], ["201"] * 2)
+        self.ann.does("DELETE", f"shows/{second}/waiting-list")
+        self.seller.does("POST", f"shows/{first}/cancel")
+        self.assertEqual(self.tries_to_wait(third, 4), "201")
+        self.assertEqual(len(self.ann.book(self.seller.publish(), 4)), 4)
+
+    def test_concurrent_wishes_cannot_pass_the_limit(self):
+        shows = self.sold_out_shows(4)
+        with ThreadPoolExecutor(len(shows)) as pool:
+            answers = list(pool.map(lambda show: self.tries_to_wait(show, 3), shows))
+        waiting = [self.ann.place_on_list(show)["status"] == "waiting" for show in shows]
+        self.assertEqual(waiting, [answer == "201" for answer in answers])
+        self.assertLessEqual(sum(waiting), 1)
 
 
 class RepeatedHolds(SharedShop):

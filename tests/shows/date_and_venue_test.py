@@ -121,6 +121,11 @@ class BesideTheTitle(SharedShop):
         eventually("the new date", lambda: nights()[1] == "2037-06-21T19:30")
         self.assertEqual([self.seller.scan(each, showId=self.show) for each in tickets],
                          ["201", "403 wrong_door"])
+        answers = [person.call("POST", "check-ins", code=tickets[1]["code"], showId=self.show)
+                   for person in (self.seller, self.ben)]
+        self.assertEqual([answer.json["errors"][0]["message"] for answer in answers], [
+            "The ticket is for another show: Gala, Sun 21 Jun 2037, 19:30 (Asia/Kolkata), "
+            "Town Hall", "The ticket is for another seller or show"])
 
     def test_every_mail_about_a_show_names_its_date_and_venue(self):
         waiter, friend = self.person(), self.person()

@@ -145,6 +145,7 @@ enum class View : std::uint8_t {
   orders_by_show = 50,        // show id, order id; paid orders only
   orders_by_payee = 51,       // payee, placed_at, order id; paid orders that name one
   waiters_by_show = 52,       // show id, waiter id; except those who left
+  waiters_by_buyer = 53,      // buyer, joined_at, waiter id; those who wait and have a joined_at
   positions = 0xf0,           // service, name; kept by a rebuild, because no record gives it again
 };
 
@@ -166,6 +167,7 @@ struct QueryNumber {
     sold_tickets = 20,
     takedowns = 21,
     recent_holds = 22,
+    open_wishes = 23,
     show_search = 30,
     shows_of_seller = 31,
     show_tickets = 32,

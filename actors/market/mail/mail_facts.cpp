@@ -34,6 +34,16 @@ Task<ShowSummary> show_of_mail(Invocation call, MailKind kind, OrderId about) {
   co_return co_await show_summary(call, id);
 }
 
+// Whether the order has lost all that a confirmation or an offer announces.
+Task<bool> has_lapsed(Invocation call, OrderId id) {
+  const auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
+  if (!order && is(order.error(), Rejection::not_found)) co_return false;
+  if (!order) co_return tl::unexpected{order.error()};
+  const Order::State& state = *order->state;
+  co_return state.status == Order::Status::cancelled ||
+      state.returns.size() + state.resold.size() >= state.places();
+}
+
 }  // namespace
 
 Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency) {
@@ -43,7 +53,18 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   auto show = co_await show_of_mail(call, request.kind, *about);
   if (!show && !is(show.error(), Rejection::not_found)) co_return tl::unexpected{show.error()};
   if (show) facts.show = *std::move(show);
-  if (!carries_tickets(request.kind)) co_return facts;
+  const bool is_offer = request.kind == MailKind::waiting_list_offer;
+  if (!carries_tickets(request.kind) && !is_offer) co_return facts;
+  if (facts.show && facts.show->is_cancelled) {
+    facts.overtaken = Overtaken::by_cancellation;
+    co_return facts;
+  }
+  if (!names_a_ticket(request.kind)) {
+    const auto lapsed = co_await has_lapsed(call, *about);
+    if (!lapsed) co_return tl::unexpected{lapsed.error()};
+    if (*lapsed) facts.overtaken = Overtaken::otherwise;
+  }
+  if (is_offer) co_return facts;
 
   std::variant<OrderId, TicketId> id = *about;
   if (names_a_ticket(request.kind)) id = TicketId{about->bytes()};

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/mail/mail_texts.hpp"
 #include "actors/market/mail/printed_tickets.hpp"
 #include "actors/market/shows/show_summary.hpp"
 
@@ -13,6 +14,7 @@ namespace usher {
 struct MailFacts {
   std::optional<ShowSummary> show;
   std::vector<PrintedTicket> tickets;  // to attach
+  Overtaken overtaken = Overtaken::no;
 };
 
 Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency);

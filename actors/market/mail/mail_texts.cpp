@@ -42,9 +42,7 @@ std::string change_lines(const MailDetails& details) {
   return text + '\n';
 }
 
-}  // namespace
-
-MailText mail_text(const MailRequest& request, const MailDetails& details) {
+MailText text_when_queued(const MailRequest& request, const MailDetails& details) {
   const auto& show = details.occasion;
   const std::string name = single_line(show ? show->title : request.title, title_characters_max);
   const std::string title = show ? dated_title(*show) : name;
@@ -128,8 +126,9 @@ MailText mail_text(const MailRequest& request, const MailDetails& details) {
                   url("/wallet")};
     case MailKind::hold_ended:
       return {"Reservation cancelled: " + title,
-              "The seller or the shop has cancelled your reservation of " + tickets +
-                  ".\nYou were not charged.\n" + order_link};
+              std::string{request.by_operator ? "The shop" : "The seller"} +
+                  " has cancelled your reservation of " + tickets + ".\nYou were not charged.\n" +
+                  order_link};
     case MailKind::ticket_voided:
       return {"Ticket no longer valid: " + title,
               "The ticket for " + quoted +
@@ -149,6 +148,19 @@ MailText mail_text(const MailRequest& request, const MailDetails& details) {
           "Your ticket for " + quoted +
               " was transferred to another account.\nYour code no longer works.\n" +
               link("/wallet")};
+}
+
+}  // namespace
+
+MailText mail_text(const MailRequest& request, const MailDetails& details) {
+  MailText text = text_when_queued(request, details);
+  if (details.overtaken == Overtaken::no) return text;
+  const bool is_cancelled = details.overtaken == Overtaken::by_cancellation;
+  text.body.insert(0, is_cancelled ? "This mail was delayed, and the show has since been "
+                                     "cancelled. Its tickets are not valid.\n\n"
+                                   : "This mail was delayed, and what it announces is no longer "
+                                     "yours. The link shows what has happened since.\n\n");
+  return text;
 }
 
 }  // namespace usher

@@ -1,6 +1,7 @@
 // The subject and text of each kind of mail. Pure.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 
@@ -14,6 +15,9 @@ struct MailText {
   std::string body;
 };
 
+// Whether the tickets or the offer that a mail announces were lost while it waited.
+enum class Overtaken : std::uint8_t { no, by_cancellation, otherwise };
+
 struct MailDetails {
   std::string public_url;
   std::string amount;  // with its currency
@@ -23,6 +27,7 @@ struct MailDetails {
   std::optional<Occasion> occasion = {};  // of the show, if there is one
   std::optional<Occasion> former = {};    // before its latest change
   bool is_taken_down = false;             // the show has no page any more
+  Overtaken overtaken = Overtaken::no;
 };
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);

@@ -223,6 +223,7 @@ MailMessage Mailer::compose(const MailRow& mail, const Account::State& account, 
                       link_token(options_.link_key, request.kind, link_for(account), request.until),
                       !facts.tickets.empty()};
   details.needs_confirmation = call_.market.rules.transfer_needs_confirmation && !account.confirmed;
+  details.overtaken = facts.overtaken;
   if (facts.show) {
     details.occasion = facts.show->occasion;
     details.is_taken_down = facts.show->is_taken_down;

@@ -174,13 +174,25 @@ Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::strin
   Market& market = call.market;
   const auto admitted = co_await market.rooms.require_admission(call, show, std::move(queue_token));
   if (!admitted) co_return tl::unexpected{admitted.error()};
-  const auto room = co_await market.holds.require_room(call, quantity, 0);
+  const auto room = co_await market.holds.require_room_to_wait(call, show, quantity);
   if (!room) co_return tl::unexpected{room.error()};
   const WaiterId id{market.ids.new_order_id(show.slot()).bytes()};
   Allocator::Command join = Allocator::JoinList{id, call.user(), std::move(category), quantity};
   auto joined = co_await task_of(market.allocation, &AllocationService::allocate, show,
                                  std::move(join), call.deadline());
-  if (joined) market.rooms.note_order_placed(call, show);
+  if (!joined) co_return joined;
+  // Concurrent requests for different shows all pass the first check, so it is repeated.
+  if (joined->state->place.position != 0) {
+    const auto within = co_await market.holds.require_room_to_wait(call, show, quantity);
+    if (!within && is(within.error(), Rejection::too_many_unpaid_places)) {
+      Allocator::Command leave = Allocator::LeaveList{call.user()};
+      const auto left = co_await task_of(market.allocation, &AllocationService::allocate, show,
+                                         std::move(leave), call.deadline());
+      if (!left) co_return failed_with(Failure::unknown);
+      if (!left->state->place.offer) co_return tl::unexpected{within.error()};
+    }
+  }
+  market.rooms.note_order_placed(call, show);
   co_return joined;
 }
 

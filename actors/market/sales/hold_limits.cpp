@@ -1,12 +1,15 @@
 #include "actors/market/sales/hold_limits.hpp"
 
 #include <algorithm>
+#include <numeric>
 #include <string>
 #include <vector>
 
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
+#include "actors/market/domain/shows/show.hpp"
+#include "actors/market/domain/shows/waiter.hpp"
 
 namespace usher {
 namespace hold_query {
@@ -59,8 +62,47 @@ struct RecentHolds {
   }
 };
 
-Task<Page<UnpaidOrder>> recent_holds(RemoteQueries& queries, const RecentHolds& query) {
-  return Task<Page<UnpaidOrder>>{[&queries, query](Callback<Page<UnpaidOrder>> done) {
+// The number of places in each of the buyer's wishes that can still get an offer.
+struct OpenWishes {
+  static constexpr QueryId id = QueryNumber::open_wishes;
+  using Item = std::uint64_t;
+  UserId buyer;
+  ShowId except;
+  TimeMs now = 0;
+
+  [[nodiscard]] ListPlan plan(const Runtime& runtime) const {
+    return {runtime.lists, "buyer " + buyer.text, list_limit_max, keys_descending};
+  }
+  [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
+    const RowQuery query{static_cast<std::uint8_t>(View::waiters_by_buyer),
+                         owner_prefix(buyer),
+                         {},
+                         Direction::descending};
+    Page<Item> page;
+    bool has_failed = false;
+    const auto take = [&](const Row& row, const RowState<Waiter>& found) {
+      const Waiter::Wish& wish = found.state.wish;
+      if (wish.show == except || found.state.status != Waiter::Status::waiting) return;
+      const ShardNumber shard = runtime.shards.shard_of(wish.show.slot());
+      const auto show = stored_aggregate<Show>(runtime.journal, shard, wish.show);
+      has_failed = !show;
+      if (!show || !show->state || show->state->stage == Show::Stage::cancelled ||
+          now >= show->state->sale_closes_at())
+        return;
+      page.rows.push_back(wish.quantity);
+      scan.add_entry(row.key);
+    };
+    const auto read = read_page_of<Waiter>(
+        runtime.journal, query, [&] { return has_failed; }, take, scan);
+    if (!read || has_failed) return failed_with(Failure::unavailable);
+    return page;
+  }
+};
+
+template <class Query>
+Task<Page<typename Query::Item>> listed(RemoteQueries& queries, const Query& query) {
+  using Rows = Page<typename Query::Item>;
+  return Task<Rows>{[&queries, query](Callback<Rows> done) {
     run_list(queries, queries.runtime(), query, std::move(done));
   }};
 }
@@ -95,7 +137,7 @@ Answered<std::monostate> judge(const ShopRules& rules, const std::vector<UnpaidO
 }  // namespace hold_query
 
 HoldLimits::HoldLimits(RemoteQueries& queries) : queries_(queries) {
-  define_lists<hold_query::RecentHolds>(queries, queries.runtime());
+  define_lists<hold_query::RecentHolds, hold_query::OpenWishes>(queries, queries.runtime());
 }
 
 bool HoldLimits::are_on(const ShopRules& rules) {
@@ -109,9 +151,27 @@ Task<std::monostate> HoldLimits::require_room(Invocation call, std::uint64_t pla
   if (!are_on(rules)) co_return std::monostate{};
   const TimeMs now = call.market.now();
   const hold_query::RecentHolds query{call.user(), now - std::max(rules.repeat_window_ms, hold_ms)};
-  const auto orders = co_await hold_query::recent_holds(queries_, query);
+  const auto orders = co_await hold_query::listed(queries_, query);
   if (!orders) co_return tl::unexpected{orders.error()};
   co_return hold_query::judge(rules, orders->rows, places, now);
+}
+
+Task<std::monostate> HoldLimits::require_room_to_wait(Invocation call, ShowId show,
+                                                      std::uint64_t places) const {
+  const ShopRules& rules = call.market.rules;
+  if (!are_on(rules) || rules.unpaid_places_max == 0)
+    co_return co_await require_room(call, places, 0);
+  const hold_query::OpenWishes query{call.user(), show, call.market.now()};
+  const auto wishes = co_await hold_query::listed(queries_, query);
+  if (!wishes) co_return tl::unexpected{wishes.error()};
+  const auto awaited = std::reduce(wishes->rows.begin(), wishes->rows.end());
+  auto room = co_await require_room(call, places + awaited, 0);
+  if (!room && awaited > 0 && is(room.error(), Rejection::too_many_unpaid_places))
+    room.error().detail = "You can hold or wait for at most " +
+                          std::to_string(rules.unpaid_places_max) +
+                          " unpaid tickets at a time, and you wait for " + std::to_string(awaited) +
+                          " of other shows. Leave a waiting list first";
+  co_return room;
 }
 
 }  // namespace usher

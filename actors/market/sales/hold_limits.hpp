@@ -14,7 +14,7 @@ class RemoteQueries;
 
 class HoldLimits {
  public:
-  // Defines the query. The argument must outlive this object.
+  // Defines the queries. The argument must outlive this object.
   explicit HoldLimits(RemoteQueries& queries);
 
   [[nodiscard]] static bool are_on(const ShopRules& rules);
@@ -22,6 +22,10 @@ class HoldLimits {
   // the limit. Rejections: too_many_unpaid_places, and too_many_holds unless `places` is 0.
   Task<std::monostate> require_room(Invocation call, std::uint64_t places,
                                     DurationMs hold_ms) const;
+  // Whether the caller may wait for so many places of the show. An offer is never withheld, so the
+  // caller's wishes for other shows count as held.
+  Task<std::monostate> require_room_to_wait(Invocation call, ShowId show,
+                                            std::uint64_t places) const;
 
  private:
   RemoteQueries& queries_;

@@ -74,10 +74,12 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
       mail.add({MailKind::show_cancelled, order.buyer, order.show->id.hex(), title});
     if (const auto* changed = std::get_if<Order::ShowChanged>(&event))
       mail.add({MailKind::show_changed, changed->holder, id.hex(), title});
-    if (const auto* ended = std::get_if<Order::Cancelled>(&event);
-        ended &&
-        (ended->reason == Order::Reason::by_seller || ended->reason == Order::Reason::by_operator))
-      mail.add({MailKind::hold_ended, order.buyer, id.hex(), title, {}, quantity});
+    if (const auto* ended = std::get_if<Order::Cancelled>(&event)) {
+      MailRequest request{MailKind::hold_ended, order.buyer, id.hex(), title, {}, quantity};
+      if (ended->reason == Order::Reason::by_operator) request.by_operator = true;
+      if (request.by_operator || ended->reason == Order::Reason::by_seller)
+        mail.add(std::move(request));
+    }
   }
   if (const auto amount = newly_refunded(*before, order))
     mail.add({MailKind::refund, order.buyer, id.hex(), title, *amount});

@@ -20,7 +20,9 @@ ShowSummary summarize(const ShowId& id, const Show::State& show, TimeMs now) {
           .trade_ends_at = show.trade_ends_at(),
           .is_upcoming = show.is_listed() && now < show.trade_ends_at(),
           .is_draft = show.stage == Show::Stage::draft,
+          .was_published = show.was_published,
           .is_stopped = show.stage == Show::Stage::stopped,
+          .is_cancelled = show.stage == Show::Stage::cancelled,
           .is_taken_down = show.is_taken_down.has_value(),
           .status = name_of(show.status(now)),
           .categories = std::move(categories),
@@ -36,11 +38,9 @@ Task<ShowSummary> show_summary(Invocation call, ShowId id) {
 }
 
 Task<ShowSummary> show_summary_for(Invocation call, Action action, ShowId id) {
-  const auto found = co_await task_of(call.market.shows, &ShowService::get, id, call.deadline());
-  if (!found) co_return tl::unexpected{found.error()};
-  const Show::State& show = *found->state;
-  if (may(call.caller, action, show.seller)) co_return summarize(id, show, call.market.now());
-  const bool is_public = show.was_published && !show.is_taken_down;
+  auto show = co_await show_summary(call, id);
+  if (!show || may(call.caller, action, show->seller)) co_return show;
+  const bool is_public = show->was_published && !show->is_taken_down;
   co_return rejected_as(is_public ? Rejection::not_owner : Rejection::not_found);
 }
 

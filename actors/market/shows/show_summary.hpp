@@ -23,7 +23,9 @@ struct ShowSummary {
   TimeMs trade_ends_at = 0;  // the start or the end of the sale, whichever is later
   bool is_upcoming = false;  // published, not cancelled, and before trade_ends_at
   bool is_draft = false;
+  bool was_published = false;
   bool is_stopped = false;
+  bool is_cancelled = false;
   bool is_taken_down = false;  // then its texts are removed
   std::string_view status;
   std::vector<std::string> categories;

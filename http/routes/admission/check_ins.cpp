@@ -3,7 +3,9 @@
 #include <utility>
 
 #include "actors/market/admission/ticket_code.hpp"
+#include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/shows/local_time.hpp"
 #include "http/front/bearer.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
@@ -127,8 +129,35 @@ Response refused_at_door(const Refusal& refusal) {
   return problem(refusal);
 }
 
+// The seller's staff learn which show the ticket is for, so that they can tell its holder.
+asio::awaitable<Response> at_wrong_door(Context& context, TicketId id, UserId seller) {
+  auto reading = result_of(show_summary_for(context.call_by(seller), Action::admit, show_of(id)));
+  const auto show = co_await std::move(reading);
+  if (!show) co_return problem(rejected_as(Rejection::wrong_door).value());
+  const Occasion& right = show->occasion;
+  std::string message = "The ticket is for another show: " + right.title + ", " +
+                        readable_time(right.starts_at, right.time_zone);
+  if (!right.venue.empty()) message += ", " + right.venue;
+  co_return error_response(403, code::wrong_door, message);
+}
+
+asio::awaitable<Response> replay_check_in(Context& context, const Request& request) {
+  const auto body = parse_admission_body(context, request);
+  if (!body) co_return problem(body.error());
+  auto asking_who = link_of(context, request);
+  const auto link = co_await std::move(asking_who);
+  if (!link) co_return link.error();
+  const auto attempt = attempt_in(context, *body, *link);
+  if (!attempt) co_return attempt.error();
+  auto reading = get<Ticket>(context.market.tickets, attempt->ticket, context.deadline());
+  const auto found = co_await std::move(reading);
+  if (!found) co_return refused_at_door(found.error());
+  auto answering = verdict(context, attempt->ticket, *found->state, /*admits=*/true);
+  co_return co_await std::move(answering);
+}
+
 // POST /api/check-ins {code | ticketId}  ->  201 | 400 | 401 | 403 | 404 | 409 | 410 | 503
-asio::awaitable<Response> check_in(bool is_replay, Context& context, const Request& request) {
+asio::awaitable<Response> check_in(Context& context, const Request& request) {
   const auto body = parse_admission_body(context, request);
   if (!body) co_return problem(body.error());
   auto asking_who = link_of(context, request);
@@ -136,13 +165,6 @@ asio::awaitable<Response> check_in(bool is_replay, Context& context, const Reque
   if (!link) co_return link.error();
   auto attempt = attempt_in(context, *body, *link);
   if (!attempt) co_return attempt.error();
-  if (is_replay) {
-    auto reading = get<Ticket>(context.market.tickets, attempt->ticket, context.deadline());
-    const auto found = co_await std::move(reading);
-    if (!found) co_return refused_at_door(found.error());
-    auto answering = verdict(context, attempt->ticket, *found->state, /*admits=*/true);
-    co_return co_await std::move(answering);
-  }
   if (body->text("scanId").value_or("").empty() && request.headers.find("Idempotency-Key")) {
     auto claiming = attempt_of(context, request);
     const auto claimed = co_await std::move(claiming);
@@ -168,6 +190,10 @@ asio::awaitable<Response> check_in(bool is_replay, Context& context, const Reque
   Ticket::CheckIn command{attempt->staff, *attempt->code_id, attempt->scan};
   auto asking = amend_ticket(context, attempt->ticket, std::move(command));
   const auto ticket = co_await std::move(asking);
+  if (!ticket && is(ticket.error(), Rejection::wrong_door)) {
+    auto explaining = at_wrong_door(context, attempt->ticket, attempt->staff.seller);
+    co_return co_await std::move(explaining);
+  }
   if (!ticket) co_return refused_at_door(ticket.error());
   auto answering = verdict(context, attempt->ticket, *ticket->state,
                            ticket->state->admission.value().id == attempt->scan.id);
@@ -273,8 +299,8 @@ asio::awaitable<Response> look_up(Context& context, const Request& request) {
 
 void add_check_in_routes(Routes& routes) {
   routes
-      .on("POST", "/api/check-ins", std::bind_front(check_in_routes::check_in, false),
-          replayed_by(std::bind_front(check_in_routes::check_in, true)))
+      .on("POST", "/api/check-ins", check_in_routes::check_in,
+          replayed_by(check_in_routes::replay_check_in))
       .on("DELETE", "/api/check-ins/:id", check_in_routes::undo, Conditions::judged)
       .on("GET", "/api/door/lists/:id", check_in_routes::list_tickets)
       .on("POST", "/api/door/look-up", check_in_routes::look_up, harmless_repeats);

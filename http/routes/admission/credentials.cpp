@@ -158,9 +158,7 @@ asio::awaitable<Response> revoke_link(Context& context, const Request& request) 
   const auto staff = co_await std::move(asking);
   if (!staff) co_return problem(staff.error());
   co_await outlast_admission_caches();
-  Response done;
-  done.status = 204;
-  co_return done;
+  co_return no_content();
 }
 
 }  // namespace

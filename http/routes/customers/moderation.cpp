@@ -192,9 +192,7 @@ asio::awaitable<Response> take_down(Context& context, const Request& request) {
       result_of(context.market.admission, &AdmissionService::take_down, *id, context.deadline());
   const auto removed = co_await std::move(removing);
   if (!removed) co_return problem(removed.error());
-  Response response;
-  response.status = 204;
-  co_return response;
+  co_return no_content();
 }
 
 void write_audit_row(JsonWriter& json, const AuditRow& row) {

@@ -4,7 +4,6 @@
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/listing.hpp"
-#include "http/routes/repeats.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -19,6 +18,8 @@ void write_mails(JsonWriter& json, const std::vector<MailRow>& rows, TimeMs now)
     const Mail::State& mail = row.state;
     out.begin_object().field("id", row.id.hex()).field("kind", usher::name_of(mail.request.kind));
     out.field("userId", mail.request.to.text).field("queuedAt", iso_time(mail.queued_at));
+    if (!mail.request.about.empty())
+      out.field("about", mail.request.about).field("title", mail.request.title);
     out.field("attempts", mail.attempts);
     if (!mail.error.empty()) out.field("error", mail.error);
     if (mail.failed_at) {

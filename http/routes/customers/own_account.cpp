@@ -81,8 +81,7 @@ asio::awaitable<Response> remove(Context& context, const Request& request) {
   if (context.session_versions->is_on())
     context.session_versions->learn(user, closed->state->session_version, began);
   context.sign_in_guard->closed(account->id.text);
-  Response response;
-  response.status = 204;
+  Response response = no_content();
   set_cookie(response, context.options.auth, clearing_cookie(context.options.auth));
   co_return response;
 }

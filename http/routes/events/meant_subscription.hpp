@@ -51,9 +51,7 @@ asio::awaitable<Response> tell(Context& context, const SubscriptionId& id,
   auto asking = ask<A>(context.market.subscriptions, id, std::move(command), context.ask_options());
   const auto told = co_await std::move(asking);
   if (!told) co_return problem(told.error());
-  Response nothing;
-  nothing.status = 204;
-  co_return nothing;
+  co_return no_content();
 }
 
 }  // namespace usher::http

@@ -95,9 +95,7 @@ asio::awaitable<Response> delete_token(Context& context, const Request& request)
   const auto token = co_await std::move(asking);
   if (!token) co_return problem(token.error());
   hear_of_revocation(context, id);
-  Response response;
-  response.status = 204;
-  co_return response;
+  co_return no_content();
 }
 
 }  // namespace

@@ -357,9 +357,7 @@ asio::awaitable<Response> delete_ticket(Context& context, const Request& request
     co_return error_response(400, code::ticket_reserved,
                              "Cannot withdraw a reserved or sold ticket");
   if (!ticket) co_return problem(ticket.error());
-  Response done;
-  done.status = 204;
-  co_return done;
+  co_return no_content();
 }
 
 }  // namespace

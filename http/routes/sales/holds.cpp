@@ -9,7 +9,6 @@
 #include "http/routes/accounts/access.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/preconditions.hpp"
-#include "http/routes/repeats.hpp"
 #include "http/routes/sessions.hpp"
 
 namespace usher::http {

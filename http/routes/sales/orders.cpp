@@ -215,9 +215,7 @@ asio::awaitable<Response> delete_order(Context& context, const Request& request)
     if (co_await std::move(looking)) refusal.reset();
   }
   if (refusal) co_return *std::move(refusal);
-  Response response;
-  response.status = 204;
-  co_return response;
+  co_return no_content();
 }
 
 }  // namespace

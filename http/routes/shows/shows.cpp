@@ -10,7 +10,6 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/shows/show_form.hpp"
 #include "http/routes/accounts/access.hpp"
-#include "http/routes/repeats.hpp"
 #include "http/routes/sales/seller_account.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/routes/shows/show_access.hpp"

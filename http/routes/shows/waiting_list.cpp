@@ -60,9 +60,7 @@ asio::awaitable<Response> use_waiting_list(Context& context, const Request& requ
   const auto answer = co_await std::move(asking);
   if (!answer) co_return problem(answer.error());
 
-  Response response;
-  response.status = 204;
-  if (request.method == "DELETE") co_return response;
+  if (request.method == "DELETE") co_return no_content();
   auto body = json_of([&](JsonWriter& json) { write_waiting_place(json, answer->state->place); });
   co_return private_json(joins ? 201 : 200, std::move(body));
 }

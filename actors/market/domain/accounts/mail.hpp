@@ -34,7 +34,7 @@ enum class MailKind : std::uint8_t {
   transfer_sent,       // ticket id, title
   // The rest need cluster version 13.
   show_changed,   // to a holder, with the PDF: order id, title
-  hold_ended,     // to the buyer: order id, title, quantity
+  hold_ended,     // to the buyer: order id, title, quantity, by_operator
   ticket_voided,  // to a holder who got it by transfer: ticket id, title
   resale_ended,   // to the reseller: ticket id, title
 };
@@ -63,7 +63,8 @@ struct MailRequest {
   std::string title = {};
   Money amount = {};
   std::uint64_t quantity = 1;
-  TimeMs until = 0;  // when its link or offer expires; 0: never
+  TimeMs until = 0;                       // when its link or offer expires; 0: never
+  AddedField<bool, 13> by_operator = {};  // true or empty
   bool operator==(const MailRequest&) const = default;
 };
 

@@ -24,7 +24,8 @@ Order::Placed placed_by(const TicketId& ticket, const Ticket::ResaleReserved& re
   };
   if (listing.show) {
     const Ticket::Seat& seat = reserved.seat;
-    const OrderedSeat ordered{ticket, listing.price, {}, seat.section, seat.row, seat.number};
+    const OrderedSeat ordered{ticket,       listing.price, reserved.category.value_or(""),
+                              seat.section, seat.row,      seat.number};
     placed.show = OrderedShow{*listing.show, listing.owner, {ordered}};
   }
   return placed;

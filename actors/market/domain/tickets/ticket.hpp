@@ -179,6 +179,7 @@ struct Ticket {
     OrderId order;
     UserId buyer;
     TimeMs deadline = 0;
+    std::string category = {};
     bool operator==(const ReserveResale&) const = default;
   };
   // As EndResale, but a reserved offer ends when its hold does.
@@ -254,6 +255,7 @@ struct Ticket {
     UserId reseller;
     bool by_payout = false;
     Seat seat = {};
+    AddedField<std::string, 13> category = {};  // the name of the seat's
     bool operator==(const ResaleReserved&) const = default;
   };
 

@@ -267,11 +267,11 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::ReserveResale
   if (!ticket.resale || ticket.withdrawn || has_lapsed_offer(ticket, now))
     return reject(Rejection::ticket_withdrawn);
   const Ticket::Resale& resale = *ticket.resale;
-  return Steps{ticket}
-      .record(Ticket::ResaleReserved{ticket.listing, reserve.order, reserve.buyer, now,
-                                     reserve.deadline, *resale.sale.holder, resale.by_payout,
-                                     ticket.seat})
-      .finish();
+  Ticket::ResaleReserved reserved{
+      ticket.listing,   reserve.order,       reserve.buyer,    now,
+      reserve.deadline, *resale.sale.holder, resale.by_payout, ticket.seat};
+  if (!reserve.category.empty()) reserved.category = reserve.category;
+  return Steps{ticket}.record(std::move(reserved)).finish();
 }
 
 Ticket::Decision decide(const Ticket::State& ticket, const Ticket::WithdrawResale& withdraw,

@@ -198,6 +198,7 @@ Answered<void> AllocationBatch::plan_join(const Allocator::JoinList& join) {
   if (list.place_for(join.buyer, inventory).offer) return {};
   if (auto within = inventory.check_limit(join.buyer, join.quantity); !within) return within;
   Waiter::Wish wish{inventory.id(), join.buyer, std::nullopt, join.quantity, list.next_rank()};
+  if (all_nodes_read_release_0_4()) wish.joined_at = now_;
   if (!join.category.empty()) {
     const auto category = inventory.category_named(join.category);
     if (!category) return tl::unexpected(category.error());
@@ -262,8 +263,12 @@ void AllocationBatch::hold_resale(Request& request, const Allocator::Hold& hold,
     request.answer.emplace(tl::unexpected(std::move(allowed.error())));
     return;
   }
-  const Ticket::Command reserve = Ticket::ReserveResale{
-      hold.order, hold.buyer, std::min(now_ + hold.hold_ms, inventory.show().trade_ends_at())};
+  const Show::State& show = inventory.show();
+  Ticket::ReserveResale wanted{hold.order, hold.buyer,
+                               std::min(now_ + hold.hold_ms, show.trade_ends_at())};
+  if (all_nodes_read_release_0_4())
+    wanted.category = show.categories.at(ticket.state->seat.category).name;
+  const Ticket::Command reserve = std::move(wanted);
   const auto decided = Ticket::decide(ticket.state.get(), reserve, now_);
   if (!decided) {
     request.answer.emplace(refused_for(decided.error()));

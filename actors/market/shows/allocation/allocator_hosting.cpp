@@ -6,7 +6,14 @@ namespace usher {
 
 std::vector<ViewRow> Hosted<Waiter>::rows(const WaiterId& id, const Waiter::State& waiter) {
   if (waiter.status == Waiter::Status::left) return {};
-  return {{View::waiters_by_show, raw_key(waiter.wish.show) + raw_key(id)}};
+  const Waiter::Wish& wish = waiter.wish;
+  std::vector<ViewRow> rows{{View::waiters_by_show, raw_key(wish.show) + raw_key(id)}};
+  if (waiter.status == Waiter::Status::waiting && wish.joined_at) {
+    ByteWriter key;
+    key.raw(owner_prefix(wish.buyer)).sorted_i64(*wish.joined_at).raw(raw_key(id));
+    rows.push_back({View::waiters_by_buyer, key.take()});
+  }
+  return rows;
 }
 
 std::optional<ReminderKey> Hosted<SaleProgress>::clears_reminder(const SaleProgress::Event& event) {
