@@ -28,6 +28,9 @@ CORRECTED = {(caller, f"GET /shows/$show_draft/{path}"): (caller, "GET /shows/$s
              for caller in ("stranger", "buyer") for path in ("queue", "waiting-list")}
 DRAFT_LINK = ["POST /staff-links", {"label": "Gate", "showId": "$show_draft"}]
 START, END = "DTSTART:20470614T173000Z\r\n", "DTEND:20470614T203000Z\r\n"
+OTHER_NIGHT = ["show_staff", "POST /check-ins", {"code": "$code_floor"}]
+NAMED_NIGHT = ("The ticket is for another show: general, Fri 14 Jun 2047, 19:30 (Europe/Berlin), "
+               "Town Hall")
 
 
 def with_date_and_venue(mail):
@@ -56,24 +59,32 @@ class Replaying(unittest.TestCase):
     def client(self, node):
         return Client(node, self.recorded["names"], self.recorded["callers"])
 
+    def corrected(self, old):
+        """The right response where the release's was wrong, or else the recorded one."""
+        request, response = old["request"], old["response"]
+        if isinstance(response["body"], str) and START in response["body"]:  # it had no end
+            body = response["body"].replace(START, START + END)
+            return old | {"response": response | {"body": body}}
+        if request[:3] == OTHER_NIGHT and response["status"] == 403:
+            errors = [response["body"]["errors"][0] | {"message": NAMED_NIGHT}]
+            return old | {"response": response | {"body": {"errors": errors}}}
+        model = CORRECTED.get(tuple(request[:2]))
+        if request[0] in ("stranger", "buyer") and request[1:3] == DRAFT_LINK:
+            model = (request[0], "GET /shows/$show_draft")
+        if not model:
+            return old
+        right = next(each for each in self.recorded["reads"] if tuple(each["request"][:2]) == model)
+        self.assertEqual(right["response"]["status"], 404)
+        kept = {name: value for name, value in response["headers"].items()
+                if name == "Cache-Control" and request[1].startswith("POST")}
+        headers = right["response"]["headers"] | kept
+        return right | {"request": request, "response": right["response"] | {"headers": headers}}
+
     def changed(self, node, old):
         new = response_of(self.client(node).send(*old["request"]))
-        model = CORRECTED.get(tuple(old["request"][:2]))
-        if old["request"][0] in ("stranger", "buyer") and old["request"][1:3] == DRAFT_LINK:
-            model = (old["request"][0], "GET /shows/$show_draft")
-        calendar = old["response"]["body"]
-        if isinstance(calendar, str) and START in calendar:
-            if not self.has_former_nodes or END in new["body"]:  # 0.3.0 gave a show no end
-                with_end = old["response"] | {"body": calendar.replace(START, START + END)}
-                old = old | {"response": with_end}
-        if model and not (self.has_former_nodes and new["status"] == old["response"]["status"]):
-            right = next(each for each in self.recorded["reads"]
-                         if tuple(each["request"][:2]) == model)
-            self.assertEqual(right["response"]["status"], 404)
-            kept = {name: value for name, value in old["response"]["headers"].items()
-                    if name == "Cache-Control" and old["request"][1].startswith("POST")}
-            response = right["response"] | {"headers": right["response"]["headers"] | kept}
-            old = right | {"request": old["request"], "response": response}
+        if self.has_former_nodes and not differences(old["response"], new, old["varies"]):
+            return []
+        old = self.corrected(old)
         return [f"{old['request']} {path}: was {was!r}, is {now!r}"
                 for path, (was, now) in differences(old["response"], new, old["varies"]).items()]
 

@@ -40,7 +40,8 @@ class Call:
                    **self.headers, **{name.replace("_", "-"): headers[name] for name in headers}}
         connection = http.client.HTTPConnection("127.0.0.1", self.shop.node.port, timeout=120)
         with contextlib.closing(connection):
-            connection.request(operation.method, path + self.query, body, headers)
+            with contextlib.suppress(BrokenPipeError):  # a refusal may come before the body is read
+                connection.request(operation.method, path + self.query, body, headers)
             response = connection.getresponse()
             if response.headers.get_content_type() == "text/event-stream":
                 return Answer(response.status, response.headers, self.first_event(response))
