@@ -275,7 +275,8 @@ TEST_CASE("a route that has waited works for its own request again") {
   TestFront::wait_until([&] { return server.gate->waiting == 1; });
   ask(two, "two");
   TestFront::wait_until([&] { return server.gate->waiting == 2; });
-  for (const auto& done : server.gate->asked) done("answer");
+  // A callback must not outlive the front, as the gate does.
+  for (const auto& done : std::exchange(server.gate->asked, {})) done("answer");
   CHECK(one.read_response().header("x-works-for") == "one");
   CHECK(two.read_response().header("x-works-for") == "two");
 }

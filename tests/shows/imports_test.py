@@ -348,7 +348,8 @@ class Memory(ShopTest):
                 (plan, seats, long_seat, b"x", 60), (plan, b'["', b"\x80", b"", 60),
                 (csv, b"", b"\x80", b"", 96), (csv, b"\xff\xfe", b"\xac\x20", b"", 96),
                 (csv, b"\xef\xbb\xbf", b"\x80", b"", 60)]):
-            file = start + repeated * (mib * MIB // len(repeated) - 2) + end
+            size = mib * MIB // (1 if is_bounded else 8)  # the sanitizer makes parsing slow
+            file = start + repeated * (size // len(repeated) - 2) + end
             with self.subTest(file[:40]), self.program.serve(f"fresh{number}", SMALL) as self.node:
                 self.seller = self.sign_up(self.node, "ann")
                 self.create()
