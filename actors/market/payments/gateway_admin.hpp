@@ -1,4 +1,4 @@
-// Gateway calls that belong to no order: seller onboarding, and lists for reconciliation.
+// Gateway calls that belong to no order: seller onboarding, payouts, and lists for reconciliation.
 #pragma once
 
 #include <optional>
@@ -6,7 +6,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-#include "actors/market/domain/sales/payment.hpp"
+#include "actors/market/domain/sales/seller.hpp"
 
 namespace usher {
 
@@ -61,6 +61,18 @@ class GatewayAdmin {
   // Objects created at or after `since`. `after` is GatewayPage::next, or empty.
   [[nodiscard]] virtual AdminResult<GatewayPage> list(GatewayRecord::Kind kind, TimeMs since,
                                                       const std::string& after) = 0;
+
+  // The next two are idempotent by the step's id. A `rejected` failure is definite: nothing moved.
+  [[nodiscard]] virtual AdminResult<Transfer> create_transfer(const UserId& payee,
+                                                              const std::string& account,
+                                                              const PayoutStep& step) = 0;
+  // Reverses step.amount of step.reverses, and gives that transfer as it is afterwards.
+  [[nodiscard]] virtual AdminResult<Transfer> reverse_transfer(const PayoutStep& step) = 0;
+  // What create_transfer made for the payee after `since`, in any order. It may make several
+  // requests.
+  [[nodiscard]] virtual AdminResult<std::vector<Transfer>> transfers_to(const UserId& payee,
+                                                                        TimeMs since) = 0;
+  [[nodiscard]] virtual AdminResult<std::string> dashboard_link(const std::string& account) = 0;
 };
 
 }  // namespace usher

@@ -112,7 +112,8 @@ class PaymentGateway {
   //   create_refund     RefundsReport with that refund, or RefusalReport
   //   list_refunds      RefundsReport with all refunds of the charge (`payment.detail`)
   //   list_disputes     DisputesReport, likewise
-  //   reverse_transfer  ReversalReport, after reversing what is missing to reach `amount`
+  //   reverse_transfer  ReversalReport, after reversing what is missing to reach `amount`;
+  //                     RefusalReport if the payee lacks the money
   [[nodiscard]] virtual GatewayReply perform(const Order::GatewayCall& /*call*/) {
     return Misconfigured{"this gateway supports only charges"};
   }

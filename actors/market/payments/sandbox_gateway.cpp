@@ -74,6 +74,21 @@ class SandboxAdmin final : public GatewayAdmin {
   AdminResult<GatewayPage> list(GatewayRecord::Kind, TimeMs, const std::string&) override {
     return tl::unexpected{AdminFailure{"the sandbox gateway keeps no records to compare with"}};
   }
+  AdminResult<Transfer> create_transfer(const UserId&, const std::string&,
+                                        const PayoutStep& step) override {
+    return Transfer{"tr_" + step.id.hex(), step.id, step.mode,
+                    step.amount,           {},      WallClock{}.now_ms()};
+  }
+  AdminResult<Transfer> reverse_transfer(const PayoutStep& step) override {
+    Transfer transfer = step.reverses.value();
+    transfer.reversed.minor += step.amount.minor;
+    return transfer;
+  }
+  AdminResult<std::vector<Transfer>> transfers_to(const UserId&, TimeMs) override { return {}; }
+  AdminResult<std::string> dashboard_link(const std::string&) override {
+    return tl::unexpected{
+        AdminFailure{"the sandbox has no dashboard", AdminFailure::Kind::rejected}};
+  }
 };
 
 bool is_good(std::string_view token) {
