@@ -1,9 +1,9 @@
 // Every kind of difference between an order and the gateway's records.
-#include "actors/market/sales/reconciliation.hpp"
+#include "actors/market/ledger/reconciliation.hpp"
 
 #include <doctest/doctest.h>
 
-#include "actors/market/sales/reconciler.hpp"
+#include "actors/market/ledger/reconciler.hpp"
 #include "tests/support/test_node.hpp"
 
 namespace reconciliation_test {

@@ -1,17 +1,14 @@
-// Runs reconciliations in the background, one at a time. A run reads the gateway and the journal,
-// lists their differences, and makes each order that differs read the gateway again.
+// Runs reconciliations (reconciliation_run.hpp) in the background, one at a time.
 #pragma once
 
 #include <atomic>
 #include <cstdint>
 #include <mutex>
-#include <string>
 #include <thread>
-#include <vector>
 
+#include "actors/market/ledger/reconciliation_report.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
-#include "actors/market/sales/reconciliation.hpp"
 
 namespace usher {
 
@@ -19,16 +16,6 @@ struct ReconcilerOptions {
   Currency currency = usd;
   DurationMs window_ms = 0;  // how far back a run looks
   DurationMs every_ms = 0;   // 0: only on request
-};
-
-struct ReconciliationStatus {
-  enum class State { idle, running, done, failed };
-  State state = State::idle;
-  std::size_t gateway_objects = 0;  // read so far
-  std::size_t gateway_payments = 0;
-  std::size_t orders = 0;
-  std::vector<PaymentDifference> differences;
-  std::string error;
 };
 
 struct ReconciliationGauges {
@@ -45,8 +32,10 @@ class Reconciler {
   Reconciler(const Reconciler&) = delete;
   Reconciler& operator=(const Reconciler&) = delete;
 
-  void start();  // does nothing while a run is in progress
-  void stop();   // abandons a run; none starts afterwards
+  // Starts no second run while one is in progress. But if a scheduled run leaves a restore pending,
+  // the operator's follows it at once.
+  void start(bool by_operator = false);
+  void stop();  // abandons a run; none starts afterwards
 
   // Makes a run due soon. All requests until it starts share it.
   void request_early_run(TimeMs now);
@@ -57,17 +46,8 @@ class Reconciler {
   [[nodiscard]] const ReconciliationGauges& gauges() const { return gauges_; }
 
  private:
-  using Differences = std::vector<PaymentDifference>;
-  template <class T>
-  using Step = tl::expected<T, std::string>;
-
   void run();
-  Step<Differences> find_differences();
-  Step<GatewayLedger> read_gateway();
-  Step<std::vector<Differences>> compare_orders(GatewayLedger& ledger);
-  Step<Differences> compare_again(GatewayLedger& ledger, const OrderId& id);
-  Step<Differences> confirm_and_repair(GatewayLedger& ledger, const Differences& suspected);
-  [[nodiscard]] TimeMs deadline() const;
+  void publish(ReconciliationStatus outcome);
 
   Market& market_;
   PaymentGateway& gateway_;
@@ -76,7 +56,8 @@ class Reconciler {
   std::atomic<TimeMs> due_at_;
   std::atomic<TimeMs> early_run_at_{0};  // 0: none is requested
   std::atomic<bool> stopping_{false};
-  mutable std::mutex mutex_;  // guards status_ and thread_
+  mutable std::mutex mutex_;  // guards the members below
+  bool is_operator_waiting_ = false;
   ReconciliationStatus status_;
   std::thread thread_;
 };
