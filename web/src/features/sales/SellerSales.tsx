@@ -9,11 +9,11 @@ import { texts } from '@/lib/texts';
 import { Amounts } from './Amounts';
 import { rowsOf, useSales, useTotals } from './api';
 import { SaleCard } from './SaleCard';
-import css from './sales.module.css';
 
 const sales_per_page = 20;
 
-export function SellerSales(): ReactNode {
+/** `children` stand between the totals and the list. */
+export function SellerSales({ children }: { children?: ReactNode }): ReactNode {
   const list = useSales(Math.min(sales_per_page, useConfig().pageLimitMax));
   const sales = rowsOf(list.data);
   if (!list.data) return list.failureReason ? <LoadFailure error={list.failureReason} retry={() => void list.refetch()} /> : <TicketSkeletons count={1} />;
@@ -21,6 +21,7 @@ export function SellerSales(): ReactNode {
   return (
     <>
       <Totals shown={sales} />
+      {children}
       <Section title={payoutTexts.list}>
         {sales.map((sale) => (
           <SaleCard key={sale.orderId} sale={sale} />
@@ -41,9 +42,7 @@ function Totals({ shown }: { shown: Sale[] }): ReactNode {
   const modes = (['live', 'test'] as const).filter((mode) => totals[mode].count > 0);
   return modes.map((mode) => (
     <Section key={mode} title={payoutTexts[mode]}>
-      <div className={css.totals}>
-        <Amounts amounts={totals[mode]} />
-      </div>
+      <Amounts large amounts={totals[mode]} />
     </Section>
   ));
 }
