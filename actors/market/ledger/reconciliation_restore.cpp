@@ -5,6 +5,7 @@
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/paced_call.hpp"
 
@@ -36,7 +37,7 @@ Task<std::string> undo_at_gateway(Invocation call, const GatewayRecord& record) 
 
 Task<Seen<Order>> adopt(Invocation call, PaymentMode mode, const GatewayRecord& charge) {
   const PaymentOrigin& origin = charge.origin.value();
-  const PaymentTerms terms{mode, true, 0, origin.destination, origin.fee};
+  const PaymentTerms terms{mode, true, 0, origin.destination, std::min(origin.fee, charge.amount)};
   const Order::AdoptPayment command{charge.payment.value(), terms, origin.books, origin.intent,
                                     charge.id};
   return task_of(call.market.orders, &OrderService::ask, origin.order.value(),
@@ -95,11 +96,13 @@ Task<UnknownPayment> identify_payment(Invocation call, UnknownPayment unknown) {
   if (!unknown.record.origin) co_return unknown;
   const PaymentOrigin origin = *unknown.record.origin;
   if (origin.order) {
-    const auto order =
-        co_await task_of(call.market.orders, &OrderService::get, *origin.order, call.deadline());
-    if (!order && !is(order.error(), Rejection::not_found)) co_return tl::unexpected{order.error()};
-    unknown.has_order = order && order->state->total() == unknown.record.amount;
-    if (unknown.has_order) co_return unknown;
+    const auto sale = co_await read_sale(call.market, *origin.order, call.deadline());
+    if (!sale && !is(sale.error(), Rejection::not_found)) co_return tl::unexpected{sale.error()};
+    unknown.has_order = sale && sale->order.state->total() == unknown.record.amount;
+    if (unknown.has_order) {
+      unknown.record.origin->books.payee = sale->seller;  // release 0.3.0 did not name the payee
+      co_return unknown;
+    }
   }
   const auto buyer = co_await has_account(call, origin.buyer);
   if (!buyer) co_return tl::unexpected{buyer.error()};

@@ -37,6 +37,19 @@ void append(PaymentDifferences& all, const PaymentDifferences& more) {
   all.insert(all.end(), more.begin(), more.end());
 }
 
+// Whether another reading could still give the order news. One that never can must not keep a
+// restored shop waiting.
+bool can_catch_up(const GatewayLedger& ledger, const PaymentDifferences& left) {
+  const auto is_anomaly = [](const PaymentDifference& each) { return each.kind == "anomaly"; };
+  const auto is_news = [&](const PaymentDifference& each) {
+    return (each.kind == "refund_mismatch" || each.kind == "dispute_mismatch" ||
+            each.kind == "charge_without_sale") &&
+           ledger.find(each.gateway_id);
+  };
+  return std::none_of(left.begin(), left.end(), is_anomaly) &&
+         std::any_of(left.begin(), left.end(), is_news);
+}
+
 class Run {
  public:
   explicit Run(const ReconciliationRun& run) : run_(run), market_(run.market) {
@@ -137,10 +150,11 @@ class Run {
     const TimeMs now = market_.now();
     const TimeMs since = (restore_ ? std::min(restore_->backup_at, now) : now) - run_.window_ms;
     GatewayLedger ledger{{run_.currency, run_.gateway.mode(), since, now}};
+    // Costs are posted for whole days.
+    const TimeMs first_day = BalanceHistory::day_of(since - ReconciliationScope::grace_ms);
     for (const Kind kind :
          {Kind::intent, Kind::charge, Kind::refund, Kind::dispute, Kind::transfer}) {
-      const TimeMs from =
-          since - (kind == Kind::dispute ? dispute_life_ms : ReconciliationScope::grace_ms);
+      const TimeMs from = first_day - (kind == Kind::dispute ? dispute_life_ms : 0);
       std::string cursor;
       do {
         auto page = read_page<GatewayPage>([admin = run_.gateway.admin(), kind, from, cursor] {
@@ -154,14 +168,12 @@ class Run {
         run_.on_progress(status_);
       } while (!cursor.empty());
     }
-    if (const auto read = read_balance(ledger); !read) return tl::unexpected{read.error()};
+    if (const auto read = read_balance(ledger, first_day); !read)
+      return tl::unexpected{read.error()};
     return ledger;
   }
 
-  // From the start of a day, because costs are posted for whole days.
-  Step<void> read_balance(GatewayLedger& ledger) {
-    const TimeMs from =
-        BalanceHistory::day_of(ledger.scope().since - ReconciliationScope::grace_ms);
+  Step<void> read_balance(GatewayLedger& ledger, TimeMs from) {
     std::string cursor;
     do {
       auto page = read_page<BalancePage>([admin = run_.gateway.admin(), from, cursor] {
@@ -222,12 +234,13 @@ class Run {
     std::erase_if(confirmed, [&](const auto& each) { return !each.is_in(suspected); });
     std::set<PaymentId> payments;
     for (const auto& difference : confirmed) payments.insert(difference.payment);
-    for (const PaymentId& payment : payments)
-      if (!repair(ledger, {id, payment})) is_caught_up_ = false;
+    bool is_read = true;
+    for (const PaymentId& payment : payments) is_read = repair(ledger, {id, payment}) && is_read;
     order = read_order(id);
     if (!order) return tl::unexpected{order.error()};
     const PaymentDifferences left = ledger.compare(id, *order->state);
     for (auto& difference : confirmed) difference.repaired = !difference.is_in(left);
+    if (!is_read && can_catch_up(ledger, left)) is_caught_up_ = false;
     append(status_.differences, confirmed);
     return {};
   }
