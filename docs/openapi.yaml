@@ -1374,7 +1374,7 @@ paths:
                   items: {$ref: '#/components/schemas/Id'}
                   description: By default every ticket that is not refunded yet.
                 relist: {type: boolean, description: Put the tickets back on sale instead of voiding them. The default is true only for a show.}
-                amount: {type: number, exclusiveMinimum: 0, description: Refunds this amount instead of tickets. It cannot be combined with `ticketIds`.}
+                amount: {type: number, exclusiveMinimum: 0, description: "Refunds this amount instead of tickets. It cannot be combined with `ticketIds` or `relist: true`."}
       responses:
         '201':
           description: The refund is recorded. Its `status` says how far it is.
@@ -2238,8 +2238,8 @@ paths:
       description: |
         Each line is one hold or sale of one ticket, with the buyer and the price of that order. A ticket
         that was resold has a line for each of its sales, and the earlier ones have the status `resold`.
-        The columns `resale` and `test` say `yes` or `no`. `test` is empty for a hold, and may be
-        empty while a cluster is being upgraded.
+        A ticket that was voided without a refund has the status `void`. The columns `resale` and `test`
+        say `yes` or `no`. `test` is empty for a hold, and may be empty while a cluster is being upgraded.
       security: [{session: []}, {bearer: []}]
       parameters:
         - {name: separator, in: query, description: 'With semicolons, prices have a decimal comma.', schema: {type: string, enum: [comma, semicolon]}}
@@ -4557,6 +4557,8 @@ components:
               status: {type: string, enum: [unpaid, valid, void, relisted, resold]}
               commission: {type: number, description: Its part of the fee that was charged with the payment. Not shown to the buyer.}
               voidReason: {type: string, description: Present if it was voided without a refund.}
+              toReseller: {type: boolean, description: "Present if this order is a resale that was refunded or charged back. The ticket goes back to the reseller unless it was used."}
+              resaleUndone: {type: boolean, description: "Present if the ticket was resold, and has come back because that resale was undone."}
         showId: {$ref: '#/components/schemas/Id'}
         show: {$ref: '#/components/schemas/ShowFacts'}
         operatorRefunds: {type: boolean, description: Present for a resale that only the operator may refund.}
@@ -5045,6 +5047,8 @@ components:
         gatewayObjects: {type: integer, description: Objects read from the gateway so far.}
         gatewayPayments: {type: integer}
         orders: {type: integer}
+        comparedBalances: {type: boolean, description: Present when it is done. False if the key may not read balance transactions.}
+        restorePending: {type: boolean, description: Present when it is done. True if refunds and payouts still wait after a restore.}
         error: {type: string}
         differences:
           type: array
@@ -5055,9 +5059,10 @@ components:
               kind:
                 type: string
                 enum: [sale_without_charge, charge_without_sale, unknown_payment, open_intent,
-                       amount_mismatch, refund_mismatch, dispute_mismatch, transfer_mismatch, anomaly]
+                       amount_mismatch, refund_mismatch, dispute_mismatch, transfer_mismatch, anomaly,
+                       balance_mismatch, settlement_currency]
               orderId: {$ref: '#/components/schemas/Id'}
-              paymentId: {$ref: '#/components/schemas/Id'}
+              paymentId: {$ref: '#/components/schemas/Id', description: "For a payout, which has no order, the payout's ID."}
               gatewayId: {type: string}
               detail: {type: string}
               repaired: {type: boolean, description: The run recorded the gateway's state in the journal.}
@@ -5085,6 +5090,7 @@ components:
         beingResold: {type: boolean, description: "Present while a buyer has reserved the resale, so the code does not admit."}
         beingRefunded: {type: boolean, description: "Present while a refund is under way, so the code does not admit and the ticket cannot change hands."}
         disputed: {type: boolean, description: "Present while its payment is disputed, so it cannot be resold."}
+        voidReason: {type: string, description: "For its buyer, in the tickets of an order, if it was voided without a refund."}
         withdrawalPending: {type: boolean, description: Present if the resale offer ends with the order that has reserved it.}
         resalePaidBy: {type: string, enum: [payout, refund]}
         resaleLimit: {type: number}
