@@ -1,12 +1,23 @@
 #include "actors/market/admission/resale.hpp"
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/position.hpp"
+#include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/show_summary.hpp"
 
 namespace usher {
 
 Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, bool by_payout) {
   Ticket::OfferResale offer{{call.user(), pass.order}, price, by_payout};
+  if (!by_payout) {  // the reseller is paid by a refund
+    const auto order =
+        co_await task_of(call.market.orders, &OrderService::get, pass.order, call.deadline());
+    if (!order) co_return tl::unexpected{order.error()};
+    const Order::Payment* payment = order->state->captured_payment();
+    if (payment && !restriction_of(*order->state, pass.id) && !pass.code.empty() &&
+        price > refundable(*order->state, *payment))
+      co_return rejected_as(Rejection::resale_price_too_high);
+  }
   if (!pass.ticket.listing.show) co_return offer;
   const auto show = co_await show_summary(call, *pass.ticket.listing.show);
   if (!show) co_return tl::unexpected{show.error()};

@@ -1,7 +1,6 @@
 #include "actors/market/ledger/ledger_service.hpp"
 
 #include <map>
-#include <set>
 
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/list_query.hpp"
@@ -72,14 +71,15 @@ struct Months {
 
 struct UnpaidPayees {
   static constexpr QueryId id = QueryNumber::unpaid_payees;
-  using Item = UserId;
+  using Item = PayeeBalance;
+  PaymentMode mode = PaymentMode::live;
   UserId after;
   std::uint64_t limit = 0;
 
   [[nodiscard]] ListPlan plan(const Readers& node) const { return {node.runtime.lists, "ledger"}; }
   [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
     return from_each_shard<Item>(node, scan, [&](ShardNumber shard) {
-      return node.totals.unpaid_payees(shard, after.text, limit);
+      return node.totals.unpaid_payees(shard, mode, after.text, limit);
     });
   }
 };
@@ -199,15 +199,28 @@ void LedgerService::months_of(std::optional<UserId> payee,
                     [](const Page<MonthTotals>& page) { return ledger_query::merged(page.rows); });
 }
 
+// Sales and transfers are posted in different shards, so only the sum shows who is settled.
 void LedgerService::unpaid_payees(UserId after, std::size_t limit,
                                   Callback<std::vector<UserId>> done) const {
-  ledger_query::run(queries_, *readers_, ledger_query::UnpaidPayees{std::move(after), limit},
-                    std::move(done), [limit](const Page<UserId>& page) {
-                      const std::set<UserId> sorted{page.rows.begin(), page.rows.end()};
-                      std::vector<UserId> first{sorted.begin(), sorted.end()};
-                      first.resize(std::min(first.size(), limit));
-                      return first;
-                    });
+  Callback<Page<PayeeBalance>> add_up = [this, limit,
+                                         done](const Answered<Page<PayeeBalance>>& page) {
+    if (!page) return done(tl::unexpected{page.error()});
+    std::map<UserId, Balances> sums;
+    for (const PayeeBalance& row : page->rows) {
+      sums[row.payee].add(LedgerAccount::payable, row.payable.minor);
+      sums[row.payee].add(LedgerAccount::receivable, row.receivable.minor);
+    }
+    while (sums.size() > limit)
+      sums.erase(std::prev(sums.end()));  // a shard may have left them out
+    std::vector<UserId> unpaid;
+    for (const auto& [payee, sum] : sums)
+      if (sum != Balances{}) unpaid.push_back(payee);
+    if (unpaid.empty() && !sums.empty()) return unpaid_payees(sums.rbegin()->first, limit, done);
+    done(std::move(unpaid));
+  };
+  ledger_query::run(queries_, *readers_,
+                    ledger_query::UnpaidPayees{books_of(gateway_.mode()), std::move(after), limit},
+                    std::move(add_up), std::identity{});
 }
 
 void LedgerService::unopened_orders(std::size_t limit, Callback<std::vector<OrderId>> done) const {

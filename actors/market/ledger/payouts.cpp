@@ -57,7 +57,8 @@ void add_order(const OrderRow& row, Position& position) {
                          payment.id,
                          payment.books->credited,
                          {balances_of(row.state, payment)[LedgerAccount::receivable]},
-                         !payment.terms.destination.empty()};
+                         reversal_due(row.state, payment).has_value() ||
+                             (payment.books->clear_at && !payment.terms.destination.empty())};
     const auto& refunds = payment.refunds;
     const bool is_reversing = std::any_of(refunds.begin(), refunds.end(), [](const Refund& each) {
       return each.reverses_transfer && each.status == Refund::Status::requested;
@@ -140,6 +141,12 @@ Task<Seen<Seller>> finish_step(Invocation call, UserId payee, PayoutStep step, b
   if (!seller || seller->state->payouts.value().step != step) co_return seller;
   const PayoutAccount* account = seller->state->account_in(call.market.ledger.gateway().mode());
   if (!account) co_return rejected_as(Rejection::seller_not_ready);
+  // If the gateway still completes a transfer that is dropped here, the next look-up posts it.
+  if (!is_looked_up && step.kind == PayoutStep::Kind::transfer) {
+    const auto blocked = co_await is_blocked(call, payee);
+    if (!blocked) co_return tl::unexpected{blocked.error()};
+    if (*blocked) co_return co_await tell_payee(call, payee, finished);
+  }
   co_return co_await move_money(call, payee, account->id, step);
 }
 

@@ -151,7 +151,7 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
     case MailKind::dispute_opened:
       return {"Payment disputed: " + title,
               "A buyer has asked their bank to take back " + details.amount + " for " + quoted +
-                  ".\nThat money is not paid out until the dispute is decided. Send the shop any "
+                  ".\nWhat the bank withholds is not paid out meanwhile. Send the shop any "
                   "evidence of the sale" +
                   (request.answer_by ? " well before " + readable_time(*request.answer_by, "UTC")
                                      : "") +

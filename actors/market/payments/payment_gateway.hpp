@@ -135,6 +135,7 @@ class PaymentGateway {
 //   tok_threeDSecureRequiredChargeDeclined  refused after a challenge
 //   tok_pendingRefund, tok_refundFail       a refund is pending for `slow_ms`; the first one fails
 //   tok_createDispute, tok_lostDispute      captured, then disputed
+//   tok_laterDispute                        captured, and charged back when its disputes are read
 // Each also works as a payment method, with pm_card_ in place of tok_.
 // Any other token is refused. It takes any amount.
 struct SandboxOptions {

@@ -26,15 +26,19 @@ const Refund* same_refund_in(const Order::Payment& payment, const Refund& refund
   return nullptr;
 }
 
+// Null while a standalone sale does not know its seller, which clearing then finds out.
+const UserId* payee_of(const Order::State& order, const PaymentId& id) {
+  const Order::Payment* payment = order.find_payment(id);
+  if (!payment || !payment->books) return nullptr;
+  return payment->books->payee.text.empty() ? order.payee() : &payment->books->payee;
+}
+
 void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& before,
-                     const Order::DisputeChanged& changed) {
-  const Order::Payment* payment = before.find_payment(changed.payment);
-  if (!payment || !payment->books || payment->books->payee.text.empty()) return;
-  const Dispute& dispute = changed.dispute;
+                     const UserId& payee, const Dispute& dispute) {
   if (dispute.status == Dispute::Status::won) return;
   const bool is_lost = dispute.status == Dispute::Status::lost;
   mail.add({.kind = is_lost ? MailKind::dispute_lost : MailKind::dispute_opened,
-            .to = payment->books->payee,
+            .to = payee,
             .about = id.hex(),
             .title = before.ticket.title,
             .amount = dispute.amount,
@@ -90,7 +94,8 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
   std::uint64_t voided = 0;
   for (const Order::Event& event : events) {
     if (const auto* changed = std::get_if<Order::DisputeChanged>(&event))
-      tell_of_dispute(mail, id, *before, *changed);
+      if (const UserId* payee = payee_of(*before, changed->payment))
+        tell_of_dispute(mail, id, *before, *payee, changed->dispute);
     if (const auto* gone = std::get_if<Order::TicketReturned>(&event);
         gone && gone->returned.void_reason)
       ++voided;
@@ -109,6 +114,11 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
         mail.add(std::move(request));
     }
   }
+  if (const Order::Payment* paid = before->captured_payment();
+      paid && paid->books && !payee_of(*before, paid->id))
+    if (const UserId* payee = payee_of(order, paid->id))
+      for (const Dispute& dispute : paid->disputes)
+        tell_of_dispute(mail, id, *before, *payee, dispute);
   if (voided > 0) mail.add({MailKind::voided, order.buyer, id.hex(), title, {}, voided});
   if (const auto amount = newly_refunded(*before, order))
     mail.add({MailKind::refund, order.buyer, id.hex(), title, *amount});

@@ -70,7 +70,8 @@ void TicketShop::check(const ReplayedShard<TicketShop>& shard, Tally& tally,
     if (returned && returned->to_reseller) returned = nullptr;  // clearing takes it back
     const ReminderKey tell{returned ? returned->at : order.ended_at, stream_of(hold.order),
                            static_cast<std::uint8_t>(ReminderName::tell_ticket)};
-    if (order.has_ended() && (!hold.sold || (returned && !hold.voided)) && !shard.has(tell))
+    if (order.has_ended() && (!hold.sold || (returned && !hold.voided)) && !shard.has(tell) &&
+        !order.awaits_clearing())
       report("P4: ticket " + id + " is held by an ended order and nothing frees it");
   }
   check_admission(shard, report);

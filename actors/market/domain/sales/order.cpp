@@ -282,6 +282,14 @@ std::vector<Order::GatewayCall> writes_due(const Order::State& order, TimeMs now
   return calls;
 }
 
+// These come about again by themselves after a restore, when their keys may have expired.
+bool may_have_been_sent(const Order::State& before, const Order::GatewayCall& call) {
+  const Order::Payment* earlier = before.find_payment(call.payment.id);
+  return call.payment.books &&
+         ((earlier && earlier->find_refund(call.refund)) ||
+          call.payment.find_refund(call.refund)->origin == Refund::Origin::resale);
+}
+
 // The first try of each write that the events make due.
 void add_new_writes(const Order::State& before, const Order::State& after, TimeMs now,
                     Effects& out) {
@@ -291,8 +299,14 @@ void add_new_writes(const Order::State& before, const Order::State& after, TimeM
       return old.endpoint == call.endpoint && old.payment.id == call.payment.id &&
              old.refund == call.refund && old.amount == call.amount;
     });
-    if (is_new) out.emplace_back(std::move(call));
+    if (!is_new) continue;
+    if (call.endpoint == GatewayEndpoint::create_refund && may_have_been_sent(before, call))
+      call = gateway_call(GatewayEndpoint::list_refunds, after, call.payment);
+    out.emplace_back(std::move(call));
   }
+  for (const Order::Payment& payment : after.payments)
+    if (is_retry_due(after, payment, now))
+      out.emplace_back(gateway_call(GatewayEndpoint::list_refunds, after, payment));
 }
 
 // A write that moves money may have been executed, so its retry starts with a read.
@@ -574,7 +588,8 @@ void apply(Order::State& order, const Order::TransferReversed& e) {
 }
 
 void apply(Order::State& order, const Order::TicketReturned& e) {
-  order.returns.push_back(e.returned);
+  replace_or_add(order.returns, e.returned,
+                 [&](const TicketReturn& old) { return old.ticket == e.returned.ticket; });
 }
 
 void apply(Order::State& order, const Order::RecheckScheduled& e) {
@@ -684,7 +699,11 @@ Order::Decision Order::decide(const State* state, const Command& command, TimeMs
   if (!state) return reject(Rejection::not_found);
   auto decided = std::visit([&](const auto& c) { return handle(*state, c, now); }, command);
   if (!decided) return decided;
-  if (decided->events.empty() && !std::holds_alternative<Remind>(command)) {
+  const auto* observed = std::get_if<Observe>(&command);
+  const PaymentId* listed = observed && observed->endpoint == GatewayEndpoint::list_refunds
+                                ? &observed->payment
+                                : nullptr;
+  if (decided->events.empty() && !listed && !std::holds_alternative<Remind>(command)) {
     tell_seats_together(*state, decided->effects);
     return decided;
   }
@@ -700,7 +719,7 @@ Order::Decision Order::decide(const State* state, const Command& command, TimeMs
   const auto* request = std::get_if<RequestRefund>(&command);
   const bool needs_clearing =
       !decided->events.empty() && !(request && request->is_cleared) && changes_chain(*state, after);
-  for (auto& event : follow_books(after, needs_clearing, now))
+  for (auto& event : follow_books(after, needs_clearing, listed, now))
     take(decided->events.emplace_back(std::move(event)));
   if (after.awaits_clearing() && !state->awaits_clearing())
     decided->effects.emplace_back(AskClearing{after.clearer()});

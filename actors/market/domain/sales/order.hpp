@@ -325,6 +325,7 @@ struct Order {
     PaymentId payment;
     std::string reason;
     TimeMs at;
+    AddedField<Entry, 13> entry = {};
     bool operator==(const RefundRefused&) const = default;
   };
   // The operator's word. `captured` is followed by Paid, `refunded` by Refunded; `not_charged`

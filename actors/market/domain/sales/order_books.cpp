@@ -10,7 +10,7 @@ namespace book_rules {
 namespace {
 
 // After so many refunds have come back from the bank, only the operator tries again.
-constexpr std::ptrdiff_t bounces_max = 3;
+constexpr int bounces_max = 3;
 constexpr DurationMs after_bounce_ms = 86'400'000;
 
 Order::Decision unchanged() { return Accepted<Order::Event, Order::Effect>{}; }
@@ -57,7 +57,7 @@ ChainFacts chain_facts(const Order::State& order) {
   }
   if (order.resale && order.resale->by_payout) {
     facts.proceeds = proceeds_of(order);
-    facts.goes_back = !order.returns.empty();
+    facts.goes_back = !order.returns.empty() && order.returns.front().to_reseller;
   }
   return facts;
 }
@@ -72,11 +72,18 @@ void credit_proceeds(OrderChange& change) {
   if (due > 0) edit_books(change, [due](Books& edited) { edited.credited.minor += due; });
 }
 
-void send_covered_refunds(OrderChange& change) {
-  if (!has_refund_in(change.payment(), Refund::Status::requested)) return;
-  if (!change.payment().books.value().is_advanced &&
-      position_of(change.order(), change.payment())[LedgerAccount::receivable] > 0)
-    return;
+template <class Which>
+void fail_waiting_refunds(OrderChange& change, Which which) {
+  for (Refund refund : std::vector<Refund>{change.payment().refunds}) {
+    if (!refund.awaits_cover || !which(refund)) continue;
+    refund.awaits_cover.reset();
+    refund.status = Refund::Status::failed;
+    refund.failure = refund_not_covered;
+    change.record<Order::RefundChanged>(std::move(refund));
+  }
+}
+
+void send_waiting_refunds(OrderChange& change) {
   for (Refund refund : std::vector<Refund>{change.payment().refunds}) {
     if (!refund.awaits_cover) continue;
     refund.awaits_cover.reset();
@@ -84,39 +91,48 @@ void send_covered_refunds(OrderChange& change) {
   }
 }
 
-// Each attempt has its own id, and so its own idempotency key.
-void retry_debt(OrderChange& change, bool at_once) {
-  const Order::Payment& payment = change.payment();
-  const bool has_refunds =
-      payment.terms.uses_intent || change.order().captured_payment() == &payment;
-  const Money debt = unsent_debt(change.order(), payment);
-  if (debt == Money{} || !has_refunds || payment.has_dispute_in(Dispute::Status::open) ||
-      has_refund_in(payment, Refund::Status::requested) ||
-      payment.refunds.size() >= reported_records_max)
-    return;
+void follow_waiting_refunds(OrderChange& change) {
+  if (!has_refund_in(change.payment(), Refund::Status::requested)) return;
+  const Balances position = position_of(change.order(), change.payment());
+  std::int64_t under_way = 0;
+  for (const Refund& refund : change.payment().refunds)
+    if (refund.status <= Refund::Status::pending) under_way += refund.amount.minor;
+  // The buyer has got money back in another way meanwhile. What is left gets a new refund.
+  if (under_way > -position[LedgerAccount::owed])
+    withdraw_waiting_refunds(change);
+  else if (position[LedgerAccount::receivable] == 0)
+    send_waiting_refunds(change);
+}
+
+std::uint64_t attempts_of(const Order::Payment& payment) {
   std::uint64_t attempts = 0;
   for (const Refund& refund : payment.refunds)
     attempts = std::max(attempts, refund.attempt.value_or(0));
-  TimeMs due = 0;
-  for (const Refund& refund : payment.refunds) {
-    if (refund.is_refused()) due = std::max(due, refund.at + delay_after_refusals(attempts + 1));
-    if (refund.has_bounced()) due = std::max(due, refund.at + after_bounce_ms);
-  }
-  const auto bounces = std::count_if(payment.refunds.begin(), payment.refunds.end(),
-                                     [](const Refund& refund) { return refund.has_bounced(); });
-  if (!at_once && (change.now() < due || bounces >= bounces_max)) return;
+  return attempts;
+}
 
+bool can_retry(const Order::State& order, const Order::Payment& payment) {
+  const bool has_refunds = payment.terms.uses_intent || order.captured_payment() == &payment;
+  return has_refunds && !payment.has_dispute_in(Dispute::Status::open) &&
+         !has_refund_in(payment, Refund::Status::requested) &&
+         payment.refunds.size() < reported_records_max && unsent_debt(order, payment) != Money{};
+}
+
+// Each attempt has its own id, and so its own idempotency key.
+void retry_debt(OrderChange& change) {
+  const Order::Payment& payment = change.payment();
+  const std::uint64_t attempt = attempts_of(payment) + 1;
   auto id = payment.id.bytes();
   id.back() ^= 4U;
   for (std::size_t i = 0; i < 3; ++i)
-    id[id.size() - 2 - i] ^= static_cast<std::uint8_t>((attempts + 1) >> (8 * i));
+    id[id.size() - 2 - i] ^= static_cast<std::uint8_t>(attempt >> (8 * i));
   const auto origin =
       change.order().is_called_off ? Refund::Origin::show_cancelled : Refund::Origin::automatic;
   record_refund(change, {.id = RefundId{id},
                          .origin = origin,
-                         .amount = debt,
+                         .amount = unsent_debt(change.order(), payment),
                          .at = change.now(),
-                         .attempt = attempts + 1});
+                         .attempt = attempt});
 }
 
 // Nothing that an earlier release has started can still put it right.
@@ -145,12 +161,30 @@ bool changes_chain(const Order::State& before, const Order::State& after) {
   return book_rules::chain_facts(before) != book_rules::chain_facts(after);
 }
 
-std::vector<Order::Event> follow_books(const Order::State& order, bool needs_clearing, TimeMs now) {
+bool is_retry_due(const Order::State& order, const Order::Payment& payment, TimeMs now) {
+  if (!payment.books || payment.books->needs_review ||
+      balances_of(order, payment)[LedgerAccount::owed] == 0 ||
+      !book_rules::can_retry(order, payment))
+    return false;
+  const DurationMs after_refusal_ms = delay_after_refusals(book_rules::attempts_of(payment) + 1);
+  int bounces = 0;
+  for (const Refund& refund : payment.refunds) {
+    if (refund.is_refused() && now < refund.at + after_refusal_ms) return false;
+    if (refund.has_bounced() &&
+        (now < refund.at + book_rules::after_bounce_ms || ++bounces == book_rules::bounces_max))
+      return false;
+  }
+  return true;
+}
+
+std::vector<Order::Event> follow_books(const Order::State& order, bool needs_clearing,
+                                       const PaymentId* listed, TimeMs now) {
   const auto may_change = [&](const Order::Payment& payment) {
     if (!payment.books || !payment.has_charge()) return false;
     const Balances balances = balances_of(order, payment);
     const auto& hold = payment.books->hold;
-    return balances[LedgerAccount::owed] != 0 ||
+    return balances[LedgerAccount::owed] != 0 || payment.books->is_advanced ||
+           has_refund_in(payment, Refund::Status::requested) ||
            (balances[LedgerAccount::held] != 0 && (!hold || hold->is_released));
   };
   if (!needs_clearing && std::none_of(order.payments.begin(), order.payments.end(), may_change))
@@ -162,20 +196,24 @@ std::vector<Order::Event> follow_books(const Order::State& order, bool needs_cle
           change, [now](Books& books) { books.clear_at = books.clear_at.value_or(now); });
     if (change.payment().books.value().needs_review) return;
     book_rules::credit_proceeds(change);
-    book_rules::send_covered_refunds(change);
-    book_rules::retry_debt(change, /*at_once=*/false);
+    book_rules::follow_waiting_refunds(change);
+    if (listed && *listed == change.payment().id &&
+        is_retry_due(change.order(), change.payment(), now))
+      book_rules::retry_debt(change);
+    if (position_of(change.order(), change.payment())[LedgerAccount::owed] == 0)
+      book_rules::edit_books(change, [](Books& books) { books.is_advanced = false; });
   });
   return std::move(decided->events);
 }
 
 void fail_uncovered_requests(OrderChange& change) {
-  for (Refund refund : std::vector<Refund>{change.payment().refunds}) {
-    if (!refund.awaits_cover || refund.origin != Refund::Origin::seller || refund.attempt) continue;
-    refund.awaits_cover.reset();
-    refund.status = Refund::Status::failed;
-    refund.failure = refund_not_covered;
-    change.record<Order::RefundChanged>(std::move(refund));
-  }
+  book_rules::fail_waiting_refunds(change, [](const Refund& refund) {
+    return refund.origin == Refund::Origin::seller && !refund.attempt;
+  });
+}
+
+void withdraw_waiting_refunds(OrderChange& change) {
+  book_rules::fail_waiting_refunds(change, [](const Refund&) { return true; });
 }
 
 void observe_refused_reversal(OrderChange& change) {
@@ -235,7 +273,9 @@ Order::Decision decide_books(const Order::State& order, const Order::UndoResale&
 Order::Decision decide_books(const Order::State& order, const Order::FollowShowEnd& show,
                              TimeMs now) {
   return book_rules::edit_books_of_sale(order, now, [&](Books& books) {
-    if (books.hold && !books.hold->is_released) books.hold->show_ends_at = show.ends_at;
+    // It never moves earlier, because then a seller could release the proceeds.
+    if (books.hold && !books.hold->is_released)
+      books.hold->show_ends_at = std::max(books.hold->show_ends_at, show.ends_at);
   });
 }
 
@@ -278,7 +318,9 @@ Order::Decision decide_books(const Order::State& order, const Order::Instruct& t
       books.needs_review = false;
       books.is_advanced = books.is_advanced || told.instruction == pay;
     });
-    if (told.instruction == pay) book_rules::retry_debt(change, /*at_once=*/true);
+    if (told.instruction != pay) return;
+    book_rules::send_waiting_refunds(change);
+    if (book_rules::can_retry(change.order(), change.payment())) book_rules::retry_debt(change);
   });
 }
 

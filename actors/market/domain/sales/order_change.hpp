@@ -95,9 +95,15 @@ void observe_returns(OrderChange& change, const Order::Observe& observed);
 
 // Whether the order's tickets, or their other sales, depend on the difference.
 [[nodiscard]] bool changes_chain(const Order::State& before, const Order::State& after);
-// O9: the events that the state calls for.
+// A debt is tried again only once the gateway has listed the payment's refunds, because a restore
+// may have lost an attempt that succeeded.
+[[nodiscard]] bool is_retry_due(const Order::State& order, const Order::Payment& payment,
+                                TimeMs now);
+// O9: the events that the state calls for. `listed` is the payment whose refunds were just listed.
 [[nodiscard]] std::vector<Order::Event> follow_books(const Order::State& order, bool needs_clearing,
-                                                     TimeMs now);
+                                                     const PaymentId* listed, TimeMs now);
+// Those that wait for the payee's money were never sent.
+void withdraw_waiting_refunds(OrderChange& change);
 // A seller cannot start a refund that the seller's money does not cover.
 void fail_uncovered_requests(OrderChange& change);
 void observe_refused_reversal(OrderChange& change);

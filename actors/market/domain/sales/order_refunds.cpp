@@ -133,7 +133,9 @@ TimeMs next_return_time(const OrderChange& change) {
 }
 
 RefundPurpose purpose_of(const Order::State& order, const Refund& refund) {
-  RefundPurpose purpose{{}, refund.relist, refund.attempt.value_or(0)};
+  // If a restore loses a resale, its reseller is refunded in full and the ticket goes on sale.
+  const bool relists = refund.relist || refund.origin == Refund::Origin::resale;
+  RefundPurpose purpose{{}, relists, refund.attempt.value_or(0)};
   const auto items = order.items();
   for (std::size_t line = 0; line < items.size(); ++line)
     if (refund.names(items[line].ticket)) purpose.lines.push_back(line);
@@ -200,7 +202,7 @@ Money choose_tickets(const Order::State& order, const Order::Payment& payment,
     if (!is_owed) refund.amount.minor += item.price.minor;
   }
   refund.amount = std::min(refund.amount, refundable(order, payment));
-  if (refund.tickets.empty() && payment.books) refund.attempt = 0;
+  if (refund.tickets.empty() && payment.books) refund.attempt = 1;
   return prices;
 }
 
@@ -210,14 +212,16 @@ void record_refund(OrderChange& change, Refund refund) {
   const Order::Payment& payment = change.payment();
   const bool moves_money = refund.amount != Money{};
   const Books books = payment.books.value_or(Books{});
+  const bool is_sellers = refund.origin == Refund::Origin::seller && !refund.attempt;
+  const bool is_advanced = books.is_advanced && !is_sellers;
   // After a bounce or a separate reversal, the seller's share may be with the shop already. A
   // refusal may mean that the seller's balance is short. The transfer is then reversed on its own.
-  refund.reverses_transfer =
-      moves_money && !payment.terms.destination.empty() && payment.reversed == Money{} &&
-      !has_refund_in(payment, Refund::Status::failed) && !books.is_advanced &&
-      books.credited == Money{} && books.covers.empty() && !books.resale;
+  refund.reverses_transfer = moves_money && !payment.terms.destination.empty() &&
+                             payment.reversed == Money{} &&
+                             !has_refund_in(payment, Refund::Status::failed) && !is_advanced &&
+                             books.credited == Money{} && books.covers.empty() && !books.resale;
   if (!moves_money) refund.status = Refund::Status::succeeded;
-  if (moves_money && payment.books && !refund.reverses_transfer && !books.is_advanced &&
+  if (moves_money && payment.books && !refund.reverses_transfer && !is_advanced &&
       refund.origin != Refund::Origin::shop_operator) {
     OrderChange trial{change.order(), payment.id, change.now()};
     trial.record<Order::RefundChanged>(refund);
@@ -225,6 +229,7 @@ void record_refund(OrderChange& change, Refund refund) {
       refund.awaits_cover = true;
   }
   change.record<Order::RefundChanged>(std::move(refund));
+  if (books.needs_review) fail_uncovered_requests(change);  // nothing would cover it
   if (!moves_money) take_back_tickets(change);
 }
 
@@ -240,12 +245,18 @@ void take_back_tickets(OrderChange& change, bool relists) {
   const bool to_reseller =
       payment.books && resale && resale->by_payout && !change.order().is_called_off;
   for (const LineItem& item : change.order().items()) {
-    const auto refund = std::find_if(
-        payment.refunds.begin(), payment.refunds.end(),
-        [&](const Refund& each) { return is_accepted(each) && each.names(item.ticket); });
+    const auto refund =
+        std::find_if(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& each) {
+          // The gateway may report a refund as returned before it was seen accepted.
+          const bool counts = is_accepted(each) || (payment.books && each.has_bounced());
+          return counts && each.names(item.ticket);
+        });
     const bool is_refunded = refund != payment.refunds.end();
     if (change.order().find_resale(item.ticket)) continue;
-    if (change.order().find_return(item.ticket) || !(is_refunded || all_returned)) continue;
+    // A resale that was voided is still undone once its money has gone back.
+    const TicketReturn* earlier = change.order().find_return(item.ticket);
+    if ((earlier && !(to_reseller && earlier->void_reason)) || !(is_refunded || all_returned))
+      continue;
     TicketReturn returned{item.ticket, !to_reseller && (is_refunded ? refund->relist : relists),
                           next_return_time(change)};
     if (to_reseller) returned.to_reseller = true;
@@ -301,7 +312,11 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
   if (request.by_operator) refund.origin = Refund::Origin::shop_operator;
   if (request.by_holder) refund.origin = Refund::Origin::holder;
   if (request.amount) {
-    const Money most{refundable(order, *payment).minor - unsent_debt(order, *payment).minor};
+    Money most{refundable(order, *payment).minor - unsent_debt(order, *payment).minor};
+    for (const LineItem& item : items)  // the resale has paid the buyer for it
+      if (const TicketResale* resale = order.find_resale(item.ticket);
+          resale && resale->by_payout && !request.by_operator)
+        most.minor -= item.price.minor;
     if (request.by_holder) return reject(Rejection::not_owner);
     if (*request.amount <= Money{} || *request.amount > most)
       return reject(Rejection::refund_too_large);
@@ -370,14 +385,7 @@ std::vector<Order::Event> refund_called_off(const Order::State& order, TimeMs no
 Order::Decision settle_owed_refund(const Order::State& order,
                                    const Order::OperatorSettled& verdict) {
   OrderChange change{order, verdict.payment, verdict.at};
-  // A refund that waits for the payee's money was never sent, so this payment replaces it.
-  for (Refund refund : std::vector<Refund>{change.payment().refunds}) {
-    if (!refund.awaits_cover) continue;
-    refund.awaits_cover.reset();
-    refund.status = Refund::Status::failed;
-    refund.failure = refund_not_covered;
-    change.record<Order::RefundChanged>(std::move(refund));
-  }
+  withdraw_waiting_refunds(change);
   const auto& refunds = change.payment().refunds;
   const Money owed = unsent_debt(change.order(), change.payment());
   if (owed == Money{} && !refunds.empty() && refunds.back().origin == Refund::Origin::manual)

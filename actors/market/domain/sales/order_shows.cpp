@@ -65,7 +65,8 @@ Order::TellSeats Order::outcome_for_seats(const State& state) {
 void add_ticket_reminders(const Order::State& order, std::vector<Reminder>& out) {
   if (!order.show) {
     const TicketReturn* returned = order.find_return(order.ticket.id);
-    const bool is_told = returned && !returned->to_reseller && !order.find_resale(order.ticket.id);
+    if (returned && returned->to_reseller) return;  // clearing tells the ticket
+    const bool is_told = returned && !order.find_resale(order.ticket.id);
     if (order.resold.empty() || is_told)
       out.push_back({ReminderName::tell_ticket, Order::outcome_for_ticket(order).ended_at});
     return;

@@ -1,6 +1,7 @@
 #include "actors/market/domain/sales/seller.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace usher {
 namespace seller_rules {
@@ -31,17 +32,26 @@ PayoutStep offset_step(const PayeeStanding& standing) {
 
 std::optional<PayoutStep> reversal_step(const Payouts& payouts, const PayeeStanding& standing) {
   std::int64_t missing = -standing.payable.minor;
-  for (const PayeeDebt& debt : standing.debts)
-    if (!debt.is_direct) missing += debt.amount.minor;
+  std::int64_t least = 0;
+  for (const PayeeDebt& debt : standing.debts) {
+    if (debt.is_direct) continue;
+    missing += debt.amount.minor;
+    if (least == 0) least = missing;
+  }
   if (missing <= 0) return std::nullopt;
-  missing += (standing.unit - missing % standing.unit) % standing.unit;
+  if (least == 0) least = missing;
+  const auto in_units = [unit = standing.unit](std::int64_t amount) {
+    return amount + (unit - amount % unit) % unit;
+  };
+  missing = std::clamp(payouts.reversal_max.value_or(Money{missing}).minor, least, missing);
   for (auto each = payouts.transfers.rbegin(); each != payouts.transfers.rend(); ++each) {
     const std::int64_t left = each->amount.minor - each->reversed.minor;
     if (each->mode == standing.mode && left > 0)
       return PayoutStep{.kind = PayoutStep::Kind::reversal,
                         .mode = standing.mode,
-                        .amount = {std::min(left, missing)},
-                        .reverses = *each};
+                        .amount = {std::min(left, in_units(missing))},
+                        .reverses = *each,
+                        .least = {std::min(left, in_units(least))}};
   }
   return std::nullopt;
 }
@@ -113,9 +123,16 @@ void apply(Payouts& payouts, const Seller::TransferChanged& e) {
 }
 
 void apply(Payouts& payouts, const Seller::StepFinished& e) {
-  const bool is_offset = payouts.step && payouts.step->kind == PayoutStep::Kind::offset;
-  payouts.step.reset();
-  if (is_offset) return;
+  const PayoutStep step = std::exchange(payouts.step, std::nullopt).value_or(PayoutStep{});
+  if (step.kind == PayoutStep::Kind::offset) return;
+  const bool is_refused = !e.refusal.empty();
+  // The gateway reverses all or nothing, and a part may cover some of the debts.
+  if (is_refused && step.reverses && step.amount > step.least) {
+    payouts.reversal_max = Money{step.amount.minor / 2};
+    payouts.refused_at = 0;
+    return;
+  }
+  if (is_refused || !step.reverses) payouts.reversal_max.reset();
   payouts.refusals = e.refusal.empty() ? 0 : payouts.refusals + 1;
   payouts.refused_at = e.at;
   payouts.refusal = e.refusal;

@@ -72,6 +72,7 @@ struct PayoutStep {
   Money amount = {};
   std::vector<PayeeDebt> offsets = {};
   std::optional<Transfer> reverses = {};  // as it was before
+  Money least = {};                       // of a reversal: less would pay no debt
   bool operator==(const PayoutStep&) const = default;
 };
 constexpr PayoutStep::Kind last_of(PayoutStep::Kind) { return PayoutStep::Kind::transfer; }
@@ -83,6 +84,7 @@ struct Payouts {
   std::uint64_t refusals = 0;            // in a row
   TimeMs refused_at = 0;
   std::string refusal = {};
+  std::optional<Money> reversal_max = {};  // the payee did not have twice as much
   bool operator==(const Payouts&) const = default;
 };
 

@@ -330,7 +330,7 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Restrict& wan
 }
 
 Ticket::Decision decide(const Ticket::State& ticket, const Ticket::UndoResale& undo, TimeMs) {
-  if (!ticket.valid_code()) return reject(Rejection::ticket_void);
+  if (!ticket.sale() || ticket.called_off) return reject(Rejection::ticket_void);
   if (ticket.resales.empty() || ticket.resales.back().to != ticket.sale()->order)
     return reject(Rejection::not_found);
   if (ticket.admission) return reject(Rejection::ticket_used);

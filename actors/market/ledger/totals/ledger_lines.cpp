@@ -21,6 +21,7 @@ std::optional<EntryCause> cause_of(const Record& record) {
     case RecordType::order_refund_due:
       return EntryCause::payment;
     case RecordType::order_refunded:
+    case RecordType::order_refund_refused:
     case RecordType::order_refund_changed:
     case RecordType::order_ticket_returned:
       return EntryCause::refund;

@@ -19,6 +19,13 @@ struct MonthTotals {
   std::vector<Posting> other = {};  // late money, payouts and the gateway's costs
 };
 
+// What one shard has posted for a payee.
+struct PayeeBalance {
+  UserId payee;
+  Money payable;
+  Money receivable;
+};
+
 // Several months added up.
 struct LedgerSums {
   std::int64_t count = 0;

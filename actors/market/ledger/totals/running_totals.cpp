@@ -106,11 +106,13 @@ Answered<std::vector<MonthTotals>> RunningTotals::months_of(ShardNumber shard,
   return read(shard, [&](const Followed& followed) { return followed.totals.months_of(payee); });
 }
 
-Answered<std::vector<UserId>> RunningTotals::unpaid_payees(ShardNumber shard,
-                                                           const std::string& after,
-                                                           std::size_t limit) {
-  return read(
-      shard, [&](const Followed& followed) { return followed.totals.unpaid_payees(after, limit); });
+Answered<std::vector<PayeeBalance>> RunningTotals::unpaid_payees(ShardNumber shard,
+                                                                 PaymentMode mode,
+                                                                 const std::string& after,
+                                                                 std::size_t limit) {
+  return read(shard, [&](const Followed& followed) {
+    return followed.totals.unpaid_payees(mode, after, limit);
+  });
 }
 
 Answered<std::vector<OrderId>> RunningTotals::unopened_orders(ShardNumber shard,

@@ -28,9 +28,10 @@ class RunningTotals {
 
   [[nodiscard]] Answered<std::vector<MonthTotals>> months_of(ShardNumber shard,
                                                              const UserId* payee);
-  [[nodiscard]] Answered<std::vector<UserId>> unpaid_payees(ShardNumber shard,
-                                                            const std::string& after,
-                                                            std::size_t limit);
+  [[nodiscard]] Answered<std::vector<PayeeBalance>> unpaid_payees(ShardNumber shard,
+                                                                  PaymentMode mode,
+                                                                  const std::string& after,
+                                                                  std::size_t limit);
   // Orders that an earlier release took money for. The totals include their opening balances.
   [[nodiscard]] Answered<std::vector<OrderId>> unopened_orders(ShardNumber shard,
                                                                std::size_t limit);

@@ -76,17 +76,18 @@ std::vector<MonthTotals> ShardTotals::months_of(const UserId* payee) const {
   return found;
 }
 
-std::vector<UserId> ShardTotals::unpaid_payees(const std::string& after, std::size_t limit) const {
-  std::vector<UserId> found;
+std::vector<PayeeBalance> ShardTotals::unpaid_payees(PaymentMode mode, const std::string& after,
+                                                     std::size_t limit) const {
+  std::vector<PayeeBalance> found;
   for (auto payee = payees_.upper_bound(after); payee != payees_.end() && found.size() < limit;
        ++payee) {
-    const auto has_balance = [](const Months::value_type& each) {
-      const auto& [count, sales, other] = each.second;
-      return sales[LedgerAccount::payable] != 0 || other[LedgerAccount::payable] != 0 ||
-             sales[LedgerAccount::receivable] != 0 || other[LedgerAccount::receivable] != 0;
-    };
-    if (std::any_of(payee->second.begin(), payee->second.end(), has_balance))
-      found.push_back({payee->first});
+    Balances sum;
+    for (const auto& [key, month] : payee->second)
+      for (const auto account : {LedgerAccount::payable, LedgerAccount::receivable})
+        if (key.second == mode) sum.add(account, month.sales[account] + month.other[account]);
+    if (sum != Balances{})
+      found.push_back(
+          {{payee->first}, {sum[LedgerAccount::payable]}, {sum[LedgerAccount::receivable]}});
   }
   return found;
 }

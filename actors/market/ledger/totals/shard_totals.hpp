@@ -23,8 +23,8 @@ class ShardTotals {
   // Of the whole shop if `payee` is null.
   [[nodiscard]] std::vector<MonthTotals> months_of(const UserId* payee) const;
   // Those after `after` with a payable or a receivable balance here, in order.
-  [[nodiscard]] std::vector<UserId> unpaid_payees(const std::string& after,
-                                                  std::size_t limit) const;
+  [[nodiscard]] std::vector<PayeeBalance> unpaid_payees(PaymentMode mode, const std::string& after,
+                                                        std::size_t limit) const;
   [[nodiscard]] ShowSales sales_of(const ShowId& show, bool counts_tests) const;
   [[nodiscard]] std::size_t bytes() const;  // an estimate
 

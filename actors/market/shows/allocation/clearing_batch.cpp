@@ -154,7 +154,8 @@ Answered<void> ClearingBatch::request_refund(const OrderId& id, Order::RequestRe
 bool ClearingBatch::undo_unpaid_resales(const TicketId& id) {
   for (;;) {
     const TicketState now = ticket(id);
-    if (!now->valid_code() || now->resales.empty() || now->resales.back().to != now->sale()->order)
+    if (!now->sale() || now->called_off || now->resales.empty() ||
+        now->resales.back().to != now->sale()->order)
       return true;
     const Ticket::Resold link = now->resales.back();
     const OrderState last = order(link.to);
