@@ -135,6 +135,8 @@ test('two shows sell with a resale and a dispute, one is cancelled, the other is
   // The single ticket's 79.80 is released by itself. The shows' 95 + 190 + 114 and Ann's 57 are held.
   await expect.poll(() => balanceOf(sellerApi)).toEqual({ held: 399, due: 79.8, paid: 0, debt: 0 });
   expect(await balanceOf(annApi)).toEqual({ held: 57, due: 0, paid: 0, debt: 0 });
+  expect(await shop.operator.ok('GET', '/api/admin/ledger')).toMatchObject({ books: [{ mode: 'live', gateway: 564, held: 456, due: 79.8, commission: 28.2 }] });
+  expect(await shop.operator.ok('GET', '/api/admin/ledger/held')).toMatchObject([95, 57, 76, 38, 190].map((held) => ({ held, nearsLimit: false })));
   expect([sellerAccount, annAccount].map(received)).toEqual([0, 0]);
 
   // Ann charges her gala ticket back. The operator sees the deadline, and her resale covers 57 of the loss.

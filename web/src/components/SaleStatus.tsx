@@ -18,7 +18,7 @@ export function SaleStatus({ sale, isBuyer = false }: { sale: Sale; isBuyer?: bo
   const currency = useCurrency();
   const refunds = sale.refunds.filter((...each) => !isSuperseded(...each));
   const voided = sale.items.filter(({ voidReason }) => voidReason !== undefined);
-  const undone = sale.items.some(({ toReseller }) => toReseller) ? saleTexts.undone : isBuyer && sale.items.some(({ resaleUndone }) => resaleUndone) && saleTexts.cameBack;
+  const undone = sale.items.some(({ toReseller }) => toReseller) ? saleTexts.undone : isBuyer && sale.items.some(({ resaleUndone, status }) => resaleUndone && status === 'valid') && saleTexts.cameBack;
   return (
     <ul className={css.states} aria-live="polite">
       {sale.test && <li>{saleTexts.test}</li>}

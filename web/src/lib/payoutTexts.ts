@@ -7,7 +7,7 @@ export const payoutTexts = {
   emptyBody: 'A sale appears here when its buyer has paid.',
   live: 'Totals',
   test: 'Test totals (no real money)',
-  amounts: { sales: 'Sales', fees: 'Fees', refunds: 'Refunds', disputes: 'Chargebacks', owed: 'Owed to buyers', net: 'Net' },
+  amounts: { sales: 'Sales', fees: 'Fees', refunds: 'Refunds', disputes: 'Chargebacks', owed: 'Owed to buyers', covered: 'Resale cover', net: 'Net' },
   order: (id: string): string => `Order ${id}`,
   unpaid: 'This order has not been paid.',
   ticket: { void: 'Ticket voided', relisted: 'Ticket back on sale', resold: 'Ticket resold' },

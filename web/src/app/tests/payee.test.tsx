@@ -55,9 +55,9 @@ test('the balance keeps test money apart, and lists the transfers', async () => 
 });
 
 test('a debt and a refused payout are explained', async () => {
-  hasBalance({ live: { ...no_balance, paid: 95, debt: 95 }, refusal: { reason: 'balance_insufficient', at, count: 2 } });
+  hasBalance({ live: { ...no_balance, paid: 95, debt: 95 }, refusal: { reason: 'The balance is too low.', at, count: 2 } });
   open();
-  for (const text of ['You owe the shop $95.00', 'Stripe refused the last payout or reversal', `${time}: balance insufficient`]) await screen.findByText(text);
+  for (const text of ['You owe the shop $95.00', 'Stripe refused the last payout or reversal', `${time}: The balance is too low.`]) await screen.findByText(text);
 });
 
 test('a shop without payouts shows no balance', async () => {
@@ -70,6 +70,15 @@ test('the link to the dashboard is fetched when it is wanted', async () => {
   answer(server, 'POST /api/seller/dashboard', { url: '#dashboard' }, 201);
   await open().click(await button('Open your Stripe dashboard'));
   await vi.waitFor(() => expect(window.location.hash).toBe('#dashboard'));
+});
+
+test('the totals add up when a resale has covered a chargeback', async () => {
+  sold();
+  const plain = { ...no_sales, count: 1, sales: 0.3, fees: 0.1, net: 0.2 };
+  answer(server, 'GET /api/seller/totals', { live: { ...plain, sales: 100, fees: 2.85, disputes: 100, net: 54.15 }, test: plain });
+  open();
+  expect(await screen.findByRole('region', { name: 'Totals' })).toHaveTextContent('Chargebacks$100.00Resale cover$57.00Net$54.15');
+  expect(screen.getByRole('region', { name: /^Test totals/ })).not.toHaveTextContent('Resale cover');
 });
 
 test('statements start with the latest month, and leave out the columns without amounts', async () => {

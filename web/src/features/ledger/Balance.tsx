@@ -34,7 +34,7 @@ function OwnBalance(): ReactNode {
         {payouts !== 'off' && <p className={css.small}>{payouts === 'held' ? words.held(durationText(payoutDelayMs)) : words.direct}</p>}
         {refusal && (
           <Notice tone="wait" title={words.refused}>
-            <p>{words.refusal(when(refusal.at), refusal.reason.replaceAll('_', ' '))}</p>
+            <p>{words.refusal(when(refusal.at), refusal.reason)}</p>
             <p>{words.refusedBody}</p>
           </Notice>
         )}

@@ -18,7 +18,8 @@ interface Props {
 }
 
 export function SaleCard({ sale, operatorToken }: Props): ReactNode {
-  const { total, fee = 0, refunded, disputed, owed, net = 0 } = sale;
+  const { total, fee = 0, refunded, disputed, owed, net = 0, payout } = sale;
+  const covered = payout ? payout.covered - payout.withheld : 0;
   const isPaid = sale.orderStatus === 'complete';
   const { notCovered } = payoutTexts.refund;
   // A new refund or a lost ticket closes the forms.
@@ -35,7 +36,7 @@ export function SaleCard({ sale, operatorToken }: Props): ReactNode {
         {sale.show && <p>{occasionText(sale.show)}</p>}
         <p className={css.meta}>{`${formatDateTime(new Date(sale.createdAt))} · ${payoutTexts.order(sale.orderId)}`}</p>
       </header>
-      {isPaid ? <Amounts amounts={{ sales: total, fees: fee, refunds: refunded, disputes: disputed, owed, net }} /> : <p>{payoutTexts.unpaid}</p>}
+      {isPaid ? <Amounts amounts={{ sales: total, fees: fee, refunds: refunded, disputes: disputed, owed, covered, net }} /> : <p>{payoutTexts.unpaid}</p>}
       <Proceeds sale={sale} />
       <SaleStatus sale={sale} />
       {isNotCovered(sale.refunds.at(-1)) && (

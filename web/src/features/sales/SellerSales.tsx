@@ -3,8 +3,8 @@ import type { ReactNode } from 'react';
 import { Button } from '@/components/Button';
 import { Empty, LoadFailure, Section, TicketSkeletons } from '@/components/Page';
 import { payoutTexts } from '@/lib/payoutTexts';
-import type { Sale } from '@/lib/schema';
-import { useConfig } from '@/lib/session';
+import type { Sale, SellerTotals } from '@/lib/schema';
+import { useConfig, useCurrency } from '@/lib/session';
 import { texts } from '@/lib/texts';
 import { Amounts } from './Amounts';
 import { rowsOf, useSales, useTotals } from './api';
@@ -36,13 +36,19 @@ export function SellerSales({ children }: { children?: ReactNode }): ReactNode {
   );
 }
 
+/** What resales have covered of chargebacks is in the net amount, but has no total of its own. */
+function coverIn({ sales, fees, refunds, disputes, owed, net }: SellerTotals['live'], decimals: number): number {
+  return Number((net + fees + refunds + disputes + owed - sales).toFixed(decimals));
+}
+
 function Totals({ shown }: { shown: Sale[] }): ReactNode {
+  const { decimals } = useCurrency();
   const { data: totals, failureReason, refetch } = useTotals(shown);
   if (!totals) return failureReason && <LoadFailure error={failureReason} retry={() => void refetch()} />;
   const modes = (['live', 'test'] as const).filter((mode) => totals[mode].count > 0);
   return modes.map((mode) => (
     <Section key={mode} title={payoutTexts[mode]}>
-      <Amounts large amounts={totals[mode]} />
+      <Amounts large amounts={{ ...totals[mode], covered: coverIn(totals[mode], decimals) }} />
     </Section>
   ));
 }
