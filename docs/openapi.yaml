@@ -1196,6 +1196,7 @@ paths:
         - `tok_pendingRefund`, `tok_refundFail`: paid; a refund stays pending for some seconds, and
           then succeeds or fails.
         - `tok_createDispute`, `tok_lostDispute`: paid, with an open or a lost dispute.
+        - `tok_laterDispute`: paid; the next sync by the seller or the operator finds a lost dispute.
 
         Each also works as a `paymentMethod`, such as `pm_card_visa`.
       security: [{session: []}, {bearer: []}]

@@ -74,9 +74,7 @@ struct Bookkeeper::Work {
         log::warn("a payout run did not finish; the next one continues it");
       is_done = is_done && settled;
     }
-    // The count reads every payee, so it follows the payouts unless the operator starts those.
-    const bool counts = settles || work->payout_every_ms == 0 || work->refused_payees > 0;
-    if (work->has_payees && counts && !work->is_stopped) {
+    if (work->has_payees && !work->is_stopped) {
       const auto refused = co_await count_refused_payees(work->call);
       if (refused) work->refused_payees = *refused;
       is_done = is_done && refused;

@@ -91,8 +91,7 @@ ErrorAnswer answer_to(Rejection rejection) {
     case Rejection::ticket_not_in_order:
       return {400, code::invalid_refund, "A ticket is not part of this order"};
     case Rejection::payment_disputed:
-      return {400, code::payment_disputed,
-              "A disputed payment cannot be refunded, and its tickets cannot be resold"};
+      return {400, code::payment_disputed, "A disputed payment cannot be refunded"};
     case Rejection::too_many_refunds:
       return {400, code::too_many_refunds, "Too many refunds were attempted for this payment"};
     case Rejection::seller_not_ready:
