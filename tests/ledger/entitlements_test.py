@@ -111,8 +111,8 @@ class WithPayouts:
     def test_only_the_last_sale_can_be_refunded(self):
         first, _ = self.resale()
         refunds = f"orders/{first['orderId']}/refunds"
-        self.assertEqual([self.seller.tries("POST", refunds), self.seller.tries("POST", refunds, amount=1)],
-                         ["400 already_refunded", "400 refund_too_large"])
+        self.assertEqual(self.seller.tries("POST", refunds), "400 already_refunded")
+        self.assertEqual(self.seller.tries("POST", refunds, amount=1), "400 refund_too_large")
         self.assert_results(-43, -60, 95, 8)
 
     def test_refunds_undo_a_chain_of_resales_one_by_one(self):
@@ -139,6 +139,14 @@ class WithoutPayouts(LedgerShop):
         [first] = self.book(self.ann)
         self.resell(first, self.ann, self.ben, 60)
         self.assert_results(-40, -60, 100, 0)
+
+    def test_a_resale_price_is_at_most_what_is_left_to_refund(self):
+        [first] = self.book(self.ann)
+        self.seller.does("POST", f"orders/{first['orderId']}/refunds", amount=30)
+        self.assertEqual(self.ann.tries("POST", f"tickets/{first['id']}/resale", price=70.01),
+                         "400 resale_price_too_high")
+        self.resell(first, self.ann, self.ben, 70)
+        self.assert_results(0, -70, 70, 0)
 
     def test_a_refunded_resale_returns_the_ticket_to_the_seller(self):
         [first] = self.book(self.ann)

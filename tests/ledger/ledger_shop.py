@@ -95,6 +95,9 @@ class LedgerShop(SharedShop):
         return [row for row in self.operator.does("GET", f"admin/ledger/{name}?limit=200")
                 if row["orderId"] == ticket["orderId"]]
 
+    def debts(self, ticket, *names):
+        return [[row[name] for name in names] for row in self.listed("debts", ticket)]
+
     def result_of(self, person):
         """What the person's card has paid and received, plus their proceeds, paid out or not."""
         total = 0
@@ -106,7 +109,8 @@ class LedgerShop(SharedShop):
         if "payments.connect" not in self.settings:
             return round(total + person.does("GET", "seller/totals")["test"]["net"], 2)
         balance = person.does("GET", "seller/balance")["test"]
-        return round(total + balance["held"] + balance["due"] + balance["paid"] - balance["debt"], 2)
+        proceeds = balance["held"] + balance["due"] + balance["paid"] - balance["debt"]
+        return round(total + proceeds, 2)
 
     def assert_results(self, ann, ben, seller, shop):
         def results():

@@ -1,4 +1,5 @@
 """Proceeds are held until they are due, and a payee's debts are collected before any transfer."""
+import re
 import unittest
 
 from ledger_shop import HELD, LedgerShop, together
@@ -13,6 +14,9 @@ class Holding(LedgerShop):
         return [(each["amount"], each["reversed"])
                 for each in payee.does("GET", "seller/balance")["transfers"]]
 
+    def release_of(self, ticket):
+        return self.sale(ticket)["payout"]["releaseAt"]
+
     def test_proceeds_are_held_until_three_days_after_the_show(self):
         ticket, _ = self.book(self.ann, 2)
         self.run_payouts()
@@ -25,14 +29,14 @@ class Holding(LedgerShop):
         [first] = self.book(self.ann)
         second = self.resell(first, self.ann, self.ben, 60)
         self.seller.does("PUT", f"shows/{self.show}", startsAt="2037-07-14T19:30")
-        self.settles_at(lambda: [self.sale(each)["payout"]["releaseAt"] for each in (first, second)],
+        self.settles_at(lambda: [self.release_of(first), self.release_of(second)],
                         ["2037-07-17T17:00:00.000Z"] * 2)
 
     def test_a_seller_cannot_get_the_money_sooner_by_moving_the_show_into_the_past(self):
         [ticket] = self.book(self.ann)
         self.seller.does("PUT", f"shows/{self.show}", startsAt=PAST)
         self.only_mail(self.ann, "Changed")
-        self.assertEqual(self.sale(ticket)["payout"]["releaseAt"], "2037-06-17T17:00:00.000Z")
+        self.assertEqual(self.release_of(ticket), "2037-06-17T17:00:00.000Z")
 
     def test_held_money_refunds_every_buyer_of_a_cancelled_show(self):
         self.book(self.ann, 3)
@@ -49,7 +53,8 @@ class Holding(LedgerShop):
             self.assertEqual([self.seller.tries("POST", path, instruction="release", reason="mine"),
                               self.operator.tries("POST", path, instruction="release"),
                               self.operator.tries("POST", path, instruction="keep", reason="no")],
-                             ["401 not_authorized", "400 reason_required", "400 invalid_instruction"])
+                             ["401 not_authorized", "400 reason_required",
+                              "400 invalid_instruction"])
         self.instruct(ticket, "release")
         self.assertEqual(self.balance(self.seller), {"held": 95, "due": 95})
         self.assertEqual(self.audit_of(ticket["orderId"]), [("release_payout", "agreed")])
@@ -100,8 +105,8 @@ class Holding(LedgerShop):
         [ticket] = self.book(self.ann)
         self.pay_out_show()
         self.cancel_show()
-        self.settles_at(lambda: [(row["owed"], row["payeeDebt"], row["awaitsCover"])
-                                 for row in self.listed("debts", ticket)], [(100, 95, True)])
+        self.settles_at(lambda: self.debts(ticket, "owed", "payeeDebt", "awaitsCover"),
+                        [[100, 95, True]])
         self.assertEqual(self.ann.refunded(ticket), 0)
         return ticket
 
@@ -123,8 +128,7 @@ class Holding(LedgerShop):
     def test_the_operator_can_advance_a_refund_and_the_seller_still_owes_it(self):
         ticket = self.cancel_after_the_payout()
         self.instruct(ticket, "pay")
-        self.settles_at(lambda: [(row["owed"], row["advanced"]) for row in self.listed("debts", ticket)],
-                        [(0, 95)])
+        self.settles_at(lambda: self.debts(ticket, "owed", "advanced"), [[0, 95]])
         self.assertEqual(self.balance(self.seller), {"paid": 95, "debt": 95})
         self.run_payouts()
         self.assertEqual(self.balance(self.seller), {})
@@ -148,7 +152,20 @@ class Holding(LedgerShop):
 
 
 class WhenDue(LedgerShop):
-    settings = HELD | {"payments.payout_delay": "1s", "payments.payout_every": "1s"}
+    settings = HELD | {"payments.payout_delay": "1s", "payments.payout_every": "1s",
+                       "payments.holding_limit": "2s"}
+
+    def metric(self, name):
+        return float(re.search(rf"(?m)^usher_{name} (\S+)", self.node.get("/metrics").text)[1])
+
+    def test_the_operator_is_warned_of_disputes_debts_and_the_holding_limit(self):
+        [ticket] = self.book(self.ann, card="createDispute")
+        self.settles_at(lambda: [row["nearsLimit"] for row in self.listed("held", ticket)], [True])
+        self.settles_at(lambda: self.metric("held_near_limit") > 0, True)
+        self.assertEqual(self.balance(self.seller), {"held": 95})
+        self.cancel_show()
+        self.settles_at(lambda: self.metric("ledger_owed"), 100)
+        self.assertEqual(self.metric("disputes_open"), 1)
 
     def test_a_standalone_sale_is_paid_out_after_the_delay_also_after_a_crash(self):
         self.buy_listing(self.ann)

@@ -3,14 +3,13 @@ import unittest
 from functools import partial
 
 from ledger_shop import DIRECT, HELD, LedgerShop, together
-from person import outcome
 
 RACES = 12
 
 
 class Refunding(LedgerShop):
     def refund(self, ticket, by=None, **body):
-        return outcome((by or self.seller).call("POST", f"orders/{ticket['orderId']}/refunds", **body))
+        return (by or self.seller).tries("POST", f"orders/{ticket['orderId']}/refunds", **body)
 
     def void(self, ticket, by=None, **body):
         return (by or self.seller).tries("POST", f"orders/{ticket['orderId']}/void", **body)
@@ -92,8 +91,7 @@ class Debts(Refunding):
     def bounced(self):
         [ticket] = self.book(self.ann, card="refundFail")
         self.seller.refund(ticket)
-        self.settles_at(lambda: [(row["owed"], row["refundStatus"]) for row in self.listed("debts", ticket)],
-                        [(100, "failed")])
+        self.settles_at(lambda: self.debts(ticket, "owed", "refundStatus"), [[100, "failed"]])
         return ticket
 
     def test_the_operator_has_a_bounced_refund_sent_again(self):
@@ -105,8 +103,9 @@ class Debts(Refunding):
 
     def test_the_operator_records_that_a_debt_was_paid_in_another_way(self):
         ticket = self.bounced()
+        payment = self.sale(ticket)["payment"]["id"]
         self.program.run("settle", "--node", f"http://127.0.0.1:{self.node.port}",
-                         "--order", ticket["orderId"], "--payment", self.sale(ticket)["payment"]["id"],
+                         "--order", ticket["orderId"], "--payment", payment,
                          "--verdict", "refunded", "--note", "by bank transfer")
         self.assertEqual(self.amounts(ticket, "owed", "refunded"), [0, 100])
         accounts = {each["account"]: each["amount"] for each in self.books()["accounts"]}
@@ -123,14 +122,15 @@ class Debts(Refunding):
     def test_a_dispute_is_listed_and_its_seller_is_told_once(self):
         [ticket] = self.book(self.ann, card="createDispute")
         self.seller.does("POST", f"orders/{ticket['orderId']}/payment/sync")
-        self.assertEqual([(row["status"], row["amount"], row["payeeId"])
-                          for row in self.listed("disputes", ticket)], [("open", 100, self.seller.id)])
+        [row] = self.listed("disputes", ticket)
+        self.assertEqual([row["status"], row["amount"], row["payeeId"]],
+                         ["open", 100, self.seller.id])
         self.assertIn("100.00", self.only_mail(self.seller, "Payment disputed").text)
 
     def test_a_cancelled_show_owes_a_disputed_payment_until_the_dispute_ends(self):
         [ticket] = self.book(self.ann, card="createDispute")
         self.cancel_show()
-        self.settles_at(lambda: [row["owed"] for row in self.listed("debts", ticket)], [100])
+        self.settles_at(lambda: self.debts(ticket, "owed"), [[100]])
         self.assertEqual(self.sale(ticket)["refunds"], [])
 
 

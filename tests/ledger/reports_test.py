@@ -101,15 +101,16 @@ class Reports(LedgerShop):
         rows = rows_of(self.seller.call("GET", f"shows/{self.show}/sales.csv").text)
         columns = ("ticket", "order", "buyer", "price", "status", "resale", "test")
         self.assertEqual([[row[name].removeprefix("'") for name in columns] for row in rows], [
-            [first["id"], first["orderId"], self.ann.id, "100.00", "resold", "no", "yes"],
-            [first["id"], second["orderId"], self.ben.id, "60.00", "sold", "yes", "yes"],
-            [voided["id"], first["orderId"], self.ann.id, "100.00", "void", "no", "yes"]])
+            [first["id"], first["orderId"], self.ann.id, "100", "resold", "no", "yes"],
+            [first["id"], second["orderId"], self.ben.id, "60", "sold", "yes", "yes"],
+            [voided["id"], first["orderId"], self.ann.id, "100", "void", "no", "yes"]])
 
     def test_a_new_order_is_published_with_its_total_and_lines(self):
         tickets = self.book(self.ann, 3)
         [created] = self.events(self.ann, "order:created")
-        self.assertEqual([created["total"], created["showId"], created["lines"]],
-                         [300, self.show, [{"ticketId": each["id"], "price": 100} for each in tickets]])
+        self.assertEqual([created["total"], created["showId"]], [300, self.show])
+        self.assertEqual(created["lines"],
+                         [{"ticketId": each["id"], "price": 100} for each in tickets])
 
     def test_refunds_disputes_and_payouts_are_published_to_those_concerned(self):
         refunded, _ = self.book(self.ann, 2)
@@ -118,10 +119,12 @@ class Reports(LedgerShop):
         self.pay_out_show()
         self.assertEqual([(each["status"], each["amount"], each["ticketIds"], each["test"])
                           for each in self.events(self.ann, "refund:updated")],
-                         [(status, 100, [refunded["id"]], True) for status in ("requested", "succeeded")])
-        self.assertEqual([each["status"] for each in self.events(self.ann, "dispute:updated")], ["open"])
-        self.assertEqual([(each["userId"], each["amount"])
-                          for each in self.events(self.seller, "payout:updated")], [(self.seller.id, 95)])
+                         [(status, 100, [refunded["id"]], True)
+                          for status in ("requested", "succeeded")])
+        [dispute] = self.events(self.ann, "dispute:updated")
+        self.assertEqual([dispute["status"], dispute["amount"]], ["open", 100])
+        [payout] = self.events(self.seller, "payout:updated")
+        self.assertEqual([payout["userId"], payout["amount"]], [self.seller.id, 95])
         for person in (self.ben, self.visitor):
             self.assertEqual(self.events(person, "refund:*,dispute:*,payout:*"), [])
 
@@ -129,8 +132,8 @@ class Reports(LedgerShop):
         self.book(self.ann)
         self.assertEqual(self.seller.does("GET", "seller/balance")["live"],
                          {"held": 0, "due": 0, "paid": 0, "debt": 0})
-        self.assertEqual([books["mode"] for books in self.operator.does("GET", "admin/ledger")["books"]],
-                         ["sandbox"])
+        [books] = self.operator.does("GET", "admin/ledger")["books"]
+        self.assertEqual(books["mode"], "sandbox")
 
     def test_only_the_operator_reads_the_ledger(self):
         paths = ["ledger", *(f"ledger/{name}" for name in ("debts", "disputes", "held", "entries")),
