@@ -130,8 +130,8 @@ struct PaymentComparison {
       if (std::abs(converted->reversed - wanted) <= std::ssize(payment.refunds)) return;
       reversed.minor = share_of(order.total().minor, converted->reversed, converted->amount);
     }
-    // A refund in flight may have reversed its part already.
-    if (reversed < due || (reversed > due && !is_refunding()))
+    // A refund in flight may or may not have reversed its part.
+    if (reversed != due && !is_refunding())
       report("transfer_mismatch", record.id, "the reversed amount is " + scope.both(reversed, due));
   }
 
