@@ -36,7 +36,7 @@ class PaymentService {
   // If the tickets are refunded already it succeeds, and the order has no refund with this id.
   // Rejections: not_found, not_owner, order_not_paid, ticket_not_in_order, payment_disputed,
   // too_many_refunds, refund_too_large, resale_in_progress. Routes use refund_order
-  // (ledger/books.hpp).
+  // (actors/market/ledger/books.hpp).
   virtual void refund(OrderId order, RefundRequest request, TimeMs deadline,
                       Callback<Seen<Order>> done) = 0;
 
