@@ -27,7 +27,7 @@ MovingCluster::MovingCluster(Seed seed, NodeNumber founders, MoveMutant mutant,
   options_.shard_count = shard_count;
   if (seed % 4 < 2) {  // snapshots arrive in parts
     options_.replicated_log_bytes_max = 16'000;
-    options_.copy_piece_bytes = 400;
+    options_.copy_piece_bytes = tenant ? 8'000 : 400;
   }
   own_gateway_.steady_ms = [this] { return now_ms_; };
   oracle.on_stage = [this](MoveStage stage, ShardNumber shard, NodeNumber node) {

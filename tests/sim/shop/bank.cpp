@@ -30,7 +30,12 @@ void Bank::return_to_card(const Entry& entry, Cents amount) {
 
 GatewayReply Bank::perform(const Order::GatewayCall& call) {
   if (call.endpoint == GatewayEndpoint::create_refund) asked_refunds.insert(call.refund);
-  return ModelGateway::perform(call);
+  // The shop cannot tell a late reversal from a lost one once it no longer wants it. So the model
+  // assumes that a reversal is executed at once or never.
+  is_performing_ = true;
+  GatewayReply reply = ModelGateway::perform(call);
+  is_performing_ = false;
+  return reply;
 }
 
 // A refusal is stored under its idempotency key, as a success is.
@@ -42,6 +47,8 @@ GatewayReport Bank::execute(const Order::GatewayCall& call) {
   const std::string key =
       is_refund ? call.refund.hex()
                 : entry.intent.id + std::to_string(call.payment.books.value().refused_reversals);
+  if (!is_refund && (call.amount <= entry.reversed || !is_performing_))
+    return ReversalReport{entry.reversed};
   if (refused_keys_.contains(key)) return RefusalReport{"refused before"};
   GatewayReport report = RefusalReport{"balance_insufficient"};
   if (is_refund) {

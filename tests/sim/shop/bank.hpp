@@ -85,6 +85,7 @@ class Bank final : public ModelGateway, public GatewayAdmin {
   std::function<TimeMs()> now_;
   Cents shop_ = 0;
   Cents topped_up_ = 0;
+  bool is_performing_ = false;  // otherwise a call is a late one
   std::map<std::string, PayeeAccount> accounts_;
   std::map<OrderId, Cents> cards_;
   std::vector<RefundAt> unfunded_;

@@ -1,6 +1,7 @@
 // Every party's money, and the ledger's account of it, to the cent.
 #include <set>
 
+#include "actors/market/domain/sales/position.hpp"
 #include "actors/market/ledger/payouts.hpp"
 #include "tests/sim/shop/judge.hpp"
 
@@ -87,7 +88,39 @@ Story compare_list(Shop& shop, MoneyList list, std::set<OrderId> missing, Findin
   co_return Done{};
 }
 
+std::string describe_payment(const Order::Payment& payment) {
+  std::string text = "\n  reversed " + std::to_string(payment.reversed.minor);
+  for (const Posting& posting : payment.balances.value_or(std::vector<Posting>{}))
+    text +=
+        ", " + std::string{name_of(posting.account)} + " " + std::to_string(posting.amount.minor);
+  for (const Refund& refund : payment.refunds)
+    text += "\n  refund of " + std::to_string(refund.amount.minor) + " with origin " +
+            std::to_string(static_cast<int>(refund.origin)) + " and status " +
+            std::to_string(static_cast<int>(refund.status)) +
+            (refund.awaits_cover ? ", waiting" : "") +
+            (refund.reverses_transfer ? ", reversing " : " ") + refund.failure;
+  return text;
+}
+
 }  // namespace
+
+Story explain(Shop& shop, Finding& difference) {
+  using enum LedgerAccount;
+  const auto orders = co_await shop.client.call(the_operator, request::all_orders);
+  for (const OrderRow& row : orders.value().rows)
+    for (const Order::Payment& payment : row.state.payments) {
+      if (!shop.bank.captured_at.contains(payment.id)) continue;
+      const Balances posted = balances_of(row.state, payment);
+      const Money reversed = shop.bank.ledger.at(payment.id).reversed;
+      if (posted[owed] == 0 && posted[receivable] == 0 && reversed == reversed_of(payment))
+        continue;
+      Sale& sale = shop.books.sales.at(row.id);
+      difference.what += "\nOrder " + row.id.hex() + " of payee " + sale.payee.text +
+                         ", of which the bank has reversed " + std::to_string(reversed.minor) +
+                         ":" + describe_payment(payment) + shop.notes[sale.first().id];
+    }
+  co_return Done{};
+}
 
 Story compare_ledger(Shop& shop, Finding& difference) {
   using enum LedgerAccount;

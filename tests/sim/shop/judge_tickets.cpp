@@ -168,7 +168,7 @@ void expect_no_reminders(Shop& shop) {
   for (const NodeNumber node : nodes_in(shop.cluster.running())) {
     const Journal& journal = *shop.cluster.at(node).journal;
     for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
-      if (!journal.holds(shard)) continue;
+      if (shop.cluster.leader_of(shard) != node) continue;  // a replica may still be copying
       const auto left = journal.read_reminders(shard, {}, std::numeric_limits<TimeMs>::max(), 1);
       for (const ReminderKey& key : left.value())
         shop.expect(

@@ -47,6 +47,7 @@ Story refund_amount(Shop& shop, Sale& sale);
 Story void_tickets(Shop& shop, Sale& sale);
 Story refund_at_the_door(Shop& shop, Sale& sale);
 Story press_for_debt(Shop& shop, Sale& sale);
+Story resume_refunds(Shop& shop, Sale& sale);  // that the shop has given up
 Story release_early(Shop& shop, Sale& sale);
 Story pay_debt_by_hand(Shop& shop, Sale& sale);
 [[nodiscard]] RefundRequest refund_request(Shop& shop, const Sale& sale,

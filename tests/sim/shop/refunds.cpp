@@ -1,4 +1,6 @@
 // What sellers and the operator give back.
+#include <algorithm>
+
 #include "actors/market/ledger/books.hpp"
 #include "tests/sim/shop/people.hpp"
 
@@ -26,6 +28,14 @@ Story scan_soon(Shop& shop, Seat& seat, RefundId refund, bool& came_late) {
   co_await shop.client.sleep(shop.dice.between(0, 300));
   came_late = shop.bank.asked_refunds.contains(refund) && !seat.is_used;
   co_return co_await scan(shop, seat, seat.codes.back());
+}
+
+Story advance_debt(Shop& shop, Sale& sale) {
+  sale.is_advanced = true;
+  shop.note(sale, "the operator says to pay");
+  shop.count("debt advanced");
+  co_await shop.client.call(the_operator, instruct_order, sale.id, Order::Instruction::pay);
+  co_return Done{};
 }
 
 }  // namespace
@@ -126,10 +136,15 @@ Story press_for_debt(Shop& shop, Sale& sale) {
     co_return co_await ask_for_refund(shop, sale, request, is_granted);
   }
   if (!shop.dice.one_in(3)) co_return Done{};
-  sale.is_advanced = true;
-  shop.note(sale, "the operator says to pay");
-  shop.count("debt advanced");
-  co_await shop.client.call(the_operator, instruct_order, sale.id, Order::Instruction::pay);
+  co_return co_await advance_debt(shop, sale);
+}
+
+Story resume_refunds(Shop& shop, Sale& sale) {
+  constexpr std::ptrdiff_t bounces_max = 3;
+  if (!sale.payment || shop.books.owed_to_buyer(sale) == 0) co_return Done{};
+  const auto& refunds = shop.bank.ledger.at(*sale.payment).refunds;
+  if (std::ranges::count(refunds, Refund::Status::failed, &RefundReport::status) >= bounces_max)
+    co_await advance_debt(shop, sale);
   co_return Done{};
 }
 

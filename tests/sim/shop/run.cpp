@@ -127,6 +127,7 @@ void audit(Shop& shop, bool is_final) {
     if (is_final) compare_parties(shop, difference);
     if (difference.check.empty()) return;
   }
+  await(shop, explain(shop, difference));
   shop.expect(false, difference.check, difference.what);
 }
 
@@ -145,6 +146,7 @@ void remove_obstacles(Shop& shop) {
     }
     await_stories(shop);
   }
+  for (auto& [id, sale] : shop.books.sales) shop.client.start(resume_refunds(shop, sale));
   for (Person& person : shop.people) {
     shop.bank.pay_back(person.id);
     shop.client.start(unblock(shop, person));

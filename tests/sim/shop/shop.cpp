@@ -16,6 +16,7 @@ PayoutMode payout_mode_of(Seed seed) {
 
 MovingCluster::Tenant tenant_of(Seed seed, Bank& bank) {
   MarketOptions options;
+  options.attaches = true;  // mail
   options.reminder_tick_ms = 250;
   options.settle_retry_ms_max = options.reminder_retry_ms_max = 2'000;
   options.let_go_after_ms = 2'000;
