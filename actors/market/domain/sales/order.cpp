@@ -309,6 +309,26 @@ void add_new_writes(const Order::State& before, const Order::State& after, TimeM
       out.emplace_back(gateway_call(GatewayEndpoint::list_refunds, after, payment));
 }
 
+// A reversal may be executed without an answer, and then cease to be due, as after an appeal.
+std::vector<Order::Event> doubt_dropped_reversals(const Order::State& before,
+                                                  const Order::State& after, TimeMs now) {
+  const auto reverses = [](const Order::State& order, const Order::Payment& payment) {
+    const auto calls = refund_writes(order, payment);
+    return !calls.empty() && calls.back().endpoint == GatewayEndpoint::reverse_transfer;
+  };
+  std::vector<Order::Event> events;
+  for (const Order::Payment& old : before.payments) {
+    if (!old.books || !old.has_charge() || old.terms.destination.empty()) continue;
+    const Order::Payment& payment = *after.find_payment(old.id);
+    if (payment.books->reverse_again_at || !reverses(before, old) || reverses(after, payment))
+      continue;
+    Books books = *payment.books;
+    books.reverse_again_at = now;
+    events.emplace_back(Order::BooksChanged{after.buyer, payment.id, std::move(books)});
+  }
+  return events;
+}
+
 // A write that moves money may have been executed, so its retry starts with a read.
 void add_retries(const Order::State& order, TimeMs now, Effects& out) {
   for (auto& call : writes_due(order, now)) {
@@ -721,6 +741,9 @@ Order::Decision Order::decide(const State* state, const Command& command, TimeMs
       !decided->events.empty() && !(request && request->is_cleared) && changes_chain(*state, after);
   for (auto& event : follow_books(after, needs_clearing, listed, now))
     take(decided->events.emplace_back(std::move(event)));
+  if (!observed || observed->endpoint != GatewayEndpoint::reverse_transfer)
+    for (auto& event : doubt_dropped_reversals(*state, after, now))
+      take(decided->events.emplace_back(std::move(event)));
   if (after.awaits_clearing() && !state->awaits_clearing())
     decided->effects.emplace_back(AskClearing{after.clearer()});
   add_new_writes(*state, after, now, decided->effects);

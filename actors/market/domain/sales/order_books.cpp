@@ -222,6 +222,8 @@ void observe_refused_reversal(OrderChange& change) {
     books.reverse_again_at = now + delay_after_refusals(++books.refused_reversals);
   });
   fail_uncovered_requests(change);
+  if (!reversal_due(change.order(), change.payment()))
+    book_rules::edit_books(change, [](Books& books) { books.reverse_again_at.reset(); });
 }
 
 Order::Decision decide_books(const Order::State& order, const Order::OpenBooks& open, TimeMs now) {

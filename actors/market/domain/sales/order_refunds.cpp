@@ -289,6 +289,8 @@ std::vector<Order::GatewayCall> refund_writes(const Order::State& order,
   else if (const Money returned = std::min(order.total(), Money{returned_of(payment)});
            !payment.terms.destination.empty() && returned > reversed_of(payment))
     target = returned;
+  // This reverses nothing more, and reports how much an unanswered reversal took.
+  if (!target && payment.books && payment.books->reverse_again_at) target = reversed_of(payment);
   if (target && calls.empty())
     calls.push_back({GatewayEndpoint::reverse_transfer, payment, *target, order.ticket.title});
   return calls;
@@ -406,6 +408,10 @@ void observe_returns(OrderChange& change, const Order::Observe& observed) {
   if (const auto* reversal = std::get_if<ReversalReport>(&report)) {
     if (reversal->reversed > change.payment().reversed)
       change.record<Order::TransferReversed>(reversal->reversed);
+    if (auto books = change.payment().books; books && books->reverse_again_at) {
+      books->reverse_again_at.reset();
+      change.record<Order::BooksChanged>(*books);
+    }
     return;
   }
   if (observed.endpoint == GatewayEndpoint::reverse_transfer)

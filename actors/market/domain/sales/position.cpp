@@ -254,7 +254,10 @@ std::optional<Money> reversal_due(const Order::State& order, const Order::Paymen
   const auto money = position_rules::division_of(order, payment);
   const std::int64_t total = order.total().minor;
   const std::int64_t reversed = reversed_of(payment).minor;
-  const std::int64_t may_keep = money.share() - position_rules::credited_of(payment);
+  // An offset only stands in for the reversal. Otherwise the payee would keep this transfer for
+  // another sale, whose own debt could then never be collected.
+  const std::int64_t may_keep =
+      money.share() - std::max<std::int64_t>(0, position_rules::credited_of(payment));
   const auto paid = [&](std::int64_t part) {
     return position_rules::paid_directly(order, payment, part);
   };
