@@ -61,6 +61,8 @@ Story ask_for_refund(Shop& shop, Sale& sale, RefundRequest request, bool& is_gra
     const auto order = co_await shop.client.call(caller, refund_order, sale.id, request);
     const Refund* refund =
         order ? order->state->captured_payment()->find_refund(request.id) : nullptr;
+    // It grants nothing new, and may wait for the payee's money as long as the debt that it pays.
+    if (refund && refund->attempt) refund = nullptr;
     if (refund && refund->status == Refund::Status::requested) {
       co_await shop.client.sleep(300);
       continue;
