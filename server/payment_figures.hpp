@@ -4,13 +4,12 @@
 #include <vector>
 
 #include "actors/market/core/options.hpp"
-#include "actors/market/ledger/reconciler.hpp"
-#include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/sales/reconciler.hpp"
 #include "http/routes/context.hpp"
 
 namespace usher::cli {
 
-void add_payment_figures(std::vector<http::Figure>& figures, PaymentGateway& gateway,
+void add_payment_figures(std::vector<http::Figure>& figures, PaymentMode mode,
                          const MarketGauges& market, const http::PaymentCounters& routes,
                          const ReconciliationGauges& reconciliation);
 

@@ -21,7 +21,6 @@ class AuditLog;
 class DeclineLimit;
 class FeedService;
 class HoldLimits;
-class LedgerService;
 class MailOutbox;
 class OrderService;
 class PasswordService;
@@ -60,7 +59,6 @@ struct Market {
   FeedService& feed;
   SubscriptionDoor& subscriptions;
   HoldLimits& holds;
-  LedgerService& ledger;
   const ShopRules& rules;
 
   [[nodiscard]] TimeMs now() const { return ids.now(); }

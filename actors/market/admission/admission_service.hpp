@@ -23,8 +23,7 @@ struct Pass {
   std::string code;  // empty unless the user holds the ticket
   Status status = Status::valid;
   OrderId order = {};
-  std::string reference = {};    // for the door; empty if the code is
-  std::string void_reason = {};  // for its buyer, if it was voided without a refund
+  std::string reference = {};  // for the door; empty if the code is
 };
 
 // Which sold tickets to list.

@@ -1,6 +1,5 @@
 #include "actors/market/mail/mail_facts.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "actors/market/domain/shows/show_ids.hpp"
@@ -12,13 +11,12 @@ namespace {
 
 bool names_a_ticket(MailKind kind) {
   return kind == MailKind::transfer_received || kind == MailKind::transfer_sent ||
-         kind == MailKind::ticket_voided || kind == MailKind::resale_ended ||
-         kind == MailKind::resale_undone;
+         kind == MailKind::ticket_voided || kind == MailKind::resale_ended;
 }
 
 bool carries_tickets(MailKind kind) {
   return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
-         kind == MailKind::show_changed || kind == MailKind::resale_undone;
+         kind == MailKind::show_changed;
 }
 
 // Rejected as not_found if the mail is not about a show.
@@ -42,11 +40,8 @@ Task<bool> has_lapsed(Invocation call, OrderId id) {
   if (!order && is(order.error(), Rejection::not_found)) co_return false;
   if (!order) co_return tl::unexpected{order.error()};
   const Order::State& state = *order->state;
-  const auto items = state.items();
   co_return state.status == Order::Status::cancelled ||
-      std::all_of(items.begin(), items.end(), [&](const LineItem& item) {
-        return state.find_return(item.ticket) || state.find_resale(item.ticket);
-      });
+      state.returns.size() + state.resold.size() >= state.places();
 }
 
 }  // namespace

@@ -1,11 +1,9 @@
-// The stored form of sellers and of the treasury.
+// The stored form of sellers.
 #include "actors/market/core/codec_definitions.hpp"
 #include "actors/market/domain/sales/seller.hpp"
-#include "actors/market/domain/sales/treasury.hpp"
 
 namespace usher {
 
 USHER_CODEC(Seller)
-USHER_CODEC(Treasury)
 
 }  // namespace usher

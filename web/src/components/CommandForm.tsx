@@ -6,30 +6,19 @@ import { Field } from './Field';
 import { Form } from './Form';
 import { ErrorNotice, fieldErrors, Notice } from './Notice';
 
-/** `check` says what is wrong with a text. Such a form is neither confirmed nor sent. */
-export type CommandField = ComponentProps<typeof Field> & { name: string; check?: (text: string) => string | undefined };
-
-export interface Question {
-  question: string;
-  consequence: string;
-  yes: string;
-  no: string;
-}
-
-type Values = Record<string, string>;
+export type CommandField = ComponentProps<typeof Field> & { name: string };
 
 interface Props {
   label: string; // of the form and its button
   fields: CommandField[];
-  run: (values: Values) => Promise<unknown>;
+  run: (values: Record<string, string>) => Promise<unknown>;
   done?: string; // shown after success
   look?: ButtonLook;
-  confirm?: Question | ((values: Values) => Question); // asked before a command that cannot be undone
+  confirm?: { question: string; consequence: string; yes: string; no: string }; // asked before a command that cannot be undone
 }
 
 export function CommandForm({ label, fields, run, done, look = 'primary', confirm }: Props): ReactNode {
-  const [values, setValues] = useState<Values>({});
-  const [faults, setFaults] = useState<Record<string, string | undefined>>();
+  const [values, setValues] = useState<Record<string, string>>({});
   const { mutate, error, isPending, isSuccess } = useMutation({ mutationFn: run, onSuccess: () => setValues({}) });
   const [isAsking, setAsking] = useState(false);
   const submit = useRef<HTMLButtonElement>(null);
@@ -42,24 +31,15 @@ export function CommandForm({ label, fields, run, done, look = 'primary', confir
     setAsking(false);
     setValues({ ...values, [name]: value });
   };
-  const start = (): void => {
-    const found = Object.fromEntries(fields.map(({ name, check }) => [name, check?.(values[name] ?? '')]));
-    const isWrong = Object.values(found).some(Boolean);
-    setFaults(isWrong ? found : undefined);
-    if (isWrong) return;
-    if (confirm) setAsking(true);
-    else mutate(values);
-  };
-  const asked = isAsking && (typeof confirm === 'function' ? confirm(values) : confirm);
   return (
-    <Form label={label} error={faults ?? error} onSubmit={start}>
+    <Form label={label} error={error} onSubmit={() => (confirm ? setAsking(true) : mutate(values))}>
       <ErrorNotice error={error} fields={fields.map(({ name }) => name)} />
       {isSuccess && done && !isAsking && <Notice tone="good">{done}</Notice>}
-      {fields.map(({ check: _check, ...field }) => (
+      {fields.map((field) => (
         <Field
           key={field.name}
           {...field}
-          errors={faults ? [faults[field.name] ?? []].flat() : fieldErrors(error, field.name)}
+          errors={fieldErrors(error, field.name)}
           value={values[field.name] ?? ''}
           onChange={(event) => change(field.name, event.target.value)}
         />
@@ -67,20 +47,20 @@ export function CommandForm({ label, fields, run, done, look = 'primary', confir
       <Button ref={submit} type="submit" look={look} busy={isPending}>
         {label}
       </Button>
-      {asked && (
+      {confirm && isAsking && (
         <Notice
           tone="bad"
-          title={asked.question}
+          title={confirm.question}
           actions={
             <>
               <Button look="danger" onClick={() => answer(true)}>
-                {asked.yes}
+                {confirm.yes}
               </Button>
-              <Button onClick={() => answer(false)}>{asked.no}</Button>
+              <Button onClick={() => answer(false)}>{confirm.no}</Button>
             </>
           }
         >
-          {asked.consequence}
+          {confirm.consequence}
         </Notice>
       )}
     </Form>

@@ -18,9 +18,6 @@ const subjects: Subject[] = [
   'order:cancelled',
   'expiration:complete',
   'payment:created',
-  'refund:updated',
-  'dispute:updated',
-  'payout:updated',
 ];
 
 type Arrived = LiveEvent & { number: number }; // counted as they come
