@@ -1,5 +1,6 @@
 #include "actors/market/mail/mail_facts.hpp"
 
+#include <memory>
 #include <utility>
 
 #include "actors/market/domain/shows/show_ids.hpp"
@@ -19,29 +20,16 @@ bool carries_tickets(MailKind kind) {
          kind == MailKind::show_changed;
 }
 
-// Rejected as not_found if the mail is not about a show.
-Task<ShowSummary> show_of_mail(Invocation call, MailKind kind, OrderId about) {
-  ShowId id{about.bytes()};
-  if (names_a_ticket(kind)) {
-    id = show_of(TicketId{about.bytes()});
-  } else if (kind != MailKind::show_cancelled) {
-    const auto order =
-        co_await task_of(call.market.orders, &OrderService::get, about, call.deadline());
-    if (!order) co_return tl::unexpected{order.error()};
-    if (!order->state->show) co_return rejected_as(Rejection::not_found);
-    id = order->state->show->id;
-  }
-  co_return co_await show_summary(call, id);
+std::optional<ShowId> show_of_mail(MailKind kind, const OrderId& about, const Order::State* order) {
+  if (names_a_ticket(kind)) return show_of(TicketId{about.bytes()});
+  if (kind == MailKind::show_cancelled) return ShowId{about.bytes()};
+  return order ? order->show_id() : std::nullopt;
 }
 
 // Whether the order has lost all that a confirmation or an offer announces.
-Task<bool> has_lapsed(Invocation call, OrderId id) {
-  const auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
-  if (!order && is(order.error(), Rejection::not_found)) co_return false;
-  if (!order) co_return tl::unexpected{order.error()};
-  const Order::State& state = *order->state;
-  co_return state.status == Order::Status::cancelled ||
-      state.returns.size() + state.resold.size() >= state.places();
+bool has_lapsed(const Order::State& order) {
+  return order.status == Order::Status::cancelled ||
+         order.returns.size() + order.resold.size() >= order.places();
 }
 
 }  // namespace
@@ -50,20 +38,26 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   MailFacts facts;
   const auto about = OrderId::parse(request.about);  // all ids have one form
   if (!about) co_return facts;
-  auto show = co_await show_of_mail(call, request.kind, *about);
-  if (!show && !is(show.error(), Rejection::not_found)) co_return tl::unexpected{show.error()};
-  if (show) facts.show = *std::move(show);
+  std::shared_ptr<const Order::State> order;
+  if (!names_a_ticket(request.kind) && request.kind != MailKind::show_cancelled) {
+    const auto read =
+        co_await task_of(call.market.orders, &OrderService::get, *about, call.deadline());
+    if (!read && !is(read.error(), Rejection::not_found)) co_return tl::unexpected{read.error()};
+    if (read) order = read->state;
+  }
+  const auto show_id = show_of_mail(request.kind, *about, order.get());
+  if (show_id) {
+    auto show = co_await show_summary(call, *show_id);
+    if (!show && !is(show.error(), Rejection::not_found)) co_return tl::unexpected{show.error()};
+    if (show) facts.show = *std::move(show);
+  }
   const bool is_offer = request.kind == MailKind::waiting_list_offer;
   if (!carries_tickets(request.kind) && !is_offer) co_return facts;
   if (facts.show && facts.show->is_cancelled) {
     facts.overtaken = Overtaken::by_cancellation;
     co_return facts;
   }
-  if (!names_a_ticket(request.kind)) {
-    const auto lapsed = co_await has_lapsed(call, *about);
-    if (!lapsed) co_return tl::unexpected{lapsed.error()};
-    if (*lapsed) facts.overtaken = Overtaken::otherwise;
-  }
+  if (order && has_lapsed(*order)) facts.overtaken = Overtaken::otherwise;
   if (is_offer) co_return facts;
 
   std::variant<OrderId, TicketId> id = *about;
