@@ -50,6 +50,7 @@ struct Attempt {
   std::optional<CodeId> code_id;
   Ticket::Staff staff;
   Ticket::Scan scan;
+  bool has_scan_id = false;  // from the client
 };
 
 tl::expected<Ticket::Scan, Response> scan_in(Context& context, const JsonBody& body) {
@@ -89,6 +90,18 @@ tl::expected<Attempt, Response> attempt_in(Context& context, const JsonBody& bod
     return tl::unexpected{problem(Complaints{
         {code::code_malformed, "This is not a ticket code, or it is incomplete", "code"}})};
   return Attempt{scanned->ticket, scanned, scanned->id, std::move(staff), *std::move(scan)};
+}
+
+asio::awaitable<tl::expected<Attempt, Response>> read_attempt(Context& context,
+                                                              const Request& request) {
+  const auto body = parse_admission_body(context, request);
+  if (!body) co_return tl::unexpected{problem(body.error())};
+  auto asking_who = link_of(context, request);
+  const auto link = co_await std::move(asking_who);
+  if (!link) co_return tl::unexpected{link.error()};
+  auto attempt = attempt_in(context, *body, *link);
+  if (attempt) attempt->has_scan_id = !body->text("scanId").value_or("").empty();
+  co_return attempt;
 }
 
 std::optional<Response> refuse_signature(const TicketCode& scanned, const SigningKey* key) {
@@ -142,12 +155,8 @@ asio::awaitable<Response> at_wrong_door(Context& context, TicketId id, UserId se
 }
 
 asio::awaitable<Response> replay_check_in(Context& context, const Request& request) {
-  const auto body = parse_admission_body(context, request);
-  if (!body) co_return problem(body.error());
-  auto asking_who = link_of(context, request);
-  const auto link = co_await std::move(asking_who);
-  if (!link) co_return link.error();
-  const auto attempt = attempt_in(context, *body, *link);
+  auto parsing = read_attempt(context, request);
+  const auto attempt = co_await std::move(parsing);
   if (!attempt) co_return attempt.error();
   auto reading = get<Ticket>(context.market.tickets, attempt->ticket, context.deadline());
   const auto found = co_await std::move(reading);
@@ -158,14 +167,10 @@ asio::awaitable<Response> replay_check_in(Context& context, const Request& reque
 
 // POST /api/check-ins {code | ticketId}  ->  201 | 400 | 401 | 403 | 404 | 409 | 410 | 503
 asio::awaitable<Response> check_in(Context& context, const Request& request) {
-  const auto body = parse_admission_body(context, request);
-  if (!body) co_return problem(body.error());
-  auto asking_who = link_of(context, request);
-  const auto link = co_await std::move(asking_who);
-  if (!link) co_return link.error();
-  auto attempt = attempt_in(context, *body, *link);
+  auto parsing = read_attempt(context, request);
+  auto attempt = co_await std::move(parsing);
   if (!attempt) co_return attempt.error();
-  if (body->text("scanId").value_or("").empty() && request.headers.find("Idempotency-Key")) {
+  if (!attempt->has_scan_id && request.headers.find("Idempotency-Key")) {
     auto claiming = attempt_of(context, request);
     const auto claimed = co_await std::move(claiming);
     if (!claimed) co_return claimed.error();
