@@ -182,7 +182,7 @@ Task<Seen<Allocator>> join_waiting_list(Invocation call, ShowId show, std::strin
                                  std::move(join), call.deadline());
   if (!joined) co_return joined;
   // Concurrent requests for different shows all pass the first check, so it is repeated.
-  if (joined->state->place.position != 0) {
+  if (market.rules.unpaid_places_max != 0 && joined->state->place.position != 0) {
     const auto within = co_await market.holds.require_room_to_wait(call, show, quantity);
     if (!within && is(within.error(), Rejection::too_many_unpaid_places)) {
       Allocator::Command leave = Allocator::LeaveList{call.user()};
