@@ -102,7 +102,7 @@ usher_units(usher_config "sizes=sizing|units" "settings=.")
 usher_units(usher_domain "apart=/show.cpp|/subscription.cpp" "orders=/sales/" "tickets=/tickets/"
             "others=.")
 usher_units(usher_actors "shows=/shows/|/show_entry" "events=/events/" "payments=/(payments|outbound)/"
-            "wiring=/wiring/" "sales=.")
+            "wiring=/wiring/" "ledger=/ledger/" "sales=.")
 usher_units(usher_http "shows=/shows/" "routes=/routes/" "views=.")
 usher_cold(usher_config usher_service usher_mailer)
 # The node serves its own description.

@@ -195,6 +195,35 @@ void add_export(CommandSet& all) {
       ->check(is_named);
 }
 
+int run_ledger_export(const LedgerExport& told) {
+  if (told.data.empty() && told.node.empty())
+    return wrong_usage("specify a data directory or --node URL");
+  return export_ledger(told);
+}
+
+void add_ledger(CommandSet& all) {
+  auto* const ledger = all.app().add_subcommand("ledger", "Export the shop's books");
+  ledger->require_subcommand(1);
+  auto [exports, told] = all.add<LedgerExport>(
+      ledger, "export", "Write every entry of the ledger as CSV or as an hledger journal",
+      run_ledger_export);
+  auto* const stopped =
+      exports
+          ->add_option(
+              "data", told.data,
+              "Data directory (opened read-only), or several that together hold every shard")
+          ->check(is_named);
+  exports->add_option("--node", told.node, running_node)
+      ->option_text("URL")
+      ->check(is_named)
+      ->check(is_node)
+      ->excludes(stopped);
+  exports->add_option("--format", told.format, "Output format")
+      ->option_text("csv|hledger")
+      ->required()
+      ->check(CLI::IsMember({"csv", "hledger"}));
+}
+
 void add_rebuild(CommandSet& all) {
   struct Told {
     std::string data, to;
@@ -612,6 +641,7 @@ CommandSet::CommandSet()
   add_serve(*this);
   add_verify(*this);
   add_export(*this);
+  add_ledger(*this);
   add_rebuild(*this);
   auto* const backup = add_backup(*this);
   add_list_backups(*this, backup);

@@ -24,6 +24,22 @@ int verify(const std::filesystem::path& data, const std::filesystem::path& again
 // Several directories of one cluster are merged by time.
 int export_events(const std::vector<std::string>& paths);
 
+// Writes the ledger's entries to standard output, from stopped nodes or from a running one.
+struct LedgerExport {
+  std::vector<std::string> data;  // as for export_events
+  std::string node;               // instead of `data`
+  std::string format;             // csv or hledger
+};
+int export_ledger(const LedgerExport& wanted);
+
+// A running node's answer to a GET with USHER_OPERATOR_TOKEN. It waits while the node is busy.
+struct NodeAnswer {
+  std::string body;
+  std::optional<std::string> next;  // the path of the next page
+};
+tl::expected<NodeAnswer, std::string> read_from_node(const std::string& node,
+                                                     const std::string& path);
+
 // Payments in doubt of a running node, as JSON lines: asked over HTTP with USHER_OPERATOR_TOKEN.
 int list_unsettled(const std::string& node);
 

@@ -22,7 +22,12 @@ int print_reconciliation(const nlohmann::json& status) {
   out.print("Checked " + status.at("gatewayPayments").dump() + " gateway payments and " +
             status.at("orders").dump() + " orders: " + std::to_string(differences.size()) +
             (differences.size() == 1 ? " difference.\n" : " differences.\n"));
-  return out.finish(differences.empty() ? 0 : 1);
+  if (!status.value("comparedBalances", true))
+    std::fputs("Balances were not compared: the key may not read balance transactions.\n", stderr);
+  const bool is_pending = status.value("restorePending", false);
+  if (is_pending)
+    out.print("The restore is not finished, so refunds and payouts still wait. Run this again.\n");
+  return out.finish(differences.empty() && !is_pending ? 0 : 1);
 }
 
 int follow_reconciliation(const std::string& node) {

@@ -167,6 +167,22 @@ static int print_list(const std::string& node, const std::string& path) {
   });
 }
 
+tl::expected<NodeAnswer, std::string> read_from_node(const std::string& node,
+                                                     const std::string& path) {
+  constexpr int tries_max = 10, too_many_requests = 429, unavailable = 503;
+  const auto asker = asker_of(node);
+  if (!asker) return tl::unexpected(asker.error());
+  for (int tries = 1;; ++tries) {
+    const auto answer = asker->client->Get(path, asker->headers);
+    auto why = complaint(answer, node);
+    if (why.empty()) return NodeAnswer{answer->body, next_page(*answer)};
+    const bool is_busy =
+        answer && (answer->status == too_many_requests || answer->status == unavailable);
+    if (!is_busy || tries == tries_max) return tl::unexpected(std::move(why));
+    std::this_thread::sleep_for(std::chrono::seconds{1});
+  }
+}
+
 int list_unsettled(const std::string& node) {
   return print_list(node, "/api/admin/payments/unsettled");
 }

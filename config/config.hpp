@@ -130,6 +130,10 @@ struct PaymentSettings {
   bool connect = false;
   std::string connect_country = "us";
   std::int64_t platform_fee_basis_points = 0;
+  bool hold_payouts = false;
+  std::int64_t payout_delay_ms = 3LL * 86'400'000;
+  std::int64_t payout_every_ms = 10 * 60'000;
+  std::int64_t holding_limit_ms = 90LL * 86'400'000;
   std::size_t declines_per_buyer_max = 10;
   std::size_t declines_per_address_max = 30;
   std::int64_t decline_window_ms = 3'600'000;

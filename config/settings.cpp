@@ -295,6 +295,17 @@ std::vector<Setting> all_settings() {
            "Country of a seller who names none during onboarding."),
       count(SETTING(payments, platform_fee_basis_points), 0, 10'000,
             "The shop's share of each sale with payments.connect, rounded down. 100 is 1%."),
+      flag(SETTING(payments, hold_payouts),
+           "With payments.connect, hold the proceeds of new sales and transfer them after "
+           "payments.payout_delay. Otherwise Stripe pays the seller with each payment."),
+      duration(SETTING(payments, payout_delay_ms), 0, 3'650 * day,
+               "How long held proceeds wait after the show's end, or after a standalone sale."),
+      duration(SETTING(payments, payout_every_ms), 0, 30 * day,
+               "Interval between payout runs, which collect payees' debts and transfer what is "
+               "due. 0s: only on request."),
+      duration(SETTING(payments, holding_limit_ms), second, 3'650 * day,
+               "How long Stripe lets the shop hold a payee's money. The operator is warned after "
+               "five sixths of this time. Nothing is released automatically."),
       count(SETTING(payments, declines_per_buyer_max), 0, 10'000,
             "Declined cards per buyer within payments.decline_window. Further payments get 429. 0: "
             "no limit."),

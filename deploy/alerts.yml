@@ -129,6 +129,80 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot reconcile payments"
           action: "Run `usher payments reconcile` to see why."
+      # The ledger. Only the leader of shard 0 reports these, and the other nodes report 0.
+      - alert: UsherBuyersOwed
+        expr: max by (job) (usher_ledger_owed) > 0
+        for: 1d
+        labels: {severity: ticket}
+        annotations:
+          summary: "Buyers have been owed money for a day, now {{ $value }} in total"
+          action: "GET /api/admin/ledger/debts says why each refund is not sent. The instruction `pay` advances the shop's money."
+      - alert: UsherPayeesInDebt
+        expr: max by (job) (usher_ledger_payee_debts) > 0
+        for: 1d
+        labels: {severity: ticket}
+        annotations:
+          summary: "Payees have owed the shop money for a day, now {{ $value }} in total"
+          action: "GET /api/admin/ledger/debts names them. Ask them to add funds to their Stripe accounts."
+      - alert: UsherDisputeOpen
+        expr: max by (job) (usher_disputes_open) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} disputes are open"
+          action: "GET /api/admin/ledger/disputes lists them with their deadlines. Answer them in Stripe's dashboard."
+      # It ends at the deadline, because an answered dispute stays open until the bank decides.
+      - alert: UsherDisputeDeadline
+        expr: max by (job) (usher_dispute_deadline_seconds) - time() > 0 < 3 * 86400
+        labels: {severity: page}
+        annotations:
+          summary: "A dispute must be answered within three days"
+          action: "GET /api/admin/ledger/disputes lists it first. Submit evidence in Stripe's dashboard, or accept the dispute."
+      - alert: UsherHoldingLimitNear
+        expr: max by (job) (usher_held_near_limit) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "The proceeds of {{ $value }} orders will reach Stripe's holding limit before their release"
+          action: "GET /api/admin/ledger/held marks them. Give the instruction `release`, or refund the buyers."
+      - alert: UsherOrdersUnderReview
+        expr: max by (job) (usher_ledger_orders_under_review) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} orders of an earlier release need a review"
+          action: "GET /api/admin/ledger/debts lists them. No money moves for them until the instruction `accept` or `pay`."
+      - alert: UsherBooksUnopened
+        expr: max by (job) (usher_ledger_orders_unopened) > 0
+        for: 6h
+        labels: {severity: ticket}
+        annotations:
+          summary: "The books of at least {{ $value }} earlier orders are still not opened"
+          action: "Check the log of the node that leads shard 0, and run `usher verify` on a backup."
+      - alert: UsherRestoreUnreconciled
+        expr: max by (job) (usher_ledger_awaits_reconciliation) > 0
+        for: 1h
+        labels: {severity: page}
+        annotations:
+          summary: "Refunds and payouts have been stopped since a restore"
+          action: "Run `usher payments reconcile`, and resolve the differences that it lists."
+      - alert: UsherPayoutsRefused
+        expr: max by (job) (usher_payouts_refused) > 0
+        for: 6h
+        labels: {severity: ticket}
+        annotations:
+          summary: "The gateway refuses transfers or reversals for {{ $value }} payees"
+          action: "Check the shop's balance and these accounts in Stripe's dashboard. Each payee sees the reason on the sales page."
+      - alert: UsherLedgerWorkFails
+        expr: increase(usher_ledger_round_failures_total[30m]) > 1
+        for: 30m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The ledger's periodic work keeps failing on {{ $labels.instance }}"
+          action: "Payouts may be late. Check its log, the gateway's status, and that every shard has a leader."
+      - alert: UsherTotalsLarge
+        expr: usher_ledger_totals_bytes > 2^30
+        labels: {severity: ticket}
+        annotations:
+          summary: "The ledger's running totals take more than 1 GiB on {{ $labels.instance }}"
+          action: "They grow with the number of payees and shows. Make sure that the node has this much memory to spare."
       - alert: UsherMailFails
         expr: increase(usher_mail_failures_total[20m]) > 0 and increase(usher_mail_sent_total[20m]) == 0
         for: 5m

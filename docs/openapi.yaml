@@ -646,7 +646,7 @@ paths:
     get:
       tags: [operations]
       operationId: listAudit
-      summary: The operator's look-ups, blocks, takedowns and cancellations, newest first.
+      summary: The operator's look-ups, blocks, takedowns, cancellations and instructions, newest first.
       security: [{operator: []}]
       parameters:
         - $ref: '#/components/parameters/Limit'
@@ -1196,6 +1196,7 @@ paths:
         - `tok_pendingRefund`, `tok_refundFail`: paid; a refund stays pending for some seconds, and
           then succeeds or fails.
         - `tok_createDispute`, `tok_lostDispute`: paid, with an open or a lost dispute.
+        - `tok_laterDispute`: paid; the next sync by the seller or the operator finds a lost dispute.
 
         Each also works as a `paymentMethod`, such as `pm_card_visa`.
       security: [{session: []}, {bearer: []}]
@@ -1349,6 +1350,10 @@ paths:
         For the seller and the operator. A ticket is refunded at most once. The order stays
         `complete`.
 
+        With `amount`, the tickets stay valid unless nothing of the payment is left. If the seller has
+        been paid out, the money is first taken back from the seller. If that fails, a seller's refund
+        is `failed` with the reason `not_covered`, and the operator's is paid from the shop's own money.
+
         The holder of a free ticket may give it back, unless it is used or a buyer has reserved it. It
         then goes back on sale, whatever `relist` says. Without `ticketIds`, the holder gives back all
         tickets of the order that they hold, and gets 401 if one of them is not free.
@@ -1370,6 +1375,7 @@ paths:
                   items: {$ref: '#/components/schemas/Id'}
                   description: By default every ticket that is not refunded yet.
                 relist: {type: boolean, description: Put the tickets back on sale instead of voiding them. The default is true only for a show.}
+                amount: {type: number, exclusiveMinimum: 0, description: "Refunds this amount instead of tickets. It cannot be combined with `ticketIds` or `relist: true`."}
       responses:
         '201':
           description: The refund is recorded. Its `status` says how far it is.
@@ -1381,7 +1387,53 @@ paths:
         '403': {$ref: '#/components/responses/Unconfirmed'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
-          description: "`ticket_used` or `resale_in_progress`."
+          description: "`ticket_used`, `resale_in_progress`, `refund_in_progress` or `awaits_reconciliation`."
+          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/orders/{id}/void:
+    post:
+      tags: [payments]
+      operationId: voidTickets
+      summary: Void tickets of a paid order without a refund.
+      description: |
+        For those who may refund the order. The buyer is sent the reason by mail. Tickets that are already
+        refunded, void or resold are left as they are, so check `items` in the answer.
+      security: [{session: []}, {bearer: []}, {operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [reason]
+              properties:
+                ticketIds:
+                  type: array
+                  minItems: 1
+                  maxItems: 100
+                  items: {$ref: '#/components/schemas/Id'}
+                  description: By default every ticket of the order.
+                reason: {type: string, maxLength: 1000, description: "It is kept permanently, so e-mail addresses are removed from it."}
+            example: {reason: Bought against the terms of sale}
+      responses:
+        '200':
+          description: The sale.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          description: "`resale_in_progress`."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -2184,12 +2236,17 @@ paths:
       tags: [shows]
       operationId: exportShowSales
       summary: The held and sold tickets, for the seller.
+      description: |
+        Each line is one hold or sale of one ticket, with the buyer and the price of that order. A ticket
+        that was resold has a line for each of its sales, and the earlier ones have the status `resold`.
+        A ticket that was voided without a refund has the status `void`. The columns `resale` and `test`
+        say `yes` or `no`. `test` is empty for a hold, and may be empty while a cluster is being upgraded.
       security: [{session: []}, {bearer: []}]
       parameters:
         - {name: separator, in: query, description: 'With semicolons, prices have a decimal comma.', schema: {type: string, enum: [comma, semicolon]}}
       responses:
         '200':
-          description: One line for each ticket.
+          description: One line for each hold or sale.
           content:
             text/csv:
               schema: {type: string}
@@ -2265,6 +2322,58 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
+  /api/seller/balance:
+    get:
+      tags: [payments]
+      operationId: getSellerBalance
+      summary: What the signed-in seller has been paid, and what is still to come.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: Real and test money are added up separately.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SellerBalance'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/statements:
+    get:
+      tags: [payments]
+      operationId: getSellerStatements
+      summary: The signed-in seller's statements, by month.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: Real and test money are listed separately.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Statements'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/seller/dashboard:
+    post:
+      tags: [payments]
+      operationId: createDashboardLink
+      summary: Get a link to the signed-in seller's dashboard at the gateway.
+      description: |
+        The errors include `connect_disabled` and `seller_not_ready`.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '201':
+          description: A single-use link.
+          content:
+            application/json:
+              schema: {type: object, required: [url], properties: {url: {type: string, format: uri}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
   /api/seller/account:
     get:
       tags: [payments]
@@ -2316,8 +2425,9 @@ paths:
       operationId: getEvents
       summary: Stream, replay or poll events.
       description: |
-        Ticket events are public; order and payment events go to their buyer, to the
-        operator, and to services whose token has the scope `events`.
+        Ticket events are public. Order, payment, refund and dispute events go to their buyer, and
+        payout events to their payee. The operator, and services whose token has the scope `events`,
+        see all of them.
 
         Server-Sent Events by default: each has `id: <cursor>`, `event: <subject>` and
         `data: <json>`. `Last-Event-ID` or `after` replays the events after that cursor. Without
@@ -2988,6 +3098,225 @@ paths:
         '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
+  /api/admin/ledger:
+    get:
+      tags: [operations]
+      operationId: getLedger
+      summary: The ledger's balances and the shop's result by month.
+      description: |
+        Like all operations on the ledger, it answers 503 until every node of a cluster is upgraded.
+      security: [{operator: []}]
+      responses:
+        '200':
+          description: The ledger.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Ledger'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/ledger/debts:
+    get:
+      tags: [operations]
+      operationId: listDebts
+      summary: Payments for which a buyer is owed money, a payee owes some, or a review is needed.
+      description: |
+        Oldest first. `limit` counts orders.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Debt'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/ledger/disputes:
+    get:
+      tags: [operations]
+      operationId: listDisputes
+      summary: Open disputes and inquiries, the earliest deadline first.
+      description: |
+        `limit` counts orders.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/OpenDispute'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/ledger/held:
+    get:
+      tags: [operations]
+      operationId: listHeldProceeds
+      summary: Proceeds that the shop still holds, the oldest payment first.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/HeldProceeds'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/ledger/entries:
+    get:
+      tags: [operations]
+      operationId: listLedgerEntries
+      summary: The ledger's entries, for an export.
+      description: |
+        The entries come shard by shard, in the order in which each shard recorded them. The server
+        chooses the size of a page, which is at most about 5,000 entries. While `hasUnopenedBooks` is
+        true, a payment's `opening` entry may be listed twice: keep the first.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: A page may be empty though another one follows.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/LedgerEntry'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/accounts/{id}/statements:
+    get:
+      tags: [operations]
+      operationId: getAccountStatements
+      summary: A seller's statements, by month.
+      description: |
+        A user without sales has empty lists.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+      responses:
+        '200':
+          description: Real and test money are listed separately.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Statements'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/orders/{id}/instructions:
+    post:
+      tags: [operations]
+      operationId: instructOrder
+      summary: Decide what happens to an order's money.
+      description: |
+        The instruction and its reason are written to the audit log.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Instruction'}
+            example: {instruction: release, reason: The promoter has given a guarantee}
+      responses:
+        '200':
+          description: The sale after the instruction.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Sale'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/AwaitsReconciliation'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/shows/{id}/instructions:
+    post:
+      tags: [operations]
+      operationId: instructShow
+      summary: Give the same instruction for all paid orders of a show.
+      description: |
+        The instruction and its reason are written to the audit log. After a 503, repeat the request to
+        finish the work.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Id'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Instruction'}
+            example: {instruction: release, reason: The promoter has given a guarantee}
+      responses:
+        '200':
+          description: All orders have the instruction.
+          content:
+            application/json:
+              schema: {type: object, required: [changed], properties: {changed: {type: integer, description: The number of orders that this request changed.}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/AwaitsReconciliation'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/payouts:
+    post:
+      tags: [operations]
+      operationId: runPayouts
+      summary: Settle with all payees now.
+      description: |
+        Does what the shop does every `payments.payout_every`: it collects the payees' debts, and transfers
+        what is due. It releases no held money. A payee whose last transfer was refused is still paused.
+        Without Connect the answer is 400 `connect_disabled`.
+      security: [{operator: []}]
+      responses:
+        '204':
+          description: The run has finished.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '409': {$ref: '#/components/responses/AwaitsReconciliation'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
   /api/admin/cluster:
     get:
       tags: [operations]
@@ -3631,6 +3960,12 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/Errors'}
           example: {errors: [{message: The lease has ended, field: 'leases[0]', code: lease_ended}]}
+    AwaitsReconciliation:
+      description: A backup was restored, and no money moves until a reconciliation has finished.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Errors'}
+          example: {errors: [{message: No money moves until the restored shop is reconciled, code: awaits_reconciliation}]}
     Gone:
       description: The cursor belongs to a different event history; start over without it.
       content:
@@ -3911,7 +4246,11 @@ components:
         - `invalid_refund`: A field of the refund is invalid, or a ticket is not in the order.
         - `not_refundable`: The order is not paid.
         - `already_refunded`: The tickets are refunded, or their refund is in progress.
-        - `payment_disputed`: A dispute blocks the refund.
+        - `payment_disputed`: A dispute blocks the refund or the resale.
+        - `refund_in_progress`: The ticket is being refunded, so it does not admit or change hands.
+        - `refund_too_large`: The amount is more than is left of the payment.
+        - `awaits_reconciliation`: A backup was restored, and no money moves until a reconciliation has finished.
+        - `invalid_instruction`: The instruction is not `pay`, `release` or `accept`.
         - `too_many_refunds`: The payment has reached its limit of refund attempts.
         - `payment_mismatch`: The gateway's reply is malformed or does not match the payment. Nothing was changed.
         - `seller_not_ready`: The seller has not finished setting up payouts.
@@ -3926,7 +4265,7 @@ components:
         - `invalid_link`: The token of a mailed link is damaged, expired or used.
         - `mail_disabled`: The shop sends no mail.
         - `nothing_to_print`: The caller has no valid ticket there.
-        - `reason_required`: The operator's action needs a reason.
+        - `reason_required`: The action needs a reason.
         - `waiting_room`: The show's waiting room has not admitted the caller.
         - `too_many_payments`: Too many payments for this order were declined.
         - `too_many_reservations`: The buyer's reservation limit is reached.
@@ -4006,7 +4345,7 @@ components:
       properties:
         id: {type: string}
         at: {type: string, format: date-time}
-        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold]}
+        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold, pay_debt, release_payout, accept_opening]}
         target: {type: string}
         reason: {type: string}
         client: {type: string, description: The operator's network address.}
@@ -4028,7 +4367,8 @@ components:
           description: >-
             One of confirm_address, reset_password, password_changed, confirmation, sale, refund,
             show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed,
-            hold_ended, ticket_voided and resale_ended. New kinds may come.
+            hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost,
+            payment_returned and voided. New kinds may come.
         userId: {type: string}
         queuedAt: {type: string, format: date-time}
         about: {type: string, description: "The id of the order, ticket or show, if the mail is about one."}
@@ -4082,7 +4422,7 @@ components:
         version: {$ref: '#/components/schemas/Version'}
         orderId: {$ref: '#/components/schemas/Id', description: Only while reserved or sold.}
         id: {$ref: '#/components/schemas/Id'}
-        status: {type: string, enum: [on_resale, suspended, void, withdrawn, taken_down], description: "Absent otherwise. `suspended`: its seller is blocked, or it is on resale and its show's sale is stopped."}
+        status: {type: string, enum: [on_resale, suspended, void, withdrawn, taken_down], description: "Absent otherwise. `suspended`: its seller is blocked, or it is on resale while its show's sale is stopped or its payment is being refunded or disputed."}
         resaleCap: {type: number}
         showId: {$ref: '#/components/schemas/Id'}
         section: {type: string}
@@ -4191,9 +4531,10 @@ components:
         source:
           type: string
           enum: [seller, operator, holder, gateway, automatic]
-          description: "holder: a free ticket was given back; gateway: made in Stripe's dashboard; automatic: the show was cancelled, the ticket was resold, or the money arrived too late."
+          description: "holder: a free ticket was given back; gateway: made in Stripe's dashboard; automatic: the show was cancelled, the ticket was resold, the money arrived too late, or an earlier refund left it owed."
         createdAt: {type: string, format: date-time}
-        reason: {type: string, description: Why it failed.}
+        reason: {type: string, description: "Why it failed. `not_covered`: the seller's money did not cover it."}
+        awaitsCover: {type: boolean, description: Present while it is not sent because the payee's money does not cover it.}
     Sale:
       type: object
       required: [orderId, orderStatus, createdAt, holdUntil, currency, test, items, total, refunded,
@@ -4215,15 +4556,33 @@ components:
               title: {type: string}
               price: {type: number}
               status: {type: string, enum: [unpaid, valid, void, relisted, resold]}
+              commission: {type: number, description: Its part of the fee that was charged with the payment. Not shown to the buyer.}
+              voidReason: {type: string, description: Present if it was voided without a refund.}
+              toReseller: {type: boolean, description: "Present if this order is a resale that was refunded or charged back. The ticket goes back to the reseller unless it was used."}
+              resaleUndone: {type: boolean, description: "Present if the ticket was resold, and has come back because that resale was undone."}
         showId: {$ref: '#/components/schemas/Id'}
         show: {$ref: '#/components/schemas/ShowFacts'}
         operatorRefunds: {type: boolean, description: Present for a resale that only the operator may refund.}
         total: {type: number}
-        refunded: {type: number, description: Pending and succeeded refunds.}
+        refunded: {type: number, description: Refunds that were sent.}
         disputed: {type: number, description: Lost disputes.}
-        owed: {type: number, description: Owed to the buyer after a refund failed.}
+        owed: {type: number, description: "Owed to the buyer, including refunds that are requested or pending."}
         fee: {type: number, description: The platform's share. Not shown to the buyer.}
         net: {type: number, description: The seller's share. Not shown to the buyer.}
+        refundable: {type: number, description: The largest `amount` of a further refund. Not shown to the buyer.}
+        needsReview: {type: boolean, description: Present while no money moves until the operator has reviewed it. Not shown to the buyer.}
+        payout:
+          type: object
+          description: Present if the payee is paid through a payout account. Not shown to the buyer.
+          required: [held, released, debt, covered, withheld]
+          properties:
+            held: {type: number, description: The part of `net` that the shop still holds.}
+            released: {type: number, description: What was paid to the payee or added to the payee's due balance.}
+            debt: {type: number, description: What the payee has to give back.}
+            covered: {type: number, description: What resales of its tickets have made good of a chargeback.}
+            withheld: {type: number, description: What was kept from this resale to cover a chargeback of the sale before it.}
+            releaseAt: {type: string, format: date-time, description: Present until the time of release has come.}
+            frozen: {type: boolean, description: Present while a dispute of this sale or an earlier one holds money back.}
         payment:
           type: [object, 'null']
           description: The payment that succeeded, otherwise the latest attempt.
@@ -4247,6 +4606,7 @@ components:
               status: {$ref: '#/components/schemas/DisputeStatus'}
               amount: {type: number}
               reason: {type: string}
+              answerBy: {type: string, format: date-time, description: The deadline for the shop's evidence.}
     ShowStatus: {type: string, enum: [draft, scheduled, on_sale, stopped, ended, cancelled]}
     ShowFacts:
       type: object
@@ -4481,6 +4841,200 @@ components:
         currency: {type: string}
         live: {$ref: '#/components/schemas/SalesSum'}
         test: {$ref: '#/components/schemas/SalesSum'}
+    PayeeBalance:
+      type: object
+      required: [held, due, paid, debt]
+      properties:
+        held: {type: number, description: Proceeds that are not released yet.}
+        due: {type: number, description: "Released, and waiting for the next transfer."}
+        paid: {type: number, description: "Transfers, less their reversals."}
+        debt: {type: number, description: What the payee has to give back. Later proceeds pay it off.}
+    SellerBalance:
+      type: object
+      required: [currency, payouts, live, test, transfers]
+      properties:
+        currency: {type: string}
+        payouts: {type: string, enum: ['off', direct, held], description: "How new sales are paid out. `direct`: with each payment. `held`: after `payoutDelayMs`."}
+        payoutDelayMs: {type: integer, format: int64, description: "Present with `held`. Counted from the show's end, or from a standalone sale."}
+        live: {$ref: '#/components/schemas/PayeeBalance'}
+        test: {$ref: '#/components/schemas/PayeeBalance'}
+        transfers:
+          type: array
+          description: "The latest 20 that the shop has made, newest first. Direct payouts are not listed."
+          items:
+            type: object
+            required: [id, amount, reversed, createdAt, test]
+            properties:
+              id: {type: string, description: The gateway's ID.}
+              amount: {type: number}
+              reversed: {type: number}
+              createdAt: {type: string, format: date-time}
+              test: {type: boolean}
+        refusal:
+          type: object
+          description: Present if the gateway refused the last transfer or reversal. It is tried again.
+          required: [reason, at, count]
+          properties:
+            reason: {type: string}
+            at: {type: string, format: date-time}
+            count: {type: integer, description: Refusals in a row.}
+    Month: {type: string, pattern: '^[0-9]{4}-[0-9]{2}$', description: In UTC., examples: ['2027-12']}
+    Statement:
+      type: object
+      description: >-
+        What was posted in one month, also for earlier sales, so an amount can be negative.
+        `net` is `sales` plus `covered`, less `fees`, `refunds`, `disputes` and `owed`.
+      required: [month, count, sales, fees, refunds, disputes, owed, covered, net, paid, closing]
+      properties:
+        month: {$ref: '#/components/schemas/Month'}
+        count: {type: integer, description: Orders that were paid.}
+        sales: {type: number}
+        fees: {type: number}
+        refunds: {type: number}
+        disputes: {type: number}
+        owed: {type: number, description: The change in what buyers are owed.}
+        covered: {type: number, description: "Received from resales to cover chargebacks, less what was withheld for that purpose."}
+        net: {type: number}
+        paid: {type: number, description: "Transfers, less their reversals."}
+        closing: {$ref: '#/components/schemas/PayeeBalance', description: The balance at the end of the month.}
+    Statements:
+      type: object
+      description: Oldest first. Months without postings are left out.
+      required: [currency, live, test]
+      properties:
+        currency: {type: string}
+        live: {type: array, items: {$ref: '#/components/schemas/Statement'}}
+        test: {type: array, items: {$ref: '#/components/schemas/Statement'}}
+    PaymentMode: {type: string, enum: [live, test, sandbox], description: Each has its own books. Only `live` is real money.}
+    LedgerAccount:
+      type: string
+      description: The first five are parts of the shop's balance at the gateway. See docs/ledger.md.
+      enum: [charges, refunds, disputes, transfers, gateway_fees, other_refunds, disputed, owed, held, payable,
+             receivable, takings, commission, cover, gateway_costs]
+    Posting:
+      type: object
+      required: [account, amount, amountMinor]
+      properties:
+        account: {$ref: '#/components/schemas/LedgerAccount'}
+        amount: {type: number, description: Debits are positive and credits negative.}
+        amountMinor: {type: integer, format: int64, description: The same in the currency's smallest unit.}
+    Ledger:
+      type: object
+      required: [currency, mode, hasUnopenedBooks, truncated, books]
+      properties:
+        currency: {type: string}
+        mode: {$ref: '#/components/schemas/PaymentMode', description: The mode of new payments.}
+        restoredAt: {type: string, format: date-time, description: Present from a restore until a reconciliation has finished. No money moves meanwhile.}
+        hasUnopenedBooks: {type: boolean, description: "Payments of an earlier release are still being opened. The balances include them, but the lists do not."}
+        truncated: {type: boolean, description: "There are more than 10,000 orders with debts, and `advanced` counts only the oldest."}
+        books:
+          type: array
+          description: Those of `mode`, and all others that have entries. Live money comes first.
+          items:
+            type: object
+            required: [mode, gateway, owed, held, due, debts, advanced, disputed, commission, gatewayCosts, result, accounts, months]
+            properties:
+              mode: {$ref: '#/components/schemas/PaymentMode'}
+              gateway: {type: number, description: "The balance at the gateway, before payouts to the shop's own bank account."}
+              owed: {type: number, description: Owed to buyers.}
+              held: {type: number, description: Held for payees.}
+              due: {type: number, description: "Released to payees, and not transferred yet."}
+              debts: {type: number, description: Owed by payees.}
+              advanced: {type: number, description: The part of `debts` that the shop has already paid to buyers from its own money.}
+              disputed: {type: number, description: Withdrawn for disputes that are still open.}
+              commission: {type: number}
+              gatewayCosts: {type: number, description: As of the last reconciliation.}
+              result: {type: number, description: "`commission` less `gatewayCosts`."}
+              accounts: {type: array, items: {$ref: '#/components/schemas/Posting'}, description: The balances that are not zero. They add up to zero.}
+              months:
+                type: array
+                description: Oldest first.
+                items:
+                  type: object
+                  required: [month, count, sales, commission, gatewayCosts, result]
+                  properties:
+                    month: {$ref: '#/components/schemas/Month'}
+                    count: {type: integer}
+                    sales: {type: number}
+                    commission: {type: number}
+                    gatewayCosts: {type: number}
+                    result: {type: number}
+    LedgerPayment:
+      type: object
+      required: [orderId, paymentId, buyerId, title, total, currency, test, paidAt]
+      properties:
+        orderId: {$ref: '#/components/schemas/Id'}
+        paymentId: {$ref: '#/components/schemas/Id'}
+        buyerId: {type: string}
+        payeeId: {type: string, description: May be absent for a standalone ticket in a shop without payouts.}
+        showId: {$ref: '#/components/schemas/Id'}
+        title: {type: string}
+        total: {type: number}
+        currency: {type: string}
+        test: {type: boolean}
+        paidAt: {type: string, format: date-time}
+    Debt:
+      allOf:
+        - {$ref: '#/components/schemas/LedgerPayment'}
+        - type: object
+          required: [owed, payeeDebt, advanced, awaitsCover, needsReview]
+          properties:
+            owed: {type: number, description: Owed to the buyer.}
+            payeeDebt: {type: number, description: Owed by the payee.}
+            advanced: {type: number, description: The part of `payeeDebt` that the shop has already paid to the buyer.}
+            awaitsCover: {type: boolean, description: "A refund waits for the payee's money, or for the instruction `pay`."}
+            needsReview: {type: boolean, description: It had gone wrong in an earlier release. No money moves until the instruction `accept` or `pay`.}
+            refundStatus: {$ref: '#/components/schemas/RefundStatus', description: Of the latest refund.}
+            failure: {type: string, description: Why that refund failed.}
+    OpenDispute:
+      allOf:
+        - {$ref: '#/components/schemas/LedgerPayment'}
+        - type: object
+          required: [id, status, amount, reason]
+          properties:
+            id: {type: string, description: The gateway's ID.}
+            status: {$ref: '#/components/schemas/DisputeStatus'}
+            amount: {type: number}
+            reason: {type: string}
+            answerBy: {type: string, format: date-time, description: The deadline for the shop's evidence.}
+    HeldProceeds:
+      allOf:
+        - {$ref: '#/components/schemas/LedgerPayment'}
+        - type: object
+          required: [held, frozen, limitAt, nearsLimit]
+          properties:
+            held: {type: number}
+            frozen: {type: boolean, description: A dispute holds some of it back.}
+            releaseAt: {type: string, format: date-time, description: Absent if it is released and only a dispute or a review holds it back.}
+            limitAt: {type: string, format: date-time, description: When it reaches `payments.holding_limit`.}
+            nearsLimit: {type: boolean, description: "Five sixths of the limit have passed, and it will not be released before `limitAt`."}
+    LedgerEntry:
+      type: object
+      required: [at, mode, cause, currency, postings]
+      properties:
+        at: {type: string, format: date-time}
+        mode: {$ref: '#/components/schemas/PaymentMode'}
+        cause: {type: string, enum: [opening, payment, refund, dispute, reversal, resale, cancellation, clearing, payout, costs]}
+        orderId: {$ref: '#/components/schemas/Id'}
+        paymentId: {$ref: '#/components/schemas/Id'}
+        showId: {$ref: '#/components/schemas/Id'}
+        buyerId: {type: string}
+        payeeId: {type: string}
+        reference: {type: string, description: "The gateway's ID of the charge, refund, dispute or transfer."}
+        currency: {type: string}
+        postings: {type: array, items: {$ref: '#/components/schemas/Posting'}, description: They add up to zero.}
+    Instruction:
+      type: object
+      required: [instruction, reason]
+      properties:
+        instruction:
+          type: string
+          enum: [pay, release, accept]
+          description: >-
+            `pay` sends what the buyer is owed now, from the shop's own money if necessary.
+            `release` releases held proceeds early. `accept` ends a review, so that the order is
+            treated like any other.
+        reason: {type: string, maxLength: 1000}
     SellerAccount:
       type: object
       required: [status]
@@ -4494,6 +5048,8 @@ components:
         gatewayObjects: {type: integer, description: Objects read from the gateway so far.}
         gatewayPayments: {type: integer}
         orders: {type: integer}
+        comparedBalances: {type: boolean, description: Present when it is done. False if the key may not read balance transactions.}
+        restorePending: {type: boolean, description: Present when it is done. True if refunds and payouts still wait after a restore.}
         error: {type: string}
         differences:
           type: array
@@ -4504,9 +5060,10 @@ components:
               kind:
                 type: string
                 enum: [sale_without_charge, charge_without_sale, unknown_payment, open_intent,
-                       amount_mismatch, refund_mismatch, dispute_mismatch, transfer_mismatch, anomaly]
+                       amount_mismatch, refund_mismatch, dispute_mismatch, transfer_mismatch, anomaly,
+                       balance_mismatch, settlement_currency]
               orderId: {$ref: '#/components/schemas/Id'}
-              paymentId: {$ref: '#/components/schemas/Id'}
+              paymentId: {$ref: '#/components/schemas/Id', description: "For a payout, which has no order, the payout's ID."}
               gatewayId: {type: string}
               detail: {type: string}
               repaired: {type: boolean, description: The run recorded the gateway's state in the journal.}
@@ -4532,6 +5089,9 @@ components:
         admittedAt: {type: string, format: date-time}
         received: {type: boolean, description: It came by a transfer.}
         beingResold: {type: boolean, description: "Present while a buyer has reserved the resale, so the code does not admit."}
+        beingRefunded: {type: boolean, description: "Present while a refund is under way, so the code does not admit and the ticket cannot change hands."}
+        disputed: {type: boolean, description: "Present while its payment is disputed, so it cannot be resold."}
+        voidReason: {type: string, description: "For its buyer, in the tickets of an order, if it was voided without a refund."}
         withdrawalPending: {type: boolean, description: Present if the resale offer ends with the order that has reserved it.}
         resalePaidBy: {type: string, enum: [payout, refund]}
         resaleLimit: {type: number}
@@ -4546,6 +5106,7 @@ components:
         title: {type: string}
         status: {type: string, enum: [valid, admitted, on_resale, void]}
         beingResold: {type: boolean, description: "Present while a buyer has reserved the resale, so the code does not admit."}
+        beingRefunded: {type: boolean, description: "Present while a refund is under way, so the code does not admit and the ticket cannot change hands."}
         showId: {$ref: '#/components/schemas/Id'}
         show: {$ref: '#/components/schemas/ShowFacts'}
         section: {type: string}
@@ -4587,7 +5148,7 @@ components:
       properties:
         version: {$ref: '#/components/schemas/Version'}
         at: {type: string, format: date-time}
-        event: {type: string, enum: [created, edited, reserved, released, sold, on_resale, suspended, void, withdrawn, taken_down, updated]}
+        event: {type: string, enum: [created, edited, reserved, released, sold, on_resale, suspended, void, withdrawn, taken_down, resale_undone, updated]}
         ticket: {$ref: '#/components/schemas/Ticket', description: The ticket after the event.}
     OrderHistoryEntry:
       type: object
@@ -4600,7 +5161,7 @@ components:
           enum: [placed, payment_started, payment_declined, paid, cancelled, refund_due, refunded,
                  refund_refused, settled_by_operator, intent_changed, refund_changed, dispute_changed,
                  transfer_reversed, ticket_returned, recheck_scheduled, ticket_resold, show_cancelled,
-                 deadline_moved, show_changed]
+                 deadline_moved, show_changed, resale_undone, books_changed, payment_adopted]
         status: {type: string, description: The new status of the refund or dispute.}
         reason:
           type: string
@@ -4730,6 +5291,9 @@ components:
         - {$ref: '#/components/schemas/OrderCancelledEvent'}
         - {$ref: '#/components/schemas/ExpirationCompleteEvent'}
         - {$ref: '#/components/schemas/PaymentCreatedEvent'}
+        - {$ref: '#/components/schemas/RefundUpdatedEvent'}
+        - {$ref: '#/components/schemas/DisputeUpdatedEvent'}
+        - {$ref: '#/components/schemas/PayoutUpdatedEvent'}
       discriminator:
         propertyName: subject
         mapping:
@@ -4739,6 +5303,9 @@ components:
           'order:cancelled': '#/components/schemas/OrderCancelledEvent'
           'expiration:complete': '#/components/schemas/ExpirationCompleteEvent'
           'payment:created': '#/components/schemas/PaymentCreatedEvent'
+          'refund:updated': '#/components/schemas/RefundUpdatedEvent'
+          'dispute:updated': '#/components/schemas/DisputeUpdatedEvent'
+          'payout:updated': '#/components/schemas/PayoutUpdatedEvent'
     EventSeq:
       type: integer
       format: int64
@@ -4801,6 +5368,17 @@ components:
               properties:
                 id: {$ref: '#/components/schemas/Id'}
                 price: {$ref: '#/components/schemas/Price'}
+            total: {type: number, description: "With `api.strict = false`, only an order for a show has this field and `lines`."}
+            lines:
+              type: array
+              description: All its tickets. `ticket` is the first.
+              items:
+                type: object
+                required: [ticketId, price]
+                properties:
+                  ticketId: {$ref: '#/components/schemas/Id'}
+                  price: {$ref: '#/components/schemas/Price'}
+            showId: {$ref: '#/components/schemas/Id'}
     OrderCancelledEvent:
       type: object
       required: [seq, subject, data]
@@ -4848,6 +5426,60 @@ components:
             id: {$ref: '#/components/schemas/Id'}
             orderId: {$ref: '#/components/schemas/Id'}
             stripeId: {type: string, description: The gateway's name for the charge.}
+    RefundUpdatedEvent:
+      type: object
+      description: A refund changed what the buyer is owed or has been sent.
+      required: [seq, subject, data]
+      properties:
+        seq: {$ref: '#/components/schemas/EventSeq'}
+        subject: {type: string, const: 'refund:updated'}
+        data:
+          type: object
+          required: [id, orderId, paymentId, status, amount, ticketIds, source, test]
+          properties:
+            id: {type: string, description: "The same in every event of this refund. All zeros if the operator paid it in another way."}
+            orderId: {$ref: '#/components/schemas/Id'}
+            paymentId: {$ref: '#/components/schemas/Id'}
+            status: {type: string, enum: [requested, pending, succeeded, failed], description: "A change that posts nothing is not published, so statuses may be skipped."}
+            amount: {type: number, minimum: 0}
+            ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
+            source: {type: string, enum: [seller, operator, holder, gateway, automatic]}
+            test: {type: boolean, description: "No real money moved."}
+    DisputeUpdatedEvent:
+      type: object
+      description: A dispute was opened or decided.
+      required: [seq, subject, data]
+      properties:
+        seq: {$ref: '#/components/schemas/EventSeq'}
+        subject: {type: string, const: 'dispute:updated'}
+        data:
+          type: object
+          required: [id, orderId, paymentId, status, amount, reason]
+          properties:
+            id: {type: string, description: "The gateway's ID."}
+            orderId: {$ref: '#/components/schemas/Id'}
+            paymentId: {$ref: '#/components/schemas/Id'}
+            status: {type: string, enum: [inquiry, open, won, lost]}
+            amount: {type: number, minimum: 0}
+            reason: {type: string}
+            answerBy: {type: string, format: date-time}
+            test: {type: boolean, description: "No real money moved. Absent if this event moved no money at all."}
+    PayoutUpdatedEvent:
+      type: object
+      description: The shop made a transfer to a payee, or reversed a part of one.
+      required: [seq, subject, data]
+      properties:
+        seq: {$ref: '#/components/schemas/EventSeq'}
+        subject: {type: string, const: 'payout:updated'}
+        data:
+          type: object
+          required: [id, userId, amount, reversed, test]
+          properties:
+            id: {type: string, description: "The gateway's ID of the transfer."}
+            userId: {type: string, description: "The payee."}
+            amount: {type: number, minimum: 0}
+            reversed: {type: number, minimum: 0, description: "In total."}
+            test: {type: boolean, description: "No real money moved."}
     Config:
       type: object
       required: [currency, currencyDecimals, gateway, stripePublishableKey, orderLifetimeMs, priceMin,

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "actors/market/market.hpp"
-#include "base/currency.hpp"
 #include "http/front/event_streams.hpp"
+#include "http/views/event_style.hpp"
 #include "persistence/journal.hpp"
 #include "service/cluster/cluster_feed.hpp"
 #include "service/cluster/feed_names.hpp"
@@ -19,13 +19,13 @@ namespace usher::cli {
 [[nodiscard]] std::shared_ptr<http::EventStreams> open_streams(http::EventStreamOptions options,
                                                                const Journal& journal,
                                                                Market& market,
-                                                               const Currency& currency,
+                                                               const http::EventStyle& style,
                                                                FeedNames* names, ClusterFeed* feed);
 
-[[nodiscard]] FeedFormat feed_format(const Currency& currency);
+[[nodiscard]] FeedFormat feed_format(const http::EventStyle& style);
 
 // Gives them the public events of committed records: not empty, the next ones of the feed.
 void publish(http::EventStreams& streams, const std::vector<FeedRecord>& records,
-             const Currency& currency, FeedNames* names, ClusterFeed* feed);
+             const http::EventStyle& style, FeedNames* names, ClusterFeed* feed);
 
 }  // namespace usher::cli

@@ -1,8 +1,10 @@
 #include "server/payment_figures.hpp"
 
+#include "actors/market/payments/gateway_admin.hpp"
+
 namespace usher::cli {
 
-void add_payment_figures(std::vector<http::Figure>& figures, PaymentMode mode,
+void add_payment_figures(std::vector<http::Figure>& figures, PaymentGateway& gateway,
                          const MarketGauges& market, const http::PaymentCounters& routes,
                          const ReconciliationGauges& reconciliation) {
   const auto gauge = [&](const char* name, const char* help, auto value) {
@@ -12,12 +14,12 @@ void add_payment_figures(std::vector<http::Figure>& figures, PaymentMode mode,
     figures.push_back({name, help, static_cast<double>(value), http::Figure::Kind::counter});
   };
   gauge("usher_payments_live", "1 if payments move real money, 0 for the sandbox or a test key",
-        mode == PaymentMode::live ? 1 : 0);
+        gateway.mode() == PaymentMode::live ? 1 : 0);
   counter("usher_gateway_throttled_total", "Gateway calls answered with 429",
           market.gateway_throttled);
   counter("usher_gateway_anomalies_total",
           "Gateway replies that were malformed or did not match their payment",
-          market.gateway_anomalies);
+          market.gateway_anomalies + (gateway.admin() ? gateway.admin()->anomalies() : 0));
   counter("usher_payment_webhooks_total", "Events from Stripe that were acknowledged",
           routes.webhooks);
   counter("usher_payment_webhooks_rejected_total", "Events with an invalid signature or body",

@@ -4,12 +4,13 @@
 #include <vector>
 
 #include "actors/market/core/options.hpp"
-#include "actors/market/sales/reconciler.hpp"
+#include "actors/market/ledger/reconciler.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
 #include "http/routes/context.hpp"
 
 namespace usher::cli {
 
-void add_payment_figures(std::vector<http::Figure>& figures, PaymentMode mode,
+void add_payment_figures(std::vector<http::Figure>& figures, PaymentGateway& gateway,
                          const MarketGauges& market, const http::PaymentCounters& routes,
                          const ReconciliationGauges& reconciliation);
 

@@ -13,12 +13,13 @@ bool has_expired(const Record& record) {
   return cancelled != nullptr && cancelled->reason != Order::Reason::by_buyer;
 }
 
-// An automatic refund is counted by the Refunded event that follows it.
+// The automatic refund of a late payment is counted by the Refunded event that follows it.
 bool completes_refund(const Record& record) {
   const auto event = decode_event<Order>(record.type, record.schema, record.payload);
   const auto* changed = event ? std::get_if<Order::RefundChanged>(&*event) : nullptr;
-  return changed != nullptr && changed->refund.status == Refund::Status::succeeded &&
-         changed->refund.origin != Refund::Origin::automatic;
+  if (changed == nullptr || changed->refund.status != Refund::Status::succeeded) return false;
+  return changed->refund.origin != Refund::Origin::automatic ||
+         (changed->entry && changed->entry->source.value().is_sale);
 }
 
 }  // namespace

@@ -71,6 +71,8 @@ MarketOptions runtime_options(const Config& config) {
   options.challenge_ms = config.payments.challenge_time_ms;
   options.payouts = config.payments.connect;
   options.fee_basis_points = config.payments.platform_fee_basis_points;
+  options.holds_payouts = config.payments.hold_payouts;
+  options.payout_delay_ms = config.payments.payout_delay_ms;
   options.job_ms_max = config.actors.job_time_ms_max;
   options.scheduler_threads = config.actors.scheduler_threads;
   return options;
@@ -233,6 +235,7 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   options.body.json_only = config.api.strict;
   options.error_codes = config.api.strict;
   options.keys_on_every_write = config.api.strict;
+  options.events_have_course_shape = !config.api.strict;
   options.metrics_are_public = config.api.metrics_public;
   const auto requests = static_cast<double>(config.rate.requests_per_second_per_client);
   options.requests = {requests, requests};
@@ -252,6 +255,9 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   options.connect = config.payments.connect;
   options.connect_country = config.payments.connect_country;
   options.platform_fee_basis_points = config.payments.platform_fee_basis_points;
+  if (config.payments.connect && config.payments.hold_payouts)
+    options.payout_delay_ms = config.payments.payout_delay_ms;
+  options.holding_limit_ms = config.payments.holding_limit_ms;
   if (config.mail.is_on())
     options.mail_transport = config.mail.smtp_url.empty() ? "folder" : "smtp";
   if (config.payments.uses_stripe() && !config.payments.stripe_publishable_key.empty())
@@ -290,6 +296,10 @@ std::vector<std::string> payment_warnings(const Config& config) {
     warnings.push_back("Stripe's minimum charge in " + payments.currency +
                        " depends on the exchange rate, so the lowest price is an estimate; set "
                        "payments.amount_minor_min");
+  if (payments.connect && !payments.hold_payouts)
+    warnings.emplace_back(
+        "payments.hold_payouts is off: sellers are paid at once, so a cancelled show may leave no "
+        "money to refund its buyers");
   return warnings;
 }
 

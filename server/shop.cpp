@@ -8,6 +8,7 @@
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
+#include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/listings/hidden_listings.hpp"
 #include "actors/market/sales/decline_limit.hpp"
 #include "base/log/log.hpp"
@@ -66,10 +67,9 @@ Shop::Shop(const ShopParts& parts, std::shared_ptr<const http::StaticFiles> page
       cluster_(parts.place.cluster.get()),
       certificate_ends_s_(look_at_certificate(parts.config)),
       node_(parts.place.system(), node_parts()),
-      webhooks_(
-          parts.place.system(), node_.runtime(), webhook_options(parts.config, parts.key),
-          [&currency = currency_, shards = parts.config.journal.shard_count](
-              const LoggedEvent& event) { return http::webhook_body(event, currency, shards); }),
+      webhooks_(parts.place.system(), node_.runtime(), webhook_options(parts.config, parts.key),
+                [&style = event_style_, shards = parts.config.journal.shard_count](
+                    const LoggedEvent& event) { return http::webhook_body(event, style, shards); }),
       backups_(parts.store, node_.runtime(), parts.signals, parts.backups,
                static_cast<std::size_t>(parts.config.backup.kept_max)),
       reconciler_(node_.market(), parts.gateway,
@@ -80,9 +80,9 @@ Shop::Shop(const ShopParts& parts, std::shared_ptr<const http::StaticFiles> page
   if (cluster_) {
     const auto history = [cluster = cluster_] { return cluster->history(); };
     names_ = std::make_shared<FeedNames>(node_.runtime(), history);
-    feed_ = std::make_shared<ClusterFeed>(node_.tail(), history, feed_format(currency_));
+    feed_ = std::make_shared<ClusterFeed>(node_.tail(), history, feed_format(event_style_));
   }
-  streams_ = open_streams(stream_options(config), parts_.journal, node_.market(), currency_,
+  streams_ = open_streams(stream_options(config), parts_.journal, node_.market(), event_style_,
                           names_.get(), feed_.get());
   http::Router router;
   context_ = http::add_routes(
@@ -120,7 +120,7 @@ void Shop::take_committed(const std::vector<FeedRecord>& records) {
       led_sales_.count_one(record);
   relay_.offer(node_.runtime(), records);
   tell_routes(records);
-  publish(*streams_, records, currency_, names_.get(), feed_.get());
+  publish(*streams_, records, event_style_, names_.get(), feed_.get());
 }
 
 void Shop::hear(const std::string& news) {
@@ -164,9 +164,12 @@ std::vector<http::Figure> Shop::figures() const {
                           {parts_.data, certificate_ends_s_.load(), backups_.newest_s(), worries},
                           front_->stats(), sales_, subscriptions_seen_.rows(),
                           cluster_ ? std::optional{cluster_->figures()} : std::nullopt);
-  add_payment_figures(all, parts_.gateway.mode(), node_.gauges(), context_->payment_counters,
+  add_payment_figures(all, parts_.gateway, node_.gauges(), context_->payment_counters,
                       reconciler_.gauges());
   add_placement_figures(all, node_.runtime(), worries, led_sales_);
+  bookkeeper_.add_figures(all);
+  all.push_back({"usher_ledger_totals_bytes", "Estimated memory of this node's running totals",
+                 static_cast<double>(node_.gauges().totals->bytes())});
   customers_.add_figures(all);
   return all;
 }
@@ -226,11 +229,13 @@ void Shop::look_around() {
     subscriptions_seen_.look(node_.runtime(), node_.market());
   if (looks_ % looks_per_subscriptions == 0) relay_.flush(node_.runtime());
   if (looks_ % looks_per_sign_ins == 0) keep_sign_ins();
-  // One node reconciles for the whole cluster: the leader of the first shard.
+  // One node reconciles and keeps the books for the whole cluster: the leader of the first shard.
   const Runtime& runtime = node_.runtime();
   const bool reconciles = !cluster_ || runtime.leaders.front().load() == runtime.cluster.self;
   if (parts_.config.payments.uses_stripe() && reconciler_.is_due(node_.market().now(), reconciles))
     reconciler_.start();
+  bookkeeper_.look(reconciles && !not_ready_because(), was_restored(runtime),
+                   std::chrono::steady_clock::now());
   ++looks_;
 }
 
@@ -259,6 +264,7 @@ void Shop::reload_certificate() {
 
 bool Shop::stop() {
   delivery_parts(node_.runtime()).doorbell.close();  // nobody waits for an event for so long
+  bookkeeper_.stop();
   front_->stop();
   reconciler_.stop();
   customers_.stop();

@@ -13,13 +13,15 @@
 #include <vector>
 
 #include "actors/market/events/delivery/webhooks.hpp"
-#include "actors/market/sales/reconciler.hpp"
+#include "actors/market/ledger/reconciler.hpp"
 #include "actors/market/wiring/node.hpp"
 #include "config/config.hpp"
 #include "http/front/front.hpp"
 #include "http/front/static_files.hpp"
 #include "http/routes/routes.hpp"
+#include "http/views/event_style.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
+#include "server/bookkeeper.hpp"
 #include "server/customers.hpp"
 #include "server/live_backups.hpp"
 #include "server/record_relay.hpp"
@@ -83,6 +85,7 @@ class Shop {
   const ShopParts parts_;
   const std::filesystem::path sign_ins_;  // the file
   const Currency& currency_;
+  const http::EventStyle event_style_{currency_, !parts_.config.api.strict};
   ClusterPart* const cluster_;  // null on a node that is alone
   Sales sales_;
   Sales led_sales_;  // of the records that this node wrote as leader
@@ -97,6 +100,7 @@ class Shop {
   Webhooks webhooks_;
   LiveBackups backups_;
   Reconciler reconciler_;
+  Bookkeeper bookkeeper_{node_.market(), parts_.config};
   Customers customers_{parts_.config, parts_.secrets, node_};
   int looks_ = 0;
   std::unique_ptr<http::Front> front_;

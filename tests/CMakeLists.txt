@@ -70,6 +70,7 @@ usher_tests(delivery TIMEOUT 120 LINK usher_actors dep_httplib APART delivery/we
 usher_tests(cli TIMEOUT 60 LINK usher_http usher_config)
 target_sources(cli_tests PRIVATE ${CMAKE_SOURCE_DIR}/server/certificate.cpp
                ${CMAKE_SOURCE_DIR}/cli/cluster/goal.cpp
+               ${CMAKE_SOURCE_DIR}/server/bookkeeper.cpp ${CMAKE_SOURCE_DIR}/server/ledger_figures.cpp
                ${CMAKE_SOURCE_DIR}/server/sales.cpp ${CMAKE_SOURCE_DIR}/server/settings.cpp
                ${CMAKE_SOURCE_DIR}/server/told_settings.cpp ${CMAKE_SOURCE_DIR}/cli/cluster/wholeness.cpp)
 usher_tests(tidy TIMEOUT 120 LINK usher_flags)
@@ -92,6 +93,7 @@ endforeach()
 add_subdirectory(docs)
 add_subdirectory(compat)
 add_subdirectory(admission)
+add_subdirectory(ledger)
 add_subdirectory(routes)
 
 # `--seeds -4` was tried for ever.

@@ -21,6 +21,7 @@ class AuditLog;
 class DeclineLimit;
 class FeedService;
 class HoldLimits;
+class LedgerService;
 class MailOutbox;
 class OrderService;
 class PasswordService;
@@ -59,6 +60,7 @@ struct Market {
   FeedService& feed;
   SubscriptionDoor& subscriptions;
   HoldLimits& holds;
+  LedgerService& ledger;
   const ShopRules& rules;
 
   [[nodiscard]] TimeMs now() const { return ids.now(); }

@@ -49,6 +49,7 @@ struct RouteOptions {
   std::size_t idempotency_key_length_max = 255;
   // Sign-ups and edits take an Idempotency-Key, too; false: there it means nothing.
   bool keys_on_every_write = true;
+  bool events_have_course_shape = false;  // see EventStyle
 
   RateLimit requests;                                  // of any kind, per client
   RateLimit sign_ins{.per_second = 10, .burst = 100};  // per client
@@ -65,6 +66,8 @@ struct RouteOptions {
   bool connect = false;  // sellers are paid through payout accounts
   std::string connect_country = "us";
   std::int64_t platform_fee_basis_points = 0;
+  std::optional<DurationMs> payout_delay_ms;  // set if the shop holds payouts
+  DurationMs holding_limit_ms = DurationMs{90} * 86'400'000;
 
   // With the sandbox every payment is a test, and orders keep the course's shape.
   [[nodiscard]] bool marks_test_orders() const { return gateway != "sandbox"; }

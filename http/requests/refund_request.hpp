@@ -1,16 +1,19 @@
-// The body of POST /api/orders/:id/refunds.
+// The bodies of POST /api/orders/:id/refunds and /api/orders/:id/void.
 #pragma once
 
 #include "actors/market/sales/payment_service.hpp"
 #include "http/front/json_body.hpp"
+#include "http/requests/validation.hpp"
 
 namespace usher::http {
 
 inline constexpr std::size_t refund_tickets_max = 100;
 
-// Sets `tickets` (sorted, each once) and `relist`. The default refunds the whole order, so anything
-// that is not understood is an error, in every profile.
+// Sets `tickets` (sorted, each once), `relist` and `amount`. The default refunds the whole order,
+// so anything that is not understood is an error, in every profile.
 [[nodiscard]] tl::expected<RefundRequest, BodyError> read_refund_request(
-    const Request& request, bool relists_by_default = false);
+    const Request& request, bool relists_by_default = false, const ValidationLimits& limits = {});
+// Sets `tickets` and `void_reason`, just as strictly.
+[[nodiscard]] tl::expected<RefundRequest, BodyError> read_void_request(const Request& request);
 
 }  // namespace usher::http

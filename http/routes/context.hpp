@@ -24,6 +24,7 @@
 #include "http/requests/token_cache.hpp"
 #include "http/routes/routes.hpp"
 #include "http/views/conditional.hpp"
+#include "http/views/event_style.hpp"
 #include "service/ask.hpp"
 
 namespace usher::http {
@@ -61,6 +62,9 @@ struct Context {
   }
   [[nodiscard]] Invocation call_by(Principal caller) const {
     return {market, std::move(caller), options.ask_deadline_ms};
+  }
+  [[nodiscard]] EventStyle event_style() const {
+    return {options.currency(), options.events_have_course_shape};
   }
   [[nodiscard]] TimeMs steady_now() const { return services.steady_now_ms(); }
   [[nodiscard]] TimeMs deadline() const { return market.now() + options.ask_deadline_ms; }
@@ -145,6 +149,9 @@ void add_admission_routes(Routes& routes);
 void add_seller_account_routes(Routes& routes);
 void add_seller_sales_routes(Routes& routes);
 void add_reconciliation_routes(Routes& routes);
+void add_statement_routes(Routes& routes);
+void add_ledger_routes(Routes& routes);
+void add_instruction_routes(Routes& routes);
 void add_event_routes(Routes& routes);
 void add_operation_routes(Routes& routes);
 void add_docs_routes(Routes& routes);

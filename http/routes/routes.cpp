@@ -207,6 +207,9 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   add_seller_account_routes(routes);
   add_seller_sales_routes(routes);
   add_reconciliation_routes(routes);
+  add_statement_routes(routes);
+  add_ledger_routes(routes);
+  add_instruction_routes(routes);
   add_event_routes(routes);
   add_operation_routes(routes);
   add_docs_routes(routes);

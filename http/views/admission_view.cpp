@@ -32,8 +32,13 @@ std::string_view listing_status_name(const Ticket::State& ticket) {
   if (ticket.taken_down) return "taken_down";
   if (ticket.sale() && !ticket.valid_code()) return "void";
   if (ticket.withdrawn) return "withdrawn";
-  if (ticket.is_suspended && !ticket.hold) return "suspended";
+  const bool is_hidden = ticket.is_suspended || (ticket.resale && ticket.restriction);
+  if (is_hidden && !ticket.hold) return "suspended";
   return ticket.resale ? "on_resale" : "";
+}
+
+bool is_restricted_by(const Ticket::State& ticket, Ticket::Restriction cause) {
+  return ticket.valid_code() && ticket.restriction.as_optional() == cause;
 }
 
 void write_ticket_seat(JsonWriter& json, const Ticket::State& ticket) {
@@ -52,6 +57,9 @@ std::string_view public_status(const Ticket::Change& change) {
     return "taken_down";
   if (const auto* paused = std::get_if<Ticket::Suspended>(&change))
     return paused->is_suspended ? "suspended" : "";
+  if (const auto* limited = std::get_if<Ticket::Restricted>(&change);
+      limited && limited->is_on_resale)
+    return limited->restriction ? "suspended" : "on_resale";
   if (std::holds_alternative<Ticket::Withdrawn>(change)) return "withdrawn";
   if (std::holds_alternative<Ticket::Voided>(change)) return "void";
   return std::holds_alternative<Ticket::ResaleOffered>(change) ? "on_resale" : "";
@@ -83,9 +91,12 @@ void write_pass(JsonWriter& json, const Pass& pass, const std::optional<ShowSumm
       json.field("category", show->categories[ticket.seat.category]);
   }
   if (ticket.admission) json.field("admittedAt", iso_time(ticket.admission->at));
+  if (!pass.void_reason.empty()) json.field("voidReason", pass.void_reason);
   if (!pass.code.empty()) {
     json.field("received", ticket.sale()->transferred);
     if (ticket.is_being_resold()) json.field("beingResold", true);
+    if (is_restricted_by(ticket, Ticket::Restriction::refund)) json.field("beingRefunded", true);
+    if (is_restricted_by(ticket, Ticket::Restriction::dispute)) json.field("disputed", true);
     if (ticket.resale && ticket.resale->is_closing) json.field("withdrawalPending", true);
     json.field("resalePaidBy", std::string_view{by_payout ? "payout" : "refund"});
     const auto percent = show ? show->resale_cap_percent : std::nullopt;
@@ -103,6 +114,7 @@ void write_door_ticket(JsonWriter& json, const TicketId& id, const Ticket::State
   json.field("id", id.hex()).field("title", ticket.listing.title);
   json.field("status", pass_status_name(status));
   if (ticket.is_being_resold()) json.field("beingResold", true);
+  if (is_restricted_by(ticket, Ticket::Restriction::refund)) json.field("beingRefunded", true);
   if (const Ticket::Hold* sale = ticket.sale())
     json.field("orderId", sale->order.hex()).field("codeId", sale->code_id().hex());
   if (ticket.valid_code()) json.field("reference", door_reference(keys, id, ticket));

@@ -10,15 +10,15 @@
 
 namespace usher::http {
 
-PublicEvent public_event(const LoggedEvent& event, const Currency& currency) {
-  auto events = public_events(feed_entry(FeedRecord{0, *event.record}), currency);
+PublicEvent public_event(const LoggedEvent& event, const EventStyle& style) {
+  auto events = public_events(feed_entry(FeedRecord{0, *event.record}), style);
   const auto part = event.place % 2;
   INVARIANT(part < events.size());
   return std::move(events[part]);
 }
 
-std::string webhook_body(const LoggedEvent& event, const Currency& currency, std::size_t shards) {
-  const auto shown = public_event(event, currency);
+std::string webhook_body(const LoggedEvent& event, const EventStyle& style, std::size_t shards) {
+  const auto shown = public_event(event, style);
   return json_of([&](JsonWriter& json) {
     json.begin_object().field("id", event_id(shards, event));
     json.field("subject", shown.subject).key("data").raw(shown.data);

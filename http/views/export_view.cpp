@@ -14,6 +14,7 @@ bool ExportView::completes_test_payment(const Order::Event& event) {
   }
   const auto* paid = std::get_if<Order::Paid>(&event);
   if (!paid) return false;
+  if (paid->entry && paid->entry->mode != PaymentMode::live) test_payments_.insert(paid->payment);
   // A sandbox charge without terms is recognised by its id.
   payment.id = paid->payment;
   payment.status = Order::PaymentStatus::captured;

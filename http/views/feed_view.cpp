@@ -9,6 +9,7 @@
 #include "http/front/public_event.hpp"
 #include "http/views/admission_view.hpp"
 #include "http/views/json_views.hpp"
+#include "http/views/sale_view.hpp"
 
 namespace usher::http {
 namespace {
@@ -24,9 +25,12 @@ constexpr std::uint64_t told_version_of_the_end = 1;
 // What is told of one entry. One overload per event of the domain.
 struct Teller {
   const FeedEntry& entry;
-  const Currency& currency;
+  const EventStyle& style;
   Events& events;
 
+  void money(JsonWriter& json, std::string_view name, Money amount) const {
+    write_money(json, name, amount, style.currency);
+  }
   void tell(std::string_view subject, std::string data, const UserId* audience) const {
     PublicEvent event;
     event.subject = subject;
@@ -50,7 +54,7 @@ struct TellTicket : Teller {
       json.begin_object();
       id_and_version(json, id);
       json.field("title", shown.title);
-      json.key("price").raw(to_decimal(shown.price, currency));
+      money(json, "price", shown.price);
       json.field("userId", shown.owner.text);
       if (order) json.field("orderId", order->hex());
       if (shown.show) json.field("showId", shown.show->hex());
@@ -84,6 +88,21 @@ struct TellTicket : Teller {
 struct TellOrder : Teller {
   const OrderId& id;
 
+  void write_lines(JsonWriter& json, const Order::Placed& placed) const {
+    Money total;
+    const auto write_line = [&](const TicketId& ticket, Money price) {
+      money(json.begin_object().field("ticketId", ticket.hex()), "price", price);
+      json.end_object();
+      total.minor += price.minor;
+    };
+    json.key("lines").begin_array();
+    if (placed.show)
+      for (const OrderedSeat& seat : placed.show->seats) write_line(seat.ticket, seat.price);
+    else
+      write_line(placed.ticket.id, placed.ticket.price);
+    money(json.end_array(), "total", total);
+    if (placed.show) json.field("showId", placed.show->id.hex());
+  }
   void operator()(const Order::Placed& e) const {
     auto data = json_of([&](JsonWriter& json) {
       json.begin_object();
@@ -92,8 +111,10 @@ struct TellOrder : Teller {
       json.field("userId", e.buyer.text);
       json.field("expiresAt", iso_time(e.deadline));
       json.key("ticket").begin_object().field("id", e.ticket.id.hex());
-      json.key("price").raw(to_decimal(e.ticket.price, currency));
-      json.end_object().end_object();
+      money(json, "price", e.ticket.price);
+      json.end_object();
+      if (e.show || !style.has_course_shape) write_lines(json, e);
+      json.end_object();
     });
     tell("order:created", std::move(data), &e.buyer);
   }
@@ -119,6 +140,25 @@ struct TellOrder : Teller {
     });
     tell("order:cancelled", std::move(data), &e.buyer);
   }
+  void operator()(const Order::RefundChanged& e) const {
+    if (!is_published(e)) return;
+    auto data = json_of([&](JsonWriter& json) {
+      write_refund_facts(json.begin_object(), e.refund, style.currency);
+      json.field("orderId", id.hex()).field("paymentId", e.payment.hex());
+      json.field("test", e.entry.value().mode != PaymentMode::live).end_object();
+    });
+    tell("refund:updated", std::move(data), &e.buyer);
+  }
+  void operator()(const Order::DisputeChanged& e) const {
+    if (!is_published(e)) return;
+    auto data = json_of([&](JsonWriter& json) {
+      write_dispute_facts(json.begin_object(), e.dispute, style.currency);
+      json.field("orderId", id.hex()).field("paymentId", e.payment.hex());
+      if (e.entry) json.field("test", e.entry->mode != PaymentMode::live);
+      json.end_object();
+    });
+    tell("dispute:updated", std::move(data), &e.buyer);
+  }
   void operator()(const Order::PaymentStarted&) const {}
   void operator()(const Order::PaymentDeclined&) const {}
   void operator()(const Order::RefundDue&) const {}
@@ -126,8 +166,6 @@ struct TellOrder : Teller {
   void operator()(const Order::RefundRefused&) const {}
   void operator()(const Order::OperatorSettled&) const {}
   void operator()(const Order::IntentChanged&) const {}
-  void operator()(const Order::RefundChanged&) const {}
-  void operator()(const Order::DisputeChanged&) const {}
   void operator()(const Order::TransferReversed&) const {}
   void operator()(const Order::TicketReturned&) const {}
   void operator()(const Order::RecheckScheduled&) const {}
@@ -135,16 +173,35 @@ struct TellOrder : Teller {
   void operator()(const Order::CalledOff&) const {}
   void operator()(const Order::DeadlineMoved&) const {}
   void operator()(const Order::ShowChanged&) const {}
+  void operator()(const Order::BooksChanged&) const {}
+  void operator()(const Order::PaymentAdopted&) const {}
+};
+
+struct TellPayee : Teller {
+  void operator()(const Seller::TransferChanged& e) const {
+    auto data = json_of([&](JsonWriter& json) {
+      json.begin_object().field("id", e.transfer.reference).field("userId", e.entry.payee.text);
+      money(json, "amount", e.transfer.amount);
+      money(json, "reversed", e.transfer.reversed);
+      json.field("test", e.entry.mode != PaymentMode::live).end_object();
+    });
+    tell("payout:updated", std::move(data), &e.entry.payee);
+  }
+  void operator()(const Seller::AccountRecorded&) const {}
+  void operator()(const Seller::StepStarted&) const {}
+  void operator()(const Seller::StepFinished&) const {}
 };
 
 }  // namespace
 
-std::vector<PublicEvent> public_events(const FeedEntry& entry, const Currency& currency) {
+std::vector<PublicEvent> public_events(const FeedEntry& entry, const EventStyle& style) {
   Events events;
   if (const auto* ticket = std::get_if<Happened<Ticket>>(&entry.what))
-    std::visit(TellTicket{{entry, currency, events}, ticket->id}, ticket->event);
+    std::visit(TellTicket{{entry, style, events}, ticket->id}, ticket->event);
   if (const auto* order = std::get_if<Happened<Order>>(&entry.what))
-    std::visit(TellOrder{{entry, currency, events}, order->id}, order->event);
+    std::visit(TellOrder{{entry, style, events}, order->id}, order->event);
+  if (const auto* payee = std::get_if<Happened<Seller>>(&entry.what))
+    std::visit(TellPayee{{entry, style, events}}, payee->event);
   PublicSeq seq = 2 * entry.seq;
   for (auto& event : events) event.seq = seq++;
   return events;
@@ -162,13 +219,13 @@ void name_events(Events& events, const NamesOf& names_of) {
 }
 
 ReplayPage replay_page(const FeedCursor& after, const std::vector<FeedEntry>& entries,
-                       const Currency& currency) {
+                       const EventStyle& style) {
   ReplayPage page{{}, after};
   page.other_history = !proves(after, entries);
   if (page.other_history) return page;
   for (const auto& entry : entries) {
     if (behind(entry).seq > page.through.seq) page.through = behind(entry);
-    for (auto& event : public_events(entry, currency))
+    for (auto& event : public_events(entry, style))
       if (event.seq > after.seq) page.events.push_back(std::move(event));
   }
   return page;

@@ -8,16 +8,16 @@
 #include <vector>
 
 #include "actors/market/events/feed.hpp"
-#include "base/currency.hpp"
 #include "http/front/event_streams.hpp"
 #include "http/front/public_event.hpp"
+#include "http/views/event_style.hpp"
 
 namespace usher::http {
 
 // An entry may show as two events: 2 * its seq, and one more. Usually it is one, none for what is
 // nobody's business, two for an expiry.
 [[nodiscard]] std::vector<PublicEvent> public_events(const FeedEntry& entry,
-                                                     const Currency& currency);
+                                                     const EventStyle& style);
 
 // Where to read the feed for what comes behind a public cursor: from the entry at the cursor on,
 // because that may have a second event, and because it proves the cursor.
@@ -42,6 +42,6 @@ void name_events(std::vector<PublicEvent>& events, const NamesOf& names_of);
 [[nodiscard]] bool proves(const FeedCursor& after, const std::vector<FeedEntry>& entries);
 // What an event stream is brought up with.
 [[nodiscard]] ReplayPage replay_page(const FeedCursor& after, const std::vector<FeedEntry>& entries,
-                                     const Currency& currency);
+                                     const EventStyle& style);
 
 }  // namespace usher::http

@@ -26,6 +26,7 @@ std::string_view name_of(const Ticket::Event& event) {
     std::string_view operator()(const Ticket::SeatHeld&) const { return "reserved"; }
     std::string_view operator()(const Ticket::ResaleReserved&) const { return "reserved"; }
     std::string_view operator()(const Ticket::Amended& e) const {
+      if (std::holds_alternative<Ticket::ResaleUndone>(e.change)) return "resale_undone";
       const std::string_view status = public_status(e.change);
       return status.empty() ? "updated" : status;
     }
@@ -95,7 +96,13 @@ struct WriteOrderEvent {
     with_payment("transfer_reversed", e.payment);
   }
   void operator()(const Order::TicketReturned&) const { json.field("event", "ticket_returned"); }
-  void operator()(const Order::TicketResold&) const { json.field("event", "ticket_resold"); }
+  void operator()(const Order::TicketResold& e) const {
+    json.field("event", e.resale.is_undone ? "resale_undone" : "ticket_resold");
+  }
+  void operator()(const Order::BooksChanged& e) const { with_payment("books_changed", e.payment); }
+  void operator()(const Order::PaymentAdopted& e) const {
+    with_payment("payment_adopted", e.payment);
+  }
   void operator()(const Order::CalledOff&) const { json.field("event", "show_cancelled"); }
   void operator()(const Order::DeadlineMoved&) const { json.field("event", "deadline_moved"); }
   void operator()(const Order::ShowChanged&) const { json.field("event", "show_changed"); }

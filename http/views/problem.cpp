@@ -120,6 +120,13 @@ ErrorAnswer answer_to(Rejection rejection) {
     case Rejection::mail_not_resendable:
       return {409, code::mail_not_resendable,
               "The mail was sent, is not needed, or has a link or offer that has expired"};
+    case Rejection::refund_in_progress:
+      return {409, code::refund_in_progress, "The ticket is being refunded"};
+    case Rejection::refund_too_large:
+      return {400, code::refund_too_large, "The amount is more than is left of the payment"};
+    case Rejection::awaits_reconciliation:
+      return {409, code::awaits_reconciliation,
+              "No money moves until the restored shop is reconciled"};
   }
   return answer_to_runtimes(rejection, name_of(rejection));
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "actors/market/domain/sales/position.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/occasion_view.hpp"
 
@@ -76,31 +77,72 @@ void write_disputes(JsonWriter& json, const Order::State& order, const Currency&
   json.begin_array();
   for (const Order::Payment& payment : order.payments) {
     for (const Dispute& dispute : payment.disputes) {
-      json.begin_object()
-          .field("id", dispute.reference)
-          .field("status", status_name(dispute.status));
-      json.key("amount").raw(to_decimal(dispute.amount, currency));
-      json.field("reason", dispute.reason).end_object();
+      write_dispute_facts(json.begin_object(), dispute, currency);
+      json.end_object();
     }
   }
   json.end_array();
 }
 
-void write_sum(JsonWriter& json, const SellerTotals::Sum& sum, const Currency& currency) {
-  const auto money = [&](const char* name, Money amount) {
-    json.key(name).raw(to_decimal(amount, currency));
-  };
-  json.begin_object().field("count", sum.count);
-  money("sales", sum.amounts.gross);
-  money("fees", sum.amounts.fee);
-  money("refunds", sum.amounts.refunded);
-  money("disputes", sum.amounts.charged_back);
-  money("owed", sum.amounts.owed);
-  money("net", sum.amounts.net);
+bool is_resale_undone(const Order::State& order, const TicketId& ticket) {
+  return !order.find_resale(ticket) &&
+         std::any_of(order.resold.begin(), order.resold.end(),
+                     [&](const TicketResale& resale) { return resale.ticket == ticket; });
+}
+
+void write_item(JsonWriter& json, const Order::State& order, const LineItem& item,
+                SaleViewer viewer, const Currency& currency) {
+  json.begin_object().field("ticketId", item.ticket.hex()).field("title", item.title);
+  write_money(json, "price", item.price, currency);
+  json.field("status", item_status(order, item.ticket));
+  if (viewer.is_seller) write_money(json, "commission", item.commission, currency);
+  const TicketReturn* returned = order.find_return(item.ticket);
+  if (returned && returned->void_reason) json.field("voidReason", *returned->void_reason);
+  if (returned && returned->to_reseller) json.field("toReseller", true);
+  if (is_resale_undone(order, item.ticket)) json.field("resaleUndone", true);
   json.end_object();
 }
 
+void write_payout(JsonWriter& json, const Order::State& order, const Order::Payment& payment,
+                  const Currency& currency) {
+  using enum LedgerAccount;
+  const Balances balances = balances_of(order, payment);
+  const Books books = payment.books.value_or(Books{});
+  const std::int64_t withheld =
+      books.resale && !order.is_called_off ? books.resale->withheld.minor : 0;
+  json.begin_object();
+  write_money(json, "held", {-balances[held]}, currency);
+  write_money(json, "released", {-balances[payable] - balances[transfers]}, currency);
+  write_money(json, "debt", {balances[receivable]}, currency);
+  write_money(json, "covered", {balances[cover] + withheld}, currency);
+  write_money(json, "withheld", {withheld}, currency);
+  if (const auto at = order.release_at()) json.field("releaseAt", iso_time(*at));
+  if (frozen_share(order, payment) != Money{}) json.field("frozen", true);
+  json.end_object();
+}
+
+void write_for_payee(JsonWriter& json, const Order::State& order, const Currency& currency) {
+  const Order::Payment* payment = order.captured_payment();
+  if (!payment) return;
+  const std::int64_t left = refundable(order, *payment).minor - unsent_debt(order, *payment).minor;
+  write_money(json, "refundable", {std::max<std::int64_t>(0, left)}, currency);
+  if (payment->books && payment->books->needs_review) json.field("needsReview", true);
+  if (pays_out(*payment)) write_payout(json.key("payout"), order, *payment, currency);
+}
+
+void add_amounts(SaleAmounts& sum, const SaleAmounts& more) {
+  // The sandbox accepts prices up to 2^53, so a sum could overflow.
+  constexpr std::int64_t sum_max = std::numeric_limits<std::int64_t>::max() / 4;
+  for (const auto part : {&SaleAmounts::gross, &SaleAmounts::refunded, &SaleAmounts::charged_back,
+                          &SaleAmounts::owed, &SaleAmounts::fee, &SaleAmounts::net})
+    (sum.*part).minor = std::clamp((sum.*part).minor + (more.*part).minor, -sum_max, sum_max);
+}
+
 }  // namespace
+
+void write_money(JsonWriter& json, std::string_view name, Money amount, const Currency& currency) {
+  json.key(name).raw(to_decimal(amount, currency));
+}
 
 std::string_view status_name(Refund::Status status) {
   switch (status) {
@@ -130,15 +172,27 @@ std::string_view status_name(Dispute::Status status) {
   return "won";
 }
 
-void write_refund(JsonWriter& json, const Refund& refund, const Currency& currency) {
-  json.begin_object();
+void write_dispute_facts(JsonWriter& json, const Dispute& dispute, const Currency& currency) {
+  json.field("id", dispute.reference).field("status", status_name(dispute.status));
+  write_money(json, "amount", dispute.amount, currency);
+  json.field("reason", dispute.reason);
+  if (dispute.answer_by) json.field("answerBy", iso_time(*dispute.answer_by));
+}
+
+void write_refund_facts(JsonWriter& json, const Refund& refund, const Currency& currency) {
   json.field("id", refund.origin == Refund::Origin::dashboard ? refund.reference : refund.id.hex());
   json.field("status", status_name(refund.status));
   json.key("amount").raw(to_decimal(refund.amount, currency));
   json.key("ticketIds").array(refund.tickets, [](JsonWriter& out, const TicketId& id) {
     out.text(id.hex());
   });
-  json.field("source", refund_source(refund.origin)).field("createdAt", iso_time(refund.at));
+  json.field("source", refund_source(refund.origin));
+}
+
+void write_refund(JsonWriter& json, const Refund& refund, const Currency& currency) {
+  write_refund_facts(json.begin_object(), refund, currency);
+  json.field("createdAt", iso_time(refund.at));
+  if (refund.awaits_cover) json.field("awaitsCover", true);
   if (!refund.failure.empty()) json.field("reason", refund.failure);
   json.end_object();
 }
@@ -153,7 +207,7 @@ void write_refunds(JsonWriter& json, const Order::State& order, const Currency& 
 void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, SaleViewer viewer,
                 const Currency& currency, const Occasions& shows) {
   const auto money = [&](const char* name, Money amount) {
-    json.key(name).raw(to_decimal(amount, currency));
+    write_money(json, name, amount, currency);
   };
   const Order::Payment* payment = shown_payment(order);
   const SaleAmounts amounts = order.amounts();
@@ -165,11 +219,7 @@ void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, 
   write_occasion(json, order.show_id(), shows);
   if (order.resale && order.resale->by_payout) json.field("operatorRefunds", true);
   json.key("items").begin_array();
-  for (const LineItem& item : order.items()) {
-    json.begin_object().field("ticketId", item.ticket.hex()).field("title", item.title);
-    money("price", item.price);
-    json.field("status", item_status(order, item.ticket)).end_object();
-  }
+  for (const LineItem& item : order.items()) write_item(json, order, item, viewer, currency);
   json.end_array();
   money("total", order.total());
   money("refunded", amounts.refunded);
@@ -178,6 +228,7 @@ void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, 
   if (viewer.is_seller) {
     money("fee", amounts.fee);
     money("net", amounts.net);
+    write_for_payee(json, order, currency);
   }
   if (payment)
     write_attempt(json.key("payment"), *payment, viewer);
@@ -230,26 +281,35 @@ void write_ordered_tickets(JsonWriter& json, const Order::State& order, const Cu
 }
 
 void SellerTotals::add(const Order::State& order) {
-  // The sandbox accepts prices up to 2^53, so a sum could overflow.
-  constexpr std::int64_t sum_max = std::numeric_limits<std::int64_t>::max() / 2;
   const Order::Payment* payment = order.captured_payment();
   if (!payment) return;
   Sum& sum = payment->is_test() ? test : live;
-  const SaleAmounts amounts = order.amounts();
   ++sum.count;
-  for (const auto part : {&SaleAmounts::gross, &SaleAmounts::refunded, &SaleAmounts::charged_back,
-                          &SaleAmounts::owed, &SaleAmounts::fee, &SaleAmounts::net}) {
-    std::int64_t& total = (sum.amounts.*part).minor;
-    total = std::min(total + (amounts.*part).minor, sum_max);
-  }
+  add_amounts(sum.amounts, order.amounts());
+}
+
+void SellerTotals::add(const MonthTotals& month) {
+  Sum& sum = month.mode == PaymentMode::live ? live : test;
+  sum.count += static_cast<std::size_t>(month.count);
+  add_amounts(sum.amounts, Balances{month.sales}.sale_amounts());
+}
+
+void write_sum_fields(JsonWriter& json, const SellerTotals::Sum& sum, const Currency& currency) {
+  json.field("count", sum.count);
+  write_money(json, "sales", sum.amounts.gross, currency);
+  write_money(json, "fees", sum.amounts.fee, currency);
+  write_money(json, "refunds", sum.amounts.refunded, currency);
+  write_money(json, "disputes", sum.amounts.charged_back, currency);
+  write_money(json, "owed", sum.amounts.owed, currency);
+  write_money(json, "net", sum.amounts.net, currency);
 }
 
 std::string totals_json(const SellerTotals& totals, const Currency& currency) {
   return json_of([&](JsonWriter& json) {
     json.begin_object().field("currency", currency.code);
-    write_sum(json.key("live"), totals.live, currency);
-    write_sum(json.key("test"), totals.test, currency);
-    json.end_object();
+    write_sum_fields(json.key("live").begin_object(), totals.live, currency);
+    write_sum_fields(json.end_object().key("test").begin_object(), totals.test, currency);
+    json.end_object().end_object();
   });
 }
 

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "actors/market/domain/sales/order.hpp"
+#include "actors/market/ledger/totals/month_totals.hpp"
 #include "actors/market/shows/show_summary.hpp"
 #include "base/json_writer.hpp"
 
@@ -18,6 +19,8 @@ struct SaleViewer {
   bool is_operator = false;  // also sees why a card was declined
 };
 
+void write_money(JsonWriter& json, std::string_view name, Money amount, const Currency& currency);
+
 [[nodiscard]] std::string_view status_name(Refund::Status status);
 [[nodiscard]] std::string_view status_name(Dispute::Status status);
 
@@ -25,6 +28,10 @@ void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order, 
                 const Currency& currency, const Occasions& shows = {});
 void write_refund(JsonWriter& json, const Refund& refund, const Currency& currency);
 void write_refunds(JsonWriter& json, const Order::State& order, const Currency& currency);
+
+// The fields that answers and events have in common.
+void write_refund_facts(JsonWriter& json, const Refund& refund, const Currency& currency);
+void write_dispute_facts(JsonWriter& json, const Dispute& dispute, const Currency& currency);
 
 // The fields that an order gains after its sale: refundStatus, disputeStatus, ticketStatus, and
 // `test` if `marks_test` is set. Each is left out until it applies.
@@ -42,7 +49,10 @@ struct SellerTotals {
   Sum live, test;
 
   void add(const Order::State& order);
+  void add(const MonthTotals& month);
 };
+// The fields count, sales, fees, refunds, disputes, owed and net.
+void write_sum_fields(JsonWriter& json, const SellerTotals::Sum& sum, const Currency& currency);
 [[nodiscard]] std::string totals_json(const SellerTotals& totals, const Currency& currency);
 
 }  // namespace usher::http

@@ -1,9 +1,11 @@
-// Every kind of difference between an order and the gateway's records.
-#include "actors/market/sales/reconciliation.hpp"
+// Every kind of difference between the journal and the gateway, and what a restore recovers.
+#include "actors/market/ledger/reconciliation.hpp"
 
 #include <doctest/doctest.h>
 
-#include "actors/market/sales/reconciler.hpp"
+#include "actors/market/ledger/reconciler.hpp"
+#include "actors/market/ledger/reconciliation_payouts.hpp"
+#include "actors/market/ledger/reconciliation_restore.hpp"
 #include "tests/support/test_node.hpp"
 
 namespace reconciliation_test {
@@ -22,7 +24,18 @@ struct Sale {
       {PaymentMode::live}};
   std::vector<GatewayRecord> records{
       {.id = "ch_1", .amount = price, .payment = payment.id, .is_paid = true}};
+  std::vector<BalanceChange> changes;  // if there are any, balances are compared
 
+  BalanceChange& move(LedgerAccount account, std::int64_t amount) {
+    const auto id = "txn_" + std::to_string(changes.size());
+    changes.push_back({.id = id,
+                       .account = account,
+                       .source = id,
+                       .charge = "ch_1",
+                       .amount = Money{amount},
+                       .currency = "usd"});
+    return changes.back();
+  }
   GatewayRecord& add(Kind kind, Money amount) {
     records.push_back(
         {.kind = kind, .id = std::to_string(records.size()), .amount = amount, .charge = "ch_1"});
@@ -34,6 +47,8 @@ struct Sale {
     order.payments = {payment};
     GatewayLedger ledger{{usd, PaymentMode::live, 1'000, now}};
     for (const auto& record : records) ledger.add(record);
+    if (!changes.empty()) ledger.begin_history();
+    for (const auto& change : changes) ledger.add(change);
     std::string kinds;
     for (const auto& each : ledger.compare({}, order)) kinds += each.kind;
     for (const auto& each : ledger.unknown_payments()) kinds += each.kind;
@@ -112,15 +127,147 @@ TEST_CASE_FIXTURE(Sale, "the seller's transfer must exist, and be reversed after
   CHECK(differences() == "");
 }
 
-TEST_CASE_FIXTURE(Sale, "a reversal is a difference if its refund failed and the sale stands") {
+TEST_CASE_FIXTURE(Sale, "a reversal is a difference unless its money is refunded or owed") {
   payment.terms.destination = "acct_1";
   add(Kind::transfer, price).destination = "acct_1";
   payment.refunds = {{.amount = price, .at = 6'000}};
   CHECK(differences(7'000) == "");
-  add(Kind::refund, price).refund_status = Refund::Status::failed;
   payment.refunds.front().status = Refund::Status::failed;
-  payment.refunds.front().reference = records.back().id;
   CHECK(differences(7'000) == "transfer_mismatch");
+  // A refund that the bank has returned stays owed.
+  add(Kind::refund, price).refund_status = Refund::Status::failed;
+  payment.refunds.front().reference = records.back().id;
+  CHECK(differences(7'000) == "");
+}
+
+TEST_CASE_FIXTURE(Sale, "an intent that a failed call left unused is no difference") {
+  payment.intent.id = "pi_2";
+  records.push_back({.kind = Kind::intent,
+                     .id = "pi_1",
+                     .amount = price,
+                     .payment = payment.id,
+                     .is_payable = true,
+                     .is_unused = true});
+  CHECK(differences() == "");
+  payment.intent.id = "pi_1";
+  CHECK(differences() == "open_intent");
+}
+
+TEST_CASE_FIXTURE(Sale, "a held payment has no fee at the gateway, and must not be converted") {
+  payment.terms.fee = Money{100};
+  payment.books = Books{.payee = {"ada"}, .hold = PayoutHold{}};
+  move(LedgerAccount::charges, 2'000);
+  CHECK(differences() == "");
+  changes.front().currency = "eur";
+  CHECK(differences() == "settlement_currency");
+}
+
+TEST_CASE_FIXTURE(Sale, "with books, a reversal that is still due is a debt and no difference") {
+  payment.terms.destination = "acct_1";
+  payment.books = Books{};
+  add(Kind::transfer, Money{0}).destination = "acct_1";
+  add(Kind::dispute, price).dispute_status = Dispute::Status::open;  // under appeal
+  payment.disputes = {{records.back().id, Dispute::Status::lost, price}};
+  CHECK(differences() == "");
+  records.at(1).converted = ConvertedTransfer{1'600, 800};
+  CHECK(differences() == "transfer_mismatch");
+  payment.reversed = Money{1'000};
+  CHECK(differences() == "");
+}
+
+TEST_CASE_FIXTURE(Sale, "the money that moved must equal the postings to the cent") {
+  move(LedgerAccount::charges, 2'000);
+  CHECK(differences() == "");
+  move(LedgerAccount::refunds, -1);
+  CHECK(differences() == "balance_mismatch");
+  SUBCASE("unless it is a pending refund") { changes.back().is_pending = true; }
+  SUBCASE("unless a refund is in flight") {
+    payment.refunds = {{.amount = Money{1}, .at = 3'500'000}};
+  }
+  SUBCASE("unless another currency is involved") { changes.back().amount.reset(); }
+  SUBCASE("unless the charge is older than the window") {
+    payment.at = 999;
+    records.clear();
+  }
+  CHECK(differences() == "");
+}
+
+TEST_CASE("costs are added up by day, without another shop's, and converted at the last rate") {
+  constexpr TimeMs day = 86'400'000;
+  BalanceHistory history;
+  const auto add = [&](const char* charge, TimeMs at, std::int64_t cost, double rate) {
+    BalanceChange change{.id = std::to_string(at), .at = at, .source = charge, .charge = charge};
+    if (!change.charge.empty()) change.account = LedgerAccount::charges;
+    change.currency = "eur";
+    change.cost = cost;
+    change.rate = rate;
+    history.add(change);
+  };
+  add("ch_1", day - 1, 80, 0.8);
+  add("ch_other", day, 999, 0.5);
+  add("", day + 1, 100, 0);
+  history.claim("ch_1");
+  CHECK(history.costs_by_day(PaymentMode::live) ==
+        std::vector<Treasury::DayCosts>{{PaymentMode::live, 0, Money{100}},
+                                        {PaymentMode::live, day, Money{200}}});
+}
+
+TEST_CASE("a payout must be on both sides, unless it is under way or no longer kept") {
+  const Transfer transfer{"tr_1", PayoutId::mint(1, 1, 1), PaymentMode::live, {950}, {}, 5'000};
+  Payouts payouts{.transfers = {transfer}};
+  std::vector<ListedPayout> listed{{{{"ada"}, "acct_1", transfer}, Money{-950}}};
+  const auto kinds = [&] {
+    std::string all;
+    for (const auto& each :
+         compare_payouts({usd, PaymentMode::live, 1'000, 3'600'000}, {"ada"}, payouts, listed))
+      all += each.kind;
+    return all;
+  };
+  CHECK(kinds() == "");
+  listed.front().moved = Money{-951};
+  CHECK(kinds() == "balance_mismatch");
+  listed.front().payout.transfer.reversed = Money{1};
+  CHECK(kinds() == "transfer_mismatch");
+  payouts.transfers.clear();
+  CHECK(kinds() == "transfer_mismatch");
+  SUBCASE("under way") { payouts.step = PayoutStep{.id = transfer.step}; }
+  SUBCASE("no longer kept") { payouts.forgotten_until = transfer.at; }
+  CHECK(kinds() == "");
+  listed.clear();
+  payouts.transfers = {transfer};
+  CHECK(kinds() == "transfer_mismatch");
+}
+
+TEST_CASE("a restore recovers only payments that it can have lost") {
+  const RestoreTimes times{10'000'000, 20'000'000};
+  std::vector<UnknownPayment> unknown;
+  const auto add = [&](const char* id, TimeMs at) -> UnknownPayment& {
+    const GatewayRecord charge{.id = id, .is_paid = true, .at = at, .origin = PaymentOrigin{}};
+    return unknown.emplace_back(UnknownPayment{charge, at, Money{100}});
+  };
+  const auto lost = [&] {
+    std::string ids;
+    for (const auto& each : plan_recovery(times, unknown).lost) ids += each.record.id;
+    return ids;
+  };
+  add("a", times.backup_at);
+  add("b", times.restored_at).has_buyer = true;
+  add("c", times.backup_at).is_disputed = true;
+  add("d", times.backup_at).kept = {};
+  CHECK(lost() == "ab");
+  unknown.back().has_order = true;
+  CHECK(lost() == "abd");
+  SUBCASE("an earlier payment shows that the account is shared") {
+    add("e", times.backup_at - ReconciliationScope::grace_ms - 1).has_payee = true;
+    CHECK(lost() == "bd");
+  }
+  SUBCASE("so does a later one, and one with a known user shows that a copy is running") {
+    add("e", times.restored_at + 1);
+    CHECK(lost() == "bd");
+    unknown.back().has_payee = true;
+    CHECK(lost() == "");
+    CHECK(plan_recovery(times, unknown).sold_elsewhere == "e");
+  }
 }
 
 TEST_CASE("requests for an early reconciliation share one run, ten minutes after the first") {

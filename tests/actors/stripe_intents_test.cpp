@@ -1,6 +1,7 @@
 // The requests of the PaymentIntents gateway, and what it makes of Stripe's replies.
 #include <doctest/doctest.h>
 
+#include "actors/market/payments/stripe_metadata.hpp"
 #include "actors/market/payments/stripe_objects.hpp"
 #include "tests/actors/stripe_stand_in.hpp"
 
@@ -72,6 +73,15 @@ struct Outcome {
     const auto found = asked.back().form.find(name);
     return found == asked.back().form.end() ? "(absent)" : found->second;
   }
+  // The metadata of the last request, as Stripe would give it back.
+  Json metadata() const {
+    Json all = Json::object();
+    constexpr std::string_view prefix = "metadata[";
+    for (const auto& [name, value] : asked.back().form)
+      if (name.starts_with(prefix))
+        all[name.substr(prefix.size(), name.size() - prefix.size() - 1)] = value;
+    return all;
+  }
 };
 Outcome perform(const Order::GatewayCall& request, std::vector<StandIn::Answer> answers) {
   const StandIn server{std::move(answers)};
@@ -93,6 +103,35 @@ TEST_CASE("a new intent names its order, ticket, seller and fee, and is not conf
   CHECK(made.sent("transfer_data[destination]") == "acct_1");
   CHECK(made.sent("application_fee_amount") == "100");
   CHECK(made.sent("confirm") == "(absent)");
+}
+
+TEST_CASE("a held payment is a plain charge that carries what a restore needs") {
+  auto request = call_to(Endpoint::create_intent);
+  request.buyer = {"bob"};
+  const auto answer = ok(intent("requires_payment_method"));
+  CHECK(perform(request, {answer}).metadata().size() == 3);  // without books, as in release 0.3.0
+  request.payment.terms.destination.clear();
+  request.payment.books = Books{.payee = {"ada"}, .hold = PayoutHold{5'000}};
+  const auto made = perform(request, {answer});
+  CHECK(made.sent("transfer_data[destination]") == "(absent)");
+  CHECK(made.sent("application_fee_amount") == "(absent)");
+  const auto origin = stripe::read_origin({{"metadata", made.metadata()}}, usd);
+  CHECK(origin.order == order_id);
+  CHECK(origin.buyer == request.buyer);
+  CHECK(origin.title == "Concert");
+  CHECK(origin.fee == Money{100});
+  CHECK(origin.books == *request.payment.books);
+}
+
+TEST_CASE("a stored 500 on creating an intent leads to a second key, and then to a decline") {
+  const auto request = call_to(Endpoint::create_intent);
+  const auto made =
+      perform(request, {fails(500, "api_error", ""), ok(intent("requires_payment_method"))});
+  CHECK(made.report<IntentReport>().id == "pi_1");
+  CHECK(made.asked.at(0).idempotency_key != made.asked.at(1).idempotency_key);
+  CHECK(perform(request, {fails(500, "api_error", "")}).report<RefusalReport>().code ==
+        "payment_unavailable");
+  CHECK(perform(request, {says(502, "Bad gateway")}).is<Unknown>());
 }
 
 TEST_CASE("calls share a connection, and nothing of one request carries over to the next") {
@@ -174,6 +213,41 @@ TEST_CASE("a refund takes back the transfer and returns the fee") {
             .reason == "charge_disputed");
 }
 
+TEST_CASE("a refund carries its purpose, unless its key was used before the books were opened") {
+  auto request = call_to(Endpoint::create_refund);
+  request.payment.books = Books{};
+  request.purpose = {{}, true, 2};
+  for (std::size_t line = 0; line < Order::tickets_max; ++line)
+    request.purpose.lines.push_back(line);
+  const Json refund = object("refund", "re_1", "succeeded");
+  const auto made = perform(request, {ok(refund)});
+  CHECK(made.sent("metadata[lines]").size() <= 500);
+  const auto read = stripe::parse_refund(with(refund, "metadata", made.metadata()), usd);
+  CHECK(read.value().purpose.value() == request.purpose);
+  CHECK_FALSE(stripe::read_purpose({{"metadata", {{"attempt", "0"}, {"lines", "1,x"}}}}));
+
+  const auto repeated = perform(request, {fails(400, "idempotency_error", ""), ok(refund)});
+  CHECK(repeated.is<GatewayReport>());
+  CHECK(repeated.metadata().size() == 3);
+  CHECK(repeated.asked.at(0).idempotency_key == repeated.asked.at(1).idempotency_key);
+}
+
+TEST_CASE("a dispute has its deadline, and a prevented one is lost only if money has left") {
+  const Json open =
+      with(object("dispute", "du_1", "needs_response"), "evidence_details", {{"due_by", 7}});
+  CHECK(stripe::parse_dispute(open, usd).value().answer_by.value() == 7'000);
+  const Json prevented = object("dispute", "du_1", "prevented");
+  const auto status_after = [&](std::initializer_list<int> amounts) {
+    Json movements = Json::array();
+    for (const int amount : amounts) movements.push_back({{"amount", amount}});
+    return stripe::parse_dispute(with(prevented, "balance_transactions", movements), usd)->status;
+  };
+  CHECK(status_after({-2'000}) == Dispute::Status::lost);
+  CHECK(status_after({-2'000, 2'000}) == Dispute::Status::won);
+  CHECK(status_after({}) == Dispute::Status::won);
+  CHECK_FALSE(stripe::parse_dispute(prevented, usd).has_value());
+}
+
 TEST_CASE("disputes are listed across pages, and an unknown status is an anomaly") {
   const auto page = [](const char* id, const char* status, bool has_more) {
     return ok({{"data", Json::array({object("dispute", id, status)})}, {"has_more", has_more}});
@@ -199,6 +273,37 @@ TEST_CASE("a reversal takes only what is not reversed yet") {
   CHECK(rest.sent("amount") == "1500");
   CHECK(rest.report<ReversalReport>().reversed == Money{2'000});
   CHECK(reverse_after(2'000).asked.size() == 2);
+}
+
+TEST_CASE("a refused reversal is reported, and its next try has a new key") {
+  auto request = call_to(Endpoint::reverse_transfer);
+  const auto reverse = [&](StandIn::Answer last) {
+    return perform(
+        request, {says(200, R"({"id":"ch_1","transfer":"tr_1"})"),
+                  ok(with(object("transfer", "tr_1", ""), "amount_reversed", 0)), std::move(last)});
+  };
+  const auto refusal = fails(400, "invalid_request_error", "balance_insufficient");
+  const auto first = reverse(refusal);
+  CHECK(first.report<RefusalReport>().reason == "balance_insufficient");
+  CHECK(first.asked.back().idempotency_key == "usher-reversal-" + payment_id.hex() + "-0");
+  CHECK(reverse(fails(500, "api_error", "")).is<Unknown>());
+  request.payment.books = Books{.refused_reversals = 1};
+  CHECK(reverse(refusal).asked.back().idempotency_key != first.asked.back().idempotency_key);
+}
+
+TEST_CASE("a transfer in the settlement currency is reversed in proportion") {
+  auto request = call_to(Endpoint::reverse_transfer);
+  request.amount = Money{1'000};
+  Json transfer = object("transfer", "tr_1", "");
+  transfer.update({{"currency", "eur"},
+                   {"amount", 1'600},
+                   {"amount_reversed", 200},
+                   {"source_transaction", "ch_1"}});
+  const auto reversed =
+      perform(request, {ok(with(object("charge", "ch_1", ""), "transfer", "tr_1")), ok(transfer),
+                        ok(with(object("transfer_reversal", "trr_1", ""), "amount", 600))});
+  CHECK(reversed.sent("amount") == "600");
+  CHECK(reversed.report<ReversalReport>().reversed == Money{1'000});
 }
 
 TEST_CASE("a seller's account is created under one key, and only a web link is passed on") {

@@ -49,6 +49,20 @@ TEST_CASE("the deprecated gateway and an estimated minimum price are warned abou
   CHECK(cli::payment_warnings(with_gateway("stripe")).size() == 1);
 }
 
+TEST_CASE("payouts are held only with Connect, which warns if they are not") {
+  Config config = with_gateway("stripe_intents");
+  config.payments.hold_payouts = true;
+  CHECK_FALSE(cli::route_options(config, {}, "key", {}).payout_delay_ms);
+  config.payments.connect = true;
+  config.payments.payout_delay_ms = 5;
+  CHECK(cli::route_options(config, {}, "key", {}).payout_delay_ms == 5);
+  CHECK(cli::runtime_options(config).holds_payouts);
+  CHECK(cli::runtime_options(config).payout_delay_ms == 5);
+  CHECK(cli::payment_warnings(config).empty());
+  config.payments.hold_payouts = false;
+  CHECK(cli::payment_warnings(config).at(0).starts_with("payments.hold_payouts is off"));
+}
+
 TEST_CASE("the default highest price follows the currency") {
   Config config;
   CHECK(cli::route_options(config, {}, "key", {}).validation.price_minor_max == 100'000'000);

@@ -29,6 +29,7 @@ void for_each_aggregate(Check check) {
   check(static_cast<const Order*>(nullptr));
   check(static_cast<const Account*>(nullptr));
   check(static_cast<const Seller*>(nullptr));
+  check(static_cast<const Treasury*>(nullptr));
   check(static_cast<const RequestKey*>(nullptr));
 }
 
@@ -70,6 +71,21 @@ TEST_CASE(
       check_golden_state<A>(golden_folder / "states", name, state, read, as_of_schema);
   });
   check_all_read(golden_folder / "states", read);
+}
+
+TEST_CASE("a money event keeps its entry, and a payment its books, as their golden files say") {
+  const Order::Event paid =
+      Order::Paid{sample_buyer, sample_payment, "ch_1", sample_time, sample_entry};
+  const NewRecord record = encode(paid);
+  check_golden(golden_folder / "order_paid_with_entry.hex", golden_text(record));
+  CHECK((decode_event<Order>(record.type, record.schema, record.payload) == paid));
+
+  Order::State order;
+  Order::Payment& payment = order.payments.emplace_back();
+  payment.books = sample_books;
+  payment.balances = sample_entry.postings;
+  check_golden(golden_folder / "order_with_books.hex", to_lines(encode_state(order)));
+  CHECK((decode_state<Order>(encode_state(order)) == order));
 }
 
 TEST_CASE("every command is written and read as its golden files say") {

@@ -13,6 +13,7 @@
 #include "actors/market/domain/accounts/account.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/sales/seller.hpp"
+#include "actors/market/domain/sales/treasury.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 
 namespace usher::test {
@@ -45,6 +46,32 @@ inline const Dispute sample_dispute{"dp_1", Dispute::Status::lost, Money{499}, "
                                     sample_time};
 inline const TicketReturn sample_return{sample_ticket, true, sample_deadline};
 inline const TicketResale sample_sold_on{sample_ticket, sample_order, Money{8}, true, sample_time};
+inline const Books sample_books{sample_seller,
+                                PayoutHold{1'000, sample_deadline, true},
+                                Money{3},
+                                {{sample_ticket, Money{4}}},
+                                ResaleStanding{Money{5}, true, false},
+                                sample_time,
+                                false,
+                                true,
+                                6,
+                                sample_deadline};
+inline const Entry sample_entry{
+    sample_time,
+    PaymentMode::test,
+    sample_seller,
+    EntrySource{sample_payment, sample_ticket, true, false, true, false, sample_deadline, -2},
+    {{LedgerAccount::charges, Money{7}}, {LedgerAccount::held, Money{-7}}}};
+inline const PayoutId sample_step = *PayoutId::parse("65a1b2c7beef0000000000c5");
+inline const Transfer sample_transfer{"tr_1",   sample_step, PaymentMode::live,
+                                      Money{9}, Money{2},    sample_time};
+inline const PayeeDebt sample_debt{sample_order, sample_payment, Money{8}, Money{1}, true};
+inline const PayoutStep sample_reversal{sample_step,       PayoutStep::Kind::reversal,
+                                        PaymentMode::live, Money{6},
+                                        {sample_debt},     sample_transfer,
+                                        Money{1}};
+inline const Treasury::DayCosts sample_costs{PaymentMode::live, sample_time, Money{30}};
+inline const Treasury::LostPayment sample_lost{"ch_1", sample_buyer, "Fête", Money{11}};
 inline const OrderedShow sample_seats{*ShowId::parse("65a1b2c3beef000000000000"),
                                       sample_seller,
                                       {{sample_ticket, Money{9}, "Child", "Stalls", "A", "7", 300}},
@@ -101,6 +128,9 @@ inline Samples<Order> samples(const Order*) {
       {"order_called_off", Order::CalledOff{sample_buyer}},
       {"order_deadline_moved", Order::DeadlineMoved{sample_buyer, sample_deadline}},
       {"order_show_changed", Order::ShowChanged{sample_buyer, sample_time, {"c"}}},
+      {"order_books_changed", Order::BooksChanged{sample_buyer, sample_payment, sample_books}},
+      {"order_payment_adopted", Order::PaymentAdopted{sample_buyer, sample_payment, sample_terms,
+                                                      sample_books, "pi_1", sample_time}},
   };
 }
 
@@ -112,7 +142,16 @@ inline Samples<Account> samples(const Account*) {
 }
 
 inline Samples<Seller> samples(const Seller*) {
-  return {{"seller_account_recorded", Seller::AccountRecorded{sample_payout}}};
+  return {{"seller_account_recorded", Seller::AccountRecorded{sample_payout}},
+          {"seller_step_started", Seller::StepStarted{sample_reversal}},
+          {"seller_transfer_changed", Seller::TransferChanged{sample_transfer, sample_entry}},
+          {"seller_step_finished", Seller::StepFinished{"balance_insufficient", sample_time}}};
+}
+
+inline Samples<Treasury> samples(const Treasury*) {
+  return {{"treasury_restore_changed", Treasury::RestoreChanged{sample_time}},
+          {"treasury_costs_changed", Treasury::CostsChanged{sample_costs, sample_entry}},
+          {"treasury_payment_lost", Treasury::PaymentLost{sample_lost}}};
 }
 
 inline Samples<RequestKey> samples(const RequestKey*) {
@@ -211,6 +250,10 @@ inline StateSamples<Seller> state_samples(const Seller*) {
   return {{"seller", Seller::State{{sample_payout}}}};
 }
 
+inline StateSamples<Treasury> state_samples(const Treasury*) {
+  return {{"treasury", Treasury::State{sample_time, {sample_costs}, {"ch_1"}}}};
+}
+
 inline StateSamples<RequestKey> state_samples(const RequestKey*) {
   return {{"request_key",
            {{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 255}, sample_ticket.bytes()}}};
@@ -247,6 +290,8 @@ inline CommandSamples<Ticket> command_samples(const Ticket*) {
       {"ticket_withdraw_resale", Ticket::WithdrawResale{sample_buyer}},
       {"ticket_suspend", Ticket::Suspend{}},
       {"ticket_follow_show", Ticket::FollowShow{"Fête", sample_time, 110, true, false}},
+      {"ticket_restrict", Ticket::Restrict{Ticket::Restriction::dispute}},
+      {"ticket_undo_resale", Ticket::UndoResale{sample_buyer, true, Ticket::Restriction::refund}},
       {"ticket_sell", Ticket::Sell{sample_order, sample_time}}};
 }
 
@@ -292,6 +337,16 @@ inline CommandSamples<Order> command_samples(const Order*) {
       {"order_end_hold", Order::EndHold{true}},
       {"order_limit_deadline", Order::LimitDeadline{sample_deadline}},
       {"order_tell_of_change", Order::TellOfChange{sample_time, {"c"}}},
+      {"order_open_books", Order::OpenBooks{sample_seller, true}},
+      {"order_note_cover", Order::NoteCover{{sample_ticket, Money{4}}}},
+      {"order_note_standing", Order::NoteStanding{{Money{5}, true, false}}},
+      {"order_undo_resale", Order::UndoResale{sample_ticket}},
+      {"order_follow_show_end", Order::FollowShowEnd{sample_time}},
+      {"order_finish_clearing", Order::FinishClearing{}},
+      {"order_offset", Order::Offset{sample_payment, Money{8}, Money{1}, true}},
+      {"order_instruct", Order::Instruct{Order::Instruction::release}},
+      {"order_adopt_payment",
+       Order::AdoptPayment{sample_payment, sample_terms, sample_books, "pi_1", "ch_1"}},
   };
 }
 
@@ -304,7 +359,20 @@ inline CommandSamples<Account> command_samples(const Account*) {
 }
 
 inline CommandSamples<Seller> command_samples(const Seller*) {
-  return {{"seller_record_account", Seller::RecordAccount{sample_payout}}};
+  return {
+      {"seller_record_account", Seller::RecordAccount{sample_payout}},
+      {"seller_start_step",
+       Seller::StartStep{sample_step,
+                         {PaymentMode::test, Money{9}, Money{2}, {sample_debt}, true, 10, false}}},
+      {"seller_record_transfers", Seller::RecordTransfers{sample_seller, {sample_transfer}}},
+      {"seller_finish_step", Seller::FinishStep{sample_step, "No."}}};
+}
+
+inline CommandSamples<Treasury> command_samples(const Treasury*) {
+  return {{"treasury_open", Treasury::Open{true}},
+          {"treasury_finish_restore", Treasury::FinishRestore{}},
+          {"treasury_record_costs", Treasury::RecordCosts{sample_costs}},
+          {"treasury_note_lost_payment", Treasury::NoteLostPayment{sample_lost}}};
 }
 
 inline CommandSamples<RequestKey> command_samples(const RequestKey*) {

@@ -2,7 +2,7 @@
 find_package(Python3 COMPONENTS Interpreter)
 if(Python3_FOUND AND TARGET usher AND NOT USHER_ASAN)
   add_custom_target(compat_tests DEPENDS usher usher_other_clock)
-  foreach(name upgrade market inputs)
+  foreach(name upgrade market opening inputs)
     add_test(NAME compat_${name}
              COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py -v)
     set_tests_properties(compat_${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77 ENVIRONMENT

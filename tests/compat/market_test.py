@@ -10,6 +10,7 @@ import unittest
 from pathlib import Path
 
 from market import SETTINGS, Client, differences, response_of, serve_fixture
+from opening import Opening, wait_until_opened
 from program import TIMEOUT_S, Program
 
 BINARY = Path(os.environ["USHER_BIN"]).resolve()
@@ -43,6 +44,16 @@ def with_date_and_venue(mail):
     return mail | {"Subject": mail["Subject"] + ", Fri 14 Jun 2047, 19:30, Town Hall", "text": text}
 
 
+def with_resale_and_test(sales, is_upgrading):
+    """The two new columns of sales.csv. Nothing is resold, and all money is the sandbox's."""
+    header, *rows = sales.splitlines()
+
+    def is_test(row):
+        return "" if is_upgrading or ",held," in row else "no" if ",0,usd," in row else "yes"
+    lines = [f"{header},resale,test", *(f"{row},no,{is_test(row)}" for row in rows)]
+    return "".join(f"{line}\r\n" for line in lines)
+
+
 class Replaying(unittest.TestCase):
     maxDiff = None
     has_former_nodes = False  # which still give the wrong results
@@ -54,7 +65,16 @@ class Replaying(unittest.TestCase):
             self.recorded = json.loads(gzip.decompress((release / f"{name}.json.gz").read_bytes()))
             self.program = Program(BINARY, Path(self.enterContext(tempfile.TemporaryDirectory())))
             self.program.unpack(release / f"{name}.tar.xz", self.recorded["time"])
+            self.opening = self.recorded_opening()
             yield self.program
+
+    def recorded_opening(self):
+        bodies = {old["request"][1]: old["response"]["body"] for old in self.recorded["reads"]
+                  if old["response"]["status"] == 200}
+        sales = [sale for request, sale in bodies.items() if request.endswith("/payment")]
+        return Opening({sale["orderId"]: sale["payment"]["id"]
+                        for sale in sales if sale["orderStatus"] == "complete"},
+                       bodies["GET /tickets/$ticket_disputed"])
 
     def client(self, node):
         return Client(node, self.recorded["names"], self.recorded["callers"])
@@ -65,6 +85,12 @@ class Replaying(unittest.TestCase):
         if isinstance(response["body"], str) and START in response["body"]:  # it had no end
             body = response["body"].replace(START, START + END)
             return old | {"response": response | {"body": body}}
+        if request[1].endswith("/sales.csv") and response["status"] == 200:
+            body = with_resale_and_test(response["body"], self.has_former_nodes)
+            return old | {"response": response | {"body": body}}
+        if response["status"] < 300 and not self.has_former_nodes:
+            body = self.opening.applied_to(request[1].split()[1], response["body"])
+            old = old | {"response": response | {"body": body}}
         if request[:3] == OTHER_NIGHT and response["status"] == 403:
             errors = [response["body"]["errors"][0] | {"message": NAMED_NIGHT}]
             return old | {"response": response | {"body": {"errors": errors}}}
@@ -89,6 +115,8 @@ class Replaying(unittest.TestCase):
                 for path, (was, now) in differences(old["response"], new, old["varies"]).items()]
 
     def replay_mail_and_reads(self, nodes, restored=False):
+        if not self.has_former_nodes:  # which keep the books closed
+            wait_until_opened(nodes[0])
         sent = self.client(nodes[0]).sent_mail(self.program.folder)
         expected = [old if self.has_former_nodes and new["Subject"] == old["Subject"]
                     else with_date_and_venue(old)

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import surface
 from charges_stub import serve_charges
+from opening import Opening, wait_until_opened
 from program import OPERATOR, SMALL, Program, cluster_settings, eventually, serve_cluster
 from record import PASSWORD
 
@@ -45,14 +46,23 @@ class ReleaseCase(unittest.TestCase):
         self.assertGreater(len(names), 10)
         return names
 
+    def opening(self):
+        return Opening({event["order"]["id"]: event["paymentId"]
+                        for old in self.recorded["exchanges"] if old["path"].endswith("/history")
+                        for event in old["answer"] if event["event"] in ("paid", "refund_due")})
+
     def replay(self, node, restored=False):
+        wait_until_opened(node)
         for old in self.recorded["exchanges"]:
             with self.subTest(path=old["path"], body=old["body"]):
                 new = node.call(old["method"], old["path"], old["body"], self.user | old["headers"])
                 if restored and "after=" in old["path"] and new.status == 410:
                     continue  # a restore invalidates cursors
                 self.assertEqual(new.status, old["status"], new.text)
-                self.assertEqual(known_fields(new.json, old["answer"]), old["answer"])
+                expected = old["answer"]
+                if old["method"] == "GET":  # a repeated write shows the order as it was placed
+                    expected = self.opening().applied_to(old["path"], expected)
+                self.assertEqual(known_fields(new.json, expected), expected)
 
     def pay(self, node, order):
         body = {"orderId": self.orders[order], "token": "tok_visa"}

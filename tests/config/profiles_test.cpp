@@ -139,6 +139,7 @@ TEST_CASE("the production profile passes --production, and has long passwords") 
   CHECK(production.accounts.password_length_min == 10);
   CHECK(production.accounts.password_length_max == 128);
   CHECK(production.auth.cookie_samesite == "lax");
+  CHECK(production.payments.hold_payouts);
   Secrets secrets;
   secrets.jwt_key = std::string(32, 'k');
   secrets.stripe_key = "sk_live";

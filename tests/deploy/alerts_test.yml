@@ -341,3 +341,108 @@ tests:
             exp_annotations:
               summary: "a cannot send mail"
               action: "GET /api/admin/mail shows the mail server's reply. Waiting mail is kept for five days."
+
+  # The ledger. Node b is not in charge, and reports 0.
+  - interval: 1m
+    input_series:
+      - {series: 'usher_ledger_owed{job="usher", instance="a"}', values: '0x5 300x1450'}
+      - {series: 'usher_ledger_payee_debts{job="usher", instance="a"}', values: '0x5 95x1450'}
+      - {series: 'usher_disputes_open{job="usher", instance="a"}', values: '0x5 2x10'}
+      - {series: 'usher_dispute_deadline_seconds{job="usher", instance="a"}', values: '259800x30'}
+      - {series: 'usher_held_near_limit{job="usher", instance="a"}', values: '0x5 40x10'}
+      - {series: 'usher_ledger_orders_under_review{job="usher", instance="a"}', values: '0x5 3x10'}
+      - {series: 'usher_ledger_orders_unopened{job="usher", instance="a"}', values: '0x5 7x370'}
+      - {series: 'usher_ledger_awaits_reconciliation{job="usher", instance="a"}', values: '0x5 1x70'}
+      - {series: 'usher_payouts_refused{job="usher", instance="a"}', values: '0x5 4x370'}
+      - {series: 'usher_ledger_round_failures_total{job="usher", instance="a"}', values: '0x5 1+1x60'}
+      - {series: 'usher_ledger_totals_bytes{job="usher", instance="a"}', values: '1000000x5 2000000000x10'}
+      - {series: 'usher_disputes_open{job="usher", instance="b"}', values: '0x20'}
+    alert_rule_test:
+      - {eval_time: 1444m, alertname: UsherBuyersOwed, exp_alerts: []}
+      - eval_time: 1450m
+        alertname: UsherBuyersOwed
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: usher}
+            exp_annotations:
+              summary: "Buyers have been owed money for a day, now 300 in total"
+              action: "GET /api/admin/ledger/debts says why each refund is not sent. The instruction `pay` advances the shop's money."
+      - {eval_time: 1444m, alertname: UsherPayeesInDebt, exp_alerts: []}
+      - eval_time: 1450m
+        alertname: UsherPayeesInDebt
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: usher}
+            exp_annotations:
+              summary: "Payees have owed the shop money for a day, now 95 in total"
+              action: "GET /api/admin/ledger/debts names them. Ask them to add funds to their Stripe accounts."
+      - {eval_time: 4m, alertname: UsherDisputeOpen, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UsherDisputeOpen
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: usher}
+            exp_annotations:
+              summary: "2 disputes are open"
+              action: "GET /api/admin/ledger/disputes lists them with their deadlines. Answer them in Stripe's dashboard."
+      - {eval_time: 9m, alertname: UsherDisputeDeadline, exp_alerts: []}
+      - eval_time: 11m
+        alertname: UsherDisputeDeadline
+        exp_alerts:
+          - exp_labels: {severity: page, job: usher}
+            exp_annotations:
+              summary: "A dispute must be answered within three days"
+              action: "GET /api/admin/ledger/disputes lists it first. Submit evidence in Stripe's dashboard, or accept the dispute."
+      - {eval_time: 4m, alertname: UsherHoldingLimitNear, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UsherHoldingLimitNear
+        exp_alerts:
+          - exp_labels: {severity: page, job: usher}
+            exp_annotations:
+              summary: "The proceeds of 40 orders will reach Stripe's holding limit before their release"
+              action: "GET /api/admin/ledger/held marks them. Give the instruction `release`, or refund the buyers."
+      - {eval_time: 4m, alertname: UsherOrdersUnderReview, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UsherOrdersUnderReview
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: usher}
+            exp_annotations:
+              summary: "3 orders of an earlier release need a review"
+              action: "GET /api/admin/ledger/debts lists them. No money moves for them until the instruction `accept` or `pay`."
+      - {eval_time: 364m, alertname: UsherBooksUnopened, exp_alerts: []}
+      - eval_time: 370m
+        alertname: UsherBooksUnopened
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: usher}
+            exp_annotations:
+              summary: "The books of at least 7 earlier orders are still not opened"
+              action: "Check the log of the node that leads shard 0, and run `usher verify` on a backup."
+      - {eval_time: 64m, alertname: UsherRestoreUnreconciled, exp_alerts: []}
+      - eval_time: 70m
+        alertname: UsherRestoreUnreconciled
+        exp_alerts:
+          - exp_labels: {severity: page, job: usher}
+            exp_annotations:
+              summary: "Refunds and payouts have been stopped since a restore"
+              action: "Run `usher payments reconcile`, and resolve the differences that it lists."
+      - {eval_time: 364m, alertname: UsherPayoutsRefused, exp_alerts: []}
+      - eval_time: 370m
+        alertname: UsherPayoutsRefused
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: usher}
+            exp_annotations:
+              summary: "The gateway refuses transfers or reversals for 4 payees"
+              action: "Check the shop's balance and these accounts in Stripe's dashboard. Each payee sees the reason on the sales page."
+      - {eval_time: 30m, alertname: UsherLedgerWorkFails, exp_alerts: []}
+      - eval_time: 45m
+        alertname: UsherLedgerWorkFails
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: usher, instance: a}
+            exp_annotations:
+              summary: "The ledger's periodic work keeps failing on a"
+              action: "Payouts may be late. Check its log, the gateway's status, and that every shard has a leader."
+      - {eval_time: 4m, alertname: UsherTotalsLarge, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UsherTotalsLarge
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: usher, instance: a}
+            exp_annotations:
+              summary: "The ledger's running totals take more than 1 GiB on a"
+              action: "They grow with the number of payees and shows. Make sure that the node has this much memory to spare."

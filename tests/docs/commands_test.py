@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the `sh` blocks of the README, the runbook and the pages on shows against real nodes.
+"""Runs the `sh` blocks of the README, the runbook and the pages on features against real nodes.
 
 Usage: commands_test.py USHER [PART OF A TITLE]
 
@@ -74,6 +74,8 @@ def scenarios():
     yield "README, one node", node + purchase
     for page in ["show-orders.md", "tickets.md", "waiting-room.md"]:
         yield page, node + examples("shows.md") + examples(page)
+    start, *steps = blocks((ROOT / "docs/ledger.md").read_text(encoding="utf-8"))
+    yield "ledger.md", node.replace(run, start.strip()) + "".join(steps)
 
     runbook = (ROOT / "docs/runbook.md").read_text(encoding="utf-8")
     introduction, *sections = runbook.split("\n## ")
@@ -163,8 +165,8 @@ def passes(usher, title, script):
 def main(program, wanted=""):
     usher = Path(program).resolve()
     has_raft = usher.with_name("libusher_raft.so").exists()
-    if not (has_raft and shutil.which("curl") and shutil.which("jq")):
-        print("skipped: needs curl, jq and the Raft library")
+    if not (has_raft and all(map(shutil.which, ["curl", "jq", "hledger"]))):
+        print("skipped: needs curl, jq, hledger and the Raft library")
         return 77
     selected = [(title, script) for title, script in scenarios() if wanted in title]
     with ThreadPoolExecutor(4) as pool:  # the scenarios mostly wait

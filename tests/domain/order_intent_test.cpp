@@ -238,7 +238,7 @@ TEST_CASE_FIXTURE(Story,
 TEST_CASE_FIXTURE(Sold, "a transfer that stays reversed is not part of the seller's net") {
   run(Order::RequestRefund{refund_id(1)});
   refunds_are({{"re_1", refund_id(1), RefundStatus::failed, price}});
-  CHECK(order.amounts() == SaleAmounts{.gross = price});
+  CHECK(order.amounts() == SaleAmounts{.gross = price, .owed = price});
 }
 
 TEST_CASE_FIXTURE(Story, "the verdict captured cancels the intent, and is refused in a challenge") {

@@ -2,6 +2,7 @@
 // crashes or passes as signed, and what is accepted has the fields that an order relies on.
 #include <cstdlib>
 
+#include "actors/market/payments/stripe_balance.hpp"
 #include "actors/market/payments/stripe_objects.hpp"
 #include "actors/market/payments/stripe_webhook.hpp"
 
@@ -26,6 +27,10 @@ void check_object(const stripe::Json& object) {
     demand(!record.anomaly.empty() ||
            (stripe::is_charge_id(record.id) && record.amount.minor >= 0));
   }
+  if (const auto payout = stripe::parse_payout(object, usd))
+    demand(payout->transfer.reversed <= payout->transfer.amount && !payout->payee.text.empty());
+  if (const auto change = stripe::parse_balance_change(object, usd))
+    demand(stripe::is_charge_id(change->id) && change->at > 0 && change->rate >= 0);
   if (stripe::next_cursor(object, "")) demand(object.at("data").is_array());
 }
 

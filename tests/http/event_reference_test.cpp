@@ -4,6 +4,7 @@
 #include <regex>
 #include <set>
 
+#include "actors/market/core/codec.hpp"
 #include "actors/market/domain/events/subject.hpp"
 #include "actors/market/events/subscription_log.hpp"
 #include "http/views/feed_view.hpp"
@@ -27,9 +28,9 @@ Json reference() {
 // What is wrong with a value, one line each.
 void check(const Json& schema, const Json& value, const std::string& where,
            std::vector<std::string>& wrong) {
-  const std::set<std::string> known{"type",        "pattern",   "minimum", "exclusiveMinimum",
-                                    "description", "format",    "const",   "additionalProperties",
-                                    "required",    "properties"};
+  const std::set<std::string> known{"type",        "pattern",    "minimum", "exclusiveMinimum",
+                                    "description", "format",     "const",   "additionalProperties",
+                                    "required",    "properties", "enum",    "items"};
   for (const auto& [word, unused] : schema.items())
     if (!known.contains(word)) wrong.push_back(where + ": the test does not know " + word);
   if (schema.contains("const")) {
@@ -40,6 +41,8 @@ void check(const Json& schema, const Json& value, const std::string& where,
   const bool is_right = type == "string"    ? value.is_string()
                         : type == "integer" ? value.is_number_integer()
                         : type == "number"  ? value.is_number()
+                        : type == "boolean" ? value.is_boolean()
+                        : type == "array"   ? value.is_array()
                                             : value.is_object();
   if (!is_right) return wrong.push_back(where + " is no " + type + ": " + value.dump());
   if (schema.contains("pattern") &&
@@ -47,6 +50,11 @@ void check(const Json& schema, const Json& value, const std::string& where,
                         std::regex{schema.at("pattern").get<std::string>()}))
     wrong.push_back(where + " is not as its pattern: " + value.dump());
   if (schema.contains("minimum") && value < schema.at("minimum")) wrong.push_back(where);
+  if (schema.contains("enum") &&
+      std::count(schema.at("enum").begin(), schema.at("enum").end(), value) == 0)
+    wrong.push_back(where + " is " + value.dump());
+  if (type == "array")
+    for (const auto& item : value) check(schema.at("items"), item, where + "[]", wrong);
   if (type != "object") return;
   for (const auto& name : schema.at("required"))
     if (!value.contains(name)) wrong.push_back(where + " has no " + name.get<std::string>());
@@ -58,10 +66,73 @@ void check(const Json& schema, const Json& value, const std::string& where,
   }
 }
 
+template <class A>
+FeedRecord record_of(const typename A::Key& key, const typename A::Event& event) {
+  auto encoded = encode(event);
+  FeedRecord fed;
+  fed.record.stream = stream_of(key);
+  fed.record.type = encoded.type;
+  fed.record.schema = encoded.schema;
+  fed.record.payload = std::move(encoded.payload);
+  return fed;
+}
+
+// The fake market makes no refunds, disputes or payouts.
+std::vector<FeedRecord> money_records() {
+  const Entry entry{0, PaymentMode::test, {"ada"}};
+  const Refund refund{.amount = {500}, .tickets = {TicketId{}}};
+  const Dispute dispute{"du_1", Dispute::Status::open, {500}, "fraudulent", 0, TimeMs{86'400'000}};
+  const Transfer transfer{"tr_1", {}, PaymentMode::test, {475}};
+  return {record_of<Order>({}, Order::RefundChanged{{"bob"}, {}, refund, entry}),
+          record_of<Order>({}, Order::DisputeChanged{{"bob"}, {}, dispute, entry}),
+          record_of<Seller>({"ada"}, Seller::TransferChanged{transfer, entry})};
+}
+
 }  // namespace
 
+TEST_CASE("refunds and disputes go to the buyer, and payouts to the payee") {
+  std::vector<std::string> seen;
+  for (const FeedRecord& fed : money_records()) {
+    const auto events = http::public_events(feed_entry(fed), usd);
+    REQUIRE(events.size() == 1);
+    CHECK(subjects_of(fed.record) == std::vector{events[0].subject});
+    CHECK(is_known(fed.record));
+    CHECK(Json::parse(events[0].data).at("test") == true);
+    CHECK_FALSE(
+        covers(Errors{"ticket:*", "order:*", "payment:*", "expiration:*"}, events[0].subject));
+    seen.push_back(std::string{events[0].subject} + " " + events[0].audience.value());
+  }
+  CHECK(seen == Errors{"refund:updated bob", "dispute:updated bob", "payout:updated ada"});
+}
+
+TEST_CASE("a record that an earlier release can read gains no event") {
+  for (const FeedRecord& fed :
+       {record_of<Order>({}, Order::RefundChanged{{"bob"}, {}, Refund{.amount = {500}}}),
+        record_of<Order>({}, Order::DisputeChanged{{"bob"}, {}, Dispute{"du_1"}}),
+        record_of<Seller>({"ada"}, Seller::AccountRecorded{{PaymentMode::live, "acct_1"}})}) {
+    CHECK(http::public_events(feed_entry(fed), usd).empty());
+    CHECK(subjects_of(fed.record).empty());
+  }
+}
+
+TEST_CASE("an order's event has its total and lines, unless the course's shape fits it") {
+  Order::Placed placed{{{}, "Gala", {2'000}}, {"bob"}, 0, 0};
+  const auto data = [&](bool has_course_shape) {
+    const FeedEntry entry{.what = Happened<Order>{{}, placed}};
+    return Json::parse(http::public_events(entry, {usd, has_course_shape}).at(0).data);
+  };
+  CHECK(data(true).size() == 6);
+  CHECK(data(false).at("total") == 20);
+  placed.show = OrderedShow{{}, {"ada"}, {{{}, {2'000}}, {{}, {2'000}}, {{}, {1'050}}}};
+  for (const bool has_course_shape : {false, true}) {
+    CHECK(data(has_course_shape).at("total") == 50.5);
+    CHECK(data(has_course_shape).at("lines").at(2).at("price") == 10.5);
+    CHECK(data(has_course_shape).at("ticket").at("price") == 20);
+  }
+}
+
 TEST_CASE("every event that the shop tells is as the reference says, and each is told") {
-  ApiClient api;
+  ApiClient api{strict_options()};
   const auto sold = api.offer("ada", "Concert", "19.99");
   api.put("/api/tickets/" + sold, {{"title", "B"}, {"price", 5}}, {api.as("ada")});
   api.pay("bob", api.reserve("bob", sold));
@@ -72,8 +143,11 @@ TEST_CASE("every event that the shop tells is as the reference says, and each is
   api.market.expire_due_orders();
 
   const auto messages = reference().at("components").at("messages");
-  const auto feed =
+  auto feed =
       api.get("/api/events?after=0", {{"Accept", "application/json"}, api.as_operator()}).json();
+  for (const FeedRecord& fed : money_records())
+    for (const auto& event : http::public_events(feed_entry(fed), usd))
+      feed.push_back({{"subject", event.subject}, {"data", Json::parse(event.data)}});
   std::set<std::string> told;
   std::vector<std::string> wrong;
   for (const auto& event : feed) {
@@ -166,9 +240,10 @@ TEST_CASE("who takes version n only after n-1 never waits, in random histories")
     for (const auto& ticket : tickets)
       CHECK(replica.at(ticket) == api.get("/api/tickets/" + ticket).json());
   }
-  for (const auto subject : all_subjects) {
+  for (const std::string subject : {"ticket:created", "ticket:updated", "order:created",
+                                    "order:cancelled", "expiration:complete", "payment:created"}) {
     CAPTURE(subject);
-    CHECK(told[std::string{subject}] > static_cast<int>(histories / 10));  // or it is untested
+    CHECK(told[subject] > static_cast<int>(histories / 10));  // or it is untested
   }
 }
 

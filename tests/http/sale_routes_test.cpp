@@ -2,6 +2,8 @@
 // service, so a request that passes gets 503; web/e2e/payments follows such requests to their end.
 #include "actors/market/sales/decline_limit.hpp"
 #include "actors/runtime/codec/forms.hpp"
+#include "http/requests/idempotency.hpp"
+#include "http/requests/reason.hpp"
 #include "http/views/export_view.hpp"
 #include "http/views/page_view.hpp"
 #include "http/views/sale_view.hpp"
@@ -41,11 +43,48 @@ TEST_CASE_FIXTURE(PaidOrder, "a refund needs the seller and a body that is fully
     return Json{{"ticketIds", std::vector<std::string>(count, unknown_id)}}.dump();
   };
   CHECK(refund("{}", "bob").status == 401);
-  for (const auto& body : std::vector<std::string>{"[]", R"({"amount":5})", R"({"relist":"yes"})",
+  for (const auto& body : std::vector<std::string>{"[]", R"({"price":5})", R"({"relist":"yes"})",
                                                    R"({"ticketIds":[7]})", R"({"ticketIds":null})",
                                                    tickets(0), tickets(101)})
     CHECK_MESSAGE(refund(body).codes() == Errors{"invalid_refund"}, body);
   CHECK(refund(tickets(100)).status == 503);
+}
+
+TEST_CASE_FIXTURE(PaidOrder, "an amount is positive, exact, and names no tickets") {
+  const auto refund = [&](const std::string& body, const char* key = "first") {
+    return api.send("POST", path + "/refunds", body, {api.as("ada"), {"Idempotency-Key", key}});
+  };
+  for (const std::string amount :
+       {"0", "-1", "0.001", "1e99", "null", "true", "[5]", R"("five")", R"(5,"relist":true)"})
+    CHECK_MESSAGE(refund(R"({"amount":)" + amount + "}").codes() == Errors{"invalid_refund"},
+                  amount);
+  CHECK(refund(Json{{"amount", 5}, {"ticketIds", {unknown_id}}}.dump()).status == 400);
+  CHECK(refund(R"({"amount":5})").status == 503);
+  CHECK(refund(R"({"amount":"5.00"})").status == 503);
+  CHECK(refund(R"({"amount":6})").status == 422);
+  CHECK(refund("{}").status == 422);
+}
+
+TEST_CASE_FIXTURE(PaidOrder, "a refund's key from an earlier release still names its request") {
+  const auto key = http::request_key_id("seller ada", "POST /api/orders/:id/refunds", "k");
+  const RequestKey::Claim claim{http::fingerprint_of({order, "void"}), {}};
+  api.market.ask(key, claim, {api.market.now() + 1'000, {}},
+                 [](const auto& seen) { REQUIRE(seen); });
+  const HeaderList keyed{api.as("ada"), {"Idempotency-Key", "k"}};
+  CHECK(api.send("POST", path + "/refunds", "{}", keyed).status == 503);
+  CHECK(api.send("POST", path + "/refunds", R"({"relist":true})", keyed).status == 422);
+}
+
+TEST_CASE_FIXTURE(PaidOrder, "voiding needs the seller and a reason") {
+  const auto void_as = [&](const char* who, const Json& body) {
+    return api.post(path + "/void", body, {api.as(who)});
+  };
+  CHECK(void_as("bob", {{"reason", "Mine"}}).status == 401);
+  for (const Json& reason : {Json(" "), Json(7), Json(std::string(1'001, 'a'))})
+    CHECK(void_as("ada", {{"reason", reason}}).codes() == Errors{"reason_required"});
+  CHECK(void_as("ada", {{"reason", "Fraud"}, {"amount", 5}}).codes() == Errors{"invalid_refund"});
+  CHECK(void_as("ada", {{"reason", std::string(1'000, 'a')}}).status == 503);
+  CHECK(http::read_reason(" Sold by eve@example.com ") == "Sold by [address]");
 }
 
 TEST_CASE("a payment method is accepted in place of a token, and a card number is not") {

@@ -21,18 +21,22 @@ UNRECORDED = {
     "It is a read, and a POST only to keep an address out of logs.": "lookUp lookUpTickets",
     "A user has one place, and a key would cost a write for each visitor.": "joinQueue leaveQueue",
     "It copies the gateway's present state.": "receiveStripeEvent syncSale startReconciliation",
-    "A repeat is meant to get a new link or new events.": "startOnboarding nextEvents"}
+    "It pays only what is due.": "runPayouts",
+    "A repeat is meant to get a new link or new events.":
+        "startOnboarding createDashboardLink nextEvents"}
 
 # These refuse If-Match: a POST with 400, and a DELETE with 412, because no ETag can match.
 UNVERSIONED = {
     "It creates a resource.":
         "signUp createTicket createShow createOrder createPayment createRefund checkIn "
         "createStaffLink rotateTicketKey createServiceToken makeBackup joinQueue joinWaitingList "
-        "startOnboarding startReconciliation",
+        "startOnboarding createDashboardLink startReconciliation",
     "It is an action on an account, which shows no version.":
         "signIn signOut changePassword requestPasswordReset resetPassword requestConfirmation "
         "confirmAddress blockAccount unblockAccount",
     "It is a read.": "lookUp lookUpTickets",
+    "It is an action on a sale or on the ledger, which show no version.":
+        "voidTickets instructOrder instructShow runPayouts",
     "It reports what has happened at the gateway.": "receiveStripeEvent syncSale settlePayment",
     "It is an action on a subscription or a mail, which show no version.":
         "nextEvents acknowledgeEvents refuseEvents extendLeases replayEvents settleDeadLetter "
@@ -49,7 +53,8 @@ CREATING = ("signUp createTicket createShow createOrder createPayment createRefu
 
 # They change by themselves between a request and its repeat.
 VOLATILE = {"expiresInMs", "ageMs", "cancellationFinished", "behind"}
-CHANGING_IN_ANSWER = {"cancelShow": "version", "extendLeases": "ackWaitMs"}
+CHANGING_IN_ANSWER = {"cancelShow": "version", "extendLeases": "ackWaitMs",
+                      "instructShow": "changed"}
 SECRET_FIELDS = {"code", "token", "secret", "password", "currentPassword"}
 
 

@@ -7,7 +7,7 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 from meter import capped
-from route_case import IS_LONG, WIDE, RouteCase, category, eventually, largest_show
+from route_case import IS_LONG, OPERATOR, WIDE, RouteCase, category, eventually, largest_show
 
 FLOOR = {"name": category(0), "price": 20, "capacity": 250_000}
 
@@ -83,6 +83,25 @@ class Exhaustion(RouteCase):
             parts.append([order["id"] for order in part["orders"]])
         self.assertLessEqual(max(map(len, parts)), 200)
         self.assertCountEqual(sum(parts, []), orders)
+
+    def test_the_ledger_is_listed_in_parts(self):
+        """A page ends after 64 parts of the shards' logs, or once it has 1,000 entries."""
+        count = 1100 if IS_LONG else 8
+        self.start_without_mail({"journal.shard_count": "64" if IS_LONG else "70"})
+        seller, buyer = self.seller, self.user()
+        with ThreadPoolExecutor(8) as pool:
+            orders = list(pool.map(lambda _: self.buy(buyer, ticketId=self.offer(seller)),
+                                   range(count)))
+        parts, path = [], "/api/admin/ledger/entries"
+        while path:
+            answer = self.node.get(path, OPERATOR)
+            path = "Link" in answer.headers and answer.next_path
+            parts.append([entry["orderId"] for entry in answer.json])
+        self.assertEqual(len(parts), 2)
+        self.assertCountEqual(sum(parts, []), orders)
+        journal = self.program.run("ledger", "export", "--format", "hledger",
+                                   "--node", f"http://127.0.0.1:{self.node.port}")
+        self.assertCountEqual(re.findall(r"order:(\w+)", journal), orders)
 
 
 if __name__ == "__main__":

@@ -79,11 +79,22 @@ class RouteCase(ShopCase):
         return other
 
     @cached_property
+    def with_payouts(self):
+        """A shop that holds its seller's proceeds, and pays out only on request."""
+        other = self.another_shop()
+        other.is_full_size = self.is_full_size
+        other.start_without_mail({"payments.connect": "true", "payments.hold_payouts": "true",
+                                  "payments.payout_every": "0s"})
+        other.onboard(other.seller)
+        return other
+
+    @cached_property
     def with_stripe(self):
         other = self.another_shop()
         other.program.environment["STRIPE_WEBHOOK_SECRET"] = WEBHOOK_SECRET
         other.start_without_mail({"payments.gateway": "stripe_intents",
                                   "payments.stripe_publishable_key": "pk_test_routes",
+                                  "payments.connect": "true",
                                   "payments.stripe_base_url": stand_in_url()})
         return other
 
@@ -114,6 +125,11 @@ class RouteCase(ShopCase):
     @cached_property
     def seller(self):
         return self.user()
+
+    def onboard(self, seller):
+        body = {"returnUrl": f"http://127.0.0.1:{self.node.port}/"}
+        self.node.post("/api/seller/onboarding", body, seller.session)
+        self.get("/api/seller/account", seller.session)
 
     def listing(self, seller):
         """It has been edited once, so its version 0 is stale."""

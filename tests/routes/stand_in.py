@@ -7,11 +7,15 @@ import threading
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
         self.rfile.read(int(self.headers["Content-Length"]))
+        if self.path.startswith(("/v1/accounts/", "/v2/core/")):  # an account, or a link to it
+            return self.answer(b'{"id":"acct_routes","url":"https://connect.example/link"}')
         self.send_response(204)
         self.end_headers()
 
     def do_GET(self):
-        body = b'{"object":"list","data":[],"has_more":false}'
+        self.answer(b'{"object":"list","data":[],"has_more":false}')
+
+    def answer(self, body):
         self.send_response(200)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()

@@ -40,24 +40,24 @@ if(TARGET usher_raft)
   target_link_libraries(cluster_sim_tests PRIVATE usher_simulation dep_doctest)
   in_the_background(cluster_sim)
 
-  add_executable(payment_sim_tests payments/model_gateway.cpp payments/money_test.cpp
-                 payments/admission_test.cpp
-                 payments/scenarios_test.cpp payments/shop_cluster.cpp
+  add_library(usher_moving_cluster STATIC payments/model_gateway.cpp placement/move_clients.cpp
+              placement/move_mutants.cpp placement/move_oracle.cpp placement/moving_cluster.cpp)
+  target_link_libraries(usher_moving_cluster PUBLIC usher_simulation)
+  target_compile_definitions(usher_moving_cluster PUBLIC USHER_RAFT_LIBRARY="${raft_library}")
+  usher_unity(usher_moving_cluster)
+
+  add_executable(payment_sim_tests payments/scenarios_test.cpp payments/shop_cluster.cpp
                  queries/planning_test.cpp queries/remote_lists_test.cpp
-                 shows/on_sale_test.cpp
                  $<TARGET_OBJECTS:usher_test_main>)
-  target_link_libraries(payment_sim_tests PRIVATE usher_simulation dep_doctest)
-  target_compile_definitions(payment_sim_tests PRIVATE USHER_RAFT_LIBRARY="${raft_library}")
+  target_link_libraries(payment_sim_tests PRIVATE usher_moving_cluster dep_doctest)
   usher_unity(payment_sim_tests)
   in_the_background(payment_sim)
 
-  add_executable(placement_sim_tests payments/model_gateway.cpp placement/move_clients.cpp
-                 placement/move_mutants.cpp placement/move_oracle.cpp placement/moves_test.cpp
-                 placement/moving_cluster.cpp $<TARGET_OBJECTS:usher_test_main>)
-  target_link_libraries(placement_sim_tests PRIVATE usher_simulation dep_doctest)
-  target_compile_definitions(placement_sim_tests PRIVATE USHER_RAFT_LIBRARY="${raft_library}")
-  usher_unity(placement_sim_tests)
+  add_executable(placement_sim_tests placement/moves_test.cpp $<TARGET_OBJECTS:usher_test_main>)
+  target_link_libraries(placement_sim_tests PRIVATE usher_moving_cluster dep_doctest)
   in_the_background(placement_sim)
+
+  add_subdirectory(shop)
 endif()
 
 # The same world with the front's routes over memory connections.

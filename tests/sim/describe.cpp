@@ -113,9 +113,12 @@ std::string describe(const Order::Command& command) {
     }
     std::string operator()(const Order::Cancel& c) { return "Cancel by " + c.by.text; }
     std::string operator()(const Order::Remind& c) {
-      static const char* const names[] = {"?",      "expire",  "settle", "tell_ticket",
-                                          "refund", "look_up", "poll",   "recheck"};
+      static const char* const names[] = {"?",       "expire", "settle",  "tell_ticket", "refund",
+                                          "look_up", "poll",   "recheck", "clear",       "release"};
       return std::string{"Remind "} + names[static_cast<std::size_t>(c.name)];
+    }
+    std::string operator()(const Order::Command& c) {
+      return "Order command " + std::to_string(c.index());
     }
   } words;
   return std::visit(words, command);

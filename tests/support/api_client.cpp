@@ -45,6 +45,7 @@ http::RouteOptions course_options() {
   options.error_codes = false;
   options.body.json_only = false;
   options.pages.any_parameters = true;
+  options.events_have_course_shape = true;
   return options;
 }
 
@@ -53,6 +54,7 @@ http::RouteOptions strict_options() {
   options.error_codes = true;
   options.body.json_only = true;
   options.pages.any_parameters = false;
+  options.events_have_course_shape = false;
   return options;
 }
 

@@ -453,6 +453,7 @@ class FakeMarket final : public IdSource,
                  *this,
                  real_.subscriptions,
                  real_.holds,
+                 real_.ledger,
                  real_.rules};
 };
 

@@ -1,5 +1,4 @@
 // From the purchase to the door, in Chromium. SHOTS=1 saves pictures in screenshots/.
-import axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
 import { encode } from 'uqr';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
@@ -9,6 +8,7 @@ import { Caller, type Settings } from './payments/shop';
 import { card_numbers, interceptStripe } from './stripe/inBrowser';
 import { openBrowser, Visitor } from './support/browser';
 import { newEmail } from './support/client';
+import { inspect } from './support/inspect';
 import { codesIn, Inbox } from './support/mail';
 
 let browser: Browser;
@@ -24,14 +24,6 @@ async function arrive(url: string, options = {}) {
   const visitor = await Visitor.arrive(browser, url, newEmail('guest'), options);
   onTestFinished(() => visitor.leave());
   return visitor;
-}
-
-async function inspect(page: Page, name: string) {
-  if (process.env.SHOTS) await page.screenshot({ path: `screenshots/door-${name}.png`, fullPage: true });
-  await page.evaluate(axe.source);
-  const { violations } = await page.evaluate<axe.AxeResults>('axe.run("main")');
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
 }
 
 const verdict = (page: Page) => page.locator('[role=alert] [data-state]').innerText();
@@ -76,7 +68,7 @@ test('on three nodes, the code in the mailed PDF admits once, and not after a re
 
   // The page shows the code of the PDF, also after a reload without the node.
   const first = await buy(ann, '$40.00');
-  await inspect(ann.page, 'order');
+  await inspect(ann.page, 'door-order');
   await isKeptOffline(ann.page);
   await shop.node(0).kill();
   await ann.page.reload();
@@ -89,7 +81,7 @@ test('on three nodes, the code in the mailed PDF admits once, and not after a re
   await holdBeforeCamera(staff.page, first);
   await press(staff.page, 'Use the camera');
   expect(await verdict(staff.page)).toMatch(/^Admitted/);
-  await inspect(staff.page, 'admitted');
+  await inspect(staff.page, 'door-admitted');
   await press(staff.page, 'Stop the camera');
   expect(await scan(staff.page, first)).toMatch(/^Refused\s+Already admitted at/);
   await press(staff.page, 'Undo');
@@ -105,7 +97,7 @@ test('on three nodes, the code in the mailed PDF admits once, and not after a re
 
   await press(ben.page, 'Give away');
   await ben.page.getByLabel('Recipient’s e-mail').fill(ann.email);
-  await inspect(ben.page, 'transfer');
+  await inspect(ben.page, 'door-transfer');
   await press(ben.page, 'Transfer ticket');
   const third = await mailedCode(ann, /^You received/);
   expect(await scan(staff.page, second)).toMatch(/^Refused\s+This code is void/);
@@ -135,12 +127,12 @@ test('two offline scanners lose no scan across a reload, a 503 and a lost respon
   await press(north.page, 'Withdraw the listing');
   await sees(north.page, /^Withdrawn$/);
   await sees(north.page, 'Refunded and void');
-  await inspect(north.page, 'listings');
+  await inspect(north.page, 'door-listings');
   await north.page.getByRole('link', { name: 'Check-in' }).click();
   await north.page.getByLabel('Name of this scanner').fill('North');
   await press(north.page, 'Create link');
   await south.page.goto(await north.page.getByLabel('Copy this link').inputValue());
-  await inspect(north.page, 'links');
+  await inspect(north.page, 'door-links');
   for (const { page } of [north, south]) await Promise.all([sees(page, 'Offline list: 7 sold'), isKeptOffline(page)]);
 
   await shop.node().kill();
@@ -170,7 +162,7 @@ test('two offline scanners lose no scan across a reload, a 503 and a lost respon
   await expect.poll(admitted).toBe(7);
   expect(sent).toBeGreaterThan(4);
   expect(await south.page.getByRole('region', { name: 'Conflicts (2)' }).innerText()).toMatch(/offline at .* by Scanner \w+\s+Already admitted at .* by North/);
-  await inspect(south.page, 'conflicts');
+  await inspect(south.page, 'door-conflicts');
 });
 
 test('with payouts, the reseller is paid the price less the fee, and the seller keeps the first sale', async () => {

@@ -1,12 +1,12 @@
 // Selling a show, in Chromium. SHOTS=1 saves pictures in screenshots/.
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { Pass } from '../src/lib/schema';
 import type { Client } from './support/client';
 import { withNode } from './support/house';
+import { inspect } from './support/inspect';
 import { repository } from './support/node';
 
 const house = withNode();
@@ -18,14 +18,6 @@ const sees = (page: Page, text: string | RegExp) => page.getByRole('main').getBy
 
 async function fill(page: Page, values: Record<string, string>) {
   for (const [label, value] of Object.entries(values)) await page.getByLabel(label, { exact: true }).fill(value);
-}
-
-async function inspect(page: Page, name: string) {
-  if (process.env.SHOTS) await page.screenshot({ path: `screenshots/shows-${name}.png`, fullPage: true });
-  await page.evaluate(axe.source);
-  const { violations } = await page.evaluate<axe.AxeResults>('axe.run("main")');
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
 }
 
 /** pretix's sample if it is there, or else a generated plan with as many seats. */
@@ -58,7 +50,7 @@ test('import a pretix plan, publish, buy four seats together, refund one, check 
   await page.getByLabel('CSV file').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer: seatingPlan() });
   await sees(page, '1,057 seats in 35 rows');
   for (const price of await page.getByLabel(/^Price of/).all()) await price.fill('25');
-  await inspect(page, 'preview');
+  await inspect(page, 'shows-preview');
   await press(page, 'Import 1,057 seats');
   await sees(page, 'This show has 1,057 seats');
   await press(page, 'Publish');
@@ -67,10 +59,10 @@ test('import a pretix plan, publish, buy four seats together, refund one, check 
 
   await buyer.goto('/shows?q=spring');
   await sees(buyer.page, 'from $25.00');
-  await inspect(buyer.page, 'list');
+  await inspect(buyer.page, 'shows-list');
   await buyer.page.getByRole('link', { name: 'Spring Concert' }).click();
   await buyer.page.getByLabel('Number of tickets').first().selectOption('4');
-  await inspect(buyer.page, 'buying');
+  await inspect(buyer.page, 'shows-buying');
   await press(buyer.page, 'Reserve 4 tickets for $100.00');
   await press(buyer.page, 'Pay $100.00');
   await buyer.page.getByRole('img', { name: /^QR code/ }).nth(3).waitFor();
@@ -99,7 +91,7 @@ test('import a pretix plan, publish, buy four seats together, refund one, check 
   expect(statuses).toEqual([true, true, true, false]);
   await page.goto(manage);
   await expect.poll(() => page.locator('dl').textContent()).toContain('Takings$75.00Sold3Held0Available1,054Checked in3');
-  await inspect(page, 'sales');
+  await inspect(page, 'shows-sales');
 });
 
 test.runIf(process.env.USHER_TEST_LONG)('a seller in another zone enters rows on a phone, and the times stay those of the venue', async () => {
@@ -113,7 +105,7 @@ test.runIf(process.env.USHER_TEST_LONG)('a seller in another zone enters rows on
   await press(page, 'Preview');
   await press(page, 'Import 300 seats');
   await sees(page, 'This show has 300 seats');
-  await inspect(page, 'phone-draft');
+  await inspect(page, 'shows-phone-draft');
   await press(page, 'Save changes');
   await sees(page, 'Saved.');
   await press(page, 'Publish');
@@ -132,7 +124,7 @@ test('a seller maps a column and adds an aisle where the numbers jump', async ()
   await page.getByLabel('Seat column').selectOption('Chair ref');
   await sees(page, 'Left, row A: seats 13 and 21 will be sold as neighbours');
   await sees(page, 'Ignored: Remark.');
-  await inspect(page, 'phone-columns');
+  await inspect(page, 'shows-phone-columns');
   await press(page, 'Add an aisle');
   await sees(page, 'The preview includes the aisles that you added.');
   await page.getByText('will be sold as neighbours').waitFor({ state: 'detached' });
@@ -156,7 +148,7 @@ test('nothing is published while the page shows unsaved details or seats', async
   await fill(page, { 'Sale opens': '2047-03-01T10:00', 'Waiting room': '20' });
   await press(page, 'Publish');
   await sees(page, 'Save your changes to the details first.');
-  await inspect(page, 'unsaved');
+  await inspect(page, 'shows-unsaved');
   await press(page, 'Save changes');
   await sees(page, 'Saved.');
   await page.getByLabel('CSV file').setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.from('row,seat,price\nA,1,5\nA,2,5') });
@@ -177,7 +169,7 @@ test('a buyer who holds the last places is led to the order, and then to resale 
   const order = await api.send('POST', '/api/orders', { showId: id, items: [{ category: 'Floor', quantity: 2 }] });
   await buyer.goto(`/shows/${id}`);
   await sees(page, 'You are holding 2 tickets');
-  await inspect(page, 'held');
+  await inspect(page, 'shows-held');
   expect(await page.getByRole('link', { name: 'Go to the order' }).getAttribute('href')).toBe(`/orders/${order.id}`);
   await api.send('POST', '/api/payments', { orderId: order.id, token: 'tok_visa' });
   for (const path of ['/my-tickets', '/tickets/new']) {
@@ -198,20 +190,20 @@ test('of two nights with one title, the seller ends a hold, a guest gives a tick
   const held = await order(first, 2);
   await guest.goto('/shows?q=nights');
   await sees(guest.page, 'Sold out');
-  await inspect(guest.page, 'phone-sold-out');
+  await inspect(guest.page, 'shows-phone-sold-out');
   await guest.goto(`/orders/${held.id}`);
   await sees(guest.page, 'Fri 14 Jun 2047, 19:30 (Asia/Kolkata) · Hall');
-  await inspect(guest.page, 'phone-checkout');
+  await inspect(guest.page, 'shows-phone-checkout');
   await seller.goto(`/shows/${first}/manage`);
   await press(seller.page, `End the hold of order ${held.id}`);
-  await inspect(seller.page, 'phone-holds');
+  await inspect(seller.page, 'shows-phone-holds');
   await press(seller.page, 'Cancel this order');
   await sees(guest.page, 'The seller ended the hold');
 
   const taken = await order(second, 2);
   await guest.goto(`/orders/${taken.id}`);
   await guest.page.getByRole('button', { name: 'Give back' }).first().click();
-  await inspect(guest.page, 'phone-give-back');
+  await inspect(guest.page, 'shows-phone-give-back');
   await press(guest.page, 'Give the ticket back');
   await sees(guest.page, 'given back by its holder');
   const pass = (await api.send<Pass[]>('GET', `/api/orders/${taken.id}/tickets`)).find(({ code }) => code);
@@ -220,7 +212,7 @@ test('of two nights with one title, the seller ends a hold, a guest gives a tick
   const { page } = seller;
   await seller.goto('/door');
   await page.getByRole('button', { name: /14 Jun/ }).waitFor();
-  await inspect(page, 'phone-door-choice');
+  await inspect(page, 'shows-phone-door-choice');
   for (const choice of [/14 Jun/, 'Tickets without a show']) {
     await page.getByRole('button', { name: choice }).click();
     await page.getByLabel('Ticket code').fill(pass?.code ?? '');
@@ -234,7 +226,7 @@ test('of two nights with one title, the seller ends a hold, a guest gives a tick
   await press(page, 'Look up');
   await press(page, 'Admit');
   await expect.poll(() => page.getByRole('alert').innerText()).toMatch(/^Admitted\s+.*15 Jun 2047/);
-  await inspect(page, 'phone-door');
+  await inspect(page, 'shows-phone-door');
 });
 
 test('among 80,000 seats one chooses by touch, keyboard or list, and sees others buy', { timeout: 400_000 }, async () => {
@@ -246,12 +238,12 @@ test('among 80,000 seats one chooses by touch, keyboard or list, and sees others
   await buyer.goto(`/shows/${id}`);
   const map = page.getByRole('application', { name: 'Seat map' });
   await map.waitFor();
-  await inspect(page, 'phone-stadium');
+  await inspect(page, 'shows-phone-stadium');
   for (const key of ['ArrowRight', 'Enter', 'ArrowRight', 'ArrowDown', 'Enter']) await map.press(key);
   await sees(page, 'Block 1, row 2, seat 2: Lower · $10.00, chosen');
   await map.tap({ position: { x: 204, y: 225 } });
   await sees(page, 'Block 1, row 4, seat 4');
-  await inspect(page, 'phone-chosen');
+  await inspect(page, 'shows-phone-chosen');
 
   await page.getByText('Choose from a list').click();
   await page.getByLabel('Section').selectOption({ index: 39 });

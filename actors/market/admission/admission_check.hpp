@@ -31,7 +31,7 @@ void check_admission(const ReplayedShard<App>& shard, const ReplayReport& report
       continue;
     }
     if (!order->second.state.find_return(id)) continue;
-    bool is_pending = false;
+    bool is_pending = order->second.state.awaits_clearing();
     for (const Reminder& reminder : Order::reminders(order->second.state))
       if (reminder.name == ReminderName::tell_ticket &&
           shard.has({reminder.due, order->first, static_cast<std::uint8_t>(reminder.name)}))

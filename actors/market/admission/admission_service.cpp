@@ -55,7 +55,8 @@ struct OrderPasses {
         return failed_with(Failure::unavailable);  // it is about to record the sale
       const bool is_current = ticket.sale() && ticket.sale()->order == id;
       auto status = is_current ? Pass::Status::transferred : Pass::Status::resold;
-      if (order.state->find_return(items[i].ticket)) status = Pass::Status::refunded;
+      const TicketReturn* returned = order.state->find_return(items[i].ticket);
+      if (returned) status = Pass::Status::refunded;
       if (status == Pass::Status::transferred && ticket.belongs_to(claimant)) {
         passes.push_back(holders_pass(items[i].ticket, ticket, *keys.state));
       } else if (is_buyer) {
@@ -64,6 +65,7 @@ struct OrderPasses {
                              ticket.listing.show};
         as_bought.seat = ticket.seat;
         passes.push_back({items[i].ticket, std::move(as_bought), {}, status, id});
+        if (returned && returned->void_reason) passes.back().void_reason = *returned->void_reason;
       }
     }
     if (passes.empty()) return rejected_as(Rejection::not_owner);

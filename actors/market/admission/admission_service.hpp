@@ -23,7 +23,8 @@ struct Pass {
   std::string code;  // empty unless the user holds the ticket
   Status status = Status::valid;
   OrderId order = {};
-  std::string reference = {};  // for the door; empty if the code is
+  std::string reference = {};    // for the door; empty if the code is
+  std::string void_reason = {};  // for its buyer, if it was voided without a refund
 };
 
 // Which sold tickets to list.

@@ -1,13 +1,34 @@
 #include "actors/market/admission/resale.hpp"
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/position.hpp"
+#include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/show_summary.hpp"
 
 namespace usher {
 
+namespace {
+
+// Without payouts the reseller is paid by a refund, so the payment must have that much left. The
+// ticket checks all other limits, and they come first.
+Task<Ticket::OfferResale> if_refundable(Invocation call, Pass pass, Ticket::OfferResale offer) {
+  if (offer.by_payout || !Ticket::decide(&pass.ticket, offer, call.market.now())) co_return offer;
+  const auto order =
+      co_await task_of(call.market.orders, &OrderService::get, pass.order, call.deadline());
+  if (!order) co_return tl::unexpected{order.error()};
+  const Order::Payment* payment = order->state->captured_payment();
+  if (payment && offer.price > refundable(*order->state, *payment))
+    co_return rejected_as(
+        Rejection::resale_price_too_high,
+        "Part of your payment was refunded, and the price cannot be more than the rest");
+  co_return offer;
+}
+
+}  // namespace
+
 Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, bool by_payout) {
   Ticket::OfferResale offer{{call.user(), pass.order}, price, by_payout};
-  if (!pass.ticket.listing.show) co_return offer;
+  if (!pass.ticket.listing.show) co_return co_await if_refundable(call, pass, offer);
   const auto show = co_await show_summary(call, *pass.ticket.listing.show);
   if (!show) co_return tl::unexpected{show.error()};
   if (!show->is_upcoming) co_return rejected_as(Rejection::resale_closed);
@@ -16,7 +37,7 @@ Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, 
                           "The seller has stopped the sale, so tickets cannot be resold for now");
   offer.cap_percent = show->resale_cap_percent;
   offer.until = show->trade_ends_at;
-  co_return offer;
+  co_return co_await if_refundable(call, pass, offer);
 }
 
 Ticket::Command resale_withdrawal(const UserId& holder) {

@@ -151,6 +151,7 @@ extern template struct Compiled<Show>;
 extern template struct Compiled<Subscription>;
 extern template struct Compiled<Ticket>;
 extern template struct Compiled<TicketKeys>;
+extern template struct Compiled<Treasury>;
 extern template struct Compiled<Waiter>;
 extern template struct Compiled<WaitingRoom>;
 

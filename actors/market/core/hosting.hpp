@@ -71,6 +71,11 @@ struct Hosted<Order> : HostedPlainly<Order> {
 void explain_decline(Refusal& refusal, const Order::Payment& payment);
 
 template <>
-struct Hosted<Seller> : HostedPlainly<Seller> {};
+struct Hosted<Seller> : HostedPlainly<Seller> {
+  static bool is_repeatable(const Seller::Command& command) {
+    return std::holds_alternative<Seller::RecordTransfers>(command) ||
+           std::holds_alternative<Seller::FinishStep>(command);
+  }
+};
 
 }  // namespace usher

@@ -45,6 +45,12 @@ enum class RecordType : std::uint16_t {
   audit_recorded = 38,
   mail_requeued = 39,
   seller_account_recorded = 40,
+  seller_step_started = 41,
+  seller_transfer_changed = 42,
+  seller_step_finished = 43,
+  treasury_restore_changed = 44,
+  treasury_costs_changed = 45,
+  treasury_payment_lost = 46,
   subscription_made = 64,
   subscription_changed = 65,
   subscription_deleted = 66,
@@ -70,6 +76,8 @@ enum class RecordType : std::uint16_t {
   waiter_ended = 206,
   sale_sold_out_changed = 207,
   sale_followed_up = 208,
+  order_books_changed = 209,
+  order_payment_adopted = 210,
 };
 
 // Each row has an aggregate, its key, the first letter of its streams, and its record types in the
@@ -92,13 +100,18 @@ using ShopStreams = StreamTable<
               RecordType::order_transfer_reversed, RecordType::order_ticket_returned,
               RecordType::order_recheck_scheduled, RecordType::order_ticket_resold,
               RecordType::order_called_off, RecordType::order_deadline_moved,
-              RecordType::order_show_changed>,
+              RecordType::order_show_changed, RecordType::order_books_changed,
+              RecordType::order_payment_adopted>,
     StreamRow<struct Account, struct Email, 'a', RecordType::account_signed_up,
               RecordType::account_signed_out, RecordType::account_updated>,
     StreamRow<struct Mail, Id<struct MailTag>, 'm', RecordType::mail_queued,
               RecordType::mail_deferred, RecordType::mail_finished, RecordType::mail_requeued>,
     StreamRow<struct AuditEntry, Id<struct AuditTag>, 'u', RecordType::audit_recorded>,
-    StreamRow<struct Seller, struct SellerId, 'p', RecordType::seller_account_recorded>,
+    StreamRow<struct Seller, struct SellerId, 'p', RecordType::seller_account_recorded,
+              RecordType::seller_step_started, RecordType::seller_transfer_changed,
+              RecordType::seller_step_finished>,
+    StreamRow<struct Treasury, Id<struct TreasuryTag>, 'T', RecordType::treasury_restore_changed,
+              RecordType::treasury_costs_changed, RecordType::treasury_payment_lost>,
     StreamRow<struct Subscription, struct SubscriptionId, 's', RecordType::subscription_made,
               RecordType::subscription_changed, RecordType::subscription_deleted,
               RecordType::subscription_replayed, RecordType::subscription_buried,
@@ -146,6 +159,7 @@ enum class View : std::uint8_t {
   orders_by_payee = 51,       // payee, placed_at, order id; paid orders that name one
   waiters_by_show = 52,       // show id, waiter id; except those who left
   waiters_by_buyer = 53,      // buyer, joined_at, waiter id; those who wait and have a joined_at
+  money_lists = 54,           // MoneyList, then see money_rows.hpp
   positions = 0xf0,           // service, name; kept by a rebuild, because no record gives it again
 };
 
@@ -180,6 +194,12 @@ struct QueryNumber {
     outbox_sizes = 42,
     audit_entries = 43,
     failed_mail = 44,
+    month_totals = 50,
+    unpaid_payees = 51,
+    unopened_orders = 52,
+    money_list = 53,
+    ledger_lines = 54,
+    show_orders = 55,
     live_orders = 0x1000,
     recent_account = 0x1001,
     ended_orders = 0x1002,

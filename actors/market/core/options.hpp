@@ -6,6 +6,7 @@
 
 namespace usher {
 
+class RunningTotals;
 class StockCache;
 
 // The defaults are the settings' (config/config.hpp), which a test compares.
@@ -30,10 +31,12 @@ struct MarketOptions : RuntimeOptions {
   // A payment that was asked about for so long in vain holds its order no longer: at once when the
   // gateway does answer, else from the order's deadline on.
   DurationMs let_go_after_ms = 2 * 60'000;
-  DurationMs challenge_ms = 10 * 60'000;  // the least time for a 3-D Secure challenge
-  bool payouts = false;                   // pay sellers through their payout accounts
-  std::int64_t fee_basis_points = 0;      // the platform's fee when `payouts` is set
-  std::size_t search_rows_max = 100'000;  // rows that one search scans without the index
+  DurationMs challenge_ms = 10 * 60'000;        // the least time for a 3-D Secure challenge
+  bool payouts = false;                         // pay sellers through their payout accounts
+  std::int64_t fee_basis_points = 0;            // the platform's fee when `payouts` is set
+  bool holds_payouts = false;                   // likewise: the shop transfers the proceeds later
+  DurationMs payout_delay_ms = 3 * 86'400'000;  // after the show, or after a standalone sale
+  std::size_t search_rows_max = 100'000;        // rows that one search scans without the index
   std::size_t search_index_bytes_max = 256 << 20;
   std::size_t inventory_bytes_max = 256 << 20;  // of all idle allocators together
   ShopRules rules;
@@ -53,7 +56,8 @@ struct MarketGauges : Gauges {
   std::atomic<std::uint64_t> search_scans{0};  // searches that the index could not answer
   std::atomic<std::int64_t> gateway_queue{0};
   std::atomic<std::uint64_t> inventory_bytes{0};
-  StockCache* stocks = nullptr;  // for the allocators; set before the node starts
+  StockCache* stocks = nullptr;     // for the allocators; set before the node starts
+  RunningTotals* totals = nullptr;  // likewise
 };
 
 }  // namespace usher

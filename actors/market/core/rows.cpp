@@ -1,5 +1,6 @@
 #include "actors/market/core/rows.hpp"
 
+#include "actors/market/core/money_rows.hpp"
 #include "base/bytes.hpp"
 
 namespace usher {
@@ -79,6 +80,7 @@ std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state) {
   for (const auto& payment : state.payments)
     for (const auto& reference : references_of(payment))
       rows.push_back({View::orders_by_reference, reference_prefix(reference) + payment.id.hex()});
+  add_money_rows(id, state, rows);
   if (state.status != Order::Status::complete) return rows;
   if (state.show) rows.push_back({View::orders_by_show, raw_key(state.show->id) + raw_key(id)});
   const TicketReturn* returned = state.find_return(state.ticket.id);

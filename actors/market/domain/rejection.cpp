@@ -64,6 +64,12 @@ std::string_view name_of(Rejection rejection) {
       return "ticket_used";
     case Rejection::code_replaced:
       return "code_replaced";
+    case Rejection::refund_in_progress:
+      return "refund_in_progress";
+    case Rejection::refund_too_large:
+      return "refund_too_large";
+    case Rejection::awaits_reconciliation:
+      return "awaits_reconciliation";
     case Rejection::wrong_door:
       return "wrong_door";
     case Rejection::resale_in_progress:

@@ -67,7 +67,10 @@ enum class Rejection : std::uint16_t {
   too_many_shows,
   address_unconfirmed,
   mail_not_resendable,
+  refund_in_progress,     // the ticket's code and resale are suspended
+  refund_too_large,       // more than is left of the payment
+  awaits_reconciliation,  // after a restore
 };
-constexpr Rejection last_of(Rejection) { return Rejection::mail_not_resendable; }
+constexpr Rejection last_of(Rejection) { return Rejection::awaits_reconciliation; }
 
 }  // namespace usher

@@ -15,6 +15,8 @@ enum class ReminderName : std::uint8_t {
   look_up = 5,        // the operator wrote a payment off: look until nothing can have been charged
   poll = 6,           // routine follow-up: an open challenge, an intent to cancel, a pending refund
   recheck = 7,        // look again for a charge that the gateway could not find
+  clear = 8,          // the order's tickets and their other sales have to follow a change
+  release = 9,        // the order's proceeds are due
   show_work = 20,     // a show was cancelled: go on until all its orders are refunded
   follow_up = 21,     // a show has changed: go on until its tickets and orders have followed
   pay_reseller = 10,  // a ticket was resold: tell the reseller's order until it has recorded that
@@ -23,7 +25,8 @@ enum class ReminderName : std::uint8_t {
 // The event that sets such a reminder sets off its effect too, so the reminder is for the second
 // time and those after it.
 [[nodiscard]] constexpr bool repeats_an_effect(ReminderName name) {
-  return name != ReminderName::expire && name != ReminderName::recheck;
+  return name != ReminderName::expire && name != ReminderName::recheck &&
+         name != ReminderName::release;
 }
 
 // Money of somebody's is at stake until it is cleared: its time is since when.

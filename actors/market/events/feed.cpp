@@ -22,6 +22,8 @@ FeedEntry feed_entry(const FeedRecord& fed) {
       .seq = fed.seq, .mark = mark_of(fed.record), .version = fed.record.version, .what = {}};
   decode_into<Ticket>(entry, fed.record);
   if (std::holds_alternative<std::monostate>(entry.what)) decode_into<Order>(entry, fed.record);
+  if (fed.record.type == static_cast<std::uint16_t>(RecordType::seller_transfer_changed))
+    decode_into<Seller>(entry, fed.record);
   auto* ticket = std::get_if<Happened<Ticket>>(&entry.what);
   if (ticket && is_listing_hidden(ticket->id, Ticket::listing_in(ticket->event).show))
     Ticket::listing_in(ticket->event).title = Ticket::removed_title;

@@ -11,6 +11,7 @@
 #include "actors/market/domain/accounts/account.hpp"
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/sales/seller.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/runtime/answers.hpp"
 
@@ -33,8 +34,17 @@ struct FeedEntry {
   std::uint32_t mark = 0;
   Version version = 0;
   // monostate: nobody's business (an account, a key), or a form that this build does not know.
-  std::variant<std::monostate, Happened<Ticket>, Happened<Order>> what;
+  std::variant<std::monostate, Happened<Ticket>, Happened<Order>, Happened<Seller>> what;
 };
+
+// Only records that need cluster version 13 are published. An older node, which has no subject for
+// them, therefore never has to deliver one, and the history of an earlier release gains no events.
+[[nodiscard]] inline bool is_published(const Order::RefundChanged& changed) {
+  return changed.entry.has_value();
+}
+[[nodiscard]] inline bool is_published(const Order::DisputeChanged& changed) {
+  return changed.entry.has_value() || changed.dispute.answer_by.has_value();
+}
 
 // A function of the record alone, so that a live stream, a replay and a poll tell the same.
 // The one exception is the title of a ticket that was taken down later.

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "actors/market/core/codec.hpp"
-#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/events/feed.hpp"
 #include "actors/market/events/subscription_rows.hpp"
 #include "actors/runtime/shard_map.hpp"
 #include "persistence/key_layout.hpp"
@@ -29,6 +29,14 @@ void add_wanted(const Subscription::State& subscription, std::shared_ptr<const R
       out.push_back({record->shard, place, record});
     ++place;
   }
+}
+
+template <class Change>
+std::vector<std::string_view> subject_if_published(const Record& record, std::string_view subject) {
+  const auto event = decode_event<Order>(record.type, record.schema, record.payload);
+  // A record that cannot be read keeps its subject, so that delivery waits for a newer program.
+  if (event && !is_published(std::get<Change>(*event))) return {};
+  return {subject};
 }
 
 }  // namespace
@@ -57,13 +65,19 @@ std::vector<std::string_view> subjects_of(const Record& record) {
         return {"expiration:complete", "order:cancelled"};
       return {"order:cancelled"};
     }
+    case RecordType::order_refund_changed:
+      return subject_if_published<Order::RefundChanged>(record, "refund:updated");
+    case RecordType::order_dispute_changed:
+      return subject_if_published<Order::DisputeChanged>(record, "dispute:updated");
+    case RecordType::seller_transfer_changed:
+      return {"payout:updated"};
     default:
       return {};
   }
 }
 
-// Of a ticket or an order, and of a type that only a newer program has: which may tell it under a
-// subject that is wanted.
+// Whether it belongs to a ticket, an order or a payee, and has a type that only a newer program
+// knows. That program may publish it under a subject that is wanted.
 static bool is_of_tomorrow(const Record& record) {
   constexpr std::uint16_t no_schema = 0;  // so nothing but the type is looked at
   const auto has_type = [&]<class A>(std::type_identity<A>) {
@@ -71,16 +85,18 @@ static bool is_of_tomorrow(const Record& record) {
     return event || event.error() != CodecError::unknown_type;
   };
   const bool is_told = record.stream.starts_with(stream_kind<Ticket>) ||
-                       record.stream.starts_with(stream_kind<Order>);
+                       record.stream.starts_with(stream_kind<Order>) ||
+                       record.stream.starts_with(stream_kind<Seller>);
   return is_told && !has_type(std::type_identity<Ticket>{}) &&
-         !has_type(std::type_identity<Order>{});
+         !has_type(std::type_identity<Order>{}) && !has_type(std::type_identity<Seller>{});
 }
 
 bool is_known(const Record& record) {
   const auto reads = [&record]<class A>(std::type_identity<A>) {
     return decode_event<A>(record.type, record.schema, record.payload).has_value();
   };
-  return reads(std::type_identity<Ticket>{}) || reads(std::type_identity<Order>{});
+  return reads(std::type_identity<Ticket>{}) || reads(std::type_identity<Order>{}) ||
+         reads(std::type_identity<Seller>{});
 }
 
 tl::expected<std::optional<Position>, StorageError> read_position(const Journal& journal,

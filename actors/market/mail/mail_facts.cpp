@@ -1,5 +1,6 @@
 #include "actors/market/mail/mail_facts.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -12,12 +13,13 @@ namespace {
 
 bool names_a_ticket(MailKind kind) {
   return kind == MailKind::transfer_received || kind == MailKind::transfer_sent ||
-         kind == MailKind::ticket_voided || kind == MailKind::resale_ended;
+         kind == MailKind::ticket_voided || kind == MailKind::resale_ended ||
+         kind == MailKind::resale_undone;
 }
 
 bool carries_tickets(MailKind kind) {
   return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
-         kind == MailKind::show_changed;
+         kind == MailKind::show_changed || kind == MailKind::resale_undone;
 }
 
 std::optional<ShowId> show_of_mail(MailKind kind, const OrderId& about, const Order::State* order) {
@@ -28,8 +30,11 @@ std::optional<ShowId> show_of_mail(MailKind kind, const OrderId& about, const Or
 
 // Whether the order has lost all that a confirmation or an offer announces.
 bool has_lapsed(const Order::State& order) {
+  const auto items = order.items();
   return order.status == Order::Status::cancelled ||
-         order.returns.size() + order.resold.size() >= order.places();
+         std::all_of(items.begin(), items.end(), [&](const LineItem& item) {
+           return order.find_return(item.ticket) || order.find_resale(item.ticket);
+         });
 }
 
 }  // namespace

@@ -141,6 +141,36 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
                   ", so your offer was withdrawn.\nIf a buyer has already reserved the ticket, "
                   "that purchase may still be completed. Otherwise the ticket stays yours.\n" +
                   link("/wallet")};
+    case MailKind::resale_undone:
+      return {
+          "Your ticket is back: " + title,
+          "The buyer of your ticket for " + quoted +
+              " got their money back, so the resale is undone.\nThe ticket is yours again, with "
+              "a new code, and you do not keep the proceeds.\n" +
+              attachment + link("/wallet")};
+    case MailKind::dispute_opened:
+      return {"Payment disputed: " + title,
+              "A buyer has asked their bank to take back " + details.amount + " for " + quoted +
+                  ".\nWhat the bank withholds is not paid out meanwhile. Send the shop any "
+                  "evidence of the sale" +
+                  (request.answer_by ? " well before " + readable_time(*request.answer_by, "UTC")
+                                     : "") +
+                  ".\n" + link("/sales")};
+    case MailKind::dispute_lost:
+      return {"Payment charged back: " + title,
+              "The buyer's bank has taken back " + details.amount + " for " + quoted +
+                  ".\nIt is deducted from the sale, unless a resale of the ticket covers it.\n" +
+                  link("/sales")};
+    case MailKind::payment_returned:
+      return {"Payment returned: " + title,
+              "The shop had a technical fault and lost your order for " + quoted +
+                  ". Its tickets are not valid.\n" + details.amount +
+                  " is being refunded to the card that you paid with. You can order again:\n" +
+                  url("/")};
+    case MailKind::voided:
+      return {"Tickets voided: " + title, "The seller or the shop has voided " + tickets +
+                                              " without a refund.\nThe order shows the reason.\n" +
+                                              order_link};
     case MailKind::transfer_sent:
       break;
   }

@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/decline.hpp"
 
 namespace usher {
@@ -100,12 +101,22 @@ GatewayReply validated_reply(PaymentGateway& gateway, const Order::GatewayCall& 
   return reply;
 }
 
+// An order could not be told of them.
+void drop_added_fields(GatewayReply& reply) {
+  auto* report = std::get_if<GatewayReport>(&reply);
+  if (auto* listed = std::get_if<RefundsReport>(report))
+    for (RefundReport& refund : listed->refunds) refund.purpose.reset();
+  if (auto* listed = std::get_if<DisputesReport>(report))
+    for (Dispute& dispute : listed->disputes) dispute.answer_by.reset();
+}
+
 }  // namespace
 
 GatewayReply checked_call(PaymentGateway& gateway, const Order::GatewayCall& call,
                           MarketGauges& gauges,
                           const std::function<void(const std::string&)>& log) {
   GatewayReply reply = validated_reply(gateway, call);
+  if (!all_nodes_read_release_0_4()) drop_added_fields(reply);
   const auto note = [&](std::atomic<std::uint64_t>& counter, const std::string& what) {
     ++counter;
     if (log)

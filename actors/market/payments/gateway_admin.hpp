@@ -1,12 +1,14 @@
-// Gateway calls that belong to no order: seller onboarding, and lists for reconciliation.
+// Gateway calls that belong to no order: seller onboarding, payouts, and lists for reconciliation.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <tl/expected.hpp>
 #include <vector>
 
-#include "actors/market/domain/sales/payment.hpp"
+#include "actors/market/domain/sales/books.hpp"
+#include "actors/market/domain/sales/seller.hpp"
 
 namespace usher {
 
@@ -22,6 +24,30 @@ struct NewSeller {
   UserId user;
   std::string email;
   std::string country;  // ISO 3166-1 alpha-2, lower case
+};
+
+// What the gateway keeps about a payment, so that it can be adopted or refunded after a restore.
+struct PaymentOrigin {
+  std::optional<OrderId> order = {};
+  UserId buyer = {};
+  std::string title = {};
+  std::string intent = {};  // of a charge
+  std::string destination = {};
+  Money fee = {};
+  Books books = {};
+};
+
+// A transfer that create_transfer made.
+struct GatewayPayout {
+  UserId payee;
+  std::string account;
+  Transfer transfer;
+};
+
+// The transfer of a charge that the gateway converted, in the smallest unit of the other currency.
+struct ConvertedTransfer {
+  std::int64_t amount = 0;
+  std::int64_t reversed = 0;
 };
 
 // One object in the gateway's account, which need not be ours.
@@ -42,11 +68,40 @@ struct GatewayRecord {
   Refund::Status refund_status = Refund::Status::pending;
   Dispute::Status dispute_status = Dispute::Status::open;
   std::string destination = {};
+
+  TimeMs at = 0;                             // when it was created, by the gateway's clock
+  std::optional<PaymentOrigin> origin = {};  // of an intent or a charge with a `payment`
+  bool is_unused = false;                    // an intent that was never confirmed
+  bool returns_lost_payment = false;         // a refund by undo_lost_payment
+  std::optional<GatewayPayout> payout = {};
+  std::optional<ConvertedTransfer> converted = {};  // then `amount` is zero
 };
 
 struct GatewayPage {
   std::vector<GatewayRecord> records;
   std::string next;  // empty on the last page
+};
+
+// One movement of the shop's balance at the gateway.
+struct BalanceChange {
+  std::string id = {};
+  TimeMs at = 0;
+  std::optional<LedgerAccount> account = {};  // none for a bank payout, a top-up or a fee
+  std::string source = {};  // the object that caused it; of a reversal, what was reversed
+  std::string charge = {};  // if the source names one
+  // Before the gateway's fee; negative if it left. Empty if the shop's currency cannot express it.
+  std::optional<Money> amount = {};
+  bool is_pending = false;  // a refund that is not sent yet
+  std::optional<GatewayPayout> payout = {};
+  std::string currency = {};  // of the balance
+  std::int64_t cost = 0;      // the gateway's fee, in the smallest unit of that currency
+  double rate = 0;            // so many of these units make one of the shop's; 0: it does not say
+};
+
+struct BalancePage {
+  std::vector<BalanceChange> changes;
+  std::string next;         // empty on the last page
+  bool is_readable = true;  // otherwise the gateway does not show its balance to this shop
 };
 
 // Each call is one request and blocks: use call_paced (paced_call.hpp).
@@ -61,6 +116,32 @@ class GatewayAdmin {
   // Objects created at or after `since`. `after` is GatewayPage::next, or empty.
   [[nodiscard]] virtual AdminResult<GatewayPage> list(GatewayRecord::Kind kind, TimeMs since,
                                                       const std::string& after) = 0;
+
+  // The next two are idempotent by the step's id. A `rejected` failure is definite: nothing moved.
+  [[nodiscard]] virtual AdminResult<Transfer> create_transfer(const UserId& payee,
+                                                              const std::string& account,
+                                                              const PayoutStep& step) = 0;
+  // Reverses step.amount of step.reverses, and gives that transfer as it is afterwards.
+  [[nodiscard]] virtual AdminResult<Transfer> reverse_transfer(const PayoutStep& step) = 0;
+  // What create_transfer made for the payee after `since`, in any order. It may make several
+  // requests.
+  [[nodiscard]] virtual AdminResult<std::vector<Transfer>> transfers_to(const UserId& payee,
+                                                                        TimeMs since) = 0;
+  [[nodiscard]] virtual AdminResult<std::string> dashboard_link(const std::string& account) = 0;
+
+  // As list().
+  [[nodiscard]] virtual AdminResult<BalancePage> list_balance(TimeMs /*since*/,
+                                                              const std::string& /*after*/) {
+    return BalancePage{{}, {}, false};
+  }
+  // For an intent or a charge whose order a restore has lost: cancels the first, and refunds what
+  // is left of the second. Gives the id of what it cancelled or made. Idempotent.
+  [[nodiscard]] virtual AdminResult<std::string> undo_lost_payment(const GatewayRecord& /*lost*/) {
+    return tl::unexpected{
+        AdminFailure{"this gateway cannot undo a lost payment", AdminFailure::Kind::rejected}};
+  }
+  // The number of malformed replies to these calls so far. Does not block.
+  [[nodiscard]] virtual std::uint64_t anomalies() const { return 0; }
 };
 
 }  // namespace usher

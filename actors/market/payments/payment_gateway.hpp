@@ -112,7 +112,8 @@ class PaymentGateway {
   //   create_refund     RefundsReport with that refund, or RefusalReport
   //   list_refunds      RefundsReport with all refunds of the charge (`payment.detail`)
   //   list_disputes     DisputesReport, likewise
-  //   reverse_transfer  ReversalReport, after reversing what is missing to reach `amount`
+  //   reverse_transfer  ReversalReport, after reversing what is missing to reach `amount`;
+  //                     RefusalReport if the payee lacks the money
   [[nodiscard]] virtual GatewayReply perform(const Order::GatewayCall& /*call*/) {
     return Misconfigured{"this gateway supports only charges"};
   }
@@ -134,6 +135,7 @@ class PaymentGateway {
 //   tok_threeDSecureRequiredChargeDeclined  refused after a challenge
 //   tok_pendingRefund, tok_refundFail       a refund is pending for `slow_ms`; the first one fails
 //   tok_createDispute, tok_lostDispute      captured, then disputed
+//   tok_laterDispute                        captured, and charged back when its disputes are read
 // Each also works as a payment method, with pm_card_ in place of tok_.
 // Any other token is refused. It takes any amount.
 struct SandboxOptions {

@@ -24,6 +24,7 @@ constexpr std::string_view pending_refund_card = "tok_pendingRefund";
 constexpr std::string_view failing_refund_card = "tok_refundFail";
 constexpr std::string_view open_dispute_card = "tok_createDispute";
 constexpr std::string_view lost_dispute_card = "tok_lostDispute";
+constexpr std::string_view later_dispute_card = "tok_laterDispute";
 
 // The token that stands for the same card as this token or payment method.
 std::string sandbox_card(std::string_view token) {
@@ -36,6 +37,10 @@ bool needs_challenge(std::string_view card) {
 }
 bool delays_refunds(std::string_view card) {
   return card == pending_refund_card || card == failing_refund_card;
+}
+
+bool is_disputed_card(std::string_view card) {
+  return card == open_dispute_card || card == lost_dispute_card || card == later_dispute_card;
 }
 
 // One flag for each recent payment. Any thread.
@@ -73,6 +78,21 @@ class SandboxAdmin final : public GatewayAdmin {
   }
   AdminResult<GatewayPage> list(GatewayRecord::Kind, TimeMs, const std::string&) override {
     return tl::unexpected{AdminFailure{"the sandbox gateway keeps no records to compare with"}};
+  }
+  AdminResult<Transfer> create_transfer(const UserId&, const std::string&,
+                                        const PayoutStep& step) override {
+    return Transfer{"tr_" + step.id.hex(), step.id, step.mode,
+                    step.amount,           {},      WallClock{}.now_ms()};
+  }
+  AdminResult<Transfer> reverse_transfer(const PayoutStep& step) override {
+    Transfer transfer = step.reverses.value();
+    transfer.reversed.minor += step.amount.minor;
+    return transfer;
+  }
+  AdminResult<std::vector<Transfer>> transfers_to(const UserId&, TimeMs) override { return {}; }
+  AdminResult<std::string> dashboard_link(const std::string&) override {
+    return tl::unexpected{
+        AdminFailure{"the sandbox has no dashboard", AdminFailure::Kind::rejected}};
   }
 };
 
@@ -137,7 +157,7 @@ class SandboxGateway final : public PaymentGateway, public SandboxControls {
 
   bool uses_intent(std::string_view token) const override {
     return token.starts_with("pm_") || needs_challenge(token) || delays_refunds(token) ||
-           causes_dispute(token);
+           is_disputed_card(token);
   }
 
   GatewayReply perform(const Order::GatewayCall& request) override {
@@ -191,7 +211,7 @@ class SandboxGateway final : public PaymentGateway, public SandboxControls {
   GatewayReply confirm(const Order::GatewayCall& request) {
     const auto card = sandbox_card(request.payment.token);
     if (needs_challenge(card)) return intent(request, Status::requires_action);
-    if (delays_refunds(card) || causes_dispute(card)) return intent(request, Status::succeeded);
+    if (delays_refunds(card) || is_disputed_card(card)) return intent(request, Status::succeeded);
     const auto outcome = charge({request.payment.id, request.amount, card});
     if (const auto* unknown = std::get_if<Unknown>(&outcome)) return *unknown;
     if (const auto* refusal = std::get_if<Order::Refused>(&outcome))
@@ -236,8 +256,9 @@ class SandboxGateway final : public PaymentGateway, public SandboxControls {
   }
 
   DisputesReport disputes(const Order::GatewayCall& request) const {
-    if (!causes_dispute(request.payment.token)) return {};
-    const bool is_lost = sandbox_card(request.payment.token) == lost_dispute_card;
+    const auto card = sandbox_card(request.payment.token);
+    if (!is_disputed_card(card)) return {};
+    const bool is_lost = card != open_dispute_card;
     return {{Dispute{"du_" + request.payment.id.hex(),
                      is_lost ? Dispute::Status::lost : Dispute::Status::open, request.amount,
                      "fraudulent"}}};

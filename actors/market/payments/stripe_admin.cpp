@@ -2,27 +2,22 @@
 
 #include <openssl/sha.h>
 
+#include <algorithm>
+#include <atomic>
+
+#include "actors/market/payments/stripe_amounts.hpp"
+#include "actors/market/payments/stripe_balance.hpp"
+#include "actors/market/payments/stripe_exchange.hpp"
 #include "actors/market/payments/stripe_objects.hpp"
 #include "base/hex.hpp"
+#include "base/log/log.hpp"
 
 namespace usher::stripe {
 namespace {
 
-tl::unexpected<AdminFailure> admin_failure(const HttpResult& result) {
-  using Kind = AdminFailure::Kind;
-  if (!result)
-    return tl::unexpected{AdminFailure{"no answer from the gateway: " + result.error().why}};
-  AdminFailure failure{describe(*result, parsed(result->body))};
-  if (is_success(result->status)) failure.why = "unexpected reply: " + failure.why;
-  if (result->status == throttled_status) failure.kind = Kind::throttled;
-  if (result->status == 400) failure.kind = Kind::rejected;
-  return tl::unexpected{std::move(failure)};
-}
+using AdminError = tl::unexpected<AdminFailure>;
 
-// Null unless the request succeeded.
-Json success_body(const HttpResult& result) {
-  return result && is_success(result->status) ? parsed(result->body) : Json();
-}
+constexpr int pages_per_payee_max = 100;  // of a hundred transfers
 
 std::string request_text(const Json& json) {
   return json.dump(-1, ' ', false, Json::error_handler_t::replace);
@@ -50,9 +45,22 @@ const char* list_path(GatewayRecord::Kind kind) {
   return "/v1/transfers";
 }
 
+Form page_query(TimeMs since, const std::string& after) {
+  Form query{{"created[gte]", std::to_string(std::max<TimeMs>(since, 0) / 1'000)},
+             {"limit", "100"}};
+  if (!after.empty()) query.emplace_back("starting_after", after);
+  return query;
+}
+
+std::string transfer_group(const UserId& payee) { return "usher-payee-" + payee.text; }
+
 class StripeAdmin final : public GatewayAdmin {
  public:
   explicit StripeAdmin(Client& client) : client_(client) {}
+
+  std::uint64_t anomalies() const override { return anomalies_; }
+
+  // ---- accounts
 
   AdminResult<std::string> create_account(const NewSeller& seller) override {
     Json account;
@@ -64,26 +72,26 @@ class StripeAdmin final : public GatewayAdmin {
     Json& capabilities = account["configuration"]["recipient"]["capabilities"];
     capabilities["stripe_balance"]["stripe_transfers"]["requested"] = true;
     account["metadata"]["user"] = seller.user.text;
-    const auto text = request_text(account);
-    const auto result =
-        client_.post_json("/v2/core/accounts", "usher-account-" + request_digest(text), text);
-    auto id = id_at(success_body(result), "id");
-    if (id.empty()) return admin_failure(result);
-    return id;
+    const Exchange reply = post_account(account);
+    if (reply.error.code != "capability_not_available_without_other_capability")
+      return id_in(reply);
+    // Some countries and platforms allow transfers only to accounts that can also take cards.
+    account["configuration"]["merchant"]["capabilities"]["card_payments"]["requested"] = true;
+    return id_in(post_account(account));
   }
 
   AdminResult<bool> is_account_ready(const std::string& account) override {
-    const auto result = client_.get("/v2/core/accounts/" + percent_encoded(account),
-                                    {{"include[0]", "configuration.recipient"}});
-    const Json body = success_body(result);
-    const auto status = text_at(at_path(body, {"configuration", "recipient", "capabilities",
-                                               "stripe_balance", "stripe_transfers"}),
+    const Exchange reply{client_.get("/v2/core/accounts/" + percent_encoded(account),
+                                     {{"include[0]", "configuration.recipient"}})};
+    const auto status = text_at(at_path(reply.body, {"configuration", "recipient", "capabilities",
+                                                     "stripe_balance", "stripe_transfers"}),
                                 "status");
-    if (id_at(body, "id") != account || status.empty()) return admin_failure(result);
+    if (!reply.succeeded() || id_at(reply.body, "id") != account || status.empty())
+      return failure_of(reply);
     return status == "active";
   }
 
-  // A link works once, so the request has no idempotency key.
+  // A link works once, so these two requests have no idempotency key.
   AdminResult<std::string> onboarding_link(const std::string& account,
                                            const std::string& return_url) override {
     Json link;
@@ -91,30 +99,221 @@ class StripeAdmin final : public GatewayAdmin {
     link["use_case"]["type"] = "account_onboarding";
     link["use_case"]["account_onboarding"] = {{"refresh_url", return_url},
                                               {"return_url", return_url}};
-    const auto result = client_.post_json("/v2/core/account_links", {}, request_text(link));
-    auto url = text_at(success_body(result), "url");
-    if (!url.starts_with("https://") && !url.starts_with("http://")) return admin_failure(result);
-    return url;
+    return url_in(Exchange{client_.post_json("/v2/core/account_links", {}, request_text(link))});
   }
+
+  AdminResult<std::string> dashboard_link(const std::string& account) override {
+    const auto path = "/v1/accounts/" + percent_encoded(account) + "/login_links";
+    return url_in(Exchange{client_.post(path, {}, {})});
+  }
+
+  // ---- payouts
+
+  AdminResult<Transfer> create_transfer(const UserId& payee, const std::string& account,
+                                        const PayoutStep& step) override {
+    const Form form{{"amount", amount_text(step.amount)},
+                    {"currency", std::string{client_.currency().code}},
+                    {"destination", account},
+                    {"transfer_group", transfer_group(payee)},
+                    {"metadata[payout]", step.id.hex()},
+                    {"metadata[payee]", payee.text}};
+    const Exchange reply{client_.post("/v1/transfers", "usher-transfer-" + step.id.hex(), form)};
+    if (!reply.succeeded()) {
+      AdminFailure failure = payout_failure(reply, step).value();
+      if (reply.is_refusal() && reply.error.code == "balance_insufficient")
+        failure.why = why_balance_is_short();
+      return AdminError{std::move(failure)};
+    }
+    const auto made = payout_in(reply.body);
+    if (!made) return AdminError{made.error()};
+    if (made->payee != payee || made->account != account || made->transfer.step != step.id ||
+        made->transfer.amount != step.amount)
+      return anomaly("the transfer " + made->transfer.reference + " is not the one requested");
+    return made->transfer;
+  }
+
+  // It reads first, because the step's key may have expired.
+  AdminResult<Transfer> reverse_transfer(const PayoutStep& step) override {
+    const Transfer& before = step.reverses.value();
+    const auto path = "/v1/transfers/" + percent_encoded(before.reference);
+    const Exchange read{client_.get(path)};
+    if (!read.succeeded()) return failure_of(read, /*may_reject=*/false);
+    const auto current = payout_in(read.body);
+    if (!current) return AdminError{current.error()};
+    Transfer transfer = current->transfer;
+    if (transfer.reference != before.reference || transfer.amount != before.amount)
+      return anomaly("the transfer " + transfer.reference + " is not the one requested");
+    if (transfer.reversed.minor >= before.reversed.minor + step.amount.minor) return transfer;
+
+    const Form form{{"amount", amount_text(step.amount)}, {"metadata[payout]", step.id.hex()}};
+    const Exchange reply{
+        client_.post(path + "/reversals", "usher-payout-reversal-" + step.id.hex(), form)};
+    if (!reply.succeeded()) return payout_failure(reply, step);
+    const auto added = parse_amount(reply.body, "transfer_reversal", "amount", client_.currency());
+    if (!added || *added != step.amount || id_at(reply.body, "transfer") != transfer.reference)
+      return anomaly("the reversal of " + transfer.reference + " is not the one requested");
+    transfer.reversed.minor += added->minor;
+    return transfer;
+  }
+
+  AdminResult<std::vector<Transfer>> transfers_to(const UserId& payee, TimeMs since) override {
+    std::vector<Transfer> transfers;
+    std::string cursor;
+    for (int page = 0; page < pages_per_payee_max; ++page) {
+      Form query = page_query(since, cursor);
+      query.emplace_back("transfer_group", transfer_group(payee));
+      const Exchange reply{client_.get("/v1/transfers", query)};
+      const auto next = cursor_in(reply, cursor);
+      if (!next) return AdminError{next.error()};
+      for (const Json& object : reply.body.at("data")) {
+        const auto payout = payout_in(object);
+        if (!payout) return AdminError{payout.error()};
+        if (payout->payee != payee)
+          return anomaly("the transfer " + payout->transfer.reference + " is another payee's");
+        transfers.push_back(payout->transfer);
+      }
+      if (next->empty()) return transfers;
+      cursor = *next;
+    }
+    return anomaly("the gateway lists too many transfers to " + payee.text);
+  }
+
+  // ---- reconciliation
 
   AdminResult<GatewayPage> list(GatewayRecord::Kind kind, TimeMs since,
                                 const std::string& after) override {
-    Form query{{"created[gte]", std::to_string(since / 1'000)}, {"limit", "100"}};
-    if (!after.empty()) query.emplace_back("starting_after", after);
-    const auto result = client_.get(list_path(kind), query);
-    const Json body = success_body(result);
-    const auto next = next_cursor(body, after);
-    if (!next) return admin_failure(result);
+    const Exchange reply{client_.get(list_path(kind), page_query(since, after))};
+    const auto next = cursor_in(reply, after);
+    if (!next) return AdminError{next.error()};
     GatewayPage page{{}, *next};
-    for (const Json& object : body.at("data")) {
+    for (const Json& object : reply.body.at("data")) {
       page.records.push_back(parse_record(kind, object, client_.currency()));
-      if (page.records.back().id.empty()) return admin_failure(result);
+      if (page.records.back().id.empty()) return failure_of(reply);
     }
     return page;
   }
 
+  AdminResult<BalancePage> list_balance(TimeMs since, const std::string& after) override {
+    Form query = page_query(since, after);
+    query.emplace_back("expand[0]", "data.source");
+    const Exchange reply{client_.get("/v1/balance_transactions", query)};
+    // A restricted key may lack the permission.
+    if (reply.status() == 403 && after.empty()) return BalancePage{{}, {}, false};
+    const auto next = cursor_in(reply, after);
+    if (!next) return AdminError{next.error()};
+    BalancePage page{{}, *next};
+    for (const Json& object : reply.body.at("data")) {
+      auto change = parse_balance_change(object, client_.currency());
+      if (!change) return anomaly(change.error().why);
+      page.changes.push_back(*std::move(change));
+    }
+    return page;
+  }
+
+  AdminResult<std::string> undo_lost_payment(const GatewayRecord& lost) override {
+    if (lost.kind == GatewayRecord::Kind::intent) {
+      const auto path = "/v1/payment_intents/" + percent_encoded(lost.id) + "/cancel";
+      return id_in(Exchange{client_.post(path, {}, {})});
+    }
+    const Form form{{"charge", lost.id},
+                    {"metadata[payment]", lost.payment.value().hex()},
+                    {"metadata[lost]", "true"}};
+    const auto key = "usher-lost-" + lost.id;
+    // If the seller no longer has the money, the buyer gets it from the shop.
+    if (!lost.origin.value().destination.empty()) {
+      Form reversing = form;
+      reversing.emplace_back("reverse_transfer", "true");
+      if (lost.fee != Money{}) reversing.emplace_back("refund_application_fee", "true");
+      const Exchange reply{client_.post("/v1/refunds", key + "-reversing", reversing)};
+      if (!reply.is_refusal()) return id_in(reply);
+    }
+    return id_in(Exchange{client_.post("/v1/refunds", key, form)});
+  }
+
  private:
+  AdminError anomaly(const std::string& why) {
+    ++anomalies_;
+    log::warn("unexpected gateway reply, nothing was posted", {{"why", why}});
+    return AdminError{AdminFailure{"unexpected reply: " + why}};
+  }
+
+  // A successful reply gets here only if it is malformed.
+  AdminError failure_of(const Exchange& reply, bool may_reject = true) {
+    if (!reply.http)
+      return AdminError{AdminFailure{"no answer from the gateway: " + reply.http.error().why}};
+    AdminFailure failure{describe(*reply.http, reply.body)};
+    if (reply.succeeded()) return anomaly(failure.why);
+    if (reply.status() == throttled_status) failure.kind = AdminFailure::Kind::throttled;
+    if (may_reject && reply.is_refusal() && reply.status() != 404)
+      failure.kind = AdminFailure::Kind::rejected;
+    return AdminError{std::move(failure)};
+  }
+
+  // The payee can read the reason of a refusal, so only the log has Stripe's own message.
+  AdminError payout_failure(const Exchange& reply, const PayoutStep& step) {
+    AdminFailure failure = failure_of(reply).value();
+    log::warn("a transfer or its reversal failed",
+              {{"payout", step.id.hex()}, {"why", failure.why}});
+    if (failure.kind == AdminFailure::Kind::rejected)
+      failure.why = std::string{"Stripe refused the "} + (step.reverses ? "reversal" : "transfer") +
+                    " (" + words(reply.error.code, "no reason given") + ").";
+    return AdminError{std::move(failure)};
+  }
+
+  // An account that converts the shop's currency never has a balance in it.
+  std::string why_balance_is_short() {
+    const std::string code{client_.currency().code};
+    const Exchange reply{client_.get("/v1/balance")};
+    const Json& balances = at_path(reply.body, {"available"});
+    if (!balances.is_array() || balances.empty() ||
+        std::any_of(balances.begin(), balances.end(),
+                    [&](const Json& balance) { return text_at(balance, "currency") == code; }))
+      return "The shop's available balance at Stripe is too low for the transfer.";
+    return "The shop's Stripe account settles in " + shown(text_at(balances.front(), "currency")) +
+           ", so it has no " + code + " to transfer. The operator must add " + code +
+           " as a settlement currency and fund it.";
+  }
+
+  Exchange post_account(const Json& account) {
+    const auto text = request_text(account);
+    return Exchange{
+        client_.post_json("/v2/core/accounts", "usher-account-" + request_digest(text), text)};
+  }
+
+  AdminResult<std::string> id_in(const Exchange& reply) {
+    auto id = id_at(reply.body, "id");
+    if (!reply.succeeded() || id.empty()) return failure_of(reply);
+    return id;
+  }
+
+  AdminResult<std::string> url_in(const Exchange& reply) {
+    auto url = text_at(reply.body, "url");
+    if (!reply.succeeded() || !(url.starts_with("https://") || url.starts_with("http://")))
+      return failure_of(reply);
+    return url;
+  }
+
+  AdminResult<std::string> cursor_in(const Exchange& reply, const std::string& previous) {
+    if (!reply.succeeded()) return failure_of(reply, /*may_reject=*/false);
+    const auto next = next_cursor(reply.body, previous);
+    if (!next) return anomaly(next.error().why);
+    return *next;
+  }
+
+  AdminResult<GatewayPayout> payout_in(const Json& object) {
+    auto payout = parse_payout(object, client_.currency());
+    if (!payout) return anomaly(payout.error().why);
+    if (payout->transfer.mode != client_.mode())
+      return anomaly("the transfer " + payout->transfer.reference + " is in the other mode");
+    return *std::move(payout);
+  }
+
+  std::string amount_text(Money amount) const {
+    return std::to_string(stripe_amount(amount, client_.currency()));
+  }
+
   Client& client_;
+  std::atomic<std::uint64_t> anomalies_{0};
 };
 
 }  // namespace

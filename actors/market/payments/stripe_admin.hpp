@@ -1,4 +1,4 @@
-// GatewayAdmin for Stripe: Connect accounts (API v2) and object lists.
+// GatewayAdmin for Stripe: Connect accounts (API v2), payouts and lists.
 #pragma once
 
 #include <memory>

@@ -5,6 +5,8 @@
 #include "actors/market/domain/sales/decline.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
 #include "actors/market/payments/stripe_answers.hpp"
+#include "actors/market/payments/stripe_exchange.hpp"
+#include "actors/market/payments/stripe_metadata.hpp"
 #include "actors/market/payments/stripe_objects.hpp"
 #include "base/hex.hpp"
 #include "base/log/log.hpp"
@@ -12,44 +14,7 @@
 namespace usher::stripe {
 namespace {
 
-constexpr std::size_t title_bytes_max = 500;  // Stripe's limit for a metadata value
-constexpr int pages_per_charge_max = 10;      // of a hundred refunds or disputes
-
-std::string shortened_title(const std::string& title) {
-  if (title.size() <= title_bytes_max) return title;
-  std::size_t end = title_bytes_max;
-  while (end > 0 && (static_cast<unsigned char>(title[end]) & 0xC0) == 0x80) --end;  // UTF-8
-  return title.substr(0, end);
-}
-
-// One response, parsed.
-struct Exchange {
-  explicit Exchange(HttpResult result)
-      : http(std::move(result)),
-        body(http ? parsed(http->body) : Json()),
-        error(error_of(body).value_or(Error{})) {}
-
-  [[nodiscard]] bool succeeded() const { return http && is_success(http->status); }
-  [[nodiscard]] bool is_undecided() const {
-    return !http || http->should_retry.value_or(false) || is_passing(http->status, error) ||
-           error.type == "idempotency_error";
-  }
-  // Stripe understood the request and refused it.
-  [[nodiscard]] bool is_refusal() const {
-    return !is_undecided() && http->status != 401 && http->status != 403 && !error.type.empty();
-  }
-  // For a failure that the call has no special handling for.
-  [[nodiscard]] GatewayReply failure() const {
-    if (!http) return Unknown{"no answer: " + http.error().why};
-    if (http->status == throttled_status) return Throttled{};
-    if (is_undecided()) return Unknown{describe(*http, body)};
-    return Misconfigured{describe(*http, body)};
-  }
-
-  HttpResult http;
-  Json body;
-  Error error;
-};
+constexpr int pages_per_charge_max = 10;  // of a hundred refunds or disputes
 
 class PaymentCalls {
  public:
@@ -60,7 +25,7 @@ class PaymentCalls {
     if (request_.amount.minor % stripe_limits(client_.currency()).step != 0)
       return RefusalReport{"This price cannot be charged exactly. Nothing was charged.",
                            std::string{decline::payment_unavailable}};
-    const auto title = shortened_title(request_.title);
+    const auto title = metadata_value(request_.title);
     Form form{{"amount", amount_text(request_.amount)},
               {"currency", std::string{client_.currency().code}},
               {"allowed_payment_method_types[0]", "card"},
@@ -73,8 +38,19 @@ class PaymentCalls {
     if (!payment_.terms.destination.empty())
       form.emplace_back("transfer_data[destination]", payment_.terms.destination);
     if (has_fee()) form.emplace_back("application_fee_amount", amount_text(payment_.terms.fee));
-    const Exchange reply{client_.post("/v1/payment_intents", key("intent"), form)};
-    return reply.succeeded() ? report_intent(reply.body) : payment_failure(reply);
+    // A payment without books may have used its key already, with the parameters above.
+    if (payment_.books) add_origin(form, request_);
+    // An intent takes no money until it is confirmed, and only the recorded one ever is. So a key
+    // that is stuck on an error can be replaced.
+    for (const char* suffix : {"", "-2"}) {
+      const Exchange reply{client_.post("/v1/payment_intents", key("intent") + suffix, form)};
+      if (reply.succeeded()) return report_intent(reply.body);
+      if (!reply.is_stored_error()) return payment_failure(reply);
+      log::warn("the gateway failed to create an intent",
+                {{"payment", payment_.id.hex()}, {"why", describe(*reply.http, reply.body)}});
+    }
+    return RefusalReport{"The payment service has a fault. Nothing was charged. Please try again.",
+                         std::string{decline::payment_unavailable}};
   }
 
   GatewayReply confirm_intent() {
@@ -116,8 +92,7 @@ class PaymentCalls {
       form.emplace_back("reverse_transfer", "true");
       if (has_fee()) form.emplace_back("refund_application_fee", "true");
     }
-    const Exchange reply{
-        client_.post("/v1/refunds", key("refund") + "-" + request_.refund.hex(), form)};
+    const Exchange reply = post_refund(form);
     if (reply.is_refusal()) return RefusalReport{words(reply.error.code, "refused_by_gateway")};
     if (!reply.succeeded()) return reply.failure();
     const auto made = parse_refund(reply.body, client_.currency());
@@ -161,23 +136,69 @@ class PaymentCalls {
     const auto path = "/v1/transfers/" + percent_encoded(id);
     const Exchange transfer{client_.get(path)};
     if (!transfer.succeeded()) return transfer.failure();
+    if (const auto converted = parse_converted(transfer.body, client_.currency()))
+      return reverse_converted(path, *converted, charge.body);
     const auto before =
         parse_amount(transfer.body, "transfer", "amount_reversed", client_.currency());
     if (!before) return before.error();
     if (*before >= request_.amount) return ReversalReport{*before};
 
-    Form form{{"amount", amount_text(Money{request_.amount.minor - before->minor})}};
-    if (has_fee()) form.emplace_back("refund_application_fee", "true");
-    // Keyed by the state that was read: of two nodes that read the same, only one reverses.
-    const Exchange reply{
-        client_.post(path + "/reversals", key("reversal") + "-" + amount_text(*before), form)};
-    if (!reply.succeeded()) return reply.failure();
+    const Money missing{request_.amount.minor - before->minor};
+    const Exchange reply = post_reversal(path, stripe_amount(*before, client_.currency()),
+                                         stripe_amount(missing, client_.currency()));
+    if (!reply.succeeded()) return reversal_failure(reply);
     const auto added = parse_amount(reply.body, "transfer_reversal", "amount", client_.currency());
     if (!added) return added.error();
+    if (*added != missing) return Anomaly{"the gateway reversed another amount of " + id};
     return ReversalReport{Money{before->minor + added->minor}};
   }
 
  private:
+  // The refund may have been sent without its purpose, before the payment's books were opened.
+  Exchange post_refund(const Form& form) {
+    const auto refund_key = key("refund") + "-" + request_.refund.hex();
+    if (payment_.books) {
+      Form with_purpose = form;
+      add_purpose(with_purpose, request_.purpose);
+      Exchange reply{client_.post("/v1/refunds", refund_key, with_purpose)};
+      if (reply.error.type != "idempotency_error") return reply;
+    }
+    return Exchange{client_.post("/v1/refunds", refund_key, form)};
+  }
+
+  // Keyed by the state that was read: of two nodes that read the same, only one reverses. A key
+  // replays its refusal for a day, so each refusal leads to a new one.
+  Exchange post_reversal(const std::string& path, std::int64_t before, std::int64_t amount) {
+    Form form{{"amount", std::to_string(amount)}};
+    if (has_fee()) form.emplace_back("refund_application_fee", "true");
+    std::string reversal_key = key("reversal") + "-" + std::to_string(before);
+    if (payment_.books && payment_.books->refused_reversals > 0)
+      reversal_key += "-" + std::to_string(payment_.books->refused_reversals);
+    return Exchange{client_.post(path + "/reversals", reversal_key, form)};
+  }
+
+  static GatewayReply reversal_failure(const Exchange& reply) {
+    if (!reply.is_refusal()) return reply.failure();
+    return RefusalReport{words(reply.error.code, "refused_by_gateway")};
+  }
+
+  // The transfer is in the account's settlement currency, so the same proportion is reversed.
+  GatewayReply reverse_converted(const std::string& path, const ConvertedTransfer& transfer,
+                                 const Json& charge) {
+    const auto total = parse_amount(charge, "charge", "amount", client_.currency());
+    if (!total) return total.error();
+    if (transfer.reversed == transfer.amount) return ReversalReport{*total};
+    const std::int64_t missing =
+        share_of(transfer.amount, request_.amount.minor, total->minor) - transfer.reversed;
+    if (missing <= 0) return ReversalReport{request_.amount};
+    const Exchange reply = post_reversal(path, transfer.reversed, missing);
+    if (!reply.succeeded()) return reversal_failure(reply);
+    if (text_at(reply.body, "object") != "transfer_reversal" ||
+        integer_at(reply.body, "amount") != missing)
+      return Anomaly{"the gateway's reply is not the reversal that was requested"};
+    return ReversalReport{request_.amount};
+  }
+
   std::string key(const std::string& operation) const {
     return "usher-" + operation + "-" + payment_.id.hex();
   }

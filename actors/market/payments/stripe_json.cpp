@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 #include "actors/market/domain/sales/decline.hpp"
 #include "base/text.hpp"
@@ -39,6 +40,20 @@ std::string id_at(const Json& json, const char* name) {
 
 std::string metadata_at(const Json& object, const char* name) {
   return text_at(at_path(object, {"metadata"}), name);
+}
+
+std::optional<std::int64_t> integer_at(const Json& json, const char* name) {
+  constexpr double size_max = 1e13;
+  const Json& number = at_path(json, {name});
+  if (!number.is_number_integer() || std::abs(number.get<double>()) > size_max) return std::nullopt;
+  return number.get<std::int64_t>();
+}
+
+std::optional<TimeMs> time_at(const Json& json, const char* name) {
+  constexpr std::int64_t seconds_max = 253'402'300'799;  // the end of the year 9999
+  const auto seconds = integer_at(json, name);
+  if (!seconds || *seconds <= 0 || *seconds > seconds_max) return std::nullopt;
+  return *seconds * 1'000;
 }
 
 // Empty unless it is there and a text.

@@ -23,6 +23,9 @@ using Json = nlohmann::json;
 [[nodiscard]] std::string text_at(const Json& json, const char* name);
 [[nodiscard]] std::string id_at(const Json& json, const char* name);  // expanded or not
 [[nodiscard]] std::string metadata_at(const Json& object, const char* name);
+// Only of a size that an amount can have.
+[[nodiscard]] std::optional<std::int64_t> integer_at(const Json& json, const char* name);
+[[nodiscard]] std::optional<TimeMs> time_at(const Json& json, const char* name);  // from seconds
 
 [[nodiscard]] bool is_charge_id(std::string_view text);
 [[nodiscard]] bool is_absent(const Json& json, const char* name);

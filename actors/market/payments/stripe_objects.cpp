@@ -2,6 +2,7 @@
 
 #include "actors/market/domain/sales/decline.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
+#include "actors/market/payments/stripe_metadata.hpp"
 
 namespace usher::stripe {
 namespace {
@@ -25,13 +26,27 @@ Order::Refused intent_decline(const Json& error) {
   return refusal;
 }
 
+// A dispute is prevented either by blocking it or by giving the money back to the buyer.
+Parsed<Dispute::Status> prevented_status(const Json& dispute) {
+  const Json& movements = at_path(dispute, {"balance_transactions"});
+  if (!movements.is_array()) return anomaly_in(dispute, "has no balance_transactions");
+  std::int64_t moved = 0;
+  for (const Json& movement : movements) {
+    const auto amount = integer_at(movement, "amount");
+    if (!amount) return anomaly_in(dispute, "has a balance transaction without an amount");
+    moved += *amount;
+  }
+  return moved < 0 ? Dispute::Status::lost : Dispute::Status::won;
+}
+
 // Sets the fields that depend on the record's kind, and gives its amount.
 Parsed<Money> fill_record(GatewayRecord& record, const Json& object, const Currency& currency) {
   const auto status = text_at(object, "status");
   switch (record.kind) {
     case GatewayRecord::Kind::intent:
       record.is_payable = status.starts_with("requires_");
-      return parse_intent(object, currency).map([](const IntentReport& intent) {
+      return parse_intent(object, currency).map([&](const IntentReport& intent) {
+        record.is_unused = intent.status == IntentReport::Status::unconfirmed;
         return intent.amount;
       });
     case GatewayRecord::Kind::charge:
@@ -45,6 +60,7 @@ Parsed<Money> fill_record(GatewayRecord& record, const Json& object, const Curre
       return parse_refund(object, currency).map([&](const RefundReport& refund) {
         record.refund = refund.id;
         record.refund_status = refund.status;
+        record.returns_lost_payment = metadata_at(object, "lost") == "true";
         return refund.amount;
       });
     case GatewayRecord::Kind::dispute:
@@ -57,6 +73,9 @@ Parsed<Money> fill_record(GatewayRecord& record, const Json& object, const Curre
   }
   record.charge = id_at(object, "source_transaction");
   record.destination = id_at(object, "destination");
+  if (auto payout = parse_payout(object, currency)) record.payout = *std::move(payout);
+  record.converted = parse_converted(object, currency);
+  if (record.converted) return Money{};
   return parse_amount(object, "transfer", "amount_reversed", currency);
 }
 
@@ -115,6 +134,7 @@ Parsed<RefundReport> parse_refund(const Json& object, const Currency& currency) 
   RefundReport report{id_at(object, "id"),
                       RefundId::parse(metadata_at(object, "refund")).value_or(RefundId{}),
                       Refund::Status::pending, *amount};
+  if (auto purpose = read_purpose(object)) report.purpose = *std::move(purpose);
   const auto status = text_at(object, "status");
   if (status == "succeeded") {
     report.status = Refund::Status::succeeded;
@@ -131,7 +151,10 @@ Parsed<Dispute> parse_dispute(const Json& object, const Currency& currency) {
   const auto amount = parse_amount(object, "dispute", "amount", currency);
   if (!amount) return tl::unexpected{amount.error()};
   const auto with = [&](Dispute::Status ours) {
-    return Dispute{id_at(object, "id"), ours, *amount, words(text_at(object, "reason"), "")};
+    Dispute dispute{id_at(object, "id"), ours, *amount, words(text_at(object, "reason"), "")};
+    if (const auto due = time_at(at_path(object, {"evidence_details"}), "due_by"))
+      dispute.answer_by = *due;
+    return dispute;
   };
   const auto status = text_at(object, "status");
   if (status == "warning_needs_response" || status == "warning_under_review")
@@ -139,10 +162,38 @@ Parsed<Dispute> parse_dispute(const Json& object, const Currency& currency) {
   if (status == "needs_response" || status == "under_review" || status == "appeal_needs_response" ||
       status == "appeal_under_review")
     return with(Dispute::Status::open);
-  if (status == "won" || status == "warning_closed" || status == "prevented")
-    return with(Dispute::Status::won);
+  if (status == "won" || status == "warning_closed") return with(Dispute::Status::won);
+  if (status == "prevented") return prevented_status(object).map(with);
   if (status == "lost") return with(Dispute::Status::lost);
   return unknown_status(object);
+}
+
+Parsed<GatewayPayout> parse_payout(const Json& object, const Currency& currency) {
+  const auto amount = parse_amount(object, "transfer", "amount", currency);
+  if (!amount) return tl::unexpected{amount.error()};
+  const auto reversed = parse_amount(object, "transfer", "amount_reversed", currency);
+  if (!reversed || *reversed > *amount) return anomaly_in(object, "has no valid amount_reversed");
+  const auto step = PayoutId::parse(metadata_at(object, "payout"));
+  const UserId payee{id_at(at_path(object, {"metadata"}), "payee")};
+  if (!step || payee.text.empty()) return anomaly_in(object, "names no payout and payee");
+  const auto at = time_at(object, "created");
+  const auto account = id_at(object, "destination");
+  if (!at || account.empty() || !at_path(object, {"livemode"}).is_boolean())
+    return anomaly_in(object, "lacks its time, destination or mode");
+  const auto mode = is_true(object, "livemode") ? PaymentMode::live : PaymentMode::test;
+  return GatewayPayout{payee, account, {id_at(object, "id"), *step, mode, *amount, *reversed, *at}};
+}
+
+std::optional<ConvertedTransfer> parse_converted(const Json& object, const Currency& currency) {
+  const auto code = id_at(object, "currency");
+  if (text_at(object, "object") != "transfer" || id_at(object, "id").empty() || code.empty() ||
+      code == currency.code || id_at(object, "source_transaction").empty())
+    return std::nullopt;
+  const auto amount = integer_at(object, "amount");
+  const auto reversed = integer_at(object, "amount_reversed");
+  if (!amount || !reversed || *amount <= 0 || *reversed < 0 || *reversed > *amount)
+    return std::nullopt;
+  return ConvertedTransfer{*amount, *reversed};
 }
 
 GatewayRecord parse_record(GatewayRecord::Kind kind, const Json& object, const Currency& currency) {
@@ -151,6 +202,8 @@ GatewayRecord parse_record(GatewayRecord::Kind kind, const Json& object, const C
     record.payment = PaymentId::parse(metadata_at(object, "payment"));
   else
     record.charge = id_at(object, "charge");
+  record.at = time_at(object, "created").value_or(0);
+  if (record.payment) record.origin = read_origin(object, currency);
   if (const auto amount = fill_record(record, object, currency))
     record.amount = *amount;
   else

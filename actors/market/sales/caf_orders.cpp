@@ -44,6 +44,24 @@ void when_seats_settled(const Runtime& runtime, OrderId id, const Seen<Order>& o
                                 exactly_once<Seen<Allocator>>(runtime, std::move(settled))});
 }
 
+// CafOrders::with_ticket for an order whose tickets or other sales have yet to follow it.
+void when_cleared(const Runtime& runtime, OrderId id, const Seen<Order>& order, TimeMs deadline,
+                  Callback<Seen<Order>> done) {
+  auto cleared = [&runtime, id, deadline,
+                  done = std::move(done)](const Answered<Seen<Allocator>>& heard) {
+    if (!heard) return done(failed_with(Failure::unknown));
+    const Seen<Order> now{heard->version, {heard->state, &heard->state->order.value()}};
+    if (now.state->show) return when_seats_settled(runtime, id, now, deadline, done);
+    done(now);
+  };
+  send_to_leader(runtime,
+                 Ask<Allocator>{{order.state->clearer()},
+                                Allocator::Clear{id},
+                                {deadline, std::nullopt},
+                                {},
+                                exactly_once<Seen<Allocator>>(runtime, std::move(cleared))});
+}
+
 template <class R>
 Page<R> without_checks(Page<TicketChecked<R>> checked) {
   Page<R> page{{}, std::move(checked.next)};
@@ -76,6 +94,9 @@ Callback<Seen<Order>> CafOrders::with_ticket(OrderId id, TimeMs deadline,
   return [&runtime = door_.runtime(), id, deadline = KeptDeadline{deadline, now()},
           done = std::move(done)](Answered<Seen<Order>> answer) mutable {
     if (!answer || !answer->state->has_ended()) return done(std::move(answer));
+    if (answer->state->awaits_clearing())
+      return when_cleared(runtime, id, *answer, deadline.seen_at(runtime.clock.now_ms()),
+                          std::move(done));
     if (answer->state->show)
       return when_seats_settled(runtime, id, *answer, deadline.seen_at(runtime.clock.now_ms()),
                                 std::move(done));

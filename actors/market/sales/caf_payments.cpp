@@ -8,13 +8,15 @@
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/kept_deadline.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
-#include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/payments/checked_call.hpp"
 #include "actors/market/sales/caf_orders.hpp"
+#include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_queries.hpp"
 #include "actors/market/sales/sales.hpp"
+#include "actors/market/sales/upgrade_checks.hpp"
+#include "actors/market/shows/show_summary.hpp"
 
 namespace usher {
 namespace {
@@ -42,63 +44,6 @@ Callback<Seen<Seller>> picking_account(PaymentMode mode, Callback<PayoutAccount>
   };
 }
 
-// With payouts, a refund and a resale of one ticket would both pay its holder. So each first checks
-// that the other has not begun. The refund's check is not atomic with its commit (docs/tickets.md).
-
-void check_not_being_resold(Market& market, OrderId order, std::vector<TicketId> tickets,
-                            KeptDeadline kept, Callback<void> done) {
-  if (tickets.empty()) return done({});
-  const TicketId next = tickets.back();
-  tickets.pop_back();
-  market.tickets.get(next, kept.seen_at(market.now()),
-                     [=, &market](const Answered<Seen<Ticket>>& seen) {
-                       if (!seen) return done(tl::unexpected(seen.error()));
-                       const Ticket::State& ticket = *seen->state;
-                       if ((ticket.resale && ticket.hold && ticket.resale->sale.order == order) ||
-                           (!ticket.resales.empty() && ticket.resales.back().from == order))
-                         return done(rejected_as(Rejection::resale_in_progress));
-                       check_not_being_resold(market, order, tickets, kept, done);
-                     });
-}
-
-bool is_being_refunded(const Order::State& order, const TicketId& ticket) {
-  if (const Order::Payment* payment = order.captured_payment())
-    for (const Refund& refund : payment->refunds)
-      if (refund.status != Refund::Status::failed &&
-          std::count(refund.tickets.begin(), refund.tickets.end(), ticket) > 0)
-        return true;
-  return order.find_return(ticket) != nullptr;
-}
-
-std::vector<TicketId> tickets_to_take_back(const Order::State& order,
-                                           const RefundRequest& request) {
-  std::vector<TicketId> tickets;
-  const auto& named = request.tickets;
-  for (const LineItem& item : order.items())
-    if ((named.empty() || std::count(named.begin(), named.end(), item.ticket) > 0) &&
-        !order.find_resale(item.ticket) && !is_being_refunded(order, item.ticket))
-      tickets.push_back(item.ticket);
-  return tickets;
-}
-
-void check_not_being_refunded(Market& market, const Order::State& purchase, KeptDeadline kept,
-                              Callback<void> done) {
-  if (!purchase.resale || !purchase.resale->by_payout) return done({});
-  const TicketId id = purchase.ticket.id;
-  market.tickets.get(
-      id, kept.seen_at(market.now()), [=, &market](const Answered<Seen<Ticket>>& ticket) {
-        if (!ticket) return done(tl::unexpected(ticket.error()));
-        if (!ticket->state->resale) return done({});
-        market.orders.get(ticket->state->resale->sale.order, kept.seen_at(market.now()),
-                          [id, done](const Answered<Seen<Order>>& earlier) {
-                            if (!earlier) return done(tl::unexpected(earlier.error()));
-                            if (is_being_refunded(*earlier->state, id))
-                              return done(rejected_as(Rejection::ticket_withdrawn));
-                            done({});
-                          });
-      });
-}
-
 }  // namespace
 
 void CafPayments::add_terms(OrderId order, Order::StartPayment start, TimeMs deadline,
@@ -115,35 +60,48 @@ void CafPayments::add_terms(OrderId order, Order::StartPayment start, TimeMs dea
   // A plain sandbox charge is recognised by its id.
   if (uses_intent || pays_seller || mode != PaymentMode::sandbox)
     start.terms = {mode, uses_intent, uses_intent ? options_.challenge_ms : 0};
+  if (all_nodes_read_release_0_4()) start.books = Books{};
   if (!pays_seller) return done(std::move(start));
+  add_payout_terms(order, std::move(start), deadline)(std::move(done));
+}
 
+Task<Order::StartPayment> CafPayments::add_payout_terms(OrderId order, Order::StartPayment start,
+                                                        TimeMs deadline) {
   const KeptDeadline kept{deadline, market_.now()};
-  read_sale(market_, order, deadline)([this, start, kept, done](const Answered<OrderSale>& sale) {
-    if (!sale) return done(tl::unexpected(sale.error()));
-    const Order::State& state = *sale->order.state;
-    if (state.find_payment(start.payment)) return done(start);  // a repeat keeps its first terms
-    if (state.is_free()) return done(start);
-    // The order's own reasons come first, so that a stranger learns nothing about the seller.
-    const auto decided = Order::decide(&state, start, market_.now());
-    if (!decided) return done(rejected_as(decided.error()));
-    const Money fee =
-        platform_fee(state.total(), options_.fee_basis_points, parts_.gateway.limits().step);
-    payout_account(sale->seller, kept.seen_at(market_.now()),
-                   [this, order_state = sale->order.state, kept, start, fee,
-                    done](const Answered<PayoutAccount>& account) {
-                     if (!account && std::holds_alternative<Failure>(account.error().why))
-                       return done(tl::unexpected(account.error()));
-                     if (!account || !account->ready)
-                       return done(rejected_as(Rejection::seller_not_ready));
-                     Order::StartPayment complete = start;
-                     complete.terms.destination = account->id;
-                     complete.terms.fee = fee;
-                     check_not_being_refunded(market_, *order_state, kept,
-                                              [complete, done](const Answered<void>& checked) {
-                                                done(checked.map([&complete] { return complete; }));
-                                              });
-                   });
-  });
+  const auto sale = co_await read_sale(market_, order, deadline);
+  if (!sale) co_return tl::unexpected{sale.error()};
+  const Order::State& state = *sale->order.state;
+  if (state.find_payment(start.payment)) co_return start;  // a repeat keeps its first terms
+  if (state.is_free()) co_return start;
+  // The order's own reasons come first, so that a stranger learns nothing about the seller.
+  if (const auto decided = Order::decide(&state, start, market_.now()); !decided)
+    co_return rejected_as(decided.error());
+  const auto account = co_await task_of(*this, &CafPayments::payout_account, sale->seller,
+                                        kept.seen_at(market_.now()));
+  if (!account && std::holds_alternative<Failure>(account.error().why))
+    co_return tl::unexpected{account.error()};
+  if (!account || !account->ready) co_return rejected_as(Rejection::seller_not_ready);
+  // A resale that was reserved before the upgrade had no transaction to keep it from a refund.
+  const auto checked =
+      co_await require_not_being_refunded(market_, sale->order, kept.seen_at(market_.now()));
+  if (!checked) co_return tl::unexpected{checked.error()};
+
+  start.terms.fee =
+      platform_fee(state.total(), options_.fee_basis_points, parts_.gateway.limits().step);
+  if (start.books) start.books->payee = sale->seller;
+  if (!start.books || !options_.holds_payouts) {
+    start.terms.destination = account->id;
+    co_return start;
+  }
+  PayoutHold& hold = start.books->hold.emplace(PayoutHold{options_.payout_delay_ms});
+  if (state.show) {
+    const Invocation call{market_, {}, kept.seen_at(market_.now()) - market_.now()};
+    const std::vector<ShowId> wanted(1, state.show->id);
+    const auto shows = co_await occasions_of(call, wanted);
+    // Without the show the release comes up early, and the allocator then postpones it.
+    if (shows && !shows->empty()) hold.show_ends_at = shows->begin()->second.end();
+  }
+  co_return start;
 }
 
 void CafPayments::await_gateway(OrderId order, Order::Command command, PaymentId awaited,
@@ -157,27 +115,42 @@ void CafPayments::await_gateway(OrderId order, Order::Command command, PaymentId
 void CafPayments::refund(OrderId order, RefundRequest request, TimeMs deadline,
                          Callback<Seen<Order>> done) {
   if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+  request_refund(order, std::move(request), deadline)(std::move(done));
+}
+
+Task<Seen<Order>> CafPayments::request_refund(OrderId order, RefundRequest request,
+                                              TimeMs deadline) {
   const KeptDeadline kept{deadline, market_.now()};
   Order::RequestRefund command{request.id, !request.seller, request.tickets, request.relist};
   if (request.by_holder) command.by_holder = true;
-  const auto on_recorded = [this, order, command, kept, done](const Answered<Seen<Order>>& seen) {
-    const PaymentId awaited{command.refund.bytes()};
-    if (!seen || PaymentSettled{awaited}.holds(*seen)) return done(seen);
-    await_gateway(order, command, awaited, *seen, kept.seen_at(market_.now()), done);
-  };
-  read_sale(market_, order, deadline)([=, this](const Answered<OrderSale>& sale) {
-    if (!sale) return done(tl::unexpected(sale.error()));
-    if (!request.by_holder &&
-        !sale->is_refundable_by(request.seller ? *request.seller : Principal::the_operator()))
-      return done(rejected_as(Rejection::not_owner));
-    std::vector<TicketId> tickets;
-    if (options_.payouts) tickets = tickets_to_take_back(*sale->order.state, request);
-    check_not_being_resold(
-        market_, order, std::move(tickets), kept, [=, this](const Answered<void>& checked) {
-          if (!checked) return done(tl::unexpected(checked.error()));
-          orders_.ask(order, command, {kept.seen_at(market_.now()), std::nullopt}, on_recorded);
-        });
-  });
+  command.amount = request.amount;
+  command.void_reason = request.void_reason;
+  const auto sale = co_await read_sale(market_, order, deadline);
+  if (!sale) co_return tl::unexpected{sale.error()};
+  if (!request.by_holder &&
+      !sale->is_refundable_by(request.seller ? *request.seller : Principal::the_operator()))
+    co_return rejected_as(Rejection::not_owner);
+
+  const TimeMs next = kept.seen_at(market_.now());
+  if (!all_nodes_read_release_0_4() && options_.payouts) {
+    const auto checked =
+        co_await require_not_being_resold(market_, order, sale->order, request.tickets, next);
+    if (!checked) co_return tl::unexpected{checked.error()};
+  }
+  auto recording = all_nodes_read_release_0_4()
+                       ? clear_order(market_, sale->order.state->clearer(), order, next, command)
+                       : task_of(orders_, &CafOrders::ask, order, Order::Command{command},
+                                 AskOptions{next, std::nullopt});
+  const auto recorded = co_await recording;
+  if (!recorded) co_return recorded;
+  // The order has the refund, so the repeat changes nothing. It only waits.
+  const Order::Payment* payment = recorded->state->captured_payment();
+  auto waiting =
+      payment && payment->find_refund(request.id)
+          ? task_of(*this, &CafPayments::await_gateway, order, Order::Command{command},
+                    PaymentId{request.id.bytes()}, *recorded, kept.seen_at(market_.now()))
+          : task_of(orders_, &CafOrders::get, order, kept.seen_at(market_.now()));
+  co_return co_await waiting;
 }
 
 void CafPayments::sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline,
@@ -190,6 +163,15 @@ void CafPayments::sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline
     if (!found) return done(rejected_as(Rejection::not_found));
     const auto endpoint = read_for(*found, topic);
     if (!endpoint || seen->state->is_free()) return done(seen);
+    // The books decide what a refund or a dispute means, and name the payee who is told.
+    const bool lacks_books =
+        !found->books || (topic == SyncTopic::disputes && found->books->payee.text.empty());
+    if (found->has_charge() && lacks_books && all_nodes_read_release_0_4())
+      return clear_order(market_, seen->state->clearer(), payment.order,
+                         deadline)([=, this](const Answered<Seen<Order>>& opened) {
+        if (!opened) return done(opened);
+        sync(payment, topic, kept.seen_at(market_.now()), done);
+      });
     Order::GatewayCall call = gateway_call(*endpoint, *seen->state, *found);
     call.order = payment.order;
     // News of a refund or a dispute can overtake the news of the payment itself.

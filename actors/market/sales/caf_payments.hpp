@@ -4,6 +4,7 @@
 #include <caf/actor.hpp>
 
 #include "actors/market/core/options.hpp"
+#include "actors/market/core/task.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/payment_service.hpp"
 #include "actors/runtime/door.hpp"
@@ -49,6 +50,9 @@ class CafPayments final : public PaymentService {
                  Callback<std::monostate> done) override;
 
  private:
+  Task<Order::StartPayment> add_payout_terms(OrderId order, Order::StartPayment start,
+                                             TimeMs deadline);
+  Task<Seen<Order>> request_refund(OrderId order, RefundRequest request, TimeMs deadline);
   void call_and_record(Order::GatewayCall call, TimeMs deadline, Callback<Seen<Order>> done);
   // Repeats a command that is durable already, to wait for the gateway's part. If the wait fails,
   // the answer is `recorded`.

@@ -18,15 +18,41 @@ bool is_on_its_way(const Refund* refund) {
          (refund->status == Refund::Status::pending || refund->status == Refund::Status::succeeded);
 }
 
-// Refunds keep their positions. A resale and a cancelled show have mails of their own, and a holder
-// who gives a ticket back needs none.
+const Refund* same_refund_in(const Order::Payment& payment, const Refund& refund) {
+  for (const Refund& each : payment.refunds)
+    if (refund.id != RefundId{} ? each.id == refund.id
+                                : each.reference == refund.reference && each.at == refund.at)
+      return &each;
+  return nullptr;
+}
+
+// Null while a standalone sale does not know its seller, which clearing then finds out.
+const UserId* payee_of(const Order::State& order, const PaymentId& id) {
+  const Order::Payment* payment = order.find_payment(id);
+  if (!payment || !payment->books) return nullptr;
+  return payment->books->payee.text.empty() ? order.payee() : &payment->books->payee;
+}
+
+void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& before,
+                     const UserId& payee, const Dispute& dispute) {
+  if (dispute.status == Dispute::Status::won) return;
+  const bool is_lost = dispute.status == Dispute::Status::lost;
+  mail.add({.kind = is_lost ? MailKind::dispute_lost : MailKind::dispute_opened,
+            .to = payee,
+            .about = id.hex(),
+            .title = before.ticket.title,
+            .amount = dispute.amount,
+            .answer_by = dispute.answer_by});
+}
+
+// A resale and a cancelled show have mails of their own, and a holder who gives a ticket back needs
+// none.
 std::optional<Money> newly_refunded(const Order::State& before, const Order::State& after) {
   std::optional<Money> sum;
   for (const Order::Payment& payment : after.payments) {
     const Order::Payment* earlier = before.find_payment(payment.id);
-    for (std::size_t i = 0; i < payment.refunds.size(); ++i) {
-      const Refund& refund = payment.refunds[i];
-      const Refund* old = earlier && i < earlier->refunds.size() ? &earlier->refunds[i] : nullptr;
+    for (const Refund& refund : payment.refunds) {
+      const Refund* old = earlier ? same_refund_in(*earlier, refund) : nullptr;
       const bool is_announced = refund.origin == Refund::Origin::resale ||
                                 refund.origin == Refund::Origin::holder ||
                                 (after.is_called_off && refund.amount == Money{});
@@ -65,7 +91,14 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
                 order.deadline});
     return;
   }
+  std::uint64_t voided = 0;
   for (const Order::Event& event : events) {
+    if (const auto* changed = std::get_if<Order::DisputeChanged>(&event))
+      if (const UserId* payee = payee_of(*before, changed->payment))
+        tell_of_dispute(mail, id, *before, *payee, changed->dispute);
+    if (const auto* gone = std::get_if<Order::TicketReturned>(&event);
+        gone && gone->returned.void_reason)
+      ++voided;
     if (std::holds_alternative<Order::Paid>(event) && !order.is_called_off)
       mail.add({MailKind::confirmation, order.buyer, id.hex(), title, order.total(), quantity});
     if (std::holds_alternative<Order::Paid>(event) && order.resale)
@@ -81,6 +114,12 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
         mail.add(std::move(request));
     }
   }
+  if (const Order::Payment* paid = before->captured_payment();
+      paid && paid->books && !payee_of(*before, paid->id))
+    if (const UserId* payee = payee_of(order, paid->id))
+      for (const Dispute& dispute : paid->disputes)
+        tell_of_dispute(mail, id, *before, *payee, dispute);
+  if (voided > 0) mail.add({MailKind::voided, order.buyer, id.hex(), title, {}, voided});
   if (const auto amount = newly_refunded(*before, order))
     mail.add({MailKind::refund, order.buyer, id.hex(), title, *amount});
 }
@@ -94,6 +133,8 @@ void Hosted<Order>::perform(const Outbox& outbox, const OrderId& id, const Order
     return outbox.tell<Ticket>(tell->ticket, ticket_command(id, *tell));
   if (const auto* tell = std::get_if<Order::TellSeats>(&effect))
     return outbox.tell_here<Allocator>({tell->show}, Allocator::Settle{id, *tell});
+  if (const auto* due = std::get_if<Order::AskClearing>(&effect))
+    return outbox.tell_here<Allocator>({due->clearer}, Allocator::Clear{id});
   AskGateway ask{id, effect};
   if (auto* charge = std::get_if<Order::ChargeCard>(&ask.request)) charge->order = id;
   if (auto* look = std::get_if<Order::LookUp>(&ask.request)) look->charge.order = id;
@@ -125,7 +166,7 @@ bool PaymentSettled::holds(const Seen<Order>& order) const {
   const auto* paid = order.state->captured_payment();
   if (!paid) return false;
   const Refund* refund = paid->find_refund(RefundId{payment.bytes()});
-  return !refund || refund->status != Refund::Status::requested;
+  return !refund || refund->status != Refund::Status::requested || refund->awaits_cover;
 }
 
 void explain_decline(Refusal& refusal, const Order::Payment& payment) {

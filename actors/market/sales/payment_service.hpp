@@ -18,7 +18,9 @@ struct RefundRequest {
   std::optional<UserId> seller;   // who asks; nullopt: the operator
   std::vector<TicketId> tickets;  // empty: all that are not refunded yet
   bool relist = false;
-  bool by_holder = false;  // set by give_back, which has checked who asks
+  bool by_holder = false;            // set by give_back, which has checked who asks
+  std::optional<Money> amount = {};  // instead of tickets, which stay valid unless nothing is left
+  std::optional<std::string> void_reason = {};  // voids the tickets without a refund
 };
 
 struct PaymentLocation {
@@ -33,7 +35,8 @@ class PaymentService {
   // Answers when the gateway has, or shortly after the deadline with the refund still `requested`.
   // If the tickets are refunded already it succeeds, and the order has no refund with this id.
   // Rejections: not_found, not_owner, order_not_paid, ticket_not_in_order, payment_disputed,
-  // too_many_refunds.
+  // too_many_refunds, refund_too_large, resale_in_progress. Routes use refund_order
+  // (actors/market/ledger/books.hpp).
   virtual void refund(OrderId order, RefundRequest request, TimeMs deadline,
                       Callback<Seen<Order>> done) = 0;
 

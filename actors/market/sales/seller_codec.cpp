@@ -1,9 +1,11 @@
-// The stored form of sellers.
+// The stored form of sellers and of the treasury.
 #include "actors/market/core/codec_definitions.hpp"
 #include "actors/market/domain/sales/seller.hpp"
+#include "actors/market/domain/sales/treasury.hpp"
 
 namespace usher {
 
 USHER_CODEC(Seller)
+USHER_CODEC(Treasury)
 
 }  // namespace usher

@@ -19,11 +19,15 @@ void tell_holder(MailBatch& mail, const TicketId& id, const Ticket::State& befor
                  const std::vector<Ticket::Event>& events, const Ticket::State& after) {
   const Ticket::Hold& sale = *before.sale();
   const std::string& title = after.listing.title;
+  const bool is_undone = after.resales.size() < before.resales.size();
   const bool is_taken_back =
-      !after.sale() || (after.sale()->order == sale.order && after.sale()->voided);
+      is_undone || !after.sale() || (after.sale()->order == sale.order && after.sale()->voided);
   if (sale.transferred && before.valid_code() && is_taken_back)
     mail.add({MailKind::ticket_voided, *sale.holder, id.hex(), title});
   for (const Ticket::Event& event : events) {
+    if (const auto* undone = Ticket::change_in<Ticket::ResaleUndone>(event);
+        undone && undone->restriction != Ticket::Restriction::refund)
+      mail.add({MailKind::resale_undone, undone->holder, id.hex(), title});
     const auto* closing = Ticket::change_in<Ticket::ResaleClosing>(event);
     const bool is_capped =
         Ticket::change_in<Ticket::ResaleCapped>(event) && before.resale && !after.resale;

@@ -10,6 +10,8 @@
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/remote_log.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
+#include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
@@ -58,6 +60,7 @@ class NodeIds final : public IdSource, public RequestKeys {
 struct Node::Impl {
   Impl(caf::actor_system& system, NodeParts parts)
       : options(parts.options),
+        totals(parts.journal, parts.gateway.mode() != PaymentMode::live),
         pacer(parts.gateway.rates(), static_cast<std::uint8_t>(parts.cluster.self),
               [this](const std::string& call) {
                 if (all_nodes_read_payment_terms()) tell_others(call);
@@ -109,8 +112,10 @@ struct Node::Impl {
         rooms(queries.door(), std::move(parts.waiting_rooms)),
         orders(market, queries, readers, reservations, options, {parts.gateway, gauges, scheduler}),
         declines(system, node.runtime(), gauges, parts.declines,
-                 [this](const std::string& news) { tell_others(news); }) {
+                 [this](const std::string& news) { tell_others(news); }),
+        ledger(queries, totals, parts.gateway) {
     gauges.stocks = &stocks;
+    gauges.totals = &totals;
     gauges.delivery.log = &remote_log;
     node.outside(gateway);
   }
@@ -141,6 +146,7 @@ struct Node::Impl {
   ShopGauges gauges;
   const MarketOptions options;
   StockCache stocks{options.inventory_bytes_max, gauges.inventory_bytes};
+  RunningTotals totals;
   GatewayPacer pacer;
   RuntimeNode node;
   caf::actor scheduler;
@@ -172,9 +178,10 @@ struct Node::Impl {
   const std::unique_ptr<FeedService> feed = make_feed_service(queries.door());
   SubscriptionDoor subscriptions{queries};
   HoldLimits holds{queries};
-  Market market{ids,   ids,           outbox, *accounts,    password_service,  audit,    *tickets,
-                shows, allocation,    rooms,  orders,       orders.payments(), declines, *admission,
-                *feed, subscriptions, holds,  options.rules};
+  LedgerService ledger;
+  Market market{ids,   ids,           outbox, *accounts, password_service,  audit,    *tickets,
+                shows, allocation,    rooms,  orders,    orders.payments(), declines, *admission,
+                *feed, subscriptions, holds,  ledger,    options.rules};
 };
 
 Node::Node(caf::actor_system& system, NodeParts parts)

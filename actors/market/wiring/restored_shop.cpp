@@ -3,12 +3,15 @@
 #include <algorithm>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/treasury.hpp"
 #include "actors/market/events/delivery/subscription_lists.hpp"
 #include "actors/market/events/subscription_log.hpp"
 #include "actors/market/events/subscription_rows.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/projections/offline.hpp"
+#include "actors/runtime/projections/stored_state.hpp"
 #include "actors/runtime/shard_map.hpp"
+#include "base/clock.hpp"
 #include "persistence/journal/after_restore.hpp"
 
 namespace usher {
@@ -31,6 +34,30 @@ std::optional<Append> settling_lost_letters(const Journal& journal, const Subscr
   settled.state = encode_state(state);
   append.streams.push_back(std::move(settled));
   return append;
+}
+
+// A shop without a treasury may be of a release that has none. LedgerService marks it later.
+tl::expected<void, std::string> mark_treasury(const Journal& journal,
+                                              std::vector<Append>& appends) {
+  const ShardNumber shard = ShardMap{journal.shard_count()}.shard_of(slot_of(the_treasury));
+  const auto treasury = stored_aggregate<Treasury>(journal, shard, the_treasury);
+  if (!treasury) return tl::unexpected<std::string>("the treasury cannot be read");
+  if (!treasury->state) return {};
+  // An offline write does not advance the journal's time, so this tells a repeated call from the
+  // restore of a shop that has run since its last one.
+  const TimeMs written_at = journal.newest_stamp() / 1'000;
+  if (treasury->state->restored_at > written_at) return {};
+  constexpr DurationMs margin_ms = 2;
+  const Treasury::Event event =
+      Treasury::RestoreChanged{std::max(WallClock{}.now_ms(), written_at + margin_ms)};
+  Append& append = appends.emplace_back();
+  append.shard = shard;
+  append.epoch = journal.log_end(shard).term;
+  append.streams.push_back({stream_of(the_treasury),
+                            treasury->version,
+                            {encode(event)},
+                            encode_state(Treasury::evolve(treasury->state.get(), event))});
+  return {};
 }
 
 }  // namespace
@@ -70,6 +97,7 @@ tl::expected<void, std::string> begin_restored_shop(Store& store) {
     if (const Position left = within(position, journal); left != position)
       put_position(batch, row.id, left, journal.shard_count());
   }
+  if (auto marked = mark_treasury(journal, appends); !marked) return marked;
   if (!batch.puts.empty() && !store.write(batch))
     return tl::unexpected<std::string>("a write failed");
   for (const auto& written : journal.write(appends))

@@ -15,8 +15,8 @@ namespace usher {
 [[nodiscard]] Position within(Position position, const Journal& journal);
 
 // begin_after_restore() of any store (persistence/journal/after_restore.hpp); and no subscription
-// passes over what happens from now on, or has a dead letter that is lost. Changes nothing when it
-// is called again.
+// passes over what happens from now on, or has a dead letter that is lost. Refunds and payouts
+// wait for a reconciliation. Changes nothing when it is called again.
 [[nodiscard]] tl::expected<void, std::string> begin_restored_shop(Store& store);
 
 }  // namespace usher

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "actors/market/admission/admission_check.hpp"
+#include "actors/market/ledger/ledger_check.hpp"
 #include "actors/market/shows/allocation/allocation_check.hpp"
 #include "actors/market/wiring/all_aggregates.hpp"
 
@@ -10,9 +11,10 @@ namespace usher {
 
 std::vector<ReminderRule> TicketShop::reminder_rules(const MarketOptions& options) {
   std::vector<ReminderRule> rules;
-  for (const auto name : {ReminderName::expire, ReminderName::settle, ReminderName::tell_ticket,
-                          ReminderName::refund, ReminderName::look_up, ReminderName::show_work,
-                          ReminderName::poll, ReminderName::recheck, ReminderName::follow_up}) {
+  for (const auto name :
+       {ReminderName::expire, ReminderName::settle, ReminderName::tell_ticket, ReminderName::refund,
+        ReminderName::look_up, ReminderName::show_work, ReminderName::poll, ReminderName::recheck,
+        ReminderName::follow_up, ReminderName::clear, ReminderName::release}) {
     const bool settles = name == ReminderName::settle || name == ReminderName::poll;
     rules.push_back({name, repeats_an_effect(name),
                      settles ? options.settle_retry_ms_min : options.reminder_retry_ms_min,
@@ -65,13 +67,16 @@ void TicketShop::check(const ReplayedShard<TicketShop>& shard, Tally& tally,
     if (hold.sold != (order.status == Order::Status::complete) && (hold.sold || !order.has_ended()))
       report("P1: ticket " + id + " and its order disagree about the sale");
     const TicketReturn* returned = order.find_return(*key_of<Ticket>(stream));
+    if (returned && returned->to_reseller) returned = nullptr;  // clearing takes it back
     const ReminderKey tell{returned ? returned->at : order.ended_at, stream_of(hold.order),
                            static_cast<std::uint8_t>(ReminderName::tell_ticket)};
-    if (order.has_ended() && (!hold.sold || (returned && !hold.voided)) && !shard.has(tell))
+    if (order.has_ended() && (!hold.sold || (returned && !hold.voided)) && !shard.has(tell) &&
+        !order.awaits_clearing())
       report("P4: ticket " + id + " is held by an ended order and nothing frees it");
   }
   check_admission(shard, report);
   check_allocations(shard.of<Show>(), tickets, orders, report);
+  check_ledger(tickets, orders, report);
   tally.tickets += tickets.size();
   tally.orders += orders.size();
   tally.accounts += shard.of<Account>().size();

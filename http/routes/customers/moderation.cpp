@@ -11,12 +11,12 @@
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/customers/blocking.hpp"
 #include "actors/market/listings/ticket_service.hpp"
-#include "actors/market/mail/mime.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/error_codes.hpp"
+#include "http/requests/reason.hpp"
 #include "http/routes/customers/holdings.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/preconditions.hpp"
@@ -26,18 +26,8 @@ namespace usher::http {
 namespace moderation_routes {
 namespace {
 
-constexpr std::size_t reason_bytes_max = 1'000;
 constexpr std::size_t looked_up_rows_max = 200;
 constexpr std::string_view audit_path = "/api/admin/audit";
-
-// The log is permanent, and must not show an address after its account is closed.
-std::string without_addresses(std::string text) {
-  for (auto at = text.find('@'); at != std::string::npos; at = text.find('@')) {
-    const auto begin = text.rfind(' ', at) + 1;  // 0 if there is no space
-    text.replace(begin, std::min(text.find(' ', at), text.size()) - begin, "[address]");
-  }
-  return text;
-}
 
 struct Action {
   JsonBody body;
@@ -51,12 +41,9 @@ tl::expected<Action, Response> read_action(const Context& context, const Request
   if (!body) return tl::unexpected{problem(body.error())};
   std::string given = body->text("reason").value_or("");
   if (given.empty()) given = request.query_param("reason").value_or("");
-  if (given.size() > reason_bytes_max || !is_utf8(given) || without_blanks(given).empty())
-    return tl::unexpected{field_error(
-        code::reason_required,
-        "Give a reason of at most " + std::to_string(reason_bytes_max) + " bytes", "reason")};
-  return Action{*std::move(body),
-                without_addresses(single_line(without_blanks(given), reason_bytes_max))};
+  auto reason = read_reason(given);
+  if (!reason) return tl::unexpected{problem(Complaints{reason.error()})};
+  return Action{*std::move(body), *std::move(reason)};
 }
 
 // Called before the action, so that nothing happens unrecorded.
@@ -197,8 +184,9 @@ asio::awaitable<Response> take_down(Context& context, const Request& request) {
 
 void write_audit_row(JsonWriter& json, const AuditRow& row) {
   constexpr std::array<std::string_view, static_cast<std::size_t>(last_of(AuditAction::block))>
-      names = {"view_order", "view_account", "block",          "unblock",
-               "take_down",  "cancel_show",  "take_down_show", "end_hold"};
+      names = {"view_order", "view_account",   "block",          "unblock",
+               "take_down",  "cancel_show",    "take_down_show", "end_hold",
+               "pay_debt",   "release_payout", "accept_opening"};
   json.begin_object().field("id", row.id.hex()).field("at", iso_time(row.state.at));
   json.field("action", names.at(static_cast<std::size_t>(row.state.action) - 1));
   json.field("target", row.state.target).field("reason", row.state.reason);

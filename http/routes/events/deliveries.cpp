@@ -27,9 +27,9 @@ namespace {
 
 std::size_t shards_of(const Context& context) { return context.market.subscriptions.shards(); }
 
-void write_lease(JsonWriter& json, const Lease& lease, const Currency& currency,
+void write_lease(JsonWriter& json, const Lease& lease, const EventStyle& style,
                  std::size_t shards) {
-  const auto event = public_event(lease.event, currency);
+  const auto event = public_event(lease.event, style);
   json.begin_object().field("lease", text_of(lease.id)).field("id", event_id(shards, lease.event));
   json.field("subject", event.subject).key("data").raw(event.data);
   json.field("delivery", lease.id.delivery);
@@ -101,7 +101,7 @@ asio::awaitable<Response> post_next(Context& context, const Request& request) {
         json.begin_object();
         json.field("ackWaitMs", batch->state->ack_wait_ms);
         json.key("events").array(batch->state->leases, [&](JsonWriter& each, const Lease& lease) {
-          write_lease(each, lease, context.options.currency(), shards);
+          write_lease(each, lease, context.event_style(), shards);
         });
         json.end_object();
       }));
@@ -109,8 +109,8 @@ asio::awaitable<Response> post_next(Context& context, const Request& request) {
   co_return response;
 }
 
-std::string as_stream(const Lease& lease, const Currency& currency) {
-  const auto event = public_event(lease.event, currency);
+std::string as_stream(const Lease& lease, const EventStyle& style) {
+  const auto event = public_event(lease.event, style);
   std::string bytes = "id: " + text_of(lease.id) + "\nevent: ";
   return bytes.append(event.subject).append("\ndata: ").append(event.data).append("\n\n");
 }
@@ -146,7 +146,7 @@ NextPiece pieces_of(Context& context, Meant member, Delivery::Next wanted) {
                  return done(std::nullopt);
                }
                for (const auto& lease : batch->state->leases)
-                 piece.bytes += as_stream(lease, context.options.currency());
+                 piece.bytes += as_stream(lease, context.event_style());
                done(std::move(piece));
              });
   };
@@ -285,7 +285,7 @@ asio::awaitable<Response> list_letters(Context& context, const Request& request)
   co_return private_json(
       200, json_of([&](JsonWriter& json) {
         json.array(*letters, [&](JsonWriter& each, const DeadLetter& letter) {
-          const auto events = public_events(letter.entry, context.options.currency());
+          const auto events = public_events(letter.entry, context.event_style());
           const auto part = letter.letter.place % 2;
           each.begin_object();
           each.field("id", event_id(shards, letter.event));

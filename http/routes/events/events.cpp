@@ -132,7 +132,7 @@ asio::awaitable<Answered<Poll>> poll(Context& context, Wanted wanted, FeedCursor
     if (scanned == 0 && !proves(after, *entries)) poll.other_history = true;
     if (poll.other_history || entries->empty()) break;
     for (const auto& entry : *entries) {
-      for (auto& event : public_events(entry, context.options.currency())) {
+      for (auto& event : public_events(entry, context.event_style())) {
         if (event.seq <= poll.looked_up_to.seq || !may_see(filter, event)) continue;
         if (poll.events.size() == limit) co_return poll;
         poll.looked_up_to = {event.seq, event.mark};
@@ -210,7 +210,7 @@ asio::awaitable<Answered<Poll>> poll_by_places(Context& context, Wanted wanted, 
     const auto entries = co_await std::move(reading);
     if (!entries) co_return tl::unexpected{entries.error()};
     for (std::size_t i = 0; i < entries->size(); ++i) {
-      auto events = public_events((*entries)[i], context.options.currency());
+      auto events = public_events((*entries)[i], context.event_style());
       std::erase_if(events, [&](const PublicEvent& event) {
         return event.seq <= seen_number || !may_see(wanted.filter, event);
       });
@@ -238,10 +238,10 @@ asio::awaitable<Answered<std::optional<FeedNames::Gaps>>> gaps_in(FeedNames& nam
       });
 }
 
-ReplayPage page_of(const FeedNames::Missed& missed, const Currency& currency) {
+ReplayPage page_of(const FeedNames::Missed& missed, const EventStyle& style) {
   ReplayPage page{{}, behind(missed.through)};
   for (const FeedRecord& record : missed.records)
-    std::ranges::move(public_events(feed_entry(record), currency), std::back_inserter(page.events));
+    std::ranges::move(public_events(feed_entry(record), style), std::back_inserter(page.events));
   name_events(page.events, [&](std::span<const FeedSeq> seqs) {
     std::vector<std::string> names;
     for (const FeedSeq seq : seqs) {
@@ -263,8 +263,8 @@ void go_on_behind(OpenStream& stream, Context& context, ShardPlaces seen, FeedNa
     // One more: the entry at the cursor may come again.
     context.services.feed_names->missed(
         seen, {feed_after(after), until}, limit + 1, client,
-        [currency = context.options.currency(), done](const Answered<FeedNames::Missed>& missed) {
-          done(missed ? std::optional{page_of(*missed, currency)} : std::nullopt);
+        [style = context.event_style(), done](const Answered<FeedNames::Missed>& missed) {
+          done(missed ? std::optional{page_of(*missed, style)} : std::nullopt);
         });
   };
   if (const auto& cluster = context.services.cluster_feed)
@@ -295,7 +295,7 @@ asio::awaitable<Answered<Poll>> poll_cluster(Context& context, Wanted wanted, St
     goes_on = page->has_more;
     scanned += page->records.size();
     for (const FeedRecord& each : page->records) {
-      auto events = public_events(feed_entry(each), context.options.currency());
+      auto events = public_events(feed_entry(each), context.event_style());
       std::erase_if(events,
                     [&](const PublicEvent& event) { return !may_see(wanted.filter, event); });
       if (!events.empty() && poll.events.size() >= wanted.limit) {

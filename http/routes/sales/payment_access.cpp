@@ -1,5 +1,7 @@
 #include "http/routes/sales/payment_access.hpp"
 
+#include "http/front/json.hpp"
+#include "http/routes/occasions.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
 
@@ -27,6 +29,24 @@ asio::awaitable<tl::expected<SaleAccess, Response>> access_sale(Context& context
                           .is_operator = caller.is_operator};
   SaleAccess access{*sale, *id, std::move(caller), viewer};
   co_return access;
+}
+
+asio::awaitable<Response> render_sale(Context& context, OrderId id, Seen<Order> order,
+                                      SaleViewer viewer) {
+  auto dating = occasions_for(context, *order.state);
+  const Occasions shows = co_await std::move(dating);
+  co_return private_json(200, json_of([&](JsonWriter& json) {
+                           write_sale(json, id, *order.state, viewer, context.options.currency(),
+                                      shows);
+                         }));
+}
+
+asio::awaitable<Response> replay_sale(Context& context, const Request& request) {
+  auto accessing = access_sale(context, request);
+  const auto sale = co_await std::move(accessing);
+  if (!sale) co_return sale.error();
+  auto rendering = render_sale(context, sale->id, sale->order, sale->viewer);
+  co_return co_await std::move(rendering);
 }
 
 }  // namespace usher::http

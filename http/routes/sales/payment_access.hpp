@@ -29,4 +29,9 @@ struct SaleAccess : OrderSale {
 [[nodiscard]] asio::awaitable<tl::expected<SaleAccess, Response>> access_sale(
     Context& context, const Request& request);
 
+[[nodiscard]] asio::awaitable<Response> render_sale(Context& context, OrderId id, Seen<Order> order,
+                                                    SaleViewer viewer);
+// The sale in the path as it is now. It answers repeated writes.
+[[nodiscard]] asio::awaitable<Response> replay_sale(Context& context, const Request& request);
+
 }  // namespace usher::http

@@ -1,8 +1,8 @@
 // Events from Stripe: /api/payments/webhook.
 #include <utility>
 
+#include "actors/market/ledger/reconciler.hpp"
 #include "actors/market/payments/stripe_webhook.hpp"
-#include "actors/market/sales/reconciler.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"

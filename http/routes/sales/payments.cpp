@@ -11,7 +11,6 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/validation.hpp"
 #include "http/routes/context.hpp"
-#include "http/routes/occasions.hpp"
 #include "http/routes/sales/payment_access.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
@@ -76,21 +75,12 @@ asio::awaitable<Response> post_payment(Context& context, const Request& request)
   co_return payment_response(*order->state, id);
 }
 
-asio::awaitable<Response> sale_response(Context& context, const SaleAccess& sale) {
-  auto reading = occasions_for(context, *sale.order.state);
-  const Occasions shows = co_await std::move(reading);
-  co_return private_json(200, json_of([&](JsonWriter& json) {
-                           write_sale(json, sale.id, *sale.order.state, sale.viewer,
-                                      context.options.currency(), shows);
-                         }));
-}
-
 // GET /api/orders/:id/payment  ->  200 | 401 | 404 | 503
 asio::awaitable<Response> get_sale(Context& context, const Request& request) {
   auto accessing = access_sale(context, request);
   const auto sale = co_await std::move(accessing);
   if (!sale) co_return sale.error();
-  auto answering = sale_response(context, *sale);
+  auto answering = render_sale(context, sale->id, sale->order, sale->viewer);
   co_return co_await std::move(answering);
 }
 
@@ -132,7 +122,7 @@ asio::awaitable<Response> post_sale_sync(Context& context, const Request& reques
     if (!order) co_return problem(order.error());
     sale->order = *order;
   }
-  auto answering = sale_response(context, *sale);
+  auto answering = render_sale(context, sale->id, sale->order, sale->viewer);
   co_return co_await std::move(answering);
 }
 

@@ -1,5 +1,5 @@
 // For the operator: starts and shows this node's comparison of the gateway with the journal.
-#include "actors/market/sales/reconciler.hpp"
+#include "actors/market/ledger/reconciler.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/context.hpp"
 
@@ -33,6 +33,9 @@ std::string reconciliation_json(const ReconciliationStatus& status) {
     json.field("gatewayObjects", status.gateway_objects);
     json.field("gatewayPayments", status.gateway_payments).field("orders", status.orders);
     json.key("differences").array(status.differences, write_difference);
+    if (status.state == ReconciliationStatus::State::done)
+      json.field("comparedBalances", status.compared_balances)
+          .field("restorePending", status.restore_pending);
     if (!status.error.empty()) json.field("error", status.error);
     json.end_object();
   });
@@ -44,7 +47,7 @@ asio::awaitable<Response> serve_reconciliation(Context& context, const Request& 
   Reconciler* reconciler = context.services.reconciler;
   if (!reconciler) co_return not_found();
   const bool starts = request.method == "POST";
-  if (starts) reconciler->start();
+  if (starts) reconciler->start(/*by_operator=*/true);
   co_return private_json(starts ? 202 : 200, reconciliation_json(reconciler->status()));
 }
 

@@ -1,8 +1,11 @@
-// Refunds of a sale: /api/orders/:id/refunds.
+// Refunds of a sale, and voiding its tickets without one: /api/orders/:id/refunds and .../void.
 #include <algorithm>
 #include <utility>
 
 #include "actors/market/admission/give_back.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/core/upgrade.hpp"
+#include "actors/market/ledger/books.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
@@ -20,6 +23,7 @@ MadeOnce refund_once(const Context& context, const Request& request,
                      const RefundRequest& refund) {
   Parts parts{order.hex(), refund.relist ? "relist" : "void"};
   for (const TicketId& ticket : refund.tickets) parts.push_back(ticket.hex());
+  if (refund.amount) parts.push_back("amount " + std::to_string(refund.amount->minor));
   const std::string user = refund.seller ? "seller " + refund.seller->text : "operator";
   return once_of(key, request, user, "POST /api/orders/:id/refunds", parts, context.deadline());
 }
@@ -62,14 +66,17 @@ asio::awaitable<tl::expected<Refunder, Response>> refunder_of(Context& context,
   co_return refunder;
 }
 
-// POST /api/orders/:id/refunds {ticketIds?, relist?}  ->  201 | 400 | 401 | 403 | 404 | 409 | 422 |
-// 503
+// POST /api/orders/:id/refunds {ticketIds?, relist?} | {amount}
+//   ->  201 | 400 | 401 | 403 | 404 | 409 | 422 | 503
 asio::awaitable<Response> post_refund(Context& context, const Request& request) {
   auto accessing = refunder_of(context, request);
   const auto sale = co_await std::move(accessing);
   if (!sale) co_return sale.error();
-  auto refund = read_refund_request(request, /*relists_by_default=*/sale->is_for_show);
+  auto refund = read_refund_request(request, /*relists_by_default=*/sale->is_for_show,
+                                    context.options.validation);
   if (!refund) co_return problem(refund.error());
+  if (refund->amount && sale->is_holder) co_return not_authorized();
+  if (refund->amount && !all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
   refund->seller = sale->caller.user;
   const auto key = key_of(request, context.options.idempotency_key_length_max);
   if (!key) co_return problem(Complaints{key.error()});
@@ -81,13 +88,29 @@ asio::awaitable<Response> post_refund(Context& context, const Request& request) 
   if (!claim) co_return problem(claim.error());
   refund->id = RefundId{claim->id};
   end_turn(request);
-  auto refunding = sale->is_holder
-                       ? result_of(give_back(context.call_by(sale->caller), sale->order, *refund))
-                       : result_of(context.market.payments, &PaymentService::refund, sale->order,
-                                   *refund, context.deadline());
+  const auto use_case = sale->is_holder ? give_back : refund_order;
+  auto refunding = result_of(use_case(context.call_by(sale->caller), sale->order, *refund));
   const auto order = co_await std::move(refunding);
   if (!order) co_return problem(order.error());
   co_return refund_response(context, *order->state, refund->id);
+}
+
+// POST /api/orders/:id/void {ticketIds?, reason}  ->  200 | 400 | 401 | 404 | 409 | 503
+asio::awaitable<Response> post_void(Context& context, const Request& request) {
+  auto accessing = access_sale(context, request);
+  const auto sale = co_await std::move(accessing);
+  if (!sale) co_return sale.error();
+  if (!sale->is_refundable_by(sale->caller)) co_return not_authorized();
+  auto wanted = read_void_request(request);
+  if (!wanted) co_return problem(wanted.error());
+  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
+  wanted->id = RefundId{context.market.ids.new_payment_id(sale->id.slot()).bytes()};
+  wanted->seller = sale->caller.user;
+  auto voiding = result_of(refund_order(context.call_by(sale->caller), sale->id, *wanted));
+  const auto order = co_await std::move(voiding);
+  if (!order) co_return problem(order.error());
+  auto rendering = render_sale(context, sale->id, *order, sale->viewer);
+  co_return co_await std::move(rendering);
 }
 
 // GET /api/orders/:id/refunds  ->  200 | 401 | 404 | 503
@@ -104,7 +127,8 @@ asio::awaitable<Response> list_refunds(Context& context, const Request& request)
 
 void add_refund_routes(Routes& routes) {
   routes.on("POST", "/api/orders/:id/refunds", post_refund, claims_key)
-      .on("GET", "/api/orders/:id/refunds", list_refunds);
+      .on("GET", "/api/orders/:id/refunds", list_refunds)
+      .on("POST", "/api/orders/:id/void", post_void, replayed_by(replay_sale));
 }
 
 }  // namespace usher::http

@@ -122,9 +122,7 @@ asio::awaitable<Response> post_onboarding(Context& context, const Request& reque
   auto asking_who = signed_in(context, request);
   const auto session = co_await std::move(asking_who);
   if (!session) co_return session.error();
-  if (!context.options.connect)
-    co_return error_response(400, code::connect_disabled,
-                             "This shop does not pay sellers through payout accounts");
+  if (!context.options.connect) co_return without_connect();
   const auto onboarding = read_onboarding(context, request, *body, *session);
   if (!onboarding) co_return problem(onboarding.error());
   const auto wait_s = context.gateway_requests.refuse(session->user.text, context.market.now());
@@ -148,7 +146,34 @@ asio::awaitable<Response> post_onboarding(Context& context, const Request& reque
   co_return one_field_response(201, "url", *url);
 }
 
+// POST /api/seller/dashboard  ->  201 | 400 | 401 | 429 | 503
+asio::awaitable<Response> post_dashboard(Context& context, const Request& request) {
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  if (!context.options.connect) co_return without_connect();
+  const auto wait_s = context.gateway_requests.refuse(session->user.text, context.market.now());
+  if (wait_s) co_return too_many_requests(*wait_s);
+  auto reading = stored_payout_account(context, session->user);
+  const auto account = co_await std::move(reading);
+  if (!account && is(account.error(), Rejection::not_found))
+    co_return error_response(400, code::seller_not_ready, "Set up payouts first");
+  if (!account) co_return problem(account.error());
+  auto linking = ask_gateway<std::string>(context, &GatewayAdmin::dashboard_link, account->id);
+  const auto url = co_await std::move(linking);
+  if (url) co_return one_field_response(201, "url", *url);
+  if (url.error().kind == AdminFailure::Kind::rejected)
+    co_return error_response(400, code::seller_not_ready,
+                             "The payment service has no dashboard for this account");
+  co_return problem(failed_with(Failure::unavailable).value());
+}
+
 }  // namespace
+
+Response without_connect() {
+  return error_response(400, code::connect_disabled,
+                        "This shop does not pay sellers through payout accounts");
+}
 
 asio::awaitable<std::optional<Response>> refuse_unready_seller(Context& context, UserId seller) {
   auto reading = current_payout_account(context, std::move(seller), AccountRefresh::unless_ready);
@@ -160,7 +185,8 @@ asio::awaitable<std::optional<Response>> refuse_unready_seller(Context& context,
 
 void add_seller_account_routes(Routes& routes) {
   routes.on("GET", "/api/seller/account", get_payout_account)
-      .on("POST", "/api/seller/onboarding", post_onboarding, harmless_repeats);
+      .on("POST", "/api/seller/onboarding", post_onboarding, harmless_repeats)
+      .on("POST", "/api/seller/dashboard", post_dashboard, harmless_repeats);
 }
 
 }  // namespace usher::http

@@ -1,4 +1,4 @@
-// A seller's payout account: /api/seller/account and /api/seller/onboarding.
+// A seller's payout account: /api/seller/account, .../onboarding and .../dashboard.
 #pragma once
 
 #include <optional>
@@ -6,6 +6,9 @@
 #include "http/routes/context.hpp"
 
 namespace usher::http {
+
+// The answer to a request about payouts in a shop that makes none.
+[[nodiscard]] Response without_connect();
 
 // With payouts on: the error for a seller who cannot be paid yet, otherwise nullopt.
 [[nodiscard]] asio::awaitable<std::optional<Response>> refuse_unready_seller(Context& context,

@@ -1,6 +1,8 @@
 // What the signed-in seller has sold: /api/seller/sales and /api/seller/totals.
 #include <utility>
 
+#include "actors/market/core/codec.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/occasions.hpp"
@@ -45,23 +47,42 @@ asio::awaitable<Response> list_seller_sales(Context& context, const Request& req
   }
 }
 
+asio::awaitable<Answered<SellerTotals>> running_totals_of(Context& context, UserId seller) {
+  auto reading = result_of(context.market.ledger, &LedgerService::months_of, seller);
+  const auto months = co_await std::move(reading);
+  if (!months) co_return tl::unexpected{months.error()};
+  SellerTotals totals;
+  for (const MonthTotals& month : *months) totals.add(month);
+  co_return totals;
+}
+
+// For a cluster whose older nodes keep no running totals. It reads a page at a time, so other
+// clients get their turns with the readers.
+asio::awaitable<Answered<SellerTotals>> summed_totals_of(Context& context, UserId seller,
+                                                         std::string client) {
+  SellerTotals totals;
+  PageRequest wanted{context.options.pages.rows_max, std::nullopt, std::move(client)};
+  do {
+    auto reading = result_of(context.market.payments, &PaymentService::sales_of, seller, wanted);
+    const auto page = co_await std::move(reading);
+    if (!page) co_return tl::unexpected{page.error()};
+    for (const OrderRow& row : page->rows) totals.add(row.state);
+    wanted.after = page->next;
+  } while (wanted.after);
+  co_return totals;
+}
+
 // GET /api/seller/totals  ->  200 | 401 | 503
-// Reads a page at a time, so other clients get their turns with the readers.
 asio::awaitable<Response> get_seller_totals(Context& context, const Request& request) {
   auto asking_who = signed_in(context, request);
   const auto session = co_await std::move(asking_who);
   if (!session) co_return session.error();
-  SellerTotals totals;
-  PageRequest wanted{context.options.pages.rows_max, std::nullopt, client_key(request.client)};
-  do {
-    auto reading =
-        result_of(context.market.payments, &PaymentService::sales_of, session->user, wanted);
-    const auto page = co_await std::move(reading);
-    if (!page) co_return problem(page.error());
-    for (const OrderRow& row : page->rows) totals.add(row.state);
-    wanted.after = page->next;
-  } while (wanted.after);
-  co_return private_json(200, totals_json(totals, context.options.currency()));
+  auto reading = all_nodes_read_release_0_4()
+                     ? running_totals_of(context, session->user)
+                     : summed_totals_of(context, session->user, client_key(request.client));
+  const auto totals = co_await std::move(reading);
+  if (!totals) co_return problem(totals.error());
+  co_return private_json(200, totals_json(*totals, context.options.currency()));
 }
 
 }  // namespace

@@ -1,4 +1,7 @@
 // What a show has sold, for its seller.
+#include "actors/market/core/codec.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
+#include "actors/market/sales/order_service.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/shows/show_access.hpp"
@@ -9,7 +12,7 @@ namespace usher::http {
 namespace {
 
 constexpr std::size_t sales_export_page_rows = 2'000;
-// An export is built in memory: about 40 MB for the largest show.
+// An export is built in memory: up to about 80 MB for the largest show.
 constexpr long sales_exports_max = 4;
 
 asio::awaitable<Response> get_show_sales(Context& context, const Request& request) {
@@ -30,6 +33,47 @@ struct RunningExport {
   ~RunningExport() { --count; }
 };
 
+asio::awaitable<Answered<void>> learn_paid_orders(Context& context, ShowId show, PageRequest wanted,
+                                                  SalesCsv& csv) {
+  do {
+    auto reading = result_of(context.market.ledger, &LedgerService::paid_orders_of, show, wanted);
+    const auto page = co_await std::move(reading);
+    if (!page) co_return tl::unexpected{page.error()};
+    for (const OrderRow& order : page->rows) csv.learn(order.id, order.state);
+    wanted.after = page->next;
+  } while (wanted.after);
+  co_return Answered<void>{};
+}
+
+// Without the list of paid orders, only the orders of resold tickets are read, one at a time.
+asio::awaitable<Answered<void>> write_sales(Context& context, ShowId show, PageRequest wanted,
+                                            SalesCsv& csv) {
+  const bool has_list = all_nodes_read_release_0_4();
+  if (has_list) {
+    auto learning = learn_paid_orders(context, show, wanted, csv);
+    const auto learned = co_await std::move(learning);
+    if (!learned) co_return learned;
+  }
+  do {
+    auto reading = result_of(context.market.shows, &ShowService::tickets_of, show, wanted);
+    const auto page = co_await std::move(reading);
+    if (!page) co_return tl::unexpected{page.error()};
+    for (const TicketRow& ticket : page->rows) {
+      std::vector<OrderId> unknown;
+      if (has_list || !ticket.state.resales.empty()) unknown = csv.unknown_orders(ticket.state);
+      for (const OrderId& id : unknown) {
+        auto looking = get<Order>(context.market.orders, id, context.deadline());
+        const auto order = co_await std::move(looking);
+        if (!order) co_return tl::unexpected{order.error()};
+        csv.learn(id, *order->state);
+      }
+      csv.add(ticket);
+    }
+    wanted.after = page->next;
+  } while (wanted.after);
+  co_return Answered<void>{};
+}
+
 asio::awaitable<Response> export_show_sales(std::shared_ptr<std::atomic<long>> exports,
                                             Context& context, const Request& request) {
   auto finding = own_show(context, request);
@@ -42,14 +86,10 @@ asio::awaitable<Response> export_show_sales(std::shared_ptr<std::atomic<long>> e
   if (!running.is_allowed) co_return too_many_requests(1);
 
   SalesCsv csv{*show->state, context.options.currency(), separator == "comma" ? ',' : ';'};
-  PageRequest wanted{sales_export_page_rows, {}, client_key(request.client)};
-  do {
-    auto reading = result_of(context.market.shows, &ShowService::tickets_of, show->id, wanted);
-    const auto page = co_await std::move(reading);
-    if (!page) co_return problem(page.error());
-    for (const TicketRow& ticket : page->rows) csv.add(ticket);
-    wanted.after = page->next;
-  } while (wanted.after);
+  const PageRequest first{sales_export_page_rows, {}, client_key(request.client)};
+  auto writing = write_sales(context, show->id, first, csv);
+  const auto written = co_await std::move(writing);
+  if (!written) co_return problem(written.error());
 
   Response response;
   response.body = csv.take();

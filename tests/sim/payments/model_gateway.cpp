@@ -43,20 +43,22 @@ bool ModelGateway::admits(GatewayEndpoint endpoint) {
   return true;
 }
 
+ModelGateway::Fault ModelGateway::draw_fault() {
+  if (faults_one_in == 0 || !dice_.one_in(faults_one_in)) return Fault::none;
+  return dice_.any_of<Fault>(
+      {Fault::throttled, Fault::reply_lost, Fault::late, Fault::request_lost, Fault::repeated});
+}
+
 GatewayReply ModelGateway::execute_with_faults(const Order::GatewayCall& call) {
-  if (faults_one_in == 0 || !dice_.one_in(faults_one_in)) return execute(call);
-  switch (dice_.below(4)) {
-    case 0:
-      return Throttled{};
-    case 1:
-      execute(call);
-      return Unknown{"the reply was lost"};
-    case 2:
-      unfinished_.emplace_back([this, call] { execute(call); });
-      return Unknown{"500, completed later"};
-    default:
-      return Unknown{"the request was lost"};
-  }
+  const Fault fault = draw_fault();
+  if (fault == Fault::throttled) return Throttled{};
+  if (fault == Fault::late || fault == Fault::repeated)
+    finish_later([this, call] { execute(call); });
+  if (fault == Fault::late) return Unknown{"500, completed later"};
+  if (fault == Fault::request_lost) return Unknown{"the request was lost"};
+  GatewayReport report = execute(call);
+  if (fault == Fault::reply_lost) return Unknown{"the reply was lost"};
+  return report;
 }
 
 GatewayReport ModelGateway::execute(const Order::GatewayCall& call) {
@@ -64,7 +66,7 @@ GatewayReport ModelGateway::execute(const Order::GatewayCall& call) {
   if (call.endpoint == GatewayEndpoint::create_intent) {
     const IntentReport created{"pi_" + payment.id.hex(), IntentStatus::unconfirmed, call.amount,
                                "secret"};
-    ledger.try_emplace(payment.id, Entry{call.order, created, !payment.terms.destination.empty()});
+    ledger.try_emplace(payment.id, Entry{call.order, payment.id, created, payment.terms});
     return created;
   }
   Entry& entry = ledger.at(payment.id);
@@ -114,21 +116,15 @@ GatewayReport ModelGateway::create_refund(Entry& entry, const Order::GatewayCall
   const Refund& wanted = *call.payment.find_refund(call.refund);
   if (wanted.reverses_transfer)
     entry.reversed = std::min(entry.intent.amount, Money{entry.reversed.minor + call.amount.minor});
-  RefundReport& refund = add_refund(entry, call.refund, call.amount);
-  if (faults_one_in == 0 || dice_.one_in(2)) return RefundsReport{{refund}};
-  if (dice_.one_in(2)) refund.status = Refund::Status::pending;
-  // A failed automatic refund needs a person outside the gateway.
-  const bool fails = wanted.origin != Refund::Origin::automatic && dice_.one_in(2);
-  unfinished_.emplace_back([this, &entry, fails, index = entry.refunds.size() - 1] {
-    entry.refunds[index].status = fails ? Refund::Status::failed : Refund::Status::succeeded;
-    webhooks.push_back({entry.intent.id, SyncTopic::refunds});
-  });
-  return RefundsReport{{refund}};
+  return RefundsReport{{add_refund(entry, call.refund, call.amount)}};
 }
 
 void ModelGateway::set_status(Entry& entry, IntentStatus status) {
   entry.intent.status = status;
-  if (status == IntentStatus::succeeded) entry.intent.charge = "ch_" + entry.intent.id;
+  if (status == IntentStatus::succeeded && entry.intent.charge.empty()) {
+    entry.intent.charge = "ch_" + entry.intent.id;
+    on_captured(entry.payment);
+  }
   entry.intent.code = status == IntentStatus::declined ? "card_declined" : "";
   webhooks.push_back({entry.intent.id, SyncTopic::payment});
 }
@@ -145,25 +141,9 @@ void ModelGateway::finish_challenge(const PaymentId& payment, bool passes) {
     set_status(entry, passes ? IntentStatus::succeeded : IntentStatus::declined);
 }
 
-// The rest follows later, so that no ticket ends partly refunded.
 void ModelGateway::refund_in_dashboard(const PaymentId& payment, Money amount) {
   Entry& entry = ledger.at(payment);
-  if (amount.minor > entry.kept()) return;
-  add_refund(entry, {}, amount);
-  unfinished_.emplace_back([this, &entry] {
-    if (entry.kept() > 0) add_refund(entry, {}, Money{entry.kept()});
-  });
-}
-
-void ModelGateway::open_dispute(const PaymentId& payment) {
-  Entry& entry = ledger.at(payment);
-  if (!entry.refunds.empty() || !entry.disputes.empty()) return;
-  entry.disputes.push_back({"dp_" + entry.intent.id, Dispute::Status::open, entry.intent.amount});
-  webhooks.push_back({entry.intent.charge, SyncTopic::disputes});
-  unfinished_.emplace_back([this, &entry] {
-    entry.disputes[0].status = dice_.one_in(2) ? Dispute::Status::won : Dispute::Status::lost;
-    webhooks.push_back({entry.intent.charge, SyncTopic::disputes});
-  });
+  if (amount.minor <= entry.kept()) add_refund(entry, {}, amount);
 }
 
 bool ModelGateway::finish_something() {

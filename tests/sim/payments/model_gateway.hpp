@@ -18,12 +18,13 @@ class ModelGateway : public PaymentGateway {
  public:
   struct Entry {
     OrderId order;
+    PaymentId payment;
     IntentReport intent;
-    bool has_transfer = false;
+    PaymentTerms terms;
     std::optional<IntentReport> confirmation = {};  // replayed under its idempotency key
     std::vector<RefundReport> refunds = {};
     std::vector<Dispute> disputes = {};
-    Money reversed = {};
+    Money reversed = {};  // of the transfer to terms.destination
 
     [[nodiscard]] bool is_final() const;
     [[nodiscard]] std::int64_t kept() const;  // captured minus returned
@@ -46,10 +47,10 @@ class ModelGateway : public PaymentGateway {
 
   // What a browser with the client secret can do, even after a failed challenge.
   void finish_challenge(const PaymentId& payment, bool passes);
-  void refund_in_dashboard(const PaymentId& payment, Money amount);
-  void open_dispute(const PaymentId& payment);
+  virtual void refund_in_dashboard(const PaymentId& payment, Money amount);
   // Runs one of the things that the provider finishes on its own; false if there is none.
   bool finish_something();
+  [[nodiscard]] std::size_t unfinished() const { return unfinished_.size(); }
 
   // ---- settings
   PaymentMode current_mode = PaymentMode::live;
@@ -70,16 +71,24 @@ class ModelGateway : public PaymentGateway {
   std::size_t calls = 0;
   std::size_t throttled = 0;
 
- private:
-  bool admits(GatewayEndpoint endpoint);
-  GatewayReply execute_with_faults(const Order::GatewayCall& call);
-  GatewayReport execute(const Order::GatewayCall& call);
-  IntentReport confirm(Entry& entry, const Order::Payment& payment);
-  GatewayReport create_refund(Entry& entry, const Order::GatewayCall& call);
-  void set_status(Entry& entry, IntentReport::Status status);
+ protected:
+  enum class Fault { none, throttled, reply_lost, late, request_lost, repeated };
+
+  Fault draw_fault();
+  void finish_later(std::function<void()> action) { unfinished_.push_back(std::move(action)); }
+  virtual GatewayReport execute(const Order::GatewayCall& call);
+  virtual void on_captured(const PaymentId& /*payment*/) {}
   RefundReport& add_refund(Entry& entry, RefundId id, Money amount);
 
   test::Dice& dice_;
+
+ private:
+  bool admits(GatewayEndpoint endpoint);
+  GatewayReply execute_with_faults(const Order::GatewayCall& call);
+  IntentReport confirm(Entry& entry, const Order::Payment& payment);
+  GatewayReport create_refund(Entry& entry, const Order::GatewayCall& call);
+  void set_status(Entry& entry, IntentReport::Status status);
+
   std::vector<std::function<void()>> unfinished_;
   std::map<GatewayEndpoint, std::deque<DurationMs>> last_second_;
 };

@@ -199,10 +199,11 @@ TEST_CASE_FIXTURE(Shop, "with payouts, a refund and a resale of one ticket exclu
   SUBCASE("the refund is requested first") {
     gateway.intercept = [](const Call&, const auto&) -> GatewayReply { return Unknown{"500"}; };
     REQUIRE(refund(the_seller));
-    place_order(listed);
-    const auto paid = pay("pm_visa");
-    REQUIRE_FALSE(paid);
-    CHECK((paid.error().why == Why{Rejection::ticket_withdrawn}));
+    const auto reserved = await<Reservation>([&](auto done) {
+      reserve_ticket(market(), listed, the_buyer, hold_ms, {{}, deadline()}, done);
+    });
+    REQUIRE_FALSE(reserved);
+    CHECK((reserved.error().why == Why{Rejection::ticket_withdrawn}));
   }
 }
 

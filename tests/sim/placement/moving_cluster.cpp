@@ -14,19 +14,22 @@
 
 namespace usher::sim {
 
-MovingCluster::MovingCluster(Seed seed, NodeNumber founders, MoveMutant mutant)
+MovingCluster::MovingCluster(Seed seed, NodeNumber founders, MoveMutant mutant,
+                             std::optional<Tenant> tenant)
     : dice(seed),
       oracle(findings, shard_count, founders),
       founders_(founders),
       mutant_(mutant),
-      has_lazy_disks_(seed % 2 == 1) {
+      has_lazy_disks_(seed % 2 == 1),
+      gateway_(tenant ? *tenant->gateway : own_gateway_),
+      options_(tenant ? tenant->options : MarketOptions{}) {
   options_.simulated = true;
   options_.shard_count = shard_count;
   if (seed % 4 < 2) {  // snapshots arrive in parts
     options_.replicated_log_bytes_max = 16'000;
-    options_.copy_piece_bytes = 400;
+    options_.copy_piece_bytes = tenant ? 8'000 : 400;
   }
-  gateway_.steady_ms = [this] { return now_ms_; };
+  own_gateway_.steady_ms = [this] { return now_ms_; };
   oracle.on_stage = [this](MoveStage stage, ShardNumber shard, NodeNumber node) {
     if (on_stage) on_stage(stage, shard, node);
   };
@@ -35,7 +38,7 @@ MovingCluster::MovingCluster(Seed seed, NodeNumber founders, MoveMutant mutant)
   newest_.layout.replicas = replicas_min;
   for (NodeNumber node = 1; node <= founders; ++node) newest_.stores.push_back(dice.bits());
   await("the first revision", [this] { return newest_.layout.revision > 0; });
-  has_load_ = true;
+  has_load_ = !tenant;
   pass(2'000);
 }
 
@@ -59,6 +62,7 @@ void MovingCluster::provision(NodeNumber node) {
   machine.member->standing = newest_;
   machine.member->standing.store = store;
   machine.member->world.pass(now_ms_);
+  machine.member->world.jump(jumped_ms_);
   machine.member->watch();
 }
 
@@ -152,6 +156,25 @@ void MovingCluster::connect() {
 
 void MovingCluster::pass(DurationMs ms) {
   for (; ms > 0 && !findings.any(); ms -= tick_ms) tick();
+}
+
+void MovingCluster::jump(DurationMs ms) {
+  jumped_ms_ += ms;
+  for (Machine& machine : machines_)
+    if (machine.member) machine.member->world.jump(ms);
+}
+
+TimeMs MovingCluster::now() const {
+  for (const Machine& machine : machines_)
+    if (machine.member) return machine.member->world.clock().now_ms();
+  return 0;
+}
+
+Market* MovingCluster::market() {
+  const auto serving = nodes_in(running() & remaining_nodes(newest_));
+  if (serving.empty()) return nullptr;
+  Node& node = *at(dice.any_of(serving)).node;
+  return node.runtime().replicator->is_open() ? &node.market() : nullptr;
 }
 
 void MovingCluster::tick() {

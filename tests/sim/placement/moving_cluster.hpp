@@ -22,12 +22,24 @@ class MovingCluster {
   static constexpr ShardNumber shard_count = 6;
   static constexpr DurationMs tick_ms = 50;
 
-  MovingCluster(Seed seed, NodeNumber founders, MoveMutant mutant);
+  // For a caller that brings its own load. The gateway must outlive the cluster.
+  struct Tenant {
+    PaymentGateway* gateway;
+    MarketOptions options;
+  };
+
+  MovingCluster(Seed seed, NodeNumber founders, MoveMutant mutant,
+                std::optional<Tenant> tenant = std::nullopt);
   ~MovingCluster();
   MovingCluster(const MovingCluster&) = delete;
   MovingCluster& operator=(const MovingCluster&) = delete;
 
   void pass(DurationMs ms);
+  void jump(DurationMs ms);  // sets every wall clock forward
+  [[nodiscard]] TimeMs now() const;
+  [[nodiscard]] Market* market();  // of any node that takes requests; null if none does
+  [[nodiscard]] Member& at(NodeNumber node) const { return *machines_[node].member; }
+  [[nodiscard]] std::uint64_t trace_hash() const { return trace_.hash(); }
   // Reports a finding if the condition does not come true.
   void await(const std::string& what, const std::function<bool()>& is_done);
   void settle();  // until every shard is on its target, and only there
@@ -75,7 +87,6 @@ class MovingCluster {
     std::vector<std::string> reports;  // that it has sent
   };
 
-  [[nodiscard]] Member& at(NodeNumber node) const { return *machines_[node].member; }
   void provision(NodeNumber node);
   void start(Member& member);
   void stop(NodeNumber node);
@@ -92,7 +103,8 @@ class MovingCluster {
   const MoveMutant mutant_;
   const bool has_lazy_disks_;
   Trace trace_;
-  ModelGateway gateway_{dice};
+  ModelGateway own_gateway_{dice};
+  PaymentGateway& gateway_;
   MarketOptions options_;
   Network network_{dice};
   std::array<Machine, nodes_max + 1> machines_;
@@ -101,6 +113,7 @@ class MovingCluster {
   std::string last_refusal_;
   ReplicaSet crashing_, side_, without_metadata_, with_old_reports_;
   DurationMs now_ms_ = 0;
+  DurationMs jumped_ms_ = 0;
   bool has_load_ = false;
 };
 

@@ -5,6 +5,7 @@ import type { Intent, Refund } from '../stripe/objects';
 import { typeErrors } from '../stripe/parameters';
 import { errorReply, type Reply } from '../stripe/standIn';
 import { sendWebhook } from '../stripe/webhooks';
+import { Parties, payoutSettings } from './parties';
 import { challenge_card, expectReconciled, onboardedSeller, openShop, Purchase, with_connect } from './scene';
 
 const create = 'POST /v1/payment_intents';
@@ -66,9 +67,19 @@ describe('intents', () => {
     expect(await history()).not.toContain('payment_declined');
   });
 
-  test.each([create, confirm] as const)('a stored 500 from %s does not hold the ticket for ever', async (endpoint) => {
+  test('a stored 500 on creating an intent does not keep the buyer from paying', async () => {
+    const shop = await openShop();
+    const { pay, kept } = await Purchase.ordered(shop);
+    shop.stripe.faults.set(create, failure);
+    expect((await pay()).code).toBe('payment_unavailable');
+    shop.stripe.storeError(create, 'executed');
+    expect([(await pay()).status, kept(), shop.stripe.ledger.intents.size]).toEqual([201, 2000, 2]);
+    await expectReconciled(shop);
+  });
+
+  test('a stored 500 on confirming does not hold the ticket for ever', async () => {
     const shop = await openShop({ webhooks: 'off', settings: { 'payments.wait': '100ms', 'orders.lifetime': '3s', 'payments.look_up_after': '500ms', 'payments.let_go_after': '1s' } });
-    shop.stripe.faults.set(endpoint, failure);
+    shop.stripe.faults.set(confirm, failure);
     const { pay, isForSale, kept } = await Purchase.ordered(shop);
     await pay();
     await expect.poll(isForSale).toBe(true);
@@ -455,6 +466,7 @@ describe('reconciliation', () => {
     const { ledger } = shop.stripe;
     const [right, missing, short] = [await Purchase.paid(shop), await Purchase.paid(shop), await Purchase.paid(shop)];
     ledger.charges.delete(missing.intent.latest_charge ?? '');
+    for (const [id, { source }] of ledger.balance.transactions) if (source === missing.intent.latest_charge) ledger.balance.transactions.delete(id);
     ledger.intents.delete(missing.intent.id);
     Object.assign(short.intent, { amount: 1000, amount_received: 1000 });
     const paid = { amount: 2000, currency: 'usd', confirm: true, payment_method: 'pm_card_visa' };
@@ -521,11 +533,24 @@ test('every kind of call has the pinned version and parameters that the official
   await abandoned.cancel();
   await expect.poll(() => [abandoned.intent.status, account.balance, ledger.refunds.size]).toEqual(['canceled', 0, 2]);
   await expectReconciled(shop);
+
+  await shop.restart({ settings: payoutSettings('held') });
+  ledger.requiresCardPayments = true;
+  const held = await Parties.gather(shop);
+  await held.seller.caller.ok('POST', '/api/seller/dashboard');
+  const restore = await shop.backUp();
+  const { refund } = await held.buy(held.first);
+  await held.release();
+  await held.runPayouts();
+  await refund(held.seller.caller, { amount: 10 });
+  await restore();
+  await shop.reconcile();
+  expect(await held.afterPayouts()).toEqual([0, 0, 0, 0]);
   await shop.node().kill();
 
   const posts = calls.filter(({ endpoint }) => endpoint.startsWith('POST'));
-  expect(new Set(posts.map(({ endpoint }) => endpoint)).size).toBe(9);
-  expect(posts.filter(({ key, endpoint }) => !key && !/account_links|cancel/.test(endpoint))).toEqual([]);
+  expect(new Set(posts.map(({ endpoint }) => endpoint)).size).toBe(11);
+  expect(posts.filter(({ key, endpoint }) => !key && !/_links|cancel/.test(endpoint))).toEqual([]);
   expect(calls.slice(switchedAt).filter(({ version }) => version !== api_version)).toEqual([]);
   expect(await typeErrors(calls)).toEqual([]);
 });

@@ -5,7 +5,7 @@ import type { Account } from '../stripe/ledger';
 import type { Intent } from '../stripe/objects';
 import { type Answer, type Caller, type Settings, Shop, type ShopOptions } from './shop';
 
-const quick: Settings = { 'journal.shard_count': 4, 'payments.settle_retry_min': '100ms', 'payments.settle_retry_max': '400ms' };
+export const quick: Settings = { 'journal.shard_count': 4, 'payments.settle_retry_min': '100ms', 'payments.settle_retry_max': '400ms' };
 const log_chars_shown = 3_000;
 
 export const challenge_card = 'pm_card_threeDSecure2Required';

@@ -127,6 +127,18 @@ export class Shop {
     await Promise.all(this.nodes.map((node) => this.resume(node)));
   }
 
+  /** Backs up a standalone node, and returns a function that replaces its data by that backup. */
+  async backUp(): Promise<() => Promise<void>> {
+    const { folder } = await this.operator.ok<{ folder: string }>('POST', '/api/admin/backup');
+    const data = folder.replace(/\.backups$/, '');
+    return async () => {
+      await this.node().kill();
+      rmSync(data, { recursive: true });
+      execFileSync(shopBinary(), ['restore', folder, data], { stdio: 'pipe' });
+      await this.resume(this.node());
+    };
+  }
+
   reconcile(): Promise<{ exitCode: number; output: string; progress: string }> {
     const env = { ...process.env, USHER_OPERATOR_TOKEN: operator_token };
     return new Promise((done) => {

@@ -1,7 +1,7 @@
 // The stand-in's endpoints, each with the name of the official client's type for its parameters.
 import type Stripe from 'stripe';
 import type { Account, Ledger } from './ledger';
-import { find, invalidParameter } from './objects';
+import { ApiFailure, find, invalidParameter } from './objects';
 
 interface Endpoint {
   type: string;
@@ -18,10 +18,13 @@ interface Listed {
   created: number;
   charge?: string;
   payment_intent?: string | null;
+  transfer_group?: string | null;
 }
 
+type ListParams = Stripe.RefundListParams & Pick<Stripe.TransferListParams, 'transfer_group'>;
+
 /** One page, newest first. */
-function list(objects: Map<string, Listed>, { limit = page_default, starting_after, created, charge, payment_intent }: Stripe.RefundListParams): object {
+function list(objects: Map<string, Listed>, { limit = page_default, starting_after, created, charge, payment_intent, transfer_group }: ListParams): object {
   if (!(limit >= 1 && limit <= page_max)) throw invalidParameter('limit', 'parameter_invalid_integer', `The limit must be from 1 to ${page_max}.`);
   const range: Stripe.RangeQueryParam = typeof created === 'number' ? { gte: created, lte: created } : (created ?? {});
   const { gt = -1, gte = 0, lt = Infinity, lte = Infinity } = range;
@@ -29,7 +32,8 @@ function list(objects: Map<string, Listed>, { limit = page_default, starting_aft
   const rows = all
     .slice(starting_after ? all.indexOf(find(objects, starting_after)) + 1 : 0)
     .filter((row) => row.created > gt && row.created >= gte && row.created < lt && row.created <= lte)
-    .filter((row) => (!charge || row.charge === charge) && (!payment_intent || row.payment_intent === payment_intent));
+    .filter((row) => (!charge || row.charge === charge) && (!payment_intent || row.payment_intent === payment_intent))
+    .filter((row) => !transfer_group || row.transfer_group === transfer_group);
   return { object: 'list', data: rows.slice(0, limit), has_more: rows.length > limit };
 }
 
@@ -51,6 +55,10 @@ function accountView(ledger: Ledger, account: Account, include: string[] = []): 
 function createAccount(ledger: Ledger, params: Stripe.V2.Core.AccountCreateParams): object {
   if (!params.configuration?.recipient?.capabilities?.stripe_balance?.stripe_transfers?.requested) {
     throw invalidParameter('configuration', 'invalid_fields', 'The stand-in only has recipients that request stripe_transfers.');
+  }
+  if (ledger.requiresCardPayments && !params.configuration.merchant?.capabilities?.card_payments?.requested) {
+    const message = 'The stripe_transfers capability needs card_payments.';
+    throw new ApiFailure(400, { type: 'invalid_request_error', code: 'capability_not_available_without_other_capability', message });
   }
   return accountView(ledger, ledger.createAccount(), params.include);
 }
@@ -79,9 +87,13 @@ export const endpoints = {
   'GET /v1/disputes': endpoint<Stripe.DisputeListParams>('DisputeListParams', (ledger, params) => list(ledger.disputes, params)),
   'GET /v1/transfers/:id': endpoint('TransferRetrieveParams', (ledger, _, id) => find(ledger.transfers, id)),
   'GET /v1/transfers': endpoint<Stripe.TransferListParams>('TransferListParams', (ledger, params) => list(ledger.transfers, params)),
+  'POST /v1/transfers': endpoint<Stripe.TransferCreateParams>('TransferCreateParams', (ledger, params) => ledger.createTransfer(params)),
   'POST /v1/transfers/:id/reversals': endpoint<Stripe.TransferCreateReversalParams>('TransferCreateReversalParams', (ledger, params, id) =>
     ledger.reverse(find(ledger.transfers, id), params),
   ),
+  'GET /v1/balance': endpoint('BalanceRetrieveParams', ({ balance }) => ({ object: 'balance', available: [{ amount: balance.available, currency: balance.currency }], pending: [] })),
+  'GET /v1/balance_transactions': endpoint<Stripe.BalanceTransactionListParams>('BalanceTransactionListParams', (ledger, params) => list(ledger.balance.transactions, params)),
+  'POST /v1/accounts/:id/login_links': endpoint('AccountCreateLoginLinkParams', (ledger, _, id) => ledger.createLoginLink(find(ledger.accounts, id))),
   'POST /v2/core/accounts': endpoint('V2.Core.AccountCreateParams', createAccount),
   'GET /v2/core/accounts/:id': endpoint<Stripe.V2.Core.AccountRetrieveParams>('V2.Core.AccountRetrieveParams', (ledger, { include }, id) =>
     accountView(ledger, find(ledger.accounts, id), include),
@@ -94,7 +106,7 @@ export type EndpointName = keyof typeof endpoints;
 /** A copy of `value` in which the id at `path` (such as data, latest_charge) is replaced by its object. */
 export function expanded(ledger: Ledger, value: unknown, path: string[]): unknown {
   if (Array.isArray(value)) return value.map((each) => expanded(ledger, each, path));
-  const object = typeof value === 'string' ? (ledger.charges.get(value) ?? ledger.transfers.get(value) ?? find(ledger.intents, value)) : value;
+  const object = typeof value === 'string' ? ledger.object(value) : value;
   const [field, ...rest] = path;
   if (!object || field === undefined) return object;
   const fields = object as Record<string, unknown>;

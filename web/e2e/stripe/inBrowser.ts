@@ -1,4 +1,4 @@
-// Stand-ins for Stripe.js and the Connect onboarding form, served by request interception.
+// Stand-ins for Stripe.js, the Connect onboarding form and a seller's dashboard, served by request interception.
 import type { BrowserContext } from 'playwright-core';
 import type { Ledger } from './ledger';
 
@@ -36,6 +36,7 @@ export async function interceptStripe(context: BrowserContext, ledger: Ledger): 
     return paymentIntent.last_payment_error ? { error: paymentIntent.last_payment_error } : { paymentIntent };
   });
   await context.route('https://js.stripe.com/**', (route) => route.fulfill({ contentType: 'text/javascript', body: stripe_js }));
+  await context.route('https://dashboard.stripe.invalid/**', (route) => route.fulfill(html('<h1>Stripe Express</h1>')));
   await context.route('https://connect.stripe.invalid/**', (route, request) =>
     route.fulfill(
       request.method() === 'GET'

@@ -1,5 +1,9 @@
 // The stand-in's objects and errors. Field names and types come from the official client.
+import { randomBytes } from 'node:crypto';
 import type Stripe from 'stripe';
+
+export const newId = (prefix: string): string => `${prefix}_${randomBytes(12).toString('hex')}`;
+export const nowSeconds = (): number => Math.floor(Date.now() / 1000);
 
 type Common = 'id' | 'object' | 'created' | 'amount' | 'currency';
 export type Metadata = Record<string, string>;
@@ -24,7 +28,9 @@ export interface Charge
   extends Pick<Stripe.Charge, Common | 'livemode' | 'status' | 'paid' | 'captured' | 'amount_captured' | 'amount_refunded' | 'refunded' | 'disputed'>,
     Pick<Stripe.Charge, 'application_fee_amount' | 'description' | 'metadata' | 'failure_code' | 'failure_message'> {
   payment_intent: string | null;
+  transfer_data: { destination: string } | null;
   transfer?: string;
+  application_fee?: string;
 }
 
 export interface Refund extends Pick<Stripe.Refund, Common | 'status' | 'metadata' | 'failure_reason'> {
@@ -36,11 +42,21 @@ export interface Refund extends Pick<Stripe.Refund, Common | 'status' | 'metadat
 export interface Dispute extends Pick<Stripe.Dispute, Common | 'livemode' | 'status' | 'reason' | 'metadata'> {
   charge: string;
   payment_intent: string | null;
+  balance_transactions: BalanceTransaction[];
+  evidence_details: Pick<Stripe.Dispute.EvidenceDetails, 'due_by'>;
 }
 
-export interface Transfer extends Pick<Stripe.Transfer, Common | 'livemode' | 'amount_reversed' | 'reversed'> {
+export interface Transfer extends Pick<Stripe.Transfer, Common | 'livemode' | 'amount_reversed' | 'reversed' | 'metadata' | 'transfer_group'> {
   destination: string;
-  source_transaction: string;
+  source_transaction: string | null;
+}
+
+export interface ApplicationFee extends Pick<Stripe.ApplicationFee, Common | 'amount_refunded'> {
+  originating_transaction: string;
+}
+
+export interface BalanceTransaction extends Pick<Stripe.BalanceTransaction, Common | 'exchange_rate' | 'fee' | 'net' | 'type' | 'reporting_category'> {
+  source: string | null;
 }
 
 export type Reversal = Pick<Stripe.TransferReversal, Common | 'transfer'>;

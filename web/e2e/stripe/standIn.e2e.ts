@@ -116,6 +116,34 @@ test('an onboarded seller is credited, and keeps the money unless the transfer i
   expect(account.balance).toBe(0);
 });
 
+test('the balance follows charges, fees, transfers and disputes, and a short one stops transfers and delays refunds', async () => {
+  const { client, ledger, intents } = await connect({ funds: 0 });
+  const { account } = ledger.onboard(ledger.createAccountLink(ledger.createAccount(), ''));
+  const payment_intent = (await intents.create(paid)).id;
+  const transfer = (amount: number) => client.transfers.create({ amount, currency: 'eur', destination: account.id, transfer_group: 'g' });
+  await expect(transfer(1913)).rejects.toMatchObject({ code: 'balance_insufficient' });
+  const { id } = await transfer(1900);
+  ledger.payOut(account, 1000);
+  await expect(client.transfers.createReversal(id, { amount: 901 })).rejects.toMatchObject({ code: 'balance_insufficient' });
+  await client.transfers.createReversal(id, { amount: 900 });
+  const refund = await client.refunds.create({ payment_intent, amount: 1000 });
+  expect(refund.status).toBe('pending');
+  ledger.balance.topUp(88);
+  expect((await client.refunds.retrieve(refund.id)).status).toBe('succeeded');
+
+  const dispute = ledger.openDispute(find(ledger.intents, payment_intent), 500);
+  expect((await client.balance.retrieve()).available).toEqual([{ amount: -2000, currency: 'eur' }]);
+  ledger.closeDispute(dispute, 'lost');
+  ledger.appealDispute(dispute);
+  ledger.closeDispute(dispute, 'won');
+  const { data } = await client.balanceTransactions.list({ expand: ['data.source'] });
+  expect(data.map(({ net }) => net).reverse()).toEqual([1912, -1900, 900, 88, -1000, -2000, 500]);
+  expect(data[0]).toMatchObject({ reporting_category: 'dispute_reversal', source: { object: 'dispute' } });
+  expect([ledger.balance.earned, ledger.balance.fees, account.balance, account.paidOut]).toEqual([-1588, 1588, 0, 1000]);
+  expect((await client.transfers.list({ transfer_group: 'other' })).data).toEqual([]);
+  expect((await client.accounts.createLoginLink(account.id)).url).toContain(account.id);
+});
+
 test('the type check reports unknown, mistyped and missing parameters', async () => {
   const sent = [price, { ...price, payment_method_types: ['card'] }, { ...price, amount: '20.00' }, { amount: 2000 }];
   expect(await typeErrors(sent.map((params) => ({ endpoint: 'POST /v1/payment_intents', params })))).toEqual([

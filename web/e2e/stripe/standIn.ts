@@ -1,11 +1,30 @@
 // A stand-in for Stripe's API on loopback: authentication, rate limits, idempotency and injected
-// faults in front of a Ledger.
+// faults in front of a Ledger. It keeps every party's balance, in the currency's smallest unit.
+//
+// Options: `fees`, `funds` and `settlement` (balance.ts), `limits`, `latency_ms` and `testMode`.
+//
+// The platform, `ledger.balance`:
+//   earned, fees, sum(...types)   what selling has added after fees; those fees; a sum by type
+//   payOut(amount?), topUp(amount), bill(amount)
+//   On a short balance a transfer is refused, and a refund is pending until money arrives.
+// A seller's account, from `ledger.onboard(url)`:
+//   balance + paidOut             all that the seller has received
+//   ledger.payOut(account, amount?), ledger.topUp(account, amount)
+//   On a short balance a reversal is refused, and so is a refund that includes one.
+//   ledger.requiresCardPayments   refuses new accounts that request only transfers
+// A cardholder and the bank, on `ledger`:
+//   spentOn(...orderIds)          paid, less refunds that have arrived and chargebacks
+//   answerChallenge, settle, completeRefund, failRefund
+//   openDispute(intent, amount?), openInquiry, preventDispute, closeDispute, appealDispute
+// Somebody in the dashboard: ledger.createRefund, ledger.reverse.
+// Faults: storeError, failOnce, faults, forgetIdempotencyKeys.
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { BalanceOptions } from './balance';
 import { type EndpointName, endpoints, expanded } from './endpoints';
 import { Ledger } from './ledger';
 import { ApiFailure } from './objects';
@@ -20,7 +39,7 @@ export interface Limits {
 
 export const default_limits: Limits = { endpoint: 25, account: 100 };
 
-export interface StandInOptions {
+export interface StandInOptions extends BalanceOptions {
   testMode?: boolean;
   limits?: Limits; // none by default
   latency_ms?: number;
@@ -67,7 +86,7 @@ export class StripeStandIn {
     const mode = options.testMode ? 'test' : 'live';
     this.secretKey = `sk_${mode}_stand_in`;
     this.publishableKey = `pk_${mode}_stand_in`;
-    this.ledger = new Ledger(!options.testMode);
+    this.ledger = new Ledger(!options.testMode, options);
     this.ledger.onEvent = (event) => void this.webhooks.deliver(event);
     const serve = (request: IncomingMessage, response: ServerResponse): void => void this.serve(request, response);
     this.server = options.tls ? createTlsServer(options.tls, serve) : createServer(serve);
@@ -92,6 +111,14 @@ export class StripeStandIn {
     this.faults.set(endpoint, (execute, call) => {
       this.faults.delete(endpoint);
       return fault(execute, call);
+    });
+  }
+
+  /** The next call gets 500, and so does every repeat under its key. */
+  storeError(endpoint: EndpointName, outcome: 'executed' | 'not executed'): void {
+    this.failOnce(endpoint, (execute) => {
+      if (outcome === 'executed') execute();
+      return errorReply(500, 'api_error');
     });
   }
 

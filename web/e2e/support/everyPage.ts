@@ -173,7 +173,7 @@ export async function everyPage(house: House): Promise<Tour> {
     { name: 'order-paid', who: 'ada', path: `/orders/${paid.id}`, shows: 'It is yours' },
     { name: 'order-challenged', who: 'ada', path: `/orders/${challenged.id}`, shows: 'Sandbox bank' },
     { name: 'order-refunded', who: 'ada', path: `/orders/${refunded.id}`, shows: 'Refunded: $42.00' },
-    { name: 'sales', who: 'ada', path: '/sales', shows: 'Test totals', then: (page) => page.getByRole('button', { name: 'Refund…' }).click() },
+    { name: 'sales', who: 'ada', path: '/sales', shows: 'Test totals', then: (page) => page.getByRole('button', { name: 'Refund…', exact: true }).click() },
     { name: 'order-cancelled', who: 'ada', path: `/orders/${gone.id}`, shows: 'Cancelled: by you' },
     { name: 'order-of-another', who: 'newcomer', path: `/orders/${open.id}`, shows: 'This belongs to someone else' },
     { name: 'order-unknown', who: 'ada', path: '/orders/0123456789abcdef01234567', shows: 'No such' },

@@ -6,19 +6,30 @@ import { Field } from './Field';
 import { Form } from './Form';
 import { ErrorNotice, fieldErrors, Notice } from './Notice';
 
-export type CommandField = ComponentProps<typeof Field> & { name: string };
+/** `check` says what is wrong with a text. Such a form is neither confirmed nor sent. */
+export type CommandField = ComponentProps<typeof Field> & { name: string; check?: (text: string) => string | undefined };
+
+export interface Question {
+  question: string;
+  consequence: string;
+  yes: string;
+  no: string;
+}
+
+type Values = Record<string, string>;
 
 interface Props {
   label: string; // of the form and its button
   fields: CommandField[];
-  run: (values: Record<string, string>) => Promise<unknown>;
+  run: (values: Values) => Promise<unknown>;
   done?: string; // shown after success
   look?: ButtonLook;
-  confirm?: { question: string; consequence: string; yes: string; no: string }; // asked before a command that cannot be undone
+  confirm?: Question | ((values: Values) => Question); // asked before a command that cannot be undone
 }
 
 export function CommandForm({ label, fields, run, done, look = 'primary', confirm }: Props): ReactNode {
-  const [values, setValues] = useState<Record<string, string>>({});
+  const [values, setValues] = useState<Values>({});
+  const [faults, setFaults] = useState<Record<string, string | undefined>>();
   const { mutate, error, isPending, isSuccess } = useMutation({ mutationFn: run, onSuccess: () => setValues({}) });
   const [isAsking, setAsking] = useState(false);
   const submit = useRef<HTMLButtonElement>(null);
@@ -31,15 +42,24 @@ export function CommandForm({ label, fields, run, done, look = 'primary', confir
     setAsking(false);
     setValues({ ...values, [name]: value });
   };
+  const start = (): void => {
+    const found = Object.fromEntries(fields.map(({ name, check }) => [name, check?.(values[name] ?? '')]));
+    const isWrong = Object.values(found).some(Boolean);
+    setFaults(isWrong ? found : undefined);
+    if (isWrong) return;
+    if (confirm) setAsking(true);
+    else mutate(values);
+  };
+  const asked = isAsking && (typeof confirm === 'function' ? confirm(values) : confirm);
   return (
-    <Form label={label} error={error} onSubmit={() => (confirm ? setAsking(true) : mutate(values))}>
+    <Form label={label} error={faults ?? error} onSubmit={start}>
       <ErrorNotice error={error} fields={fields.map(({ name }) => name)} />
       {isSuccess && done && !isAsking && <Notice tone="good">{done}</Notice>}
-      {fields.map((field) => (
+      {fields.map(({ check: _check, ...field }) => (
         <Field
           key={field.name}
           {...field}
-          errors={fieldErrors(error, field.name)}
+          errors={faults ? [faults[field.name] ?? []].flat() : fieldErrors(error, field.name)}
           value={values[field.name] ?? ''}
           onChange={(event) => change(field.name, event.target.value)}
         />
@@ -47,20 +67,20 @@ export function CommandForm({ label, fields, run, done, look = 'primary', confir
       <Button ref={submit} type="submit" look={look} busy={isPending}>
         {label}
       </Button>
-      {confirm && isAsking && (
+      {asked && (
         <Notice
           tone="bad"
-          title={confirm.question}
+          title={asked.question}
           actions={
             <>
               <Button look="danger" onClick={() => answer(true)}>
-                {confirm.yes}
+                {asked.yes}
               </Button>
-              <Button onClick={() => answer(false)}>{confirm.no}</Button>
+              <Button onClick={() => answer(false)}>{asked.no}</Button>
             </>
           }
         >
-          {confirm.consequence}
+          {asked.consequence}
         </Notice>
       )}
     </Form>

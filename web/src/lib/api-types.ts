@@ -352,7 +352,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The operator's look-ups, blocks, takedowns and cancellations, newest first. */
+        /** The operator's look-ups, blocks, takedowns, cancellations and instructions, newest first. */
         get: operations["listAudit"];
         put?: never;
         post?: never;
@@ -665,6 +665,7 @@ export interface paths {
          *     - `tok_pendingRefund`, `tok_refundFail`: paid; a refund stays pending for some seconds, and
          *       then succeeds or fails.
          *     - `tok_createDispute`, `tok_lostDispute`: paid, with an open or a lost dispute.
+         *     - `tok_laterDispute`: paid; the next sync by the seller or the operator finds a lost dispute.
          *
          *     Each also works as a `paymentMethod`, such as `pm_card_visa`.
          */
@@ -753,11 +754,36 @@ export interface paths {
          * @description For the seller and the operator. A ticket is refunded at most once. The order stays
          *     `complete`.
          *
+         *     With `amount`, the tickets stay valid unless nothing of the payment is left. If the seller has
+         *     been paid out, the money is first taken back from the seller. If that fails, a seller's refund
+         *     is `failed` with the reason `not_covered`, and the operator's is paid from the shop's own money.
+         *
          *     The holder of a free ticket may give it back, unless it is used or a buyer has reserved it. It
          *     then goes back on sale, whatever `relist` says. Without `ticketIds`, the holder gives back all
          *     tickets of the order that they hold, and gets 401 if one of them is not free.
          */
         post: operations["createRefund"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/orders/{id}/void": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Void tickets of a paid order without a refund.
+         * @description For those who may refund the order. The buyer is sent the reason by mail. Tickets that are already
+         *     refunded, void or resold are left as they are, so check `items` in the answer.
+         */
+        post: operations["voidTickets"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1270,7 +1296,13 @@ export interface paths {
             };
             cookie?: never;
         };
-        /** The held and sold tickets, for the seller. */
+        /**
+         * The held and sold tickets, for the seller.
+         * @description Each line is one hold or sale of one ticket, with the buyer and the price of that order. A ticket
+         *     that was resold has a line for each of its sales, and the earlier ones have the status `resold`.
+         *     A ticket that was voided without a refund has the status `void`. The columns `resale` and `test`
+         *     say `yes` or `no`. `test` is empty for a hold, and may be empty while a cluster is being upgraded.
+         */
         get: operations["exportShowSales"];
         put?: never;
         post?: never;
@@ -1341,6 +1373,60 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/seller/balance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What the signed-in seller has been paid, and what is still to come. */
+        get: operations["getSellerBalance"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/statements": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The signed-in seller's statements, by month. */
+        get: operations["getSellerStatements"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/seller/dashboard": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get a link to the signed-in seller's dashboard at the gateway.
+         * @description The errors include `connect_disabled` and `seller_not_ready`.
+         */
+        post: operations["createDashboardLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/seller/account": {
         parameters: {
             query?: never;
@@ -1384,8 +1470,9 @@ export interface paths {
         };
         /**
          * Stream, replay or poll events.
-         * @description Ticket events are public; order and payment events go to their buyer, to the
-         *     operator, and to services whose token has the scope `events`.
+         * @description Ticket events are public. Order, payment, refund and dispute events go to their buyer, and
+         *     payout events to their payee. The operator, and services whose token has the scope `events`,
+         *     see all of them.
          *
          *     Server-Sent Events by default: each has `id: <cursor>`, `event: <subject>` and
          *     `data: <json>`. `Last-Event-ID` or `after` replays the events after that cursor. Without
@@ -1837,6 +1924,188 @@ export interface paths {
         put?: never;
         /** Record what the operator has found out about a payment. */
         post: operations["settlePayment"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/ledger": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The ledger's balances and the shop's result by month.
+         * @description Like all operations on the ledger, it answers 503 until every node of a cluster is upgraded.
+         */
+        get: operations["getLedger"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/ledger/debts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Payments for which a buyer is owed money, a payee owes some, or a review is needed.
+         * @description Oldest first. `limit` counts orders.
+         */
+        get: operations["listDebts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/ledger/disputes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Open disputes and inquiries, the earliest deadline first.
+         * @description `limit` counts orders.
+         */
+        get: operations["listDisputes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/ledger/held": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Proceeds that the shop still holds, the oldest payment first. */
+        get: operations["listHeldProceeds"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/ledger/entries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The ledger's entries, for an export.
+         * @description The entries come shard by shard, in the order in which each shard recorded them. The server
+         *     chooses the size of a page, which is at most about 5,000 entries. While `hasUnopenedBooks` is
+         *     true, a payment's `opening` entry may be listed twice: keep the first.
+         */
+        get: operations["listLedgerEntries"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/accounts/{id}/statements": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A seller's statements, by month.
+         * @description A user without sales has empty lists.
+         */
+        get: operations["getAccountStatements"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/orders/{id}/instructions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Decide what happens to an order's money.
+         * @description The instruction and its reason are written to the audit log.
+         */
+        post: operations["instructOrder"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/shows/{id}/instructions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Give the same instruction for all paid orders of a show.
+         * @description The instruction and its reason are written to the audit log. After a 503, repeat the request to
+         *     finish the work.
+         */
+        post: operations["instructShow"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/payouts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Settle with all payees now.
+         * @description Does what the shop does every `payments.payout_every`: it collects the payees' debts, and transfers
+         *     what is due. It releases no held money. A payee whose last transfer was refused is still paused.
+         *     Without Connect the answer is 400 `connect_disabled`.
+         */
+        post: operations["runPayouts"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2394,7 +2663,11 @@ export interface components {
          *     - `invalid_refund`: A field of the refund is invalid, or a ticket is not in the order.
          *     - `not_refundable`: The order is not paid.
          *     - `already_refunded`: The tickets are refunded, or their refund is in progress.
-         *     - `payment_disputed`: A dispute blocks the refund.
+         *     - `payment_disputed`: A dispute blocks the refund or the resale.
+         *     - `refund_in_progress`: The ticket is being refunded, so it does not admit or change hands.
+         *     - `refund_too_large`: The amount is more than is left of the payment.
+         *     - `awaits_reconciliation`: A backup was restored, and no money moves until a reconciliation has finished.
+         *     - `invalid_instruction`: The instruction is not `pay`, `release` or `accept`.
          *     - `too_many_refunds`: The payment has reached its limit of refund attempts.
          *     - `payment_mismatch`: The gateway's reply is malformed or does not match the payment. Nothing was changed.
          *     - `seller_not_ready`: The seller has not finished setting up payouts.
@@ -2409,7 +2682,7 @@ export interface components {
          *     - `invalid_link`: The token of a mailed link is damaged, expired or used.
          *     - `mail_disabled`: The shop sends no mail.
          *     - `nothing_to_print`: The caller has no valid ticket there.
-         *     - `reason_required`: The operator's action needs a reason.
+         *     - `reason_required`: The action needs a reason.
          *     - `waiting_room`: The show's waiting room has not admitted the caller.
          *     - `too_many_payments`: Too many payments for this order were declined.
          *     - `too_many_reservations`: The buyer's reservation limit is reached.
@@ -2478,7 +2751,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show" | "take_down_show" | "end_hold";
+            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show" | "take_down_show" | "end_hold" | "pay_debt" | "release_payout" | "accept_opening";
             target: string;
             reason: string;
             /** @description The operator's network address. */
@@ -2495,7 +2768,7 @@ export interface components {
         };
         Mail: {
             id: string;
-            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided and resale_ended. New kinds may come. */
+            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned and voided. New kinds may come. */
             kind: string;
             userId: string;
             /** Format: date-time */
@@ -2568,7 +2841,7 @@ export interface components {
             orderId?: components["schemas"]["Id"];
             id: components["schemas"]["Id"];
             /**
-             * @description Absent otherwise. `suspended`: its seller is blocked, or it is on resale and its show's sale is stopped.
+             * @description Absent otherwise. `suspended`: its seller is blocked, or it is on resale while its show's sale is stopped or its payment is being refunded or disputed.
              * @enum {string}
              */
             status?: "on_resale" | "suspended" | "void" | "withdrawn" | "taken_down";
@@ -2682,14 +2955,16 @@ export interface components {
             amount: number;
             ticketIds: components["schemas"]["Id"][];
             /**
-             * @description holder: a free ticket was given back; gateway: made in Stripe's dashboard; automatic: the show was cancelled, the ticket was resold, or the money arrived too late.
+             * @description holder: a free ticket was given back; gateway: made in Stripe's dashboard; automatic: the show was cancelled, the ticket was resold, the money arrived too late, or an earlier refund left it owed.
              * @enum {string}
              */
             source: "seller" | "operator" | "holder" | "gateway" | "automatic";
             /** Format: date-time */
             createdAt: string;
-            /** @description Why it failed. */
+            /** @description Why it failed. `not_covered`: the seller's money did not cover it. */
             reason?: string;
+            /** @description Present while it is not sent because the payee's money does not cover it. */
+            awaitsCover?: boolean;
         };
         Sale: {
             orderId: components["schemas"]["Id"];
@@ -2710,22 +2985,54 @@ export interface components {
                 price: number;
                 /** @enum {string} */
                 status: "unpaid" | "valid" | "void" | "relisted" | "resold";
+                /** @description Its part of the fee that was charged with the payment. Not shown to the buyer. */
+                commission?: number;
+                /** @description Present if it was voided without a refund. */
+                voidReason?: string;
+                /** @description Present if this order is a resale that was refunded or charged back. The ticket goes back to the reseller unless it was used. */
+                toReseller?: boolean;
+                /** @description Present if the ticket was resold, and has come back because that resale was undone. */
+                resaleUndone?: boolean;
             }[];
             showId?: components["schemas"]["Id"];
             show?: components["schemas"]["ShowFacts"];
             /** @description Present for a resale that only the operator may refund. */
             operatorRefunds?: boolean;
             total: number;
-            /** @description Pending and succeeded refunds. */
+            /** @description Refunds that were sent. */
             refunded: number;
             /** @description Lost disputes. */
             disputed: number;
-            /** @description Owed to the buyer after a refund failed. */
+            /** @description Owed to the buyer, including refunds that are requested or pending. */
             owed: number;
             /** @description The platform's share. Not shown to the buyer. */
             fee?: number;
             /** @description The seller's share. Not shown to the buyer. */
             net?: number;
+            /** @description The largest `amount` of a further refund. Not shown to the buyer. */
+            refundable?: number;
+            /** @description Present while no money moves until the operator has reviewed it. Not shown to the buyer. */
+            needsReview?: boolean;
+            /** @description Present if the payee is paid through a payout account. Not shown to the buyer. */
+            payout?: {
+                /** @description The part of `net` that the shop still holds. */
+                held: number;
+                /** @description What was paid to the payee or added to the payee's due balance. */
+                released: number;
+                /** @description What the payee has to give back. */
+                debt: number;
+                /** @description What resales of its tickets have made good of a chargeback. */
+                covered: number;
+                /** @description What was kept from this resale to cover a chargeback of the sale before it. */
+                withheld: number;
+                /**
+                 * Format: date-time
+                 * @description Present until the time of release has come.
+                 */
+                releaseAt?: string;
+                /** @description Present while a dispute of this sale or an earlier one holds money back. */
+                frozen?: boolean;
+            };
             /** @description The payment that succeeded, otherwise the latest attempt. */
             payment: {
                 id: components["schemas"]["Id"];
@@ -2744,6 +3051,11 @@ export interface components {
                 status: components["schemas"]["DisputeStatus"];
                 amount: number;
                 reason?: string;
+                /**
+                 * Format: date-time
+                 * @description The deadline for the shop's evidence.
+                 */
+                answerBy?: string;
             }[];
         };
         /** @enum {string} */
@@ -2982,6 +3294,231 @@ export interface components {
             live: components["schemas"]["SalesSum"];
             test: components["schemas"]["SalesSum"];
         };
+        PayeeBalance: {
+            /** @description Proceeds that are not released yet. */
+            held: number;
+            /** @description Released, and waiting for the next transfer. */
+            due: number;
+            /** @description Transfers, less their reversals. */
+            paid: number;
+            /** @description What the payee has to give back. Later proceeds pay it off. */
+            debt: number;
+        };
+        SellerBalance: {
+            currency: string;
+            /**
+             * @description How new sales are paid out. `direct`: with each payment. `held`: after `payoutDelayMs`.
+             * @enum {string}
+             */
+            payouts: "off" | "direct" | "held";
+            /**
+             * Format: int64
+             * @description Present with `held`. Counted from the show's end, or from a standalone sale.
+             */
+            payoutDelayMs?: number;
+            live: components["schemas"]["PayeeBalance"];
+            test: components["schemas"]["PayeeBalance"];
+            /** @description The latest 20 that the shop has made, newest first. Direct payouts are not listed. */
+            transfers: {
+                /** @description The gateway's ID. */
+                id: string;
+                amount: number;
+                reversed: number;
+                /** Format: date-time */
+                createdAt: string;
+                test: boolean;
+            }[];
+            /** @description Present if the gateway refused the last transfer or reversal. It is tried again. */
+            refusal?: {
+                reason: string;
+                /** Format: date-time */
+                at: string;
+                /** @description Refusals in a row. */
+                count: number;
+            };
+        };
+        /**
+         * @description In UTC.
+         * @example 2027-12
+         */
+        Month: string;
+        /** @description What was posted in one month, also for earlier sales, so an amount can be negative. `net` is `sales` plus `covered`, less `fees`, `refunds`, `disputes` and `owed`. */
+        Statement: {
+            month: components["schemas"]["Month"];
+            /** @description Orders that were paid. */
+            count: number;
+            sales: number;
+            fees: number;
+            refunds: number;
+            disputes: number;
+            /** @description The change in what buyers are owed. */
+            owed: number;
+            /** @description Received from resales to cover chargebacks, less what was withheld for that purpose. */
+            covered: number;
+            net: number;
+            /** @description Transfers, less their reversals. */
+            paid: number;
+            /** @description The balance at the end of the month. */
+            closing: components["schemas"]["PayeeBalance"];
+        };
+        /** @description Oldest first. Months without postings are left out. */
+        Statements: {
+            currency: string;
+            live: components["schemas"]["Statement"][];
+            test: components["schemas"]["Statement"][];
+        };
+        /**
+         * @description Each has its own books. Only `live` is real money.
+         * @enum {string}
+         */
+        PaymentMode: "live" | "test" | "sandbox";
+        /**
+         * @description The first five are parts of the shop's balance at the gateway. See docs/ledger.md.
+         * @enum {string}
+         */
+        LedgerAccount: "charges" | "refunds" | "disputes" | "transfers" | "gateway_fees" | "other_refunds" | "disputed" | "owed" | "held" | "payable" | "receivable" | "takings" | "commission" | "cover" | "gateway_costs";
+        Posting: {
+            account: components["schemas"]["LedgerAccount"];
+            /** @description Debits are positive and credits negative. */
+            amount: number;
+            /**
+             * Format: int64
+             * @description The same in the currency's smallest unit.
+             */
+            amountMinor: number;
+        };
+        Ledger: {
+            currency: string;
+            /** @description The mode of new payments. */
+            mode: components["schemas"]["PaymentMode"];
+            /**
+             * Format: date-time
+             * @description Present from a restore until a reconciliation has finished. No money moves meanwhile.
+             */
+            restoredAt?: string;
+            /** @description Payments of an earlier release are still being opened. The balances include them, but the lists do not. */
+            hasUnopenedBooks: boolean;
+            /** @description There are more than 10,000 orders with debts, and `advanced` counts only the oldest. */
+            truncated: boolean;
+            /** @description Those of `mode`, and all others that have entries. Live money comes first. */
+            books: {
+                mode: components["schemas"]["PaymentMode"];
+                /** @description The balance at the gateway, before payouts to the shop's own bank account. */
+                gateway: number;
+                /** @description Owed to buyers. */
+                owed: number;
+                /** @description Held for payees. */
+                held: number;
+                /** @description Released to payees, and not transferred yet. */
+                due: number;
+                /** @description Owed by payees. */
+                debts: number;
+                /** @description The part of `debts` that the shop has already paid to buyers from its own money. */
+                advanced: number;
+                /** @description Withdrawn for disputes that are still open. */
+                disputed: number;
+                commission: number;
+                /** @description As of the last reconciliation. */
+                gatewayCosts: number;
+                /** @description `commission` less `gatewayCosts`. */
+                result: number;
+                /** @description The balances that are not zero. They add up to zero. */
+                accounts: components["schemas"]["Posting"][];
+                /** @description Oldest first. */
+                months: {
+                    month: components["schemas"]["Month"];
+                    count: number;
+                    sales: number;
+                    commission: number;
+                    gatewayCosts: number;
+                    result: number;
+                }[];
+            }[];
+        };
+        LedgerPayment: {
+            orderId: components["schemas"]["Id"];
+            paymentId: components["schemas"]["Id"];
+            buyerId: string;
+            /** @description May be absent for a standalone ticket in a shop without payouts. */
+            payeeId?: string;
+            showId?: components["schemas"]["Id"];
+            title: string;
+            total: number;
+            currency: string;
+            test: boolean;
+            /** Format: date-time */
+            paidAt: string;
+        };
+        Debt: components["schemas"]["LedgerPayment"] & {
+            /** @description Owed to the buyer. */
+            owed: number;
+            /** @description Owed by the payee. */
+            payeeDebt: number;
+            /** @description The part of `payeeDebt` that the shop has already paid to the buyer. */
+            advanced: number;
+            /** @description A refund waits for the payee's money, or for the instruction `pay`. */
+            awaitsCover: boolean;
+            /** @description It had gone wrong in an earlier release. No money moves until the instruction `accept` or `pay`. */
+            needsReview: boolean;
+            /** @description Of the latest refund. */
+            refundStatus?: components["schemas"]["RefundStatus"];
+            /** @description Why that refund failed. */
+            failure?: string;
+        };
+        OpenDispute: components["schemas"]["LedgerPayment"] & {
+            /** @description The gateway's ID. */
+            id: string;
+            status: components["schemas"]["DisputeStatus"];
+            amount: number;
+            reason: string;
+            /**
+             * Format: date-time
+             * @description The deadline for the shop's evidence.
+             */
+            answerBy?: string;
+        };
+        HeldProceeds: components["schemas"]["LedgerPayment"] & {
+            held: number;
+            /** @description A dispute holds some of it back. */
+            frozen: boolean;
+            /**
+             * Format: date-time
+             * @description Absent if it is released and only a dispute or a review holds it back.
+             */
+            releaseAt?: string;
+            /**
+             * Format: date-time
+             * @description When it reaches `payments.holding_limit`.
+             */
+            limitAt: string;
+            /** @description Five sixths of the limit have passed, and it will not be released before `limitAt`. */
+            nearsLimit: boolean;
+        };
+        LedgerEntry: {
+            /** Format: date-time */
+            at: string;
+            mode: components["schemas"]["PaymentMode"];
+            /** @enum {string} */
+            cause: "opening" | "payment" | "refund" | "dispute" | "reversal" | "resale" | "cancellation" | "clearing" | "payout" | "costs";
+            orderId?: components["schemas"]["Id"];
+            paymentId?: components["schemas"]["Id"];
+            showId?: components["schemas"]["Id"];
+            buyerId?: string;
+            payeeId?: string;
+            /** @description The gateway's ID of the charge, refund, dispute or transfer. */
+            reference?: string;
+            currency: string;
+            /** @description They add up to zero. */
+            postings: components["schemas"]["Posting"][];
+        };
+        Instruction: {
+            /**
+             * @description `pay` sends what the buyer is owed now, from the shop's own money if necessary. `release` releases held proceeds early. `accept` ends a review, so that the order is treated like any other.
+             * @enum {string}
+             */
+            instruction: "pay" | "release" | "accept";
+            reason: string;
+        };
         SellerAccount: {
             /** @enum {string} */
             status: "disabled" | "none" | "pending" | "active";
@@ -2993,11 +3530,16 @@ export interface components {
             gatewayObjects: number;
             gatewayPayments: number;
             orders: number;
+            /** @description Present when it is done. False if the key may not read balance transactions. */
+            comparedBalances?: boolean;
+            /** @description Present when it is done. True if refunds and payouts still wait after a restore. */
+            restorePending?: boolean;
             error?: string;
             differences: {
                 /** @enum {string} */
-                kind: "sale_without_charge" | "charge_without_sale" | "unknown_payment" | "open_intent" | "amount_mismatch" | "refund_mismatch" | "dispute_mismatch" | "transfer_mismatch" | "anomaly";
+                kind: "sale_without_charge" | "charge_without_sale" | "unknown_payment" | "open_intent" | "amount_mismatch" | "refund_mismatch" | "dispute_mismatch" | "transfer_mismatch" | "anomaly" | "balance_mismatch" | "settlement_currency";
                 orderId?: components["schemas"]["Id"];
+                /** @description For a payout, which has no order, the payout's ID. */
                 paymentId: components["schemas"]["Id"];
                 gatewayId: string;
                 detail: string;
@@ -3036,6 +3578,12 @@ export interface components {
             received?: boolean;
             /** @description Present while a buyer has reserved the resale, so the code does not admit. */
             beingResold?: boolean;
+            /** @description Present while a refund is under way, so the code does not admit and the ticket cannot change hands. */
+            beingRefunded?: boolean;
+            /** @description Present while its payment is disputed, so it cannot be resold. */
+            disputed?: boolean;
+            /** @description For its buyer, in the tickets of an order, if it was voided without a refund. */
+            voidReason?: string;
             /** @description Present if the resale offer ends with the order that has reserved it. */
             withdrawalPending?: boolean;
             /** @enum {string} */
@@ -3053,6 +3601,8 @@ export interface components {
             status: "valid" | "admitted" | "on_resale" | "void";
             /** @description Present while a buyer has reserved the resale, so the code does not admit. */
             beingResold?: boolean;
+            /** @description Present while a refund is under way, so the code does not admit and the ticket cannot change hands. */
+            beingRefunded?: boolean;
             showId?: components["schemas"]["Id"];
             show?: components["schemas"]["ShowFacts"];
             section?: string;
@@ -3090,7 +3640,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            event: "created" | "edited" | "reserved" | "released" | "sold" | "on_resale" | "suspended" | "void" | "withdrawn" | "taken_down" | "updated";
+            event: "created" | "edited" | "reserved" | "released" | "sold" | "on_resale" | "suspended" | "void" | "withdrawn" | "taken_down" | "resale_undone" | "updated";
             /** @description The ticket after the event. */
             ticket: components["schemas"]["Ticket"];
         };
@@ -3099,7 +3649,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            event: "placed" | "payment_started" | "payment_declined" | "paid" | "cancelled" | "refund_due" | "refunded" | "refund_refused" | "settled_by_operator" | "intent_changed" | "refund_changed" | "dispute_changed" | "transfer_reversed" | "ticket_returned" | "recheck_scheduled" | "ticket_resold" | "show_cancelled" | "deadline_moved" | "show_changed";
+            event: "placed" | "payment_started" | "payment_declined" | "paid" | "cancelled" | "refund_due" | "refunded" | "refund_refused" | "settled_by_operator" | "intent_changed" | "refund_changed" | "dispute_changed" | "transfer_reversed" | "ticket_returned" | "recheck_scheduled" | "ticket_resold" | "show_cancelled" | "deadline_moved" | "show_changed" | "resale_undone" | "books_changed" | "payment_adopted";
             /** @description The new status of the refund or dispute. */
             status?: string;
             /** @description payment_declined: the gateway's words; cancelled: by_buyer, by_seller, by_operator, expired, payment_unclear or show_cancelled. */
@@ -3249,7 +3799,7 @@ export interface components {
             token?: string;
         };
         /** @description Delivered at least once, for each record in the order of its versions. */
-        Event: components["schemas"]["TicketCreatedEvent"] | components["schemas"]["TicketUpdatedEvent"] | components["schemas"]["OrderCreatedEvent"] | components["schemas"]["OrderCancelledEvent"] | components["schemas"]["ExpirationCompleteEvent"] | components["schemas"]["PaymentCreatedEvent"];
+        Event: components["schemas"]["TicketCreatedEvent"] | components["schemas"]["TicketUpdatedEvent"] | components["schemas"]["OrderCreatedEvent"] | components["schemas"]["OrderCancelledEvent"] | components["schemas"]["ExpirationCompleteEvent"] | components["schemas"]["PaymentCreatedEvent"] | components["schemas"]["RefundUpdatedEvent"] | components["schemas"]["DisputeUpdatedEvent"] | components["schemas"]["PayoutUpdatedEvent"];
         /**
          * Format: int64
          * @description Cursor of the feed; grows, with gaps.
@@ -3319,6 +3869,14 @@ export interface components {
                     id: components["schemas"]["Id"];
                     price: components["schemas"]["Price"];
                 };
+                /** @description With `api.strict = false`, only an order for a show has this field and `lines`. */
+                total?: number;
+                /** @description All its tickets. `ticket` is the first. */
+                lines?: {
+                    ticketId: components["schemas"]["Id"];
+                    price: components["schemas"]["Price"];
+                }[];
+                showId?: components["schemas"]["Id"];
             };
         };
         OrderCancelledEvent: {
@@ -3363,6 +3921,75 @@ export interface components {
                 orderId: components["schemas"]["Id"];
                 /** @description The gateway's name for the charge. */
                 stripeId: string;
+            };
+        };
+        /** @description A refund changed what the buyer is owed or has been sent. */
+        RefundUpdatedEvent: {
+            seq: components["schemas"]["EventSeq"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            subject: "refund:updated";
+            data: {
+                /** @description The same in every event of this refund. All zeros if the operator paid it in another way. */
+                id: string;
+                orderId: components["schemas"]["Id"];
+                paymentId: components["schemas"]["Id"];
+                /**
+                 * @description A change that posts nothing is not published, so statuses may be skipped.
+                 * @enum {string}
+                 */
+                status: "requested" | "pending" | "succeeded" | "failed";
+                amount: number;
+                ticketIds: components["schemas"]["Id"][];
+                /** @enum {string} */
+                source: "seller" | "operator" | "holder" | "gateway" | "automatic";
+                /** @description No real money moved. */
+                test: boolean;
+            };
+        };
+        /** @description A dispute was opened or decided. */
+        DisputeUpdatedEvent: {
+            seq: components["schemas"]["EventSeq"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            subject: "dispute:updated";
+            data: {
+                /** @description The gateway's ID. */
+                id: string;
+                orderId: components["schemas"]["Id"];
+                paymentId: components["schemas"]["Id"];
+                /** @enum {string} */
+                status: "inquiry" | "open" | "won" | "lost";
+                amount: number;
+                reason: string;
+                /** Format: date-time */
+                answerBy?: string;
+                /** @description No real money moved. Absent if this event moved no money at all. */
+                test?: boolean;
+            };
+        };
+        /** @description The shop made a transfer to a payee, or reversed a part of one. */
+        PayoutUpdatedEvent: {
+            seq: components["schemas"]["EventSeq"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            subject: "payout:updated";
+            data: {
+                /** @description The gateway's ID of the transfer. */
+                id: string;
+                /** @description The payee. */
+                userId: string;
+                amount: number;
+                /** @description In total. */
+                reversed: number;
+                /** @description No real money moved. */
+                test: boolean;
             };
         };
         Config: {
@@ -3695,6 +4322,25 @@ export interface components {
                  *           "message": "The lease has ended",
                  *           "field": "leases[0]",
                  *           "code": "lease_ended"
+                 *         }
+                 *       ]
+                 *     }
+                 */
+                "application/json": components["schemas"]["Errors"];
+            };
+        };
+        /** @description A backup was restored, and no money moves until a reconciliation has finished. */
+        AwaitsReconciliation: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                /**
+                 * @example {
+                 *       "errors": [
+                 *         {
+                 *           "message": "No money moves until the restored shop is reconciled",
+                 *           "code": "awaits_reconciliation"
                  *         }
                  *       ]
                  *     }
@@ -5685,6 +6331,8 @@ export interface operations {
                     ticketIds?: components["schemas"]["Id"][];
                     /** @description Put the tickets back on sale instead of voiding them. The default is true only for a show. */
                     relist?: boolean;
+                    /** @description Refunds this amount instead of tickets. It cannot be combined with `ticketIds` or `relist: true`. */
+                    amount?: number;
                 };
             };
         };
@@ -5702,7 +6350,64 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["Unconfirmed"];
             404: components["responses"]["NotFound"];
-            /** @description `ticket_used` or `resale_in_progress`. */
+            /** @description `ticket_used`, `resale_in_progress`, `refund_in_progress` or `awaits_reconciliation`. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Errors"];
+                };
+            };
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    voidTickets: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "reason": "Bought against the terms of sale"
+                 *     }
+                 */
+                "application/json": {
+                    /** @description By default every ticket of the order. */
+                    ticketIds?: components["schemas"]["Id"][];
+                    /** @description It is kept permanently, so e-mail addresses are removed from it. */
+                    reason: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The sale. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            /** @description `resale_in_progress`. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -7028,7 +7733,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description One line for each ticket. */
+            /** @description One line for each hold or sale. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -7131,6 +7836,83 @@ export interface operations {
                 };
             };
             401: components["responses"]["NotAuthorized"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getSellerBalance: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Real and test money are added up separately. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SellerBalance"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getSellerStatements: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Real and test money are listed separately. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Statements"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    createDashboardLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A single-use link. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** Format: uri */
+                        url: string;
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -8089,6 +8871,302 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             404: components["responses"]["NotFound"];
             422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getLedger: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The ledger. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ledger"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listDebts: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Debt"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            410: components["responses"]["Gone"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listDisputes: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpenDispute"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            410: components["responses"]["Gone"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listHeldProceeds: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HeldProceeds"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            410: components["responses"]["Gone"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listLedgerEntries: {
+        parameters: {
+            query?: {
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page may be empty though another one follows. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LedgerEntry"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            410: components["responses"]["Gone"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getAccountStatements: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Real and test money are listed separately. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Statements"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    instructOrder: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "instruction": "release",
+                 *       "reason": "The promoter has given a guarantee"
+                 *     }
+                 */
+                "application/json": components["schemas"]["Instruction"];
+            };
+        };
+        responses: {
+            /** @description The sale after the instruction. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sale"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["AwaitsReconciliation"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    instructShow: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "instruction": "release",
+                 *       "reason": "The promoter has given a guarantee"
+                 *     }
+                 */
+                "application/json": components["schemas"]["Instruction"];
+            };
+        };
+        responses: {
+            /** @description All orders have the instruction. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The number of orders that this request changed. */
+                        changed: number;
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["AwaitsReconciliation"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    runPayouts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The run has finished. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            409: components["responses"]["AwaitsReconciliation"];
+            429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };

@@ -10,8 +10,19 @@ export const saleTexts = {
     won: 'Dispute closed, payment stands',
     lost: 'Dispute closed, payment charged back',
   },
+  answerBy: (time: string): string => `The shop’s evidence is due by ${time}.`,
+  notCovered: 'The seller’s money did not cover it, so nothing was sent.',
   owed: (amount: string): string => `${amount} is still owed to the buyer`,
-  owedBody: 'The seller or the operator can send the refund again.',
+  owedToYou: (amount: string): string => `${amount} is still owed to you`,
+  owedBecause: {
+    underWay: 'The refund is under way, and has not been sent yet.',
+    awaitsCover: 'It is sent as soon as the seller’s money covers it, or when the operator pays it.',
+    unsent: 'It could not be sent yet. The debt is recorded, and the operator can see it.',
+  },
+  voided: 'Voided without a refund: ',
+  reason: 'Reason: ',
+  undone: { title: 'The resale was undone', body: 'Its payment went back, so the ticket returns to the reseller with a new code, unless it was used.' },
+  cameBack: { title: 'Your resale was undone', body: 'Its buyer’s payment went back, so you are not paid for it. The ticket has come back with a new code.' },
 
   challenge: {
     title: 'Confirm this payment with your bank',

@@ -21,10 +21,13 @@ enum class AuditAction : std::uint8_t {
   unblock,
   take_down,
   cancel_show,
-  take_down_show,  // this and the next need cluster version 13
+  take_down_show,  // this and the rest need cluster version 13
   end_hold,
+  pay_debt,
+  release_payout,
+  accept_opening,
 };
-constexpr AuditAction last_of(AuditAction) { return AuditAction::end_hold; }
+constexpr AuditAction last_of(AuditAction) { return AuditAction::accept_opening; }
 
 struct AuditEntry {
   using Key = AuditId;

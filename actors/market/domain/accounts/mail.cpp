@@ -21,7 +21,12 @@ std::string_view name_of(MailKind kind) {
                                 "show_changed",
                                 "hold_ended",
                                 "ticket_voided",
-                                "resale_ended"};
+                                "resale_ended",
+                                "resale_undone",
+                                "dispute_opened",
+                                "dispute_lost",
+                                "payment_returned",
+                                "voided"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }

@@ -33,12 +33,17 @@ enum class MailKind : std::uint8_t {
   transfer_received,   // with the PDF: ticket id, title
   transfer_sent,       // ticket id, title
   // The rest need cluster version 13.
-  show_changed,   // to a holder, with the PDF: order id, title
-  hold_ended,     // to the buyer: order id, title, quantity, by_operator
-  ticket_voided,  // to a holder who got it by transfer: ticket id, title
-  resale_ended,   // to the reseller: ticket id, title
+  show_changed,      // to a holder, with the PDF: order id, title
+  hold_ended,        // to the buyer: order id, title, quantity, by_operator
+  ticket_voided,     // to a holder who got it by transfer: ticket id, title
+  resale_ended,      // to the reseller: ticket id, title
+  resale_undone,     // to the reseller, with the PDF: ticket id, title
+  dispute_opened,    // to the payee: order id, title, amount, answer_by
+  dispute_lost,      // to the payee: order id, title, amount
+  payment_returned,  // to the buyer of an order that a restore has lost: title, amount
+  voided,            // to the buyer, without a refund: order id, title, quantity
 };
-constexpr MailKind last_of(MailKind) { return MailKind::resale_ended; }
+constexpr MailKind last_of(MailKind) { return MailKind::voided; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
@@ -53,7 +58,7 @@ constexpr MailKind last_of(MailKind) { return MailKind::resale_ended; }
   return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
          kind == MailKind::refund || kind == MailKind::show_cancelled ||
          kind == MailKind::waiting_list_offer || kind == MailKind::show_changed ||
-         kind == MailKind::ticket_voided;
+         kind == MailKind::ticket_voided || kind >= MailKind::resale_undone;
 }
 
 struct MailRequest {
@@ -65,6 +70,7 @@ struct MailRequest {
   std::uint64_t quantity = 1;
   TimeMs until = 0;                       // when its link or offer expires; 0: never
   AddedField<bool, 13> by_operator = {};  // true or empty
+  AddedField<TimeMs, 13> answer_by = {};
   bool operator==(const MailRequest&) const = default;
 };
 

@@ -10,9 +10,10 @@
 namespace usher {
 
 // Every subject that there is.
-inline constexpr std::array<std::string_view, 6> all_subjects = {
+inline constexpr std::array<std::string_view, 9> all_subjects = {
     "ticket:created",  "ticket:updated",      "order:created",
-    "order:cancelled", "expiration:complete", "payment:created"};
+    "order:cancelled", "expiration:complete", "payment:created",
+    "refund:updated",  "dispute:updated",     "payout:updated"};
 
 // A pattern is a subject, all of one kind ("ticket:*"), or "*". Of two patterns: the one takes
 // everything that the other does.

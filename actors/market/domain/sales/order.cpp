@@ -7,6 +7,7 @@
 #include "actors/market/domain/permission.hpp"
 #include "actors/market/domain/sales/decline.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
+#include "actors/market/domain/sales/position.hpp"
 #include "base/invariant.hpp"
 
 namespace usher {
@@ -67,8 +68,9 @@ Order::Decision handle(const Order::State& order, const Order::StartPayment& sta
   }
   if (is_expired(order, now)) return reject(Rejection::order_expired);  // O2
   if (order.payments.size() >= Order::payments_max) return reject(Rejection::too_many_payments);
-  if (order.is_free()) return accept(paid_for_nothing(order.buyer, start.payment, now));
-  return accept({Order::PaymentStarted{order.buyer, start.payment, start.token, now, start.terms}});
+  if (order.is_free()) return accept(paid_for_nothing(order.buyer, start, now));
+  return accept({Order::PaymentStarted{order.buyer, start.payment, start.token, now, start.terms,
+                                       start.books}});
 }
 
 // ---- SettlePayment: by the status of the payment it names, because outcomes come late and twice
@@ -261,6 +263,11 @@ Order::Decision handle(const Order::State& order, const Order::CallOff&, TimeMs)
   return accept({Order::CalledOff{order.buyer}});
 }
 
+template <class Command>
+Order::Decision handle(const Order::State& order, const Command& command, TimeMs now) {
+  return decide_books(order, command, now);
+}
+
 // ---- gateway calls: they follow from the state
 
 using Effects = std::vector<Order::Effect>;
@@ -275,6 +282,14 @@ std::vector<Order::GatewayCall> writes_due(const Order::State& order, TimeMs now
   return calls;
 }
 
+// These come about again by themselves after a restore, when their keys may have expired.
+bool may_have_been_sent(const Order::State& before, const Order::GatewayCall& call) {
+  const Order::Payment* earlier = before.find_payment(call.payment.id);
+  return call.payment.books &&
+         ((earlier && earlier->find_refund(call.refund)) ||
+          call.payment.find_refund(call.refund)->origin == Refund::Origin::resale);
+}
+
 // The first try of each write that the events make due.
 void add_new_writes(const Order::State& before, const Order::State& after, TimeMs now,
                     Effects& out) {
@@ -284,13 +299,42 @@ void add_new_writes(const Order::State& before, const Order::State& after, TimeM
       return old.endpoint == call.endpoint && old.payment.id == call.payment.id &&
              old.refund == call.refund && old.amount == call.amount;
     });
-    if (is_new) out.emplace_back(std::move(call));
+    if (!is_new) continue;
+    if (call.endpoint == GatewayEndpoint::create_refund && may_have_been_sent(before, call))
+      call = gateway_call(GatewayEndpoint::list_refunds, after, call.payment);
+    out.emplace_back(std::move(call));
   }
+  for (const Order::Payment& payment : after.payments)
+    if (is_retry_due(after, payment, now))
+      out.emplace_back(gateway_call(GatewayEndpoint::list_refunds, after, payment));
+}
+
+// A reversal may be executed without an answer, and then cease to be due, as after an appeal.
+std::vector<Order::Event> doubt_dropped_reversals(const Order::State& before,
+                                                  const Order::State& after, TimeMs now) {
+  const auto reverses = [](const Order::State& order, const Order::Payment& payment) {
+    const auto calls = refund_writes(order, payment);
+    return !calls.empty() && calls.back().endpoint == GatewayEndpoint::reverse_transfer;
+  };
+  std::vector<Order::Event> events;
+  for (const Order::Payment& old : before.payments) {
+    if (!old.books || !old.has_charge() || old.terms.destination.empty()) continue;
+    const Order::Payment& payment = *after.find_payment(old.id);
+    if (payment.books->reverse_again_at || !reverses(before, old) || reverses(after, payment))
+      continue;
+    Books books = *payment.books;
+    books.reverse_again_at = now;
+    events.emplace_back(Order::BooksChanged{after.buyer, payment.id, std::move(books)});
+  }
+  return events;
 }
 
 // A write that moves money may have been executed, so its retry starts with a read.
 void add_retries(const Order::State& order, TimeMs now, Effects& out) {
   for (auto& call : writes_due(order, now)) {
+    if (call.endpoint == GatewayEndpoint::reverse_transfer && call.payment.books &&
+        now < call.payment.books->reverse_again_at.value_or(0))
+      continue;
     if (call.endpoint == GatewayEndpoint::confirm_intent)
       call.endpoint = GatewayEndpoint::retrieve_intent;
     if (call.endpoint == GatewayEndpoint::create_refund)
@@ -358,6 +402,9 @@ Order::Decision on_reminder(const Order::State& order, ReminderName name, TimeMs
       return give_back(order);
     case ReminderName::look_up:
       return look_up(order);
+    case ReminderName::clear:
+    case ReminderName::release:
+      return accept({}, {Order::AskClearing{order.clearer()}});
     default:
       return accept({});
   }
@@ -388,7 +435,8 @@ void set_off(const Order::State& order, const Order::Cancelled& e, Effects& out)
 }
 
 void set_off(const Order::State& order, const Order::RefundDue& e, Effects& out) {
-  if (order.find_payment(e.payment)->terms.uses_intent) return;
+  const Order::Payment* payment = order.find_payment(e.payment);  // null if it was just adopted
+  if (!payment || payment->terms.uses_intent) return;
   out.emplace_back(Order::GiveBack{e.payment, order.total(), e.charge});
 }
 
@@ -403,7 +451,7 @@ void set_off(const Order::State& order, const Order::OperatorSettled& e, Effects
 }
 
 void set_off(const Order::State&, const Order::TicketReturned& e, Effects& out) {
-  out.emplace_back(outcome_of_return(e.returned));
+  if (!e.returned.to_reseller) out.emplace_back(outcome_of_return(e.returned));
 }
 
 void set_off(const Order::State&, const Order::Placed&, Effects&) {}
@@ -419,6 +467,8 @@ void set_off(const Order::State&, const Order::TicketResold&, Effects&) {}
 void set_off(const Order::State&, const Order::CalledOff&, Effects&) {}
 void set_off(const Order::State&, const Order::DeadlineMoved&, Effects&) {}
 void set_off(const Order::State&, const Order::ShowChanged&, Effects&) {}
+void set_off(const Order::State&, const Order::BooksChanged&, Effects&) {}
+void set_off(const Order::State&, const Order::PaymentAdopted&, Effects&) {}
 
 // ---- events
 
@@ -441,6 +491,20 @@ void apply(Order::State& order, const Order::Placed& e) {
 void apply(Order::State& order, const Order::PaymentStarted& e) {
   order.status = Status::awaiting_payment;
   order.payments.push_back({e.payment, PaymentStatus::started, e.token, {}, e.at, {}, e.terms});
+  order.payments.back().books = e.books;
+}
+
+void apply(Order::State& order, const Order::PaymentAdopted& e) {
+  Order::Payment adopted{e.payment, PaymentStatus::declined, {}, {}, e.at, {}, e.terms};
+  adopted.intent = {Intent::Phase::closed, e.intent};
+  adopted.books = e.books;
+  // A payment in flight stays the last one.
+  const bool is_in_flight = order.status == Status::awaiting_payment;
+  order.payments.insert(order.payments.end() - (is_in_flight ? 1 : 0), std::move(adopted));
+}
+
+void apply(Order::State& order, const Order::BooksChanged& e) {
+  payment_of(order, e.payment).books = e.books;
 }
 
 void apply(Order::State& order, const Order::PaymentDeclined& e) {
@@ -522,7 +586,13 @@ void replace_or_add(std::vector<Record>& records, const Record& record, IsSame i
 }
 
 void apply(Order::State& order, const Order::RefundChanged& e) {
-  replace_or_add(payment_of(order, e.payment).refunds, e.refund, [&](const Refund& old) {
+  auto& refunds = payment_of(order, e.payment).refunds;
+  // A debt may be refused any number of times, so only its latest refusal is kept.
+  if (e.refund.attempt.value_or(0) != 0)
+    std::erase_if(refunds, [&](const Refund& old) {
+      return old.is_refused() && old.attempt.value_or(0) != 0 && *old.attempt < *e.refund.attempt;
+    });
+  replace_or_add(refunds, e.refund, [&](const Refund& old) {
     if (e.refund.id != RefundId{}) return old.id == e.refund.id;
     return !old.reference.empty() && old.reference == e.refund.reference;
   });
@@ -538,14 +608,18 @@ void apply(Order::State& order, const Order::TransferReversed& e) {
 }
 
 void apply(Order::State& order, const Order::TicketReturned& e) {
-  order.returns.push_back(e.returned);
+  replace_or_add(order.returns, e.returned,
+                 [&](const TicketReturn& old) { return old.ticket == e.returned.ticket; });
 }
 
 void apply(Order::State& order, const Order::RecheckScheduled& e) {
   payment_of(order, e.payment).recheck_at = e.due;
 }
 
-void apply(Order::State& order, const Order::TicketResold& e) { order.resold.push_back(e.resale); }
+void apply(Order::State& order, const Order::TicketResold& e) {
+  replace_or_add(order.resold, e.resale,
+                 [&](const TicketResale& old) { return old.to == e.resale.to; });
+}
 
 void apply(Order::State& order, const Order::CalledOff&) { order.is_called_off = true; }
 
@@ -555,6 +629,28 @@ void apply(Order::State& order, const Order::ShowChanged& e) {
   if (!order.told || order.told->changed_at != e.changed_at)
     order.told = Order::ToldOfChange{e.changed_at, {}};
   order.told->holders.push_back(e.holder);
+}
+
+void post(Order::State& order, const Entry& entry) {
+  Order::Payment& payment = payment_of(order, entry.source.value().payment);
+  Balances balances{entry.postings};
+  if (payment.balances) balances.add(*payment.balances);
+  payment.balances = balances.postings();
+}
+
+// Applies the event, and gives it the entry that makes the balances follow (O9).
+template <class Event>
+void apply_and_post(Order::State& order, Event& event, TimeMs now) {
+  if constexpr (requires { event.entry; }) {
+    const std::int64_t tickets = tickets_sold(order);
+    apply(order, event);
+    const Order::Payment* payment = order.captured_payment();
+    if constexpr (requires { event.payment; }) payment = order.find_payment(event.payment);
+    event.entry = payment ? entry_for(order, *payment, tickets, now) : std::nullopt;
+    if (event.entry) post(order, *event.entry);
+  } else {
+    apply(order, event);
+  }
 }
 
 // When the payment wants the reminder, if it does.
@@ -623,18 +719,33 @@ Order::Decision Order::decide(const State* state, const Command& command, TimeMs
   if (!state) return reject(Rejection::not_found);
   auto decided = std::visit([&](const auto& c) { return handle(*state, c, now); }, command);
   if (!decided) return decided;
-  if (decided->events.empty()) {
+  const auto* observed = std::get_if<Observe>(&command);
+  const PaymentId* listed = observed && observed->endpoint == GatewayEndpoint::list_refunds
+                                ? &observed->payment
+                                : nullptr;
+  if (decided->events.empty() && !listed && !std::holds_alternative<Remind>(command)) {
     tell_seats_together(*state, decided->effects);
     return decided;
   }
   State after = *state;
-  const auto take = [&](const Event& event) {
+  const auto take = [&](Event& event) {
     std::visit([&](const auto& e) { set_off(*state, e, decided->effects); }, event);
-    std::visit([&](const auto& e) { apply(after, e); }, event);
+    std::visit([&](auto& e) { apply_and_post(after, e, now); }, event);
   };
-  for (const auto& event : decided->events) take(event);
-  for (auto& event : follow_call_off(after, now))
+  for (auto& event : decided->events) take(event);
+  if (!decided->events.empty())
+    for (auto& event : follow_call_off(after, now))
+      take(decided->events.emplace_back(std::move(event)));
+  const auto* request = std::get_if<RequestRefund>(&command);
+  const bool needs_clearing =
+      !decided->events.empty() && !(request && request->is_cleared) && changes_chain(*state, after);
+  for (auto& event : follow_books(after, needs_clearing, listed, now))
     take(decided->events.emplace_back(std::move(event)));
+  if (!observed || observed->endpoint != GatewayEndpoint::reverse_transfer)
+    for (auto& event : doubt_dropped_reversals(*state, after, now))
+      take(decided->events.emplace_back(std::move(event)));
+  if (after.awaits_clearing() && !state->awaits_clearing())
+    decided->effects.emplace_back(AskClearing{after.clearer()});
   add_new_writes(*state, after, now, decided->effects);
   tell_seats_together(after, decided->effects);
   return decided;
@@ -643,6 +754,7 @@ Order::Decision Order::decide(const State* state, const Command& command, TimeMs
 Order::State Order::evolve(const State* state, const Event& event) {
   State next = state ? *state : State{};
   std::visit([&](const auto& e) { apply(next, e); }, event);
+  if (const Entry* entry = entry_in(event)) post(next, *entry);
   return next;
 }
 
@@ -668,11 +780,14 @@ std::vector<Reminder> Order::reminders(const State& state) {
   for (const auto name :
        {ReminderName::refund, ReminderName::look_up, ReminderName::poll, ReminderName::recheck})
     if (const auto since = earliest(state, name)) wanted.push_back({name, *since});
+  if (const Payment* paid = state.captured_payment(); paid && paid->books && paid->books->clear_at)
+    wanted.push_back({ReminderName::clear, *paid->books->clear_at});
+  if (const auto due = state.release_at()) wanted.push_back({ReminderName::release, *due});
   return wanted;
 }
 
 Order::TellTicket Order::outcome_for_ticket(const State& state) {
-  if (const auto* returned = state.find_return(state.ticket.id))
+  if (const auto* returned = state.find_return(state.ticket.id); returned && !returned->to_reseller)
     return outcome_of_return(*returned);
   return {state.ticket.id, state.status == Status::complete, state.ended_at};
 }

@@ -17,6 +17,8 @@
 //   O7  A ticket is refunded at most once, and is taken back when the gateway accepts the refund
 //       (order_refunds.cpp). The order stays complete.
 //   O8  Once its show is cancelled, an order is cancelled or refunded as soon as O2 allows.
+//   O9  The postings of a payment with books add up to its position (position.hpp), and what it
+//       owes the buyer is tried until it is paid (order_books.cpp).
 // The order is born by its ticket: Ticket::Reserved and Placed are one atomic append.
 // An order for a show is placed by the allocator, in one append with the holds of all its tickets.
 #pragma once
@@ -32,6 +34,8 @@
 #include "actors/market/domain/money.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/market/domain/reminder_name.hpp"
+#include "actors/market/domain/sales/books.hpp"
+#include "actors/market/domain/sales/ledger.hpp"
 #include "actors/market/domain/sales/order_parts.hpp"
 #include "actors/market/domain/sales/payment.hpp"
 #include "actors/runtime/model/added_field.hpp"
@@ -85,8 +89,9 @@ struct Order {
   struct StartPayment {
     PaymentId payment;  // new for each attempt; a repeat of a known one meets its first outcome
     UserId payer;
-    std::string token;        // a card token or a payment method
-    PaymentTerms terms = {};  // set by OrderService::pay
+    std::string token;                 // a card token or a payment method
+    PaymentTerms terms = {};           // set by OrderService::pay
+    AddedField<Books, 13> books = {};  // likewise
     bool operator==(const StartPayment&) const = default;
   };
   struct Captured {
@@ -146,6 +151,10 @@ struct Order {
     std::vector<TicketId> tickets = {};  // empty: all that are not refunded yet
     bool relist = false;
     AddedField<bool, 13> by_holder = {};  // then it names its tickets, and all must be free
+    AddedField<Money, 13> amount = {};    // instead of tickets
+    AddedField<std::string, 13> void_reason = {};  // voids the tickets, and refunds nothing
+    // The allocator updates the tickets in the same transaction.
+    AddedField<bool, 13> is_cleared = {};
     bool operator==(const RequestRefund&) const = default;
   };
   // The charges API has no record of the payment. It may still complete it, so the payment is
@@ -186,11 +195,75 @@ struct Order {
     UserId holder;
     bool operator==(const TellOfChange&) const = default;
   };
-  using Command = std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, Cancel,
-                               Remind, LetGo, Observe, RequestRefund, ChargeNotFound, Place,
-                               NoteResale, CallOff, EndHold, LimitDeadline, TellOfChange>;
+  // Gives books to the payments that have none, and posts their opening balances.
+  struct OpenBooks {
+    static constexpr std::uint16_t since = 13;
+    UserId payee;
+    bool has_broken_chain = false;  // a resale of one of its tickets went wrong
+    bool operator==(const OpenBooks&) const = default;
+  };
+  // The next five come only from the allocator, with the tickets and their other orders locked.
+  struct NoteCover {
+    static constexpr std::uint16_t since = 13;
+    Cover cover;
+    bool operator==(const NoteCover&) const = default;
+  };
+  struct NoteStanding {
+    static constexpr std::uint16_t since = 13;
+    ResaleStanding standing;
+    bool operator==(const NoteStanding&) const = default;
+  };
+  struct UndoResale {
+    static constexpr std::uint16_t since = 13;
+    TicketId ticket;
+    bool operator==(const UndoResale&) const = default;
+  };
+  struct FollowShowEnd {
+    static constexpr std::uint16_t since = 13;
+    TimeMs ends_at = 0;
+    bool operator==(const FollowShowEnd&) const = default;
+  };
+  struct FinishClearing {  // also releases the proceeds if they are due
+    static constexpr std::uint16_t since = 13;
+    bool operator==(const FinishClearing&) const = default;
+  };
+  // Pays the payee's debt from the payee's payable balance.
+  struct Offset {
+    static constexpr std::uint16_t since = 13;
+    PaymentId payment;
+    Money credited;  // Books::credited before it, so that a repeat changes nothing
+    Money amount;
+    bool is_last = false;  // no more will come, so a seller's refund that still waits fails
+    bool operator==(const Offset&) const = default;
+  };
+  enum class Instruction : std::uint8_t {
+    pay = 1,      // try the refund now, from the shop's own money if need be
+    release = 2,  // release the proceeds now
+    accept = 3,   // end the review, and treat the order like any other
+  };
+  struct Instruct {  // by the operator
+    static constexpr std::uint16_t since = 13;
+    Instruction instruction = Instruction::pay;
+    bool operator==(const Instruct&) const = default;
+  };
+  // A successful intent that a restore has lost. It completes the order, or else is refunded.
+  struct AdoptPayment {
+    static constexpr std::uint16_t since = 13;
+    PaymentId payment;
+    PaymentTerms terms;
+    Books books;
+    std::string intent;
+    std::string charge;
+    bool operator==(const AdoptPayment&) const = default;
+  };
+  using Command =
+      std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, Cancel, Remind,
+                   LetGo, Observe, RequestRefund, ChargeNotFound, Place, NoteResale, CallOff,
+                   EndHold, LimitDeadline, TellOfChange, OpenBooks, NoteCover, NoteStanding,
+                   UndoResale, FollowShowEnd, FinishClearing, Offset, Instruct, AdoptPayment>;
 
   // ---- events: each names the buyer, so that the feed can be filtered by one record
+  // decide() sets each `entry`, if the payment has books and the event changes its position.
   struct Placed {
     Bought ticket;
     UserId buyer;
@@ -206,6 +279,7 @@ struct Order {
     std::string token;
     TimeMs at;
     PaymentTerms terms = {};
+    AddedField<Books, 13> books = {};
     bool operator==(const PaymentStarted&) const = default;
   };
   struct PaymentDeclined {
@@ -220,6 +294,7 @@ struct Order {
     PaymentId payment;
     std::string charge;
     TimeMs at;
+    AddedField<Entry, 13> entry = {};
     bool operator==(const Paid&) const = default;
   };
   struct Cancelled {
@@ -235,11 +310,13 @@ struct Order {
     PaymentId payment;
     std::string charge;
     TimeMs at;
+    AddedField<Entry, 13> entry = {};
     bool operator==(const RefundDue&) const = default;
   };
   struct Refunded {
     UserId buyer;
     PaymentId payment;
+    AddedField<Entry, 13> entry = {};
     bool operator==(const Refunded&) const = default;
   };
   // The gateway will never give this money back (a disputed charge, say): somebody has to.
@@ -248,6 +325,7 @@ struct Order {
     PaymentId payment;
     std::string reason;
     TimeMs at;
+    AddedField<Entry, 13> entry = {};
     bool operator==(const RefundRefused&) const = default;
   };
   // The operator's word. `captured` is followed by Paid, `refunded` by Refunded; `not_charged`
@@ -270,23 +348,27 @@ struct Order {
     UserId buyer;
     PaymentId payment;
     Refund refund;
+    AddedField<Entry, 13> entry = {};
     bool operator==(const RefundChanged&) const = default;
   };
   struct DisputeChanged {
     UserId buyer;
     PaymentId payment;
     Dispute dispute;
+    AddedField<Entry, 13> entry = {};
     bool operator==(const DisputeChanged&) const = default;
   };
   struct TransferReversed {
     UserId buyer;
     PaymentId payment;
     Money reversed;  // in total
+    AddedField<Entry, 13> entry = {};
     bool operator==(const TransferReversed&) const = default;
   };
   struct TicketReturned {
     UserId buyer;
     TicketReturn returned;
+    AddedField<Entry, 13> entry = {};
     bool operator==(const TicketReturned&) const = default;
   };
   struct RecheckScheduled {
@@ -298,10 +380,12 @@ struct Order {
   struct TicketResold {
     UserId buyer;
     TicketResale resale;
+    AddedField<Entry, 13> entry = {};
     bool operator==(const TicketResold&) const = default;
   };
   struct CalledOff {
     UserId buyer;
+    AddedField<Entry, 13> entry = {};
     bool operator==(const CalledOff&) const = default;
   };
   struct DeadlineMoved {
@@ -315,10 +399,27 @@ struct Order {
     UserId holder;  // who is told
     bool operator==(const ShowChanged&) const = default;
   };
-  using Event = std::variant<Placed, PaymentStarted, PaymentDeclined, Paid, Cancelled, RefundDue,
-                             Refunded, RefundRefused, OperatorSettled, IntentChanged, RefundChanged,
-                             DisputeChanged, TransferReversed, TicketReturned, RecheckScheduled,
-                             TicketResold, CalledOff, DeadlineMoved, ShowChanged>;
+  struct BooksChanged {
+    UserId buyer;
+    PaymentId payment;
+    Books books;
+    AddedField<Entry, 13> entry = {};
+    bool operator==(const BooksChanged&) const = default;
+  };
+  struct PaymentAdopted {  // Paid or RefundDue follows
+    UserId buyer;
+    PaymentId payment;
+    PaymentTerms terms;
+    Books books;
+    std::string intent;
+    TimeMs at = 0;
+    bool operator==(const PaymentAdopted&) const = default;
+  };
+  using Event =
+      std::variant<Placed, PaymentStarted, PaymentDeclined, Paid, Cancelled, RefundDue, Refunded,
+                   RefundRefused, OperatorSettled, IntentChanged, RefundChanged, DisputeChanged,
+                   TransferReversed, TicketReturned, RecheckScheduled, TicketResold, CalledOff,
+                   DeadlineMoved, ShowChanged, BooksChanged, PaymentAdopted>;
 
   // ---- state
   enum class PaymentStatus : std::uint8_t {
@@ -343,6 +444,8 @@ struct Order {
     std::vector<Dispute> disputes = {};
     Money reversed = {};    // of the seller's transfer, as last reported by reverse_transfer
     TimeMs recheck_at = 0;  // see ChargeNotFound
+    AddedField<Books, 13> books = {};
+    AddedField<std::vector<Posting>, 13> balances = {};  // the sum of its entries, once it has one
     bool operator==(const Payment&) const = default;
     // Also recognises sandbox charges that have no recorded terms.
     [[nodiscard]] PaymentMode mode() const;
@@ -350,6 +453,7 @@ struct Order {
     [[nodiscard]] bool is_challenged() const;
     [[nodiscard]] bool has_open_intent() const;
     [[nodiscard]] const Refund* find_refund(const RefundId& refund) const;
+    [[nodiscard]] bool has_dispute_in(Dispute::Status wanted) const;
     // Then `detail` is the gateway's name of it, which is nobody's words.
     [[nodiscard]] bool has_charge() const;
     // Whether it is one that the order's reminder of this name is about.
@@ -389,7 +493,11 @@ struct Order {
     [[nodiscard]] const Payment* challenged_payment() const;  // null unless a challenge is open
     [[nodiscard]] TimeMs hold_until() const;  // the deadline, extended during a challenge
     [[nodiscard]] const TicketReturn* find_return(const TicketId& id) const;
-    [[nodiscard]] const TicketResale* find_resale(const TicketId& id) const;
+    [[nodiscard]] const TicketResale* find_resale(const TicketId& id) const;  // unless undone
+    // The allocator that clears it. A standalone ticket has one under its own id.
+    [[nodiscard]] ShowId clearer() const { return show ? show->id : ShowId{ticket.id.bytes()}; }
+    [[nodiscard]] bool awaits_clearing() const;
+    [[nodiscard]] std::optional<TimeMs> release_at() const;  // while its proceeds are held
     [[nodiscard]] bool is_free() const { return (show || resale) && total() == Money{}; }
     // Who gets the money. Null for the first sale of a standalone ticket: ask the ticket.
     [[nodiscard]] const UserId* payee() const;
@@ -439,11 +547,18 @@ struct Order {
     Payment payment;
     Money amount;  // the order's total; the refund's amount; the total to have reversed
     std::string title = {};
-    RefundId refund = {};  // of create_refund
-    OrderId order = {};    // set by the host
+    RefundId refund = {};        // of create_refund
+    OrderId order = {};          // set by the host
+    RefundPurpose purpose = {};  // of create_refund
+    UserId buyer = {};           // of create_intent
     bool operator==(const GatewayCall&) const = default;
   };
-  using Effect = std::variant<ChargeCard, LookUp, GiveBack, TellTicket, GatewayCall, TellSeats>;
+  struct AskClearing {  // the allocator answers with FinishClearing
+    ShowId clearer;
+    bool operator==(const AskClearing&) const = default;
+  };
+  using Effect =
+      std::variant<ChargeCard, LookUp, GiveBack, TellTicket, GatewayCall, TellSeats, AskClearing>;
   using Decision = Decided<Event, Effect>;
 
   // `state` is null before the first event. Then all commands but Place get not_found.
@@ -458,7 +573,8 @@ struct Order {
   static std::vector<Reminder> reminders(const State& state);
   // What an order that has ended tells its ticket.
   static TellTicket outcome_for_ticket(const State& state);
-  static TellSeats outcome_for_seats(const State& state);  // of an order for a show
+  static TellSeats outcome_for_seats(const State& state);          // of an order for a show
+  [[nodiscard]] static const Entry* entry_in(const Event& event);  // null if it has none
 };
 
 }  // namespace usher

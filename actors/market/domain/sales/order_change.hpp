@@ -21,6 +21,7 @@ class OrderChange {
   [[nodiscard]] TimeMs now() const { return now_; }
   [[nodiscard]] bool has_events() const { return !accepted_.events.empty(); }
 
+  void turn_to(PaymentId payment) { payment_ = payment; }
   void record(Order::Event event) {
     order_ = Order::evolve(&order_, event);
     accepted_.events.push_back(std::move(event));
@@ -50,7 +51,11 @@ class OrderChange {
 [[nodiscard]] inline Order::GatewayCall gateway_call(GatewayEndpoint endpoint,
                                                      const Order::State& order,
                                                      const Order::Payment& payment) {
-  return {endpoint, payment, order.total(), order.ticket.title};
+  return {.endpoint = endpoint,
+          .payment = payment,
+          .amount = order.total(),
+          .title = order.ticket.title,
+          .buyer = order.buyer};
 }
 
 // ---- order_intents.cpp
@@ -63,6 +68,13 @@ void observe_charge(OrderChange& change, const GatewayReport& report);
 
 // ---- order_refunds.cpp
 
+// Of refunds and of disputes, per payment. Reconciliation reports any beyond it.
+inline constexpr std::size_t reported_records_max = 200;
+
+// Decides whether it reverses the gateway's transfer or waits for the payee's money.
+void record_refund(OrderChange& change, Refund refund);
+// Those whose money has gone back. `relists` applies to tickets that no refund names.
+void take_back_tickets(OrderChange& change, bool relists = false);
 [[nodiscard]] bool has_refund_in(const Order::Payment& payment, Refund::Status status);
 // The refunds to create and the transfer to reverse.
 [[nodiscard]] std::vector<Order::GatewayCall> refund_writes(const Order::State& order,
@@ -79,11 +91,38 @@ void observe_returns(OrderChange& change, const Order::Observe& observed);
 // Requests the refund of all that is left, once. Nothing while the order cannot be refunded.
 [[nodiscard]] std::vector<Order::Event> refund_called_off(const Order::State& order, TimeMs now);
 
+// ---- order_books.cpp
+
+// Whether the order's tickets, or their other sales, depend on the difference.
+[[nodiscard]] bool changes_chain(const Order::State& before, const Order::State& after);
+// A debt is tried again only once the gateway has listed the payment's refunds, because a restore
+// may have lost an attempt that succeeded.
+[[nodiscard]] bool is_retry_due(const Order::State& order, const Order::Payment& payment,
+                                TimeMs now);
+// O9: the events that the state calls for. `listed` is the payment whose refunds were just listed.
+[[nodiscard]] std::vector<Order::Event> follow_books(const Order::State& order, bool needs_clearing,
+                                                     const PaymentId* listed, TimeMs now);
+// Those that wait for the payee's money were never sent.
+void withdraw_waiting_refunds(OrderChange& change);
+// A seller cannot start a refund that the seller's money does not cover.
+void fail_uncovered_requests(OrderChange& change);
+void observe_refused_reversal(OrderChange& change);
+Order::Decision decide_books(const Order::State&, const Order::OpenBooks&, TimeMs);
+Order::Decision decide_books(const Order::State&, const Order::NoteCover&, TimeMs);
+Order::Decision decide_books(const Order::State&, const Order::NoteStanding&, TimeMs);
+Order::Decision decide_books(const Order::State&, const Order::UndoResale&, TimeMs);
+Order::Decision decide_books(const Order::State&, const Order::FollowShowEnd&, TimeMs);
+Order::Decision decide_books(const Order::State&, const Order::FinishClearing&, TimeMs);
+Order::Decision decide_books(const Order::State&, const Order::Offset&, TimeMs);
+Order::Decision decide_books(const Order::State&, const Order::Instruct&, TimeMs);
+Order::Decision decide_books(const Order::State&, const Order::AdoptPayment&, TimeMs);
+
 // ---- order_shows.cpp
 
 [[nodiscard]] Order::Decision place_order(const Order::Place& place, TimeMs now);
 [[nodiscard]] std::vector<Order::Event> paid_for_nothing(const UserId& buyer,
-                                                         const PaymentId& payment, TimeMs now);
+                                                         const Order::StartPayment& start,
+                                                         TimeMs now);
 // O8: the events that the state calls for.
 [[nodiscard]] std::vector<Order::Event> follow_call_off(const Order::State& order, TimeMs now);
 [[nodiscard]] Order::TellTicket outcome_of_return(const TicketReturn& returned);

@@ -48,6 +48,7 @@ struct TicketResale {
   Money price;
   bool by_payout = false;
   TimeMs at = 0;
+  AddedField<bool, 13> is_undone = {};  // true or empty: the ticket has come back
   bool operator==(const TicketResale&) const = default;
 };
 

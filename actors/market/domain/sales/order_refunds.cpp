@@ -2,12 +2,10 @@
 #include <algorithm>
 
 #include "actors/market/domain/sales/order_change.hpp"
+#include "actors/market/domain/sales/position.hpp"
 
 namespace usher {
 namespace {
-
-// Of refunds and of disputes, per payment. Reconciliation reports any beyond it.
-constexpr std::size_t reported_records_max = 200;
 
 template <class Record, class Which>
 std::int64_t sum_of(const std::vector<Record>& records, Which which) {
@@ -21,18 +19,7 @@ std::int64_t sum_in(const std::vector<Record>& records, typename Record::Status 
   return sum_of(records, [&](const Record& record) { return record.status == status; });
 }
 
-// amount * part / whole, rounded down, without overflow.
-std::int64_t share_of(std::int64_t amount, std::int64_t part, std::int64_t whole) {
-  return whole <= 0 ? 0 : static_cast<std::int64_t>(__int128_t{amount} * part / whole);
-}
-
-bool is_accepted(const Refund& refund) {
-  return refund.status == Refund::Status::pending || refund.status == Refund::Status::succeeded;
-}
-// The gateway created it, and the money came back to the shop.
-bool has_bounced(const Refund& refund) {
-  return refund.status == Refund::Status::failed && !refund.reference.empty();
-}
+bool is_accepted(const Refund& refund) { return refund.is_accepted(); }
 bool names_ticket(const std::vector<TicketId>& tickets, const TicketId& ticket) {
   return std::find(tickets.begin(), tickets.end(), ticket) != tickets.end();
 }
@@ -41,20 +28,19 @@ std::int64_t returned_of(const Order::Payment& payment) {
   return sum_of(payment.refunds, is_accepted) + sum_in(payment.disputes, Dispute::Status::lost);
 }
 
-// The part of the seller's transfer that is known to be reversed.
-std::int64_t reversed_of(const Order::Payment& payment) {
-  const std::int64_t by_refunds = sum_of(payment.refunds, [](const Refund& refund) {
-    return refund.reverses_transfer && !refund.reference.empty();
-  });
-  return std::max(by_refunds, payment.reversed.minor);
-}
-
-// The total to have reversed, if money went back without reversing the transfer itself.
-std::optional<Money> reversal_due(const Order::State& order, const Order::Payment& payment) {
-  if (payment.terms.destination.empty()) return std::nullopt;
-  const std::int64_t target = std::min(order.total().minor, returned_of(payment));
-  if (target <= reversed_of(payment)) return std::nullopt;
-  return Money{target};
+// A refund of Usher's that a restore has lost counts as the operator's.
+Refund unknown_refund(const OrderChange& change, const RefundReport& report) {
+  Refund refund{.origin = Refund::Origin::dashboard, .amount = report.amount, .at = change.now()};
+  if (!report.purpose || report.id == RefundId{} || change.payment().find_refund(report.id))
+    return refund;
+  refund.id = report.id;
+  refund.origin = Refund::Origin::shop_operator;
+  refund.relist = report.purpose->relist;
+  if (report.purpose->attempt != 0) refund.attempt = report.purpose->attempt;
+  const auto items = change.order().items();
+  for (const std::uint64_t line : report.purpose->lines)
+    if (line < items.size()) refund.tickets.push_back(items[line].ticket);
+  return refund;
 }
 
 void observe_refund(OrderChange& change, const RefundReport& report) {
@@ -63,12 +49,10 @@ void observe_refund(OrderChange& change, const RefundReport& report) {
     if (!refund.reference.empty()) return refund.reference == report.reference;
     return report.id != RefundId{} && refund.id == report.id;
   });
-  Refund refund{.origin = Refund::Origin::dashboard, .amount = report.amount, .at = change.now()};
-  if (known != refunds.end())
-    refund = *known;
-  else if (refunds.size() >= reported_records_max)
-    return;
+  if (known == refunds.end() && refunds.size() >= reported_records_max) return;
+  Refund refund = known == refunds.end() ? unknown_refund(change, report) : *known;
   if (!refund.reference.empty() && report.status <= refund.status) return;
+  refund.awaits_cover.reset();
   refund.reference = report.reference;
   refund.status = report.status;
   refund.failure = report.failure;
@@ -83,8 +67,10 @@ void observe_refusal(OrderChange& change, const RefundId& id, const RefusalRepor
   refund.status = Refund::Status::failed;
   refund.failure = refusal.reason;
   change.record<Order::RefundChanged>(std::move(refund));
-  // Nobody else repeats an automatic refund, and the reversal may be what was refused.
-  if (retry.origin == Refund::Origin::automatic && retry.reverses_transfer) {
+  // Without books nobody else repeats an automatic refund, and the reversal may be what was
+  // refused.
+  if (!change.payment().books && retry.origin == Refund::Origin::automatic &&
+      retry.reverses_transfer) {
     auto bytes = id.bytes();
     bytes.back() ^= 1U;
     retry.id = RefundId{bytes};
@@ -101,36 +87,16 @@ void observe_dispute(OrderChange& change, Dispute report) {
   const auto known = std::find_if(disputes.begin(), disputes.end(), [&](const Dispute& dispute) {
     return dispute.reference == report.reference;
   });
-  const bool is_news = known == disputes.end() ? disputes.size() < reported_records_max
-                                               : report.status > known->status;
+  // An inquiry that was closed can still become a dispute, but a late report of the gateway looks
+  // the same. Only the later deadline tells them apart.
+  const bool is_news = known == disputes.end()
+                           ? disputes.size() < reported_records_max
+                           : report.status > known->status ||
+                                 (known->status == Dispute::Status::won && known->answer_by &&
+                                  report.answer_by.value_or(0) > *known->answer_by);
+  if (known != disputes.end() && !report.answer_by) report.answer_by = known->answer_by;
   report.changed_at = change.now();
   if (is_news) change.record<Order::DisputeChanged>(std::move(report));
-}
-
-void take_back_tickets(OrderChange& change) {
-  const Order::Payment payment = change.payment();
-  // Money that went back outside the shop names no tickets.
-  const std::int64_t unnamed = sum_in(payment.disputes, Dispute::Status::lost) +
-                               sum_of(payment.refunds, [](const Refund& each) {
-                                 return is_accepted(each) && each.tickets.empty();
-                               });
-  const bool all_returned = unnamed > 0 && returned_of(payment) >= change.order().total().minor;
-  // Later than the sale and earlier returns, whatever the clock says: the time tells their
-  // reminders apart.
-  const auto& returns = change.order().returns;
-  TimeMs at =
-      std::max(change.now(), (returns.empty() ? change.order().ended_at : returns.back().at) + 1);
-  for (const LineItem& item : change.order().items()) {
-    const auto refund =
-        std::find_if(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& each) {
-          return is_accepted(each) && names_ticket(each.tickets, item.ticket);
-        });
-    const bool is_refunded = refund != payment.refunds.end();
-    if (change.order().find_resale(item.ticket)) continue;
-    if (change.order().find_return(item.ticket) || !(is_refunded || all_returned)) continue;
-    change.record(Order::Event{Order::TicketReturned{
-        change.order().buyer, {item.ticket, is_refunded && refund->relist, at++}}});
-  }
 }
 
 // Of a payment that bought nothing.
@@ -154,35 +120,149 @@ bool is_covered(const Order::Payment& payment, const TicketId& ticket) {
 }
 
 bool is_disputed(const Order::Payment& payment) {
-  return std::any_of(payment.disputes.begin(), payment.disputes.end(), [](const Dispute& each) {
-    return each.status == Dispute::Status::open || each.status == Dispute::Status::lost;
+  return payment.has_dispute_in(Dispute::Status::open) ||
+         payment.has_dispute_in(Dispute::Status::lost);
+}
+
+// Later than the sale and earlier returns, whatever the clock says: the time tells their reminders
+// apart.
+TimeMs next_return_time(const OrderChange& change) {
+  const Order::State& order = change.order();
+  return std::max(change.now(),
+                  (order.returns.empty() ? order.ended_at : order.returns.back().at) + 1);
+}
+
+RefundPurpose purpose_of(const Order::State& order, const Refund& refund) {
+  // If a restore loses a resale, its reseller is refunded in full and the ticket goes on sale.
+  const bool relists = refund.relist || refund.origin == Refund::Origin::resale;
+  RefundPurpose purpose{{}, relists, refund.attempt.value_or(0)};
+  const auto items = order.items();
+  for (std::size_t line = 0; line < items.size(); ++line)
+    if (refund.names(items[line].ticket)) purpose.lines.push_back(line);
+  return purpose;
+}
+
+// Reminders are stored and must follow from the state, so this rule of release 0.3.0 cannot change.
+bool was_unsettled(const Order::State& order, const Order::Payment& payment) {
+  const bool is_refunded = payment.status == Order::PaymentStatus::refunded;
+  if (has_refund_in(payment, Refund::Status::requested) && !is_refunded) return true;
+  const std::int64_t returned = returned_of(payment);
+  if (!payment.terms.destination.empty() &&
+      std::min(order.total().minor, returned) > reversed_of(payment).minor)
+    return true;
+  const bool is_gone = order.is_called_off || !order.resold.empty();
+  const std::int64_t failed = sum_of(payment.refunds, [is_gone](const Refund& refund) {
+    return refund.has_bounced() || (refund.is_refused() && is_gone);
   });
+  if (payment.status != Order::PaymentStatus::captured || failed == 0) return false;
+  std::int64_t taken_back = 0;
+  for (const LineItem& item : order.items()) {
+    const TicketResale* resale = order.find_resale(item.ticket);
+    if (order.is_called_off || order.find_return(item.ticket))
+      taken_back += item.price.minor;
+    else if (resale && !resale->by_payout)
+      taken_back += std::min(resale->price, item.price).minor;
+  }
+  return taken_back > returned;
 }
 
-std::int64_t refundable(const Order::State& order, const Order::Payment& payment) {
-  return std::max<std::int64_t>(0, order.total().minor - sum_of(payment.refunds, is_accepted) -
-                                       sum_in(payment.refunds, Refund::Status::requested));
+bool is_wanted(const Order::RequestRefund& request, const TicketId& ticket) {
+  return request.tickets.empty() || names_ticket(request.tickets, ticket);
 }
 
-// What a resale entitles the buyer to from this order's payment.
-std::int64_t resale_refund(const TicketResale* resale, const LineItem& item) {
-  return !resale || resale->by_payout ? 0 : std::min(resale->price, item.price).minor;
+Order::Decision void_tickets(OrderChange& change, const Order::RequestRefund& request) {
+  for (const LineItem& item : change.order().items()) {
+    const Order::State& order = change.order();
+    if (!is_wanted(request, item.ticket) || order.find_resale(item.ticket) ||
+        order.find_return(item.ticket) || is_covered(change.payment(), item.ticket))
+      continue;
+    const TicketReturn voided{
+        .ticket = item.ticket, .at = next_return_time(change), .void_reason = request.void_reason};
+    change.record(Order::Event{Order::TicketReturned{order.buyer, voided}});
+  }
+  return change.finish();
 }
+
+// Sets the refund's tickets and amount. It also pays what earlier refunds have left owed.
+// Returns the price of the tickets that it names.
+Money choose_tickets(const Order::State& order, const Order::Payment& payment,
+                     const Order::RequestRefund& request, Refund& refund) {
+  const Money debt = request.by_holder ? Money{} : unsent_debt(order, payment);
+  Money prices;
+  refund.amount = debt;
+  for (const LineItem& item : order.items()) {
+    const TicketReturn* returned = order.find_return(item.ticket);
+    const bool is_owed = is_promised(payment, item.ticket) || order.is_called_off ||
+                         (returned && !returned->void_reason);
+    const bool is_gone = order.find_resale(item.ticket) || (item.price == Money{} && returned) ||
+                         (is_owed && item.price != Money{} && debt == Money{});
+    if (!is_wanted(request, item.ticket) || is_covered(payment, item.ticket) || is_gone) continue;
+    refund.tickets.push_back(item.ticket);
+    prices.minor += item.price.minor;
+    if (!is_owed) refund.amount.minor += item.price.minor;
+  }
+  refund.amount = std::min(refund.amount, refundable(order, payment));
+  if (refund.tickets.empty() && payment.books) refund.attempt = 1;
+  return prices;
+}
+
+}  // namespace
 
 void record_refund(OrderChange& change, Refund refund) {
   const Order::Payment& payment = change.payment();
   const bool moves_money = refund.amount != Money{};
+  const Books books = payment.books.value_or(Books{});
+  const bool is_sellers = refund.origin == Refund::Origin::seller && !refund.attempt;
+  const bool is_advanced = books.is_advanced && !is_sellers;
   // After a bounce or a separate reversal, the seller's share may be with the shop already. A
   // refusal may mean that the seller's balance is short. The transfer is then reversed on its own.
   refund.reverses_transfer = moves_money && !payment.terms.destination.empty() &&
                              payment.reversed == Money{} &&
-                             !has_refund_in(payment, Refund::Status::failed);
+                             !has_refund_in(payment, Refund::Status::failed) && !is_advanced &&
+                             books.credited == Money{} && books.covers.empty() && !books.resale;
   if (!moves_money) refund.status = Refund::Status::succeeded;
+  if (moves_money && payment.books && !refund.reverses_transfer && !is_advanced &&
+      refund.origin != Refund::Origin::shop_operator) {
+    OrderChange trial{change.order(), payment.id, change.now()};
+    trial.record<Order::RefundChanged>(refund);
+    if (position_of(trial.order(), trial.payment())[LedgerAccount::receivable] > 0)
+      refund.awaits_cover = true;
+  }
   change.record<Order::RefundChanged>(std::move(refund));
+  if (books.needs_review) fail_uncovered_requests(change);  // nothing would cover it
   if (!moves_money) take_back_tickets(change);
 }
 
-}  // namespace
+void take_back_tickets(OrderChange& change, bool relists) {
+  const Order::Payment payment = change.payment();
+  // Money that went back outside the shop names no tickets.
+  const std::int64_t unnamed = sum_in(payment.disputes, Dispute::Status::lost) +
+                               sum_of(payment.refunds, [](const Refund& each) {
+                                 return is_accepted(each) && each.tickets.empty();
+                               });
+  const bool all_returned = unnamed > 0 && returned_of(payment) >= change.order().total().minor;
+  const auto& resale = change.order().resale;
+  const bool to_reseller =
+      payment.books && resale && resale->by_payout && !change.order().is_called_off;
+  for (const LineItem& item : change.order().items()) {
+    const auto refund =
+        std::find_if(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& each) {
+          // The gateway may report a refund as returned before it was seen accepted.
+          const bool counts = is_accepted(each) || (payment.books && each.has_bounced());
+          return counts && each.names(item.ticket);
+        });
+    const bool is_refunded = refund != payment.refunds.end();
+    if (change.order().find_resale(item.ticket)) continue;
+    // A resale that was voided is still undone once its money has gone back.
+    const TicketReturn* earlier = change.order().find_return(item.ticket);
+    if ((earlier && !(to_reseller && earlier->void_reason)) || !(is_refunded || all_returned))
+      continue;
+    TicketReturn returned{item.ticket, !to_reseller && (is_refunded ? refund->relist : relists),
+                          next_return_time(change)};
+    if (to_reseller) returned.to_reseller = true;
+    change.record(Order::Event{Order::TicketReturned{change.order().buyer, returned}});
+  }
+}
 
 bool has_refund_in(const Order::Payment& payment, Refund::Status status) {
   return std::any_of(payment.refunds.begin(), payment.refunds.end(),
@@ -193,12 +273,25 @@ std::vector<Order::GatewayCall> refund_writes(const Order::State& order,
                                               const Order::Payment& payment) {
   std::vector<Order::GatewayCall> calls;
   for (const Refund& refund : payment.refunds)
-    if (refund.status == Refund::Status::requested &&
+    if (refund.status == Refund::Status::requested && !refund.awaits_cover &&
         payment.status != Order::PaymentStatus::refunded)
-      calls.push_back(
-          {GatewayEndpoint::create_refund, payment, refund.amount, order.ticket.title, refund.id});
+      calls.push_back({GatewayEndpoint::create_refund,
+                       payment,
+                       refund.amount,
+                       order.ticket.title,
+                       refund.id,
+                       {},
+                       purpose_of(order, refund)});
   // A refund in flight may reverse a part too, so the missing amount is known only after it.
-  if (const auto target = reversal_due(order, payment); target && calls.empty())
+  std::optional<Money> target;
+  if (payment.books)
+    target = reversal_due(order, payment);
+  else if (const Money returned = std::min(order.total(), Money{returned_of(payment)});
+           !payment.terms.destination.empty() && returned > reversed_of(payment))
+    target = returned;
+  // This reverses nothing more, and reports how much an unanswered reversal took.
+  if (!target && payment.books && payment.books->reverse_again_at) target = reversed_of(payment);
+  if (target && calls.empty())
     calls.push_back({GatewayEndpoint::reverse_transfer, payment, *target, order.ticket.title});
   return calls;
 }
@@ -215,35 +308,31 @@ Order::Decision request_refund(const Order::State& order, const Order::RequestRe
                      [&](const LineItem& item) { return item.ticket == ticket; }))
       return reject(Rejection::ticket_not_in_order);
 
-  const auto& refunds = payment->refunds;
+  if (request.void_reason) return void_tickets(change, request);
+
   Refund refund{.id = request.refund, .relist = request.relist, .at = now};
   if (request.by_operator) refund.origin = Refund::Origin::shop_operator;
   if (request.by_holder) refund.origin = Refund::Origin::holder;
-  std::int64_t prices = 0;
-  std::int64_t stays_paid = 0;
-  for (const LineItem& item : items) {
-    const bool is_wanted = request.tickets.empty() || names_ticket(request.tickets, item.ticket);
-    const bool is_gone =
-        order.find_resale(item.ticket) || (item.price == Money{} && order.find_return(item.ticket));
-    if (is_covered(*payment, item.ticket)) continue;
-    if (!is_wanted && !is_gone && !order.find_return(item.ticket)) stays_paid += item.price.minor;
-    if (!is_wanted || is_gone) continue;
-    refund.tickets.push_back(item.ticket);
-    prices += item.price.minor;
+  if (request.amount) {
+    Money most{refundable(order, *payment).minor - unsent_debt(order, *payment).minor};
+    for (const LineItem& item : items)  // the resale has paid the buyer for it
+      if (const TicketResale* resale = order.find_resale(item.ticket);
+          resale && resale->by_payout && !request.by_operator)
+        most.minor -= item.price.minor;
+    if (request.by_holder) return reject(Rejection::not_owner);
+    if (*request.amount <= Money{} || *request.amount > most)
+      return reject(Rejection::refund_too_large);
+    refund.amount = *request.amount;
+  } else {
+    const Money prices = choose_tickets(order, *payment, request, refund);
+    if (request.by_holder && (prices != Money{} || request.tickets.empty()))
+      return reject(Rejection::not_owner);
+    const bool are_free = prices == Money{} && !refund.tickets.empty();
+    if (refund.amount == Money{} && !are_free && !payment->has_dispute_in(Dispute::Status::lost))
+      return change.finish();
   }
-  const std::int64_t in_flight = sum_in(refunds, Refund::Status::requested);
-  // Another ticket's refund may have repaid part of one that failed.
-  const std::int64_t most = refundable(order, *payment) -
-                            (has_refund_in(*payment, Refund::Status::failed) ? stays_paid : 0);
-  refund.amount.minor = std::min(std::max<std::int64_t>(most, 0),
-                                 std::max(prices, order.amounts().owed.minor - in_flight));
-  if (request.by_holder && (prices != 0 || request.tickets.empty()))
-    return reject(Rejection::not_owner);
-  if (request.by_holder) refund.amount = {};
-  const bool are_free = prices == 0 && !refund.tickets.empty();
-  if (refund.amount.minor <= 0 && !are_free) return change.finish();
   if (is_disputed(*payment)) return reject(Rejection::payment_disputed);
-  if (refunds.size() >= Order::refunds_max + items.size() - 1)
+  if (payment->refunds.size() >= Order::refunds_max + items.size() - 1)
     return reject(Rejection::too_many_refunds);
   record_refund(change, std::move(refund));
   return change.finish();
@@ -259,9 +348,13 @@ Order::Decision note_resale(const Order::State& order, const TicketResale& resal
   });
   if (item == items.end()) return reject(Rejection::ticket_not_in_order);
   OrderChange change{order, payment->id, now};
-  if (order.find_resale(resale.ticket)) return change.finish();
+  if (std::any_of(order.resold.begin(), order.resold.end(),
+                  [&](const TicketResale& known) { return known.to == resale.to; }))
+    return change.finish();
   change.record(Order::Event{Order::TicketResold{order.buyer, resale}});
-  const Money amount{std::min(resale_refund(&resale, *item), refundable(order, *payment))};
+  const Money amount = resale.by_payout
+                           ? Money{}
+                           : std::min({resale.price, item->price, refundable(order, *payment)});
   const bool is_repaid = is_covered(*payment, resale.ticket) || order.find_return(resale.ticket);
   if (amount != Money{} && !is_repaid)
     record_refund(change, {.id = RefundId{resale.to.bytes()},
@@ -279,7 +372,7 @@ std::vector<Order::Event> refund_called_off(const Order::State& order, TimeMs no
   bytes.back() ^= 2U;
   Refund refund{.id = RefundId{bytes},
                 .origin = Refund::Origin::show_cancelled,
-                .amount = {refundable(order, *payment)},
+                .amount = refundable(order, *payment),
                 .at = now};
   if (payment->find_refund(refund.id)) return {};
   for (const LineItem& item : order.items())
@@ -294,8 +387,9 @@ std::vector<Order::Event> refund_called_off(const Order::State& order, TimeMs no
 Order::Decision settle_owed_refund(const Order::State& order,
                                    const Order::OperatorSettled& verdict) {
   OrderChange change{order, verdict.payment, verdict.at};
+  withdraw_waiting_refunds(change);
   const auto& refunds = change.payment().refunds;
-  const Money owed = order.amounts().owed;
+  const Money owed = unsent_debt(change.order(), change.payment());
   if (owed == Money{} && !refunds.empty() && refunds.back().origin == Refund::Origin::manual)
     return change.finish();  // a retry
   if (owed == Money{} || has_refund_in(change.payment(), Refund::Status::requested))
@@ -314,8 +408,14 @@ void observe_returns(OrderChange& change, const Order::Observe& observed) {
   if (const auto* reversal = std::get_if<ReversalReport>(&report)) {
     if (reversal->reversed > change.payment().reversed)
       change.record<Order::TransferReversed>(reversal->reversed);
+    if (auto books = change.payment().books; books && books->reverse_again_at) {
+      books->reverse_again_at.reset();
+      change.record<Order::BooksChanged>(*books);
+    }
     return;
   }
+  if (observed.endpoint == GatewayEndpoint::reverse_transfer)
+    return observe_refused_reversal(change);
   if (const auto* listed = std::get_if<RefundsReport>(&report))
     for (const RefundReport& refund : listed->refunds) observe_refund(change, refund);
   if (const auto* listed = std::get_if<DisputesReport>(&report))
@@ -333,9 +433,9 @@ void observe_returns(OrderChange& change, const Order::Observe& observed) {
       if (call.endpoint == GatewayEndpoint::create_refund) change.call(std::move(call));
 }
 
-Money platform_fee(Money total, std::int64_t basis_points, std::int64_t step) {
-  const std::int64_t fee = share_of(total.minor, basis_points, 10'000);
-  return {fee - fee % step};
+bool Order::Payment::has_dispute_in(Dispute::Status wanted) const {
+  return std::any_of(disputes.begin(), disputes.end(),
+                     [wanted](const Dispute& each) { return each.status == wanted; });
 }
 
 const Refund* Order::Payment::find_refund(const RefundId& refund) const {
@@ -356,38 +456,13 @@ const TicketReturn* Order::State::find_return(const TicketId& id) const {
   return nullptr;
 }
 
-SaleAmounts Order::State::amounts() const {
-  const Payment* payment = captured_payment();
-  if (!payment) return {};
-  const std::int64_t gross = total().minor;
-  const std::int64_t refunded = sum_of(payment->refunds, is_accepted);
-  const std::int64_t lost = sum_in(payment->disputes, Dispute::Status::lost);
-  std::int64_t taken_back = 0;
-  // The buyer is owed the money of a failed refund if the ticket is gone all the same.
-  const std::int64_t failed = sum_of(payment->refunds, [this](const Refund& refund) {
-    return has_bounced(refund) ||
-           (refund.status == Refund::Status::failed && (is_called_off || !resold.empty()));
-  });
-  if (failed > 0)
-    for (const LineItem& item : items())
-      taken_back += is_called_off || find_return(item.ticket)
-                        ? item.price.minor
-                        : resale_refund(find_resale(item.ticket), item);
-  const std::int64_t owed = std::clamp<std::int64_t>(taken_back - refunded - lost, 0, failed);
-  // A reversal stays when its refund fails or its dispute is won on appeal.
-  const std::int64_t gone =
-      std::min(gross, std::max(refunded + lost + owed, reversed_of(*payment)));
-  const std::int64_t charged_fee = payment->terms.fee.minor;
-  const std::int64_t fee = charged_fee - share_of(charged_fee, gone, gross);
-  return {{gross}, {refunded}, {lost}, {owed}, {fee}, {gross - gone - fee}};
-}
-
 bool Order::State::is_unsettled(const Payment& payment, ReminderName kind) const {
   if (payment.is_in_doubt(kind)) return true;
-  if (kind != ReminderName::refund || (payment.refunds.empty() && payment.disputes.empty()))
-    return false;
-  return !refund_writes(*this, payment).empty() ||
-         (payment.status == PaymentStatus::captured && amounts().owed > Money{});
+  if (kind != ReminderName::refund) return false;
+  // A payment without books keeps the reminders that an earlier release gave it.
+  if (!payment.books) return was_unsettled(*this, payment);
+  return balances_of(*this, payment)[LedgerAccount::owed] != 0 ||
+         !refund_writes(*this, payment).empty();
 }
 
 }  // namespace usher

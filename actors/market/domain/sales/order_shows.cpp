@@ -13,13 +13,19 @@ std::string seat_text(const OrderedSeat& seat) {
 }
 
 std::vector<LineItem> Order::State::items() const {
-  if (!show) return {{ticket.id, ticket.title, ticket.price}};
+  const Payment* payment = captured_payment();
+  const Money fee = payment ? payment->terms.fee : Money{};
+  if (!show) return {{ticket.id, ticket.title, ticket.price, fee}};
+  std::vector<Money> prices;
+  prices.reserve(show->seats.size());
+  for (const OrderedSeat& seat : show->seats) prices.push_back(seat.price);
+  const std::vector<Money> commissions = spread(fee, prices);
   std::vector<LineItem> lines;
   lines.reserve(show->seats.size());
   for (const OrderedSeat& seat : show->seats) {
     const std::string where = seat_text(seat);
     lines.push_back({seat.ticket, where.empty() ? ticket.title : ticket.title + " (" + where + ")",
-                     seat.price});
+                     seat.price, commissions[lines.size()]});
   }
   return lines;
 }
@@ -33,7 +39,7 @@ Money Order::State::total() const {
 
 const TicketResale* Order::State::find_resale(const TicketId& id) const {
   for (const TicketResale& each : resold)
-    if (each.ticket == id) return &each;
+    if (each.ticket == id && !each.is_undone) return &each;
   return nullptr;
 }
 
@@ -51,20 +57,23 @@ Order::TellSeats Order::outcome_for_seats(const State& state) {
   for (const OrderedSeat& seat : state.show->seats)
     tell.tickets.push_back({seat.ticket, state.status == Status::complete, state.ended_at});
   for (const TicketReturn& returned : state.returns)
-    tell.tickets.push_back(outcome_of_return(returned));
+    if (!returned.to_reseller) tell.tickets.push_back(outcome_of_return(returned));
   return tell;
 }
 
 // Each is cleared by the ticket event with its time. A resold ticket records no more such events.
 void add_ticket_reminders(const Order::State& order, std::vector<Reminder>& out) {
   if (!order.show) {
-    if (order.resold.empty())
+    const TicketReturn* returned = order.find_return(order.ticket.id);
+    if (returned && returned->to_reseller) return;  // clearing tells the ticket
+    const bool is_told = returned && !order.find_resale(order.ticket.id);
+    if (order.resold.empty() || is_told)
       out.push_back({ReminderName::tell_ticket, Order::outcome_for_ticket(order).ended_at});
     return;
   }
   out.push_back({ReminderName::tell_ticket, order.ended_at});
   for (const TicketReturn& returned : order.returns)
-    if (!order.find_resale(returned.ticket))
+    if (!returned.to_reseller && !order.find_resale(returned.ticket))
       out.push_back({ReminderName::tell_ticket, returned.at});
 }
 
@@ -76,10 +85,10 @@ void tell_seats_together(const Order::State& order, std::vector<Order::Effect>& 
     effects.emplace_back(Order::outcome_for_seats(order));
 }
 
-std::vector<Order::Event> paid_for_nothing(const UserId& buyer, const PaymentId& payment,
+std::vector<Order::Event> paid_for_nothing(const UserId& buyer, const Order::StartPayment& start,
                                            TimeMs now) {
-  return {Order::PaymentStarted{buyer, payment, {}, now},
-          Order::Paid{buyer, payment, std::string{Order::no_charge}, now}};
+  return {Order::PaymentStarted{buyer, start.payment, {}, now, {}, start.books},
+          Order::Paid{buyer, start.payment, std::string{Order::no_charge}, now}};
 }
 
 Order::Decision place_order(const Order::Place& place, TimeMs now) {

@@ -2,8 +2,10 @@
 // gateway reports about them. All enums are persisted: never renumber.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -18,6 +20,7 @@ struct LineItem {
   TicketId ticket;
   std::string title;
   Money price;
+  Money commission = {};  // its part of the fee that was charged with the payment
   bool operator==(const LineItem&) const = default;
 };
 
@@ -29,8 +32,8 @@ struct PaymentTerms {
   PaymentMode mode = PaymentMode::unrecorded;
   bool uses_intent = false;      // otherwise the charges API
   DurationMs challenge_ms = 0;   // the least time that the buyer gets for a challenge
-  std::string destination = {};  // the seller's payout account; empty: the shop keeps the money
-  Money fee = {};                // the platform's part of the total, if there is a destination
+  std::string destination = {};  // the account that the gateway pays at once, if any
+  Money fee = {};                // the platform's part of the total, if sellers get payouts
   bool operator==(const PaymentTerms&) const = default;
 };
 
@@ -75,8 +78,26 @@ struct Refund {
   std::string reference = {};      // the gateway's id, once known
   std::string failure = {};        // why it failed
   TimeMs at = 0;
+  // Set if it pays what an earlier refund left owed, or a debt that nobody requested. Usher counts
+  // its own attempts from 1.
+  AddedField<std::uint64_t, 13> attempt = {};
+  // True or empty. It is not sent until the payee's money covers it.
+  AddedField<bool, 13> awaits_cover = {};
   bool operator==(const Refund&) const = default;
+
+  [[nodiscard]] bool is_accepted() const {
+    return status == Status::pending || status == Status::succeeded;
+  }
+  [[nodiscard]] bool is_refused() const { return status == Status::failed && reference.empty(); }
+  // The gateway created it, and the money came back to the shop.
+  [[nodiscard]] bool has_bounced() const { return status == Status::failed && !reference.empty(); }
+  [[nodiscard]] bool names(const TicketId& ticket) const {
+    return std::find(tickets.begin(), tickets.end(), ticket) != tickets.end();
+  }
 };
+
+// The reason of a seller's refund that the seller's money did not cover.
+inline constexpr std::string_view refund_not_covered = "not_covered";
 
 struct Dispute {
   // An inquiry takes no money and allows refunds. `won` is any end that leaves us the money.
@@ -86,6 +107,7 @@ struct Dispute {
   Money amount = {};
   std::string reason = {};
   TimeMs changed_at = 0;  // set by the order
+  AddedField<TimeMs, 13> answer_by = {};
   bool operator==(const Dispute&) const = default;
 };
 
@@ -94,6 +116,8 @@ struct TicketReturn {
   TicketId ticket;
   bool relisted = false;  // otherwise void
   TimeMs at = 0;
+  AddedField<bool, 13> to_reseller = {};         // true or empty: the resale is undone instead
+  AddedField<std::string, 13> void_reason = {};  // it was voided without a refund
   bool operator==(const TicketReturn&) const = default;
 };
 
@@ -132,12 +156,20 @@ struct IntentReport {
   std::string code = {};           // declined: see decline.hpp
   bool operator==(const IntentReport&) const = default;
 };
+// What Usher wrote into a refund's metadata, so that an order which lost it can record it again.
+struct RefundPurpose {
+  std::vector<std::uint64_t> lines = {};  // the positions of its tickets in the order
+  bool relist = false;
+  std::uint64_t attempt = 0;  // Refund::attempt, or 0
+  bool operator==(const RefundPurpose&) const = default;
+};
 struct RefundReport {
   std::string reference;
   RefundId id = {};  // from its metadata; all zero if it has none
   Refund::Status status = Refund::Status::pending;
   Money amount = {};
   std::string failure = {};
+  AddedField<RefundPurpose, 13> purpose = {};
   bool operator==(const RefundReport&) const = default;
 };
 struct RefundsReport {
@@ -152,7 +184,7 @@ struct ReversalReport {
   Money reversed;  // of the transfer, in total
   bool operator==(const ReversalReport&) const = default;
 };
-// A definite refusal of create_intent, confirm_intent or create_refund: no money moved.
+// A definite refusal of a call that writes: no money moved.
 struct RefusalReport {
   std::string reason;
   std::string code = {};  // of a payment: see decline.hpp
@@ -164,11 +196,11 @@ using GatewayReport =
 // The money of one sale, or of several added up.
 struct SaleAmounts {
   Money gross = {};
-  Money refunded = {};      // pending and succeeded refunds
+  Money refunded = {};      // refunds that were sent
   Money charged_back = {};  // lost disputes
-  Money owed = {};          // to the buyer, after a refund failed and the ticket was taken back
+  Money owed = {};          // to the buyer: refunds that are not sent yet
   Money fee = {};           // the platform's, less the part that was returned
-  Money net = {};           // the seller's: gross less all of the above
+  Money net = {};           // the payee's; a resale's proceeds may have covered an earlier sale
   bool operator==(const SaleAmounts&) const = default;
 };
 

@@ -98,7 +98,9 @@ void apply(Ticket::State& ticket, const Ticket::Reserved& e) {
 void apply(Ticket::State& ticket, const Ticket::Released& e) {
   ticket.hold.reset();
   ticket.listing.price = e.listing.price;
-  if (!ticket.resale) ticket.face_value.reset();
+  if (ticket.resale) return;
+  ticket.face_value.reset();
+  ticket.restriction.reset();
 }
 
 void apply(Ticket::State& ticket, const Ticket::Sold& e) {

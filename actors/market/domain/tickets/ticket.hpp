@@ -6,6 +6,8 @@
 //   T4  At most one code is valid, and one event replaces it (ticket_entry.cpp).
 //   T5  Only the valid code admits, and only once unless the scan is undone.
 //   T6  An admitted ticket never changes hands. Nobody is admitted while a resale is being paid.
+//   T7  During a refund the ticket neither admits nor changes hands. During a dispute it is not
+//   resold.
 // The deadline of a hold is the order's business: the ticket stays held until its order says how
 // it ended. So a hold may end late by a bounded delay, and never early (a charge may be in flight).
 #pragma once
@@ -75,6 +77,8 @@ struct Ticket {
     std::string device = {};
     bool operator==(const Scan&) const = default;
   };
+
+  enum class Restriction : std::uint8_t { refund = 1, dispute = 2 };  // T7; persisted
 
   // ---- commands
   struct Create {
@@ -202,10 +206,23 @@ struct Ticket {
     bool is_taken_down = false;
     bool operator==(const FollowShow&) const = default;
   };
-  using Command =
-      std::variant<Create, Edit, Reserve, Release, Sell, Relist, Void, CallOff, HoldSeat, CheckIn,
-                   UndoCheckIn, Reissue, OfferResale, EndResale, CapResale, Withdraw, TakeDown,
-                   Remind, ReserveResale, WithdrawResale, Suspend, FollowShow>;
+  // These two come only from the allocator, with the ticket's orders locked.
+  struct Restrict {
+    static constexpr std::uint16_t since = 13;
+    std::optional<Restriction> restriction;
+    bool operator==(const Restrict&) const = default;
+  };
+  struct UndoResale {  // of the last one, whose order is no longer paid
+    static constexpr std::uint16_t since = 13;
+    UserId reseller;
+    bool is_transferred = false;  // the reseller is not the buyer of the earlier sale
+    std::optional<Restriction> restriction = {};  // of the earlier sale
+    bool operator==(const UndoResale&) const = default;
+  };
+  using Command = std::variant<Create, Edit, Reserve, Release, Sell, Relist, Void, CallOff,
+                               HoldSeat, CheckIn, UndoCheckIn, Reissue, OfferResale, EndResale,
+                               CapResale, Withdraw, TakeDown, Remind, ReserveResale, WithdrawResale,
+                               Suspend, FollowShow, Restrict, UndoResale>;
 
   // ---- events
   struct Created {
@@ -323,10 +340,24 @@ struct Ticket {
   struct ShowTakenDown {
     bool operator==(const ShowTakenDown&) const = default;
   };
+  struct Restricted {
+    std::optional<Restriction> restriction;
+    bool is_on_resale = false;
+    bool operator==(const Restricted&) const = default;
+  };
+  struct ResaleUndone {  // the earlier sale counts again, with a new code
+    OrderId order;       // of that sale
+    UserId holder;
+    CodeId code;
+    bool is_transferred = false;
+    std::optional<Restriction> restriction = {};
+    bool operator==(const ResaleUndone&) const = default;
+  };
   // Persisted by position: append only. Those from Retitled on need cluster version 13.
-  using Change = std::variant<Voided, Admitted, AdmissionUndone, Reissued, ResaleOffered,
-                              ResaleEnded, ResaleCapped, Withdrawn, TakenDown, CalledOff, Retitled,
-                              Suspended, ResaleDeadlineMoved, ResaleClosing, ShowTakenDown>;
+  using Change =
+      std::variant<Voided, Admitted, AdmissionUndone, Reissued, ResaleOffered, ResaleEnded,
+                   ResaleCapped, Withdrawn, TakenDown, CalledOff, Retitled, Suspended,
+                   ResaleDeadlineMoved, ResaleClosing, ShowTakenDown, Restricted, ResaleUndone>;
   // The public sees only `listing` and `order`, which are those after the change.
   struct Amended {
     Listing listing;
@@ -387,10 +418,11 @@ struct Ticket {
     // Off sale for now: its seller is blocked, or it is on resale and its show's sale is stopped.
     AddedField<bool, 13> is_suspended = {};
     AddedField<bool, 13> is_show_taken_down = {};  // then it is also taken_down
+    AddedField<Restriction, 13> restriction = {};  // of the present sale
     bool operator==(const State&) const = default;
     // In the public list, and open to Reserve.
     [[nodiscard]] bool is_for_sale() const {
-      return !hold && !withdrawn && !is_suspended && (resale || !listing.show);
+      return !hold && !withdrawn && !is_suspended && !restriction && (resale || !listing.show);
     }
     // Still the seller's to sell. A show's ticket is then open to HoldSeat.
     [[nodiscard]] bool is_unsold() const { return !hold && !resale && !withdrawn; }
@@ -426,5 +458,6 @@ struct Ticket {
   // How a recorded event breaks T4 to T6; empty if it does not. Independent of decide().
   static std::string_view violation(const State& before, const Event& event);
 };
+constexpr Ticket::Restriction last_of(Ticket::Restriction) { return Ticket::Restriction::dispute; }
 
 }  // namespace usher

@@ -17,12 +17,17 @@ void forget_resale(Ticket::State& ticket) {
   if (ticket.listing.show) ticket.is_suspended.reset();
 }
 
+bool is_being_refunded(const Ticket::State& ticket) {
+  return ticket.restriction.as_optional() == Ticket::Restriction::refund;
+}
+
 std::optional<Rejection> why_not_passed_on(const Ticket::State& ticket,
                                            const Ticket::Claimant& by) {
   if (!ticket.belongs_to(by)) return Rejection::not_owner;
   if (!ticket.valid_code()) return Rejection::ticket_void;
   if (ticket.admission) return Rejection::ticket_used;
   if (ticket.is_being_resold()) return Rejection::resale_in_progress;
+  if (is_being_refunded(ticket)) return Rejection::refund_in_progress;
   return std::nullopt;
 }
 
@@ -102,6 +107,12 @@ struct ApplyChange {
     (*this)(Ticket::TakenDown{});
     ticket.is_show_taken_down = true;
   }
+  void operator()(const Ticket::Restricted& e) const { ticket.restriction = e.restriction; }
+  void operator()(const Ticket::ResaleUndone& e) const {
+    if (!ticket.resales.empty()) ticket.resales.pop_back();
+    ticket.hold = Ticket::Hold{e.order, 0, /*sold=*/true, e.holder, e.code, 0, e.is_transferred};
+    ticket.restriction = e.restriction;
+  }
 };
 
 bool is_above_cap(const Ticket::State& ticket) {
@@ -120,6 +131,7 @@ void complete_resale(Ticket::State& ticket, const Ticket::Sold& sold) {
       ticket.resales.empty() ? sold.at : std::max(sold.at, ticket.resales.back().at + 1);
   ticket.resales.push_back(
       {resale.sale.order, sold.order, resale.paid, sold.listing.price, resale.by_payout, at});
+  ticket.restriction.reset();
   forget_resale(ticket);
 }
 
@@ -180,6 +192,7 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::CheckIn& chec
   if (ticket.valid_code() != check_in.code) return reject(Rejection::code_replaced);
   if (ticket.admission) return unchanged();
   if (ticket.is_being_resold()) return reject(Rejection::resale_in_progress);
+  if (is_being_refunded(ticket)) return reject(Rejection::refund_in_progress);
   Steps steps{ticket};
   return steps.end_open_resale().amend(Ticket::Admitted{check_in.code, check_in.scan}).finish();
 }
@@ -207,6 +220,7 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::OfferResale& 
   if (ticket.withdrawn || (ticket.is_suspended && !ticket.listing.show) ||
       (offer.until != 0 && now >= offer.until))
     return reject(Rejection::ticket_withdrawn);
+  if (ticket.restriction) return reject(Rejection::payment_disputed);
   if (ticket.resales.size() >= Ticket::resales_max) return reject(Rejection::too_many_reissues);
   const auto limit = ticket.resale_limit(offer.by_payout, offer.cap_percent);
   if (limit && offer.price > *limit) return reject(Rejection::resale_price_too_high);
@@ -264,7 +278,7 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::ReserveResale
                         TimeMs now) {
   if (ticket.hold && ticket.hold->order == reserve.order) return unchanged();  // a retry
   if (ticket.hold) return reject(Rejection::ticket_reserved);                  // T1
-  if (!ticket.resale || ticket.withdrawn || has_lapsed_offer(ticket, now))
+  if (!ticket.resale || ticket.withdrawn || ticket.restriction || has_lapsed_offer(ticket, now))
     return reject(Rejection::ticket_withdrawn);
   const Ticket::Resale& resale = *ticket.resale;
   Ticket::ResaleReserved reserved{
@@ -306,6 +320,27 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::FollowShow& s
   if (ticket.is_suspended.has_value() != show.is_stopped)
     steps.amend(Ticket::Suspended{show.is_stopped});
   return steps.finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Restrict& wanted, TimeMs) {
+  if (!ticket.valid_code() || ticket.restriction == wanted.restriction) return unchanged();
+  return Steps{ticket}
+      .amend(Ticket::Restricted{wanted.restriction, ticket.resale.has_value()})
+      .finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::UndoResale& undo, TimeMs) {
+  if (!ticket.sale() || ticket.called_off) return reject(Rejection::ticket_void);
+  if (ticket.resales.empty() || ticket.resales.back().to != ticket.sale()->order)
+    return reject(Rejection::not_found);
+  if (ticket.admission) return reject(Rejection::ticket_used);
+  if (ticket.is_being_resold()) return reject(Rejection::resale_in_progress);
+  const Ticket::Resold& last = ticket.resales.back();
+  auto code = last.to.bytes();  // unique, because a resale is undone only once
+  for (std::size_t i = code.size() / 2; i < code.size(); ++i) code[i] ^= 0xffU;
+  const Ticket::ResaleUndone undone{last.from, undo.reseller, CodeId{code}, undo.is_transferred,
+                                    undo.restriction};
+  return Steps{ticket}.end_open_resale().amend(undone, last.paid).finish();
 }
 
 }  // namespace ticket_rules
@@ -351,7 +386,10 @@ std::string_view Ticket::violation(const State& before, const Event& event) {
     if (before.admission) return "was admitted twice";
     if (before.valid_code() != admitted->code) return "was admitted with a void code";
     if (before.resale) return "was admitted while offered for resale";
+    if (ticket_rules::is_being_refunded(before)) return "was admitted during its refund";
   }
+  if (std::holds_alternative<ResaleReserved>(event) && before.restriction)
+    return "was reserved for resale during a refund or a dispute";
   const auto* reissued = change_in<Reissued>(event);
   if (reissued && (before.valid_code() != reissued->voided || reissued->code == reissued->voided))
     return "got a new code that does not replace its valid one";
@@ -362,7 +400,8 @@ std::string_view Ticket::violation(const State& before, const Event& event) {
   const auto* sold = std::get_if<Sold>(&event);
   if (sold && (!before.hold || before.hold->order != sold->order))
     return "was sold to an order that did not hold it";
-  const bool changes_hands = reissued || change_in<ResaleOffered>(event) || sold ||
+  const bool changes_hands = reissued || change_in<ResaleOffered>(event) ||
+                             change_in<ResaleUndone>(event) || sold ||
                              std::holds_alternative<Released>(event);
   if (changes_hands && before.admission) return "changed hands after admission";
   return {};

@@ -41,6 +41,8 @@ Ticket::Decision decide(const Ticket::State&, const Ticket::ReserveResale&, Time
 Ticket::Decision decide(const Ticket::State&, const Ticket::WithdrawResale&, TimeMs);
 Ticket::Decision decide(const Ticket::State&, const Ticket::Suspend&, TimeMs);
 Ticket::Decision decide(const Ticket::State&, const Ticket::FollowShow&, TimeMs);
+Ticket::Decision decide(const Ticket::State&, const Ticket::Restrict&, TimeMs);
+Ticket::Decision decide(const Ticket::State&, const Ticket::UndoResale&, TimeMs);
 Ticket::Decision release_resale(const Ticket::State& ticket, const Ticket::Release& release);
 
 [[nodiscard]] inline bool has_lapsed_offer(const Ticket::State& ticket, TimeMs now) {

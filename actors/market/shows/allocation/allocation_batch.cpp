@@ -330,8 +330,9 @@ bool AllocationBatch::stage_order(const Placement& placement) {
   INVARIANT(is_accepted);
 
   if (placement.waiter || !transaction_.seen<Order>(id).state->is_free()) return true;
-  if (transaction_.stage<Order>(id, Order::StartPayment{PaymentId{id.bytes()}, placement.buyer, {}},
-                                now_))
+  Order::StartPayment free_of_charge{PaymentId{id.bytes()}, placement.buyer, {}};
+  if (all_nodes_read_release_0_4()) free_of_charge.books = Books{};
+  if (transaction_.stage<Order>(id, free_of_charge, now_))
     for (const Inventory::Pick& pick : placement.picks)
       stage_ticket(ticket_at(inventory.id(), pick.place), Ticket::Sell{id, now_});
   return true;

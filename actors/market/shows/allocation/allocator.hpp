@@ -13,6 +13,7 @@
 
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/shows/waiter.hpp"
+#include "actors/market/ledger/totals/show_sales.hpp"
 
 namespace usher {
 
@@ -41,22 +42,6 @@ struct Availability {
   std::vector<QuotaCounts> categories;  // `free` is the quota's; the others are the category's own
   std::string free_seats;     // seat i is bit i % 8 of byte i / 8, least significant first
   std::uint64_t waiting = 0;  // buyers on the waiting list
-};
-
-struct SalesBucket {
-  TimeMs from = 0;
-  std::uint64_t tickets = 0;
-  Money takings;
-};
-
-struct ShowSales {
-  static constexpr std::int64_t buckets_max = 120;
-  std::uint64_t orders = 0;  // paid
-  std::uint64_t checked_in = 0;
-  Money takings;  // paid, less refunds and lost disputes
-  Money refunded;
-  DurationMs bucket_ms = 0;
-  std::vector<SalesBucket> buckets;  // by time of payment, without gaps; returns are left out
 };
 
 struct WaitingPlace {
@@ -100,7 +85,7 @@ struct Allocator {
   struct ReadAvailability {
     bool with_seats = false;
   };
-  // Also gives the availability. Reads all the show's orders on a worker.
+  // Also gives the availability.
   struct ReadSales {};
   // A buyer who already waits keeps the place, unless the wish differs.
   struct JoinList {
@@ -120,11 +105,23 @@ struct Allocator {
     std::optional<OrderId> after;
     std::uint64_t limit = 0;
   };
+  // Makes the order's tickets and their other sales follow it (clearing_batch.hpp). This and the
+  // next go to Order::State::clearer(), and need no show.
+  struct Clear {
+    static constexpr std::uint16_t since = 13;
+    OrderId order;
+  };
+  struct Refund {
+    static constexpr std::uint16_t since = 13;
+    OrderId order;
+    Order::RequestRefund request;
+  };
   using Command = std::variant<Hold, Settle, Refresh, ReadAvailability, ReadSales, JoinList,
-                               LeaveList, ReadPlace, ReadHolds>;
+                               LeaveList, ReadPlace, ReadHolds, Clear, Refund>;
 
   struct State {
-    std::optional<Order::State> order;  // to Hold; Seen::version is then the order's
+    std::optional<Order::State>
+        order;  // to Hold, Clear and Refund; Seen::version is then the order's
     Availability availability;
     ShowSales sales;
     WaitingPlace place;

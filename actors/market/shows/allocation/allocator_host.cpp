@@ -4,7 +4,9 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/options.hpp"
+#include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/shows/allocation/allocation_batch.hpp"
+#include "actors/market/shows/allocation/clearing_batch.hpp"
 #include "actors/market/shows/allocation/stock_cache.hpp"
 #include "actors/market/shows/show_hosting.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
@@ -52,11 +54,7 @@ class AllocatorActor {
 
   // The commands are taken first, so that the show is read after they were sent.
   void start_batch() {
-    for (std::size_t tickets = 0; !waiting_.empty() && tickets < AllocationBatch::tickets_max;) {
-      tickets += AllocationBatch::tickets_in(waiting_.front().command);
-      requests_.push_back({std::move(waiting_.front())});
-      waiting_.pop_front();
-    }
+    take_requests();
     if (!stock_) stock_ = idle_stock_.lock();
     if (is_deposed_) return finish(Failure::unavailable);
     const bool is_published = stock_ && stock_->inventory.show().stage != Show::Stage::draft;
@@ -80,6 +78,29 @@ class AllocatorActor {
  private:
   StockCache& stocks() const { return *static_cast<MarketGauges&>(runtime_.gauges).stocks; }
 
+  static bool clears(const Ask<Allocator>& ask) {
+    return ClearingBatch::order_in(ask.command) != nullptr;
+  }
+
+  // A batch has the kind of the oldest command. It passes over the others, so that refunds during a
+  // sale do not cut its batches short.
+  void take_requests() {
+    if (waiting_.empty()) return;
+    const bool is_clearing = clears(waiting_.front());
+    const std::size_t most =
+        is_clearing ? ClearingBatch::requests_max : AllocationBatch::tickets_max;
+    std::size_t taken = 0;
+    for (auto ask = waiting_.begin(); ask != waiting_.end() && taken < most;) {
+      if (clears(*ask) != is_clearing) {
+        ++ask;
+        continue;
+      }
+      taken += AllocationBatch::tickets_in(ask->command);
+      requests_.push_back({std::move(*ask)});
+      ask = waiting_.erase(ask);
+    }
+  }
+
   // By a message to itself, so that the batch includes all that is in the mailbox.
   void schedule() {
     if (is_busy_ || has_left_) return;
@@ -94,13 +115,20 @@ class AllocatorActor {
 
   void run_batch() {
     Transaction::Site site{self_, &runtime_, slot_of(place_.key), place_.epoch, place_.reminders};
+    if (!requests_.empty() && clears(requests_.front().ask)) {
+      clearing_ = std::make_unique<ClearingBatch>(std::move(site), place_.key.show, stock_.get(),
+                                                  requests_);
+      return clearing_->run([this](std::optional<Failure> failure) { finish(failure); });
+    }
     batch_ = std::make_unique<AllocationBatch>(std::move(site), stock_.get(), requests_);
     batch_->run([this](std::optional<Failure> failure) { finish(failure); });
   }
 
   void finish(std::optional<Failure> failure) {
-    has_more_ = !failure && batch_->has_more();
+    // Only an allocation batch knows whether a cancellation or a follow-up has more to do.
+    has_more_ = !failure && (batch_ ? batch_->has_more() : stock_ != nullptr);
     batch_.reset();
+    clearing_.reset();
     const auto previous = std::exchange(idle_stock_, {}).lock();
     if (failure) stock_.reset();
     if (previous && previous != stock_) stocks().drop(previous.get());
@@ -134,8 +162,9 @@ class AllocatorActor {
   void answer_with_sales(const Allocator::State& counts, Callback<Seen<Allocator>> asker) const {
     const auto done =
         exactly_once<Seen<Allocator>>(runtime_, std::move(asker), Failure::overloaded);
-    Job job{[counts, done, &journal = runtime_.journal, show = place_.key.show] {
-      done(read_show_sales(journal, show).map([&counts](ShowSales sales) {
+    RunningTotals* totals = static_cast<MarketGauges&>(runtime_.gauges).totals;
+    Job job{[counts, done, totals, show = place_.key.show] {
+      done(totals->sales_of(show).map([&counts](ShowSales sales) {
         auto answer = std::make_shared<Allocator::State>(counts);
         answer->sales = std::move(sales);
         return Seen<Allocator>{1, std::move(answer)};
@@ -160,6 +189,7 @@ class AllocatorActor {
   std::list<Ask<Allocator>> waiting_;
   std::vector<AllocationBatch::Request> requests_;  // of the batch in flight
   std::unique_ptr<AllocationBatch> batch_;
+  std::unique_ptr<ClearingBatch> clearing_;                          // instead
   std::list<std::variant<Ask<Allocator>, Get<Allocator>>> unheard_;  // for its successor
   bool is_stale_ = false;                                            // the show has changed
   bool is_busy_ = false;

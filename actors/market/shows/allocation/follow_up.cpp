@@ -44,6 +44,11 @@ void AllocationBatch::follow_tickets() {
              Order::LimitDeadline{ticket->resale ? show.trade_ends_at() : show.sale_closes_at()});
       if (has_notice) change(hold->order, Order::TellOfChange{show.notice->at, *hold->holder});
     }
+    if (has_notice) {
+      const Order::FollowShowEnd ends{show.details.occasion().end()};
+      if (const Ticket::Hold* sale = ticket->sale()) change(sale->order, ends);
+      for (const Ticket::Resold& resold : ticket->resales) change(resold.from, ends);
+    }
     if (has_notice && ticket->valid_code())
       change(ticket->sale()->order, Order::TellOfChange{show.notice->at, *ticket->sale()->holder});
   }

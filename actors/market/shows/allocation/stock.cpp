@@ -1,8 +1,5 @@
 #include "actors/market/shows/allocation/stock.hpp"
 
-#include <algorithm>
-#include <limits>
-
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/shows/show_hosting.hpp"
@@ -24,36 +21,6 @@ bool visit_show_rows(const Journal& journal, const ShowId& show, View view, std:
   return read_page_of<A>(
              journal, query, [] { return false; }, take)
       .has_value();
-}
-
-// The sandbox accepts prices up to 2^53, so a sum could overflow.
-void add_capped(Money& sum, Money amount) {
-  sum.minor = std::min(sum.minor + amount.minor, std::numeric_limits<std::int64_t>::max() / 2);
-}
-
-DurationMs bucket_width(DurationMs span) {
-  constexpr DurationMs day_ms = 86'400'000;
-  const DurationMs least = span / (ShowSales::buckets_max - 1) + 1;
-  for (const DurationMs width : {1'000, 10'000, 60'000, 600'000, 3'600'000, 21'600'000})
-    if (width >= least) return width;
-  return (least + day_ms - 1) / day_ms * day_ms;
-}
-
-void fill_buckets(const std::vector<SalesBucket>& payments, ShowSales& sales) {
-  if (payments.empty()) return;
-  const auto ends =
-      std::minmax_element(payments.begin(), payments.end(),
-                          [](const auto& a, const auto& b) { return a.from < b.from; });
-  sales.bucket_ms = bucket_width(ends.second->from - ends.first->from);
-  const TimeMs start = ends.first->from - ends.first->from % sales.bucket_ms;
-  for (TimeMs from = start; from <= ends.second->from; from += sales.bucket_ms)
-    sales.buckets.push_back({from, 0, {}});
-  for (const SalesBucket& payment : payments) {
-    auto& bucket =
-        sales.buckets[static_cast<std::size_t>((payment.from - start) / sales.bucket_ms)];
-    bucket.tickets += payment.tickets;
-    add_capped(bucket.takings, payment.takings);
-  }
 }
 
 }  // namespace
@@ -95,33 +62,6 @@ Answered<std::shared_ptr<Stock>> read_stock(const Journal& journal, ShardNumber 
       !are_orders_read)
     return failed_with(Failure::unavailable);
   return stock;
-}
-
-Answered<ShowSales> read_show_sales(const Journal& journal, const ShowId& id) {
-  ShowSales sales;
-  std::vector<SalesBucket> payments;
-  const auto add_order = [&](const OrderId&, const Order::State& order) {
-    if (order.resale && order.resale->by_payout) return;  // the reseller's money
-    const SaleAmounts amounts = order.amounts();
-    const Money kept{amounts.net.minor + amounts.fee.minor};
-    ++sales.orders;
-    add_capped(sales.takings, kept);
-    add_capped(sales.refunded, amounts.refunded);
-    std::uint64_t tickets = 0;
-    for (const OrderedSeat& seat : order.show->seats) {
-      const TicketResale* resale = order.find_resale(seat.ticket);
-      if (!order.find_return(seat.ticket) && (!resale || resale->by_payout)) ++tickets;
-    }
-    payments.push_back({order.ended_at, tickets, kept});
-  };
-  const auto add_ticket = [&](const TicketId&, const Ticket::State& ticket) {
-    if (ticket.admission) ++sales.checked_in;
-  };
-  if (!visit_show_rows<Order>(journal, id, View::orders_by_show, raw_key(id), add_order) ||
-      !visit_show_rows<Ticket>(journal, id, View::tickets_by_show, show_prefix(id), add_ticket))
-    return failed_with(Failure::unavailable);
-  fill_buckets(payments, sales);
-  return sales;
 }
 
 }  // namespace usher

@@ -37,6 +37,5 @@ struct Stock {
 [[nodiscard]] Answered<std::shared_ptr<Stock>> read_stock(const Journal& journal, ShardNumber shard,
                                                           const ShowId& id,
                                                           std::shared_ptr<Stock> known);
-[[nodiscard]] Answered<ShowSales> read_show_sales(const Journal& journal, const ShowId& id);
 
 }  // namespace usher

@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
 import { Page, PageHead } from '@/components/Page';
+import { Balance, DashboardLink } from '@/features/ledger/Balance';
+import { OwnStatements } from '@/features/ledger/Statements';
 import { Payouts } from '@/features/sales/Payouts';
 import { SellerSales } from '@/features/sales/SellerSales';
 import { payoutTexts } from '@/lib/payoutTexts';
@@ -10,8 +12,11 @@ export function SalesPage(): ReactNode {
     <SignedIn>
       <Page title={payoutTexts.title}>
         <PageHead title={payoutTexts.title} lead={payoutTexts.lead} />
-        <Payouts />
-        <SellerSales />
+        <Payouts whenActive={<DashboardLink />} />
+        <Balance />
+        <SellerSales>
+          <OwnStatements />
+        </SellerSales>
       </Page>
     </SignedIn>
   );

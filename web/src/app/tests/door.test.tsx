@@ -1,6 +1,8 @@
 // The general scanner asks for the show, and finds guests by their private reference.
 import { screen, waitFor } from '@testing-library/react';
 import { beforeEach, expect, test, vi } from 'vitest';
+import { Door } from '@/features/admission/door';
+import { doorTexts } from '@/lib/admissionTexts';
 import { FakeServer, newId } from '@/testing/fakeServer';
 import { openPage } from '@/testing/openPage';
 import { addShow, answer, occasion } from '@/testing/shows';
@@ -104,4 +106,20 @@ test('the look-up does not offer to admit while a buyer holds the resale, even i
   await user.type(screen.getByLabelText(/^Door reference/), 'ABCD-2345{Enter}');
   await screen.findByText(/A buyer has its resale on hold/);
   expect(screen.queryByRole('button', { name: 'Admit' })).not.toBeInTheDocument();
+});
+
+test('a ticket whose refund is under way is not offered for admission, and is refused offline', async () => {
+  const show = addShow(server);
+  const ticket = { id: newId(), title: 'Gala', status: 'valid', orderId: newId(), codeId: newId(), showId: show.id, reference: 'ABCD-2345' };
+  answer(server, `GET /api/door/lists/${show.id}`, [{ ...ticket, beingRefunded: true }]);
+  const { user } = openPage(`/door?show=${show.id}`, server);
+  await screen.findByText(/Offline list: 1 sold/);
+  await user.type(screen.getByLabelText(/^Door reference/), 'ABCD-2345{Enter}');
+  await screen.findByText(/A refund of the ticket is under way/);
+  expect(screen.queryByRole('button', { name: 'Admit' })).not.toBeInTheDocument();
+
+  const door = new Door(show.id, undefined);
+  await door.sync();
+  server.failNext('POST /api/check-ins', 'unreachable');
+  expect(await door.check({ ticketId: ticket.id, codeId: ticket.codeId }, 'North')).toMatchObject({ state: 'refused', reason: doorTexts.reasons.beingRefunded, isUncertain: true });
 });

@@ -88,3 +88,24 @@ test('a pass says that a buyer holds its resale, and offers only to stop reselli
   await button('Stop reselling');
   expect(screen.queryByRole('button', { name: /Give away|Replace code/ })).not.toBeInTheDocument();
 });
+
+test('a ticket whose refund is under way does not claim to admit, and cannot change hands', async () => {
+  holds(passOf({ beingRefunded: true }));
+  openPage('/wallet', server);
+  await screen.findByText(/^A refund of this ticket is under way/);
+  expect(screen.getByRole('main')).not.toHaveTextContent(/Admits one person|Give away|Resell/);
+});
+
+test('a ticket whose payment is disputed admits, but cannot be resold', async () => {
+  holds(passOf({ disputed: true }));
+  openPage('/wallet', server);
+  await screen.findByText(/^Its payment is disputed/);
+  screen.getByText(/^Admits one person/);
+  expect(screen.queryByRole('button', { name: 'Resell' })).not.toBeInTheDocument();
+});
+
+test('a voided ticket says why', async () => {
+  holds(passOf({ status: 'void', code: undefined, voidReason: 'Bought by a bot' }));
+  openPage('/wallet', server);
+  expect((await screen.findByText('Bought by a bot')).parentElement).toHaveTextContent('Voided without a refund');
+});

@@ -32,8 +32,9 @@ function sold(over: Partial<Sale> = {}, ofOrder: Partial<Order> = {}) {
   serve(`/api/orders/${sale.orderId}/payment`, sale);
   serve('/api/seller/sales', [sale]);
   serve('/api/seller/totals', { live: nothing, test: nothing });
+  serve('/api/seller/statements', { live: [], test: [] });
   server.routes.set(`POST /api/orders/${sale.orderId}/refunds`, () => {
-    sale.refunds.push(refundOf('pending'));
+    sale.refunds.push({ ...refundOf('pending'), ticketIds: sale.items.map(({ ticketId }) => ticketId) });
     return { status: 201, body: sale.refunds.at(-1) };
   });
   return sale;
@@ -80,7 +81,7 @@ test('a decline stays visible after its intent is cancelled', async () => {
 test('the buyer sees a void ticket, a failed refund, what is owed, and that it was a test', async () => {
   const { orderId } = sold({ test: true, owed: 20, refunds: [refundOf('failed')] }, { ticketStatus: 'void', refundStatus: 'failed' });
   const { user } = openPage(`/orders/${orderId}`, server);
-  for (const text of ['This ticket is no longer valid', 'Refund failed: $20.00', '$20.00 is still owed to the buyer', /^Test payment/]) await screen.findByText(text);
+  for (const text of ['This ticket is no longer valid', 'Refund failed: $20.00', '$20.00 is still owed to you', /^Test payment/]) await screen.findByText(text);
   expect(screen.queryByText('It is yours')).not.toBeInTheDocument();
   await user.click(screen.getByRole('link', { name: 'My tickets' }));
   await screen.findByText('Refund failed');

@@ -31,9 +31,10 @@ export function PassCard({ pass }: { pass: Pass }): ReactNode {
     onSettled: () => client.invalidateQueries({ queryKey: keys.orders }),
   });
   const isOffered = pass.status === 'on_resale';
-  const actions: Action[] = isOffered || pass.resaleLimit === 0 ? ['transfer', 'code'] : ['transfer', 'resale', 'code'];
+  const actions: Action[] = isOffered || pass.disputed || pass.resaleLimit === 0 ? ['transfer', 'code'] : ['transfer', 'resale', 'code'];
   if (pass.status === 'valid' && pass.price === 0) actions.push('giveBack');
-  const isHeld = pass.beingResold ?? pass.withdrawalPending;
+  const isReserved = pass.beingResold ?? pass.withdrawalPending;
+  const isHeld = isReserved ?? pass.beingRefunded;
   const { show } = pass;
   const doors = show?.doorsAt && passTexts.doors(timeBeside(show.doorsAt, show.startsAt));
   const facts = [pass.when, doors, pass.venue, show?.address, pass.category, seatText(pass), passTexts.number(serial(pass.id))].filter(Boolean);
@@ -60,12 +61,20 @@ export function PassCard({ pass }: { pass: Pass }): ReactNode {
           {isOffered && <strong>{money(pass.price, currency)} </strong>}
           {!isHeld && passTexts.status[pass.status]} {pass.admittedAt && formatDateTime(new Date(pass.admittedAt))}
         </p>
+        {pass.voidReason && (
+          <p>
+            {passTexts.voided}
+            <bdi>{pass.voidReason}</bdi>
+          </p>
+        )}
         {pass.status === 'unconfirmed' && (
           <div className={css.buttons}>
             <ButtonLink to="/account">{passTexts.confirm}</ButtonLink>
           </div>
         )}
-        {isHeld && !pass.withdrawalPending && <Notice tone="wait">{passTexts.beingResold}</Notice>}
+        {pass.beingRefunded && <Notice tone="wait">{passTexts.beingRefunded}</Notice>}
+        {pass.disputed && <Notice tone="wait">{passTexts.disputed}</Notice>}
+        {isReserved && !pass.withdrawalPending && <Notice tone="wait">{passTexts.beingResold}</Notice>}
         {pass.withdrawalPending && (
           <Notice tone="wait" outcome>
             {passTexts.withdrawalPending}

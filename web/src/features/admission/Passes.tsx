@@ -13,7 +13,7 @@ import css from './admission.module.css';
 import { PassCard } from './PassCard';
 import { savedPasses, savePasses } from './saved';
 
-const resale_poll_ms = 10_000;
+const poll_ms = 10_000;
 
 function usePasses(orderId?: string, version?: number): UseQueryResult<Pass[]> {
   const user = useCurrentUser()?.id;
@@ -23,7 +23,7 @@ function usePasses(orderId?: string, version?: number): UseQueryResult<Pass[]> {
     enabled: user !== undefined,
     staleTime: 0,
     refetchOnWindowFocus: true,
-    refetchInterval: ({ state }) => (state.data?.some((pass) => pass.status === 'on_resale') ? resale_poll_ms : false),
+    refetchInterval: ({ state }) => (state.data?.some((pass) => pass.status === 'on_resale' || pass.beingRefunded) ? poll_ms : false),
     queryFn: async ({ signal }) => {
       const passes = (await Promise.all(paths.map((path) => sendForAll<Pass>(path, { signal, own: true })))).flat();
       savePasses(user ?? '', passes, orderId);

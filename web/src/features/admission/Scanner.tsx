@@ -13,7 +13,7 @@ import { readStored, writeStored } from '@/lib/storage';
 import { dateAndVenue } from '@/lib/venueTime';
 import css from './admission.module.css';
 import { Camera } from './Camera';
-import { Door, isWaiting, randomId, type Scan, timeText } from './door';
+import { Door, isWaiting, pauseOf, randomId, type Scan, timeText } from './door';
 import { keepPageOffline } from './saved';
 
 const sync_ms = 3_000;
@@ -168,9 +168,9 @@ function LookUp({ door, check, undo }: { door: Door; check: (what: Parameters<Do
           ?.slice(0, rows_shown)
           .map((ticket) => door.current(ticket))
           .map((ticket) => (
-            <Row key={ticket.id} lines={[door.labelOf(ticket), ticket.reference && passTexts.reference(ticket.reference), ticket.beingResold ? doorTexts.reasons.beingResold : doorTexts.states[ticket.status]]}>
+            <Row key={ticket.id} lines={[door.labelOf(ticket), ticket.reference && passTexts.reference(ticket.reference), pauseOf(ticket) ?? doorTexts.states[ticket.status]]}>
               {ticket.status === 'admitted' && <Button onClick={() => undo(scanOf(ticket))}>{doorTexts.undo}</Button>}
-              {(ticket.status === 'valid' || ticket.status === 'on_resale') && !ticket.beingResold && <Button onClick={() => check({ ticketId: ticket.id, codeId: ticket.codeId })}>{doorTexts.admit}</Button>}
+              {(ticket.status === 'valid' || ticket.status === 'on_resale') && !pauseOf(ticket) && <Button onClick={() => check({ ticketId: ticket.id, codeId: ticket.codeId })}>{doorTexts.admit}</Button>}
             </Row>
           ))}
       </ul>

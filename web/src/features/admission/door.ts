@@ -46,6 +46,10 @@ export const randomId = (): string => hex(crypto.getRandomValues(new Uint8Array(
 export const timeText = (at: number | string): string => new Date(at).toLocaleString(undefined, { dateStyle: 'short', timeStyle: 'medium' });
 export const isWaiting = ({ state }: Scan): boolean => state === 'queued' || state === 'undoing';
 
+/** Why a ticket does not admit for now, although it may again later. */
+export const pauseOf = ({ beingRefunded, beingResold }: DoorTicket): string | undefined =>
+  beingRefunded ? doorTexts.reasons.beingRefunded : beingResold ? doorTexts.reasons.beingResold : undefined;
+
 /** A token starts with its seller, so a new link takes over what a revoked one has stored. */
 export const doorOwner = (token: string | undefined): string => token?.slice(0, 29) ?? 'own';
 
@@ -137,10 +141,10 @@ export class Door {
       compact(`${ticket.section ?? ''}${ticket.row ?? ''}${ticket.seat ?? ''}`).endsWith(wanted) ||
       compact(ticket.title + seatText(ticket)).includes(wanted);
     const listed = (): DoorTicket[] => [...this.tickets.values()].filter(matches);
-    // The guest may have bought the ticket a moment ago, and a resale's hold may have begun or ended.
+    // The guest may have bought the ticket a moment ago, a resale's hold may have begun or ended, and a refund may have failed.
     // A large list is reloaded less often.
     const mayReload = this.line === 'online' && Date.now() - (this.list?.at ?? 0) >= list_age_ms_per_ticket * this.tickets.size;
-    if (mayReload && (listed().length === 0 || listed().some(({ status }) => status === 'on_resale'))) await this.loadList().catch(() => undefined);
+    if (mayReload && (listed().length === 0 || listed().some(({ status, beingRefunded }) => status === 'on_resale' || beingRefunded))) await this.loadList().catch(() => undefined);
     return listed();
   }
 
@@ -201,7 +205,8 @@ export class Door {
     if (ticket.status === 'admitted') return refuse(doorTexts.first(timeText(ticket.admittedAt ?? 0), ticket.device ?? ''));
     if (!listed) return refuse(doorTexts.reasons.unknown, true);
     if (ticket.codeId !== scan.codeId) return refuse(doorTexts.reasons.replaced, true);
-    if (ticket.beingResold) return refuse(doorTexts.reasons.beingResold, true);
+    const pause = pauseOf(ticket);
+    if (pause) return refuse(pause, true);
     if (ticket.status !== 'valid') return refuse(doorTexts.reasons[ticket.status], ticket.status === 'on_resale');
     return { ...scan, label };
   }

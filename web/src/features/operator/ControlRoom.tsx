@@ -22,7 +22,8 @@ import { useStats } from './useStats';
 
 const stored = 'usher:operator-token';
 
-export function ControlRoom({ tools }: { tools: (token: string) => ReactNode }) {
+/** `notices` stand above the charts, and `tools` below the event feed. */
+export function ControlRoom({ notices, tools }: Record<'notices' | 'tools', (token: string) => ReactNode>) {
   const [token, setToken] = useState(() => readStored<string>('session', stored));
   const enter = (value: string) => {
     writeStored('session', stored, value);
@@ -32,7 +33,7 @@ export function ControlRoom({ tools }: { tools: (token: string) => ReactNode }) 
     removeStored('session', stored);
     setToken(null);
   };
-  return token === null ? <Door onEnter={enter} /> : <Board key={token} token={token} tools={tools(token)} onLeave={leave} />;
+  return token === null ? <Door onEnter={enter} /> : <Board key={token} token={token} notices={notices(token)} tools={tools(token)} onLeave={leave} />;
 }
 
 function Door({ onEnter }: { onEnter: (token: string) => void }) {
@@ -59,7 +60,7 @@ function Door({ onEnter }: { onEnter: (token: string) => void }) {
   );
 }
 
-function Board({ token, tools, onLeave }: { token: string; tools: ReactNode; onLeave: () => void }) {
+function Board({ token, notices, tools, onLeave }: { token: string; notices: ReactNode; tools: ReactNode; onLeave: () => void }) {
   const { state, samples: ofAll } = useStats(token);
   const [wanted, setWanted] = useState(0);
   const nodes = nodesOf(ofAll);
@@ -78,6 +79,7 @@ function Board({ token, tools, onLeave }: { token: string; tools: ReactNode; onL
       {state === 'away' && <Notice tone="wait">{operatorTexts.away}</Notice>}
       {nodes.length > 1 && <NodeChoice nodes={nodes} shown={node} onChoose={setWanted} />}
       {latest && <Worries stats={latest.stats} now_ms={latest.at_ms} />}
+      {latest && notices}
       <ul className={css.charts}>
         {chartsOf(samples).map((chart) => (
           <ChartCard key={chart.name} chart={chart} />

@@ -18,6 +18,9 @@ const subjects: Subject[] = [
   'order:cancelled',
   'expiration:complete',
   'payment:created',
+  'refund:updated',
+  'dispute:updated',
+  'payout:updated',
 ];
 
 type Arrived = LiveEvent & { number: number }; // counted as they come

@@ -6,5 +6,5 @@ import { useSale } from './useSale';
 
 export function AfterSale({ order }: { order: Order }): ReactNode {
   const sale = useSale(order);
-  return sale && <SaleStatus sale={sale} />;
+  return sale && <SaleStatus isBuyer sale={sale} />;
 }

@@ -107,7 +107,7 @@ function Stage(props: OutcomeProps) {
 
 function OrderTrail({ history }: { history: OrderHistoryEntry[] }) {
   if (history.length === 0) return null;
-  const lines = history.filter(({ event }) => event !== 'intent_changed').map((entry) => {
+  const lines = history.filter(({ event }) => orderTexts.order.events[event]).map((entry) => {
     const reason = entry.reason ? (orderTexts.order.reasons[entry.reason] ?? entry.reason) : null;
     const text = orderTexts.order.events[entry.event];
     return { version: entry.version, event: entry.event, at: entry.at, text: reason ? `${text}: ${reason}` : text };

@@ -34,8 +34,8 @@ function refetch_ms(order: Order | undefined): number | false {
     const left = Date.parse(order.expiresAt) - serverNow();
     return Math.min(15_000, Math.max(1_000, left + 200));
   }
-  // Refunds and disputes are not in the feed either.
-  return order?.status === 'complete' && (order.refundStatus === 'requested' ? 1_000 : 30_000);
+  // The feed skips the steps of a refund that move no money.
+  return order?.status === 'complete' && (order.refundStatus === 'requested' ? 3_000 : 30_000);
 }
 
 export function orderHistoryQuery(id: string, version: number | undefined) {

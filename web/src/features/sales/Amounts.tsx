@@ -1,23 +1,12 @@
-// The money of one sale or of all sales. Chargebacks and debts are shown only if there are any.
+// The money of one sale or of all sales. Chargebacks, debts and cover are shown only if there are any.
 import type { ReactNode } from 'react';
-import { money } from '@/lib/format';
+import { Figures } from '@/components/Figures';
 import { payoutTexts } from '@/lib/payoutTexts';
-import { useCurrency } from '@/lib/session';
-import css from './sales.module.css';
 
-const names = ['sales', 'fees', 'refunds', 'disputes', 'owed', 'net'] as const;
+const names = ['sales', 'fees', 'refunds', 'disputes', 'owed', 'covered', 'net'] as const;
+const always_shown = ['sales', 'fees', 'refunds', 'net'];
 
-export function Amounts({ amounts }: { amounts: Record<(typeof names)[number], number> }): ReactNode {
-  const currency = useCurrency();
-  const shown = names.filter((name) => amounts[name] !== 0 || (name !== 'disputes' && name !== 'owed'));
-  return (
-    <dl className={css.amounts}>
-      {shown.map((name) => (
-        <div key={name}>
-          <dt>{payoutTexts.amounts[name]}</dt>
-          <dd>{money(amounts[name], currency)}</dd>
-        </div>
-      ))}
-    </dl>
-  );
+export function Amounts({ amounts, large }: { amounts: Record<(typeof names)[number], number>; large?: boolean }): ReactNode {
+  const shown = names.filter((name) => amounts[name] !== 0 || always_shown.includes(name));
+  return <Figures endsInSum large={large} figures={shown.map((name) => [payoutTexts.amounts[name], amounts[name]])} />;
 }

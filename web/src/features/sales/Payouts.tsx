@@ -13,14 +13,15 @@ import css from './sales.module.css';
 
 const words = payoutTexts.payouts;
 
-export function Payouts(): ReactNode {
+/** `whenActive` are the actions of a seller whose account is ready. */
+export function Payouts({ whenActive }: { whenActive?: ReactNode }): ReactNode {
   const { connect = false, platformFeeBasisPoints = 0 } = useConfig();
   const account = usePayoutAccount(connect);
   const status = account.data?.status;
   if (!status || status === 'disabled') return <ErrorNotice error={account.failureReason} />;
   const percent = (platformFeeBasisPoints / 10_000).toLocaleString(language, { style: 'percent', maximumFractionDigits: 2 });
   const fee = platformFeeBasisPoints > 0 && <p>{words.fee(percent)}</p>;
-  if (status === 'active') return <Notice tone="good" title={words.active}>{fee}</Notice>;
+  if (status === 'active') return <Notice tone="good" title={words.active} actions={whenActive}>{fee}</Notice>;
   return (
     <Notice tone="wait" title={words[status].title}>
       <p>{words[status].body}</p>

@@ -3,17 +3,17 @@ import type { ReactNode } from 'react';
 import { Button } from '@/components/Button';
 import { Empty, LoadFailure, Section, TicketSkeletons } from '@/components/Page';
 import { payoutTexts } from '@/lib/payoutTexts';
-import type { Sale } from '@/lib/schema';
-import { useConfig } from '@/lib/session';
+import type { Sale, SellerTotals } from '@/lib/schema';
+import { useConfig, useCurrency } from '@/lib/session';
 import { texts } from '@/lib/texts';
 import { Amounts } from './Amounts';
 import { rowsOf, useSales, useTotals } from './api';
 import { SaleCard } from './SaleCard';
-import css from './sales.module.css';
 
 const sales_per_page = 20;
 
-export function SellerSales(): ReactNode {
+/** `children` stand between the totals and the list. */
+export function SellerSales({ children }: { children?: ReactNode }): ReactNode {
   const list = useSales(Math.min(sales_per_page, useConfig().pageLimitMax));
   const sales = rowsOf(list.data);
   if (!list.data) return list.failureReason ? <LoadFailure error={list.failureReason} retry={() => void list.refetch()} /> : <TicketSkeletons count={1} />;
@@ -21,6 +21,7 @@ export function SellerSales(): ReactNode {
   return (
     <>
       <Totals shown={sales} />
+      {children}
       <Section title={payoutTexts.list}>
         {sales.map((sale) => (
           <SaleCard key={sale.orderId} sale={sale} />
@@ -35,15 +36,19 @@ export function SellerSales(): ReactNode {
   );
 }
 
+/** What resales have covered of chargebacks is in the net amount, but has no total of its own. */
+function coverIn({ sales, fees, refunds, disputes, owed, net }: SellerTotals['live'], decimals: number): number {
+  return Number((net + fees + refunds + disputes + owed - sales).toFixed(decimals));
+}
+
 function Totals({ shown }: { shown: Sale[] }): ReactNode {
+  const { decimals } = useCurrency();
   const { data: totals, failureReason, refetch } = useTotals(shown);
   if (!totals) return failureReason && <LoadFailure error={failureReason} retry={() => void refetch()} />;
   const modes = (['live', 'test'] as const).filter((mode) => totals[mode].count > 0);
   return modes.map((mode) => (
     <Section key={mode} title={payoutTexts[mode]}>
-      <div className={css.totals}>
-        <Amounts amounts={totals[mode]} />
-      </div>
+      <Amounts large amounts={{ ...totals[mode], covered: coverIn(totals[mode], decimals) }} />
     </Section>
   ));
 }

@@ -1,6 +1,6 @@
 // Requests about sales, refunds and payouts.
 import { type InfiniteData, useInfiniteQuery, type UseInfiniteQueryResult, useQuery, type UseQueryResult } from '@tanstack/react-query';
-import { type Answer, send } from '@/lib/api';
+import { type Answer, type Options, send } from '@/lib/api';
 import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
 import type { Refund, Sale, SellerAccount, SellerTotals } from '@/lib/schema';
@@ -10,8 +10,8 @@ const sales_key = [...keys.orders, 'sales'];
 const own = { fresh: true, own: true };
 const account_poll_ms = 10_000;
 
-// The event feed does not carry refunds or disputes, so these views poll.
-const poll_ms = (sales: Sale[]): number => (sales.some(({ refunds }) => refunds.some(({ status }) => status === 'requested')) ? 1_000 : 15_000);
+// The event feed tells only the buyer of refunds and disputes, so these views poll. A refund that awaits cover may wait for days.
+const poll_ms = (sales: Sale[]): number => (sales.some(({ refunds }) => refunds.some(({ status, awaitsCover }) => status === 'requested' && !awaitsCover)) ? 1_000 : 15_000);
 
 export const rowsOf = (list: { pages: Answer<Sale[]>[] } | undefined): Sale[] => list?.pages.flatMap((page) => page.data) ?? [];
 
@@ -26,7 +26,7 @@ export function useSales(pageLimit: number): UseInfiniteQueryResult<InfiniteData
   });
 }
 
-/** Totals are costly for the server, so they are read again only when one of the `shown` sales changes. */
+/** The totals are read again only when one of the `shown` sales changes. */
 export function useTotals(shown: Sale[]): UseQueryResult<SellerTotals> {
   return useQuery({
     queryKey: [...sales_key, 'totals', shown.map(({ orderId, net, refunded }) => [orderId, net, refunded])],
@@ -60,7 +60,16 @@ export async function startOnboarding(country: string): Promise<string> {
   return (await send<{ url: string }>('POST', '/api/seller/onboarding', { body })).data.url;
 }
 
-/** Refunds `ticketIds`, or else the rest of a sale: as the operator with `bearer`, otherwise as the signed-in seller. */
-export function refundSale({ orderId, refunds }: Sale, relist: boolean, bearer?: string, ticketIds?: string[]): Promise<Refund> {
-  return once<Refund>(`refund:${orderId}:${refunds.length}`, `/api/orders/${orderId}/refunds`, { relist, ticketIds }, bearer ? { bearer, own: false } : {});
+/** Without `ticketIds`, it is the rest of the sale. */
+export type RefundRequest = { relist: boolean; ticketIds?: string[] } | { amount: number };
+
+// A request is the operator's with `bearer`, and otherwise the signed-in seller's.
+const by = (bearer: string | undefined): Options => (bearer ? { bearer, own: false } : {});
+
+export function refundSale({ orderId, refunds }: Sale, request: RefundRequest, bearer?: string): Promise<Refund> {
+  return once<Refund>(`refund:${orderId}:${refunds.length}`, `/api/orders/${orderId}/refunds`, request, by(bearer));
+}
+
+export function voidTickets({ orderId }: Sale, ticketIds: string[], reason: string, bearer?: string): Promise<Sale> {
+  return once<Sale>(`void:${orderId}`, `/api/orders/${orderId}/void`, { ticketIds, reason }, by(bearer));
 }

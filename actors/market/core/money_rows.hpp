@@ -1,0 +1,26 @@
+// The lists of orders whose money needs attention. Only a payment with books stands in them.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/runtime/hosting.hpp"
+
+namespace usher {
+
+// Persisted: never renumber. The key continues with the payee for `of_payee`, and then with a time
+// and the order's id. The earliest comes first.
+enum class MoneyList : std::uint8_t {
+  debts = 1,     // a buyer is owed money, the payee owes some, or the order needs a review
+  disputes = 2,  // open ones and inquiries, by the deadline for the answer
+  held = 3,      // proceeds that are not released, by the time of the payment
+  of_payee = 4,  // the payee owes money, or has released money at risk
+};
+constexpr MoneyList last_of(MoneyList) { return MoneyList::of_payee; }
+
+[[nodiscard]] std::string money_prefix(MoneyList list, const UserId& payee);
+void add_money_rows(const OrderId& id, const Order::State& order, std::vector<ViewRow>& rows);
+
+}  // namespace usher

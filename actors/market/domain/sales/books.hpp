@@ -1,0 +1,52 @@
+// What an order keeps beside a payment to account for it. A payment of an earlier release has no
+// books until they are opened, and only a payment with books has postings.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "actors/market/domain/ids.hpp"
+#include "actors/market/domain/money.hpp"
+
+namespace usher {
+
+// What the proceeds of a ticket's resale have made good of a chargeback of this sale.
+struct Cover {
+  TicketId ticket;
+  Money amount;
+  bool operator==(const Cover&) const = default;
+};
+
+// The shop holds the proceeds, and pays them out by a transfer of its own.
+struct PayoutHold {
+  DurationMs delay_ms = 0;  // after the show, or else after the payment
+  TimeMs show_ends_at = 0;  // as last heard; the allocator checks it before the release
+  bool is_released = false;
+  bool operator==(const PayoutHold&) const = default;
+};
+
+// What the sales before and after this one mean for a resale.
+struct ResaleStanding {
+  Money withheld = {};     // from the proceeds, to cover the earlier sale
+  bool is_frozen = false;  // an earlier sale of the ticket is disputed
+  bool is_undone = false;  // the ticket went back to the reseller
+  bool operator==(const ResaleStanding&) const = default;
+};
+
+struct Books {
+  UserId payee = {};  // may be empty for a standalone ticket in a shop without payouts
+  std::optional<PayoutHold> hold = {};
+  Money credited = {};  // to the payee's payable balance, less what was taken back from it
+  std::vector<Cover> covers = {};
+  std::optional<ResaleStanding> resale = {};
+  // Since when its tickets and their other sales have to follow a change.
+  std::optional<TimeMs> clear_at = {};
+  bool is_advanced = false;   // the operator lets the shop pay the buyer before the payee does
+  bool needs_review = false;  // it had gone wrong when the books were opened, so no money moves
+  std::uint64_t refused_reversals = 0;
+  std::optional<TimeMs> reverse_again_at = {};
+  bool operator==(const Books&) const = default;
+};
+
+}  // namespace usher

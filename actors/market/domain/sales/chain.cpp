@@ -1,0 +1,67 @@
+#include "actors/market/domain/sales/chain.hpp"
+
+#include <algorithm>
+
+#include "actors/market/domain/sales/position.hpp"
+
+namespace usher {
+namespace {
+
+Money shortfall_of_line(const Order::State& order, const TicketId& ticket) {
+  const auto shortfalls = shortfalls_of(order);
+  if (!order.show) return shortfalls.front();
+  for (std::size_t i = 0; i < shortfalls.size(); ++i)
+    if (order.show->seats[i].ticket == ticket) return shortfalls[i];
+  return {};
+}
+
+bool is_under_review(const Order::Payment& payment) {
+  return !payment.books || payment.books->needs_review;
+}
+
+}  // namespace
+
+bool has_books(const Order::State& order) {
+  return std::all_of(order.payments.begin(), order.payments.end(),
+                     [](const Order::Payment& each) { return each.books || !each.has_charge(); });
+}
+
+Money cover_between(const TicketId& ticket, const Order::State& earlier,
+                    const Order::State& later) {
+  const Order::Payment* first = earlier.captured_payment();
+  const Order::Payment* second = later.captured_payment();
+  if (!first || !second || is_under_review(*first) || is_under_review(*second) ||
+      books_of(first->mode()) != books_of(second->mode()))
+    return {};
+  return std::min(shortfall_of_line(earlier, ticket), proceeds_of(later));
+}
+
+std::optional<Rejection> why_not_taken_back(const OrderId& id, const Order::State& before,
+                                            const Order::State& after, const TicketId& ticket_id,
+                                            const Ticket::State& ticket, bool by_holder) {
+  const bool is_taken = restriction_of(after, ticket_id) == Ticket::Restriction::refund &&
+                        restriction_of(before, ticket_id) != Ticket::Restriction::refund;
+  if (!is_taken || !ticket.sale() || ticket.sale()->order != id) return std::nullopt;
+  if (ticket.is_being_resold() && (by_holder || ticket.resale->by_payout))
+    return Rejection::resale_in_progress;
+  if (by_holder && ticket.admission) return Rejection::ticket_used;
+  return std::nullopt;
+}
+
+bool is_broken_resale(const TicketId& ticket, const Ticket::Resold& link,
+                      const Order::State& earlier, const Order::State& later) {
+  if (!link.by_payout || earlier.is_called_off) return false;
+  const Order::Payment* payment = earlier.captured_payment();
+  const TicketReturn* returned = later.find_return(ticket);
+  return (returned && !returned->to_reseller) || (payment && is_promised(*payment, ticket)) ||
+         shortfall_of_line(earlier, ticket) != Money{};
+}
+
+bool has_uncovered_resale(const Order::State& order) {
+  return !order.is_called_off &&
+         std::any_of(order.resold.begin(), order.resold.end(), [&](const TicketResale& resale) {
+           return resale.by_payout && shortfall_of_line(order, resale.ticket) != Money{};
+         });
+}
+
+}  // namespace usher

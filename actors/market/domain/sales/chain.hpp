@@ -1,0 +1,30 @@
+// The rules between a ticket and the orders that bought it one after another. The allocator applies
+// them with all of these locked.
+#pragma once
+
+#include <optional>
+
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
+
+namespace usher {
+
+// Whether every payment that took money has books.
+[[nodiscard]] bool has_books(const Order::State& order);
+
+// What the proceeds of the later sale make good of the earlier sale's chargebacks.
+[[nodiscard]] Money cover_between(const TicketId& ticket, const Order::State& earlier,
+                                  const Order::State& later);
+
+// A refund takes the order from `before` to `after`. It must not overtake a resale that would pay
+// the holder too, and a holder cannot give back a ticket that was used.
+[[nodiscard]] std::optional<Rejection> why_not_taken_back(
+    const OrderId& id, const Order::State& before, const Order::State& after,
+    const TicketId& ticket_id, const Ticket::State& ticket, bool by_holder);
+
+// These two find what release 0.3.0 got wrong, before books are opened.
+[[nodiscard]] bool is_broken_resale(const TicketId& ticket, const Ticket::Resold& link,
+                                    const Order::State& earlier, const Order::State& later);
+[[nodiscard]] bool has_uncovered_resale(const Order::State& order);
+
+}  // namespace usher

@@ -1,0 +1,338 @@
+#include "actors/market/domain/sales/position.hpp"
+
+#include <algorithm>
+
+#include "base/invariant.hpp"
+
+namespace usher {
+namespace position_rules {
+namespace {
+
+using Payment = Order::Payment;
+
+// Where the money of a payment has gone, seen from the buyer.
+struct Returns {
+  std::int64_t sent = 0;       // by Usher through the gateway
+  std::int64_t manual = 0;     // by the operator in another way
+  std::int64_t dashboard = 0;  // at the gateway
+  std::int64_t dashboard_pending = 0;
+  std::int64_t under_way = 0;  // Usher's refunds that are requested or pending
+  std::int64_t lost = 0;
+  std::int64_t open = 0;
+
+  [[nodiscard]] std::int64_t unasked() const { return dashboard + dashboard_pending + lost; }
+};
+
+bool is_sale(const Payment& payment) { return payment.status == Order::PaymentStatus::captured; }
+
+Returns returns_of(const Order::State& order, const Payment& payment) {
+  Returns sums;
+  for (const Refund& refund : payment.refunds) {
+    if (refund.status == Refund::Status::failed) continue;
+    const bool has_moved = refund.status == Refund::Status::succeeded;
+    if (refund.origin == Refund::Origin::dashboard)
+      (has_moved ? sums.dashboard : sums.dashboard_pending) += refund.amount.minor;
+    else if (refund.origin == Refund::Origin::manual)
+      sums.manual += refund.amount.minor;
+    else
+      (has_moved ? sums.sent : sums.under_way) += refund.amount.minor;
+  }
+  for (const Dispute& dispute : payment.disputes) {
+    if (dispute.status == Dispute::Status::lost) sums.lost += dispute.amount.minor;
+    if (dispute.status == Dispute::Status::open) sums.open += dispute.amount.minor;
+  }
+  // The charges API and the operator's verdict return late money without a refund record.
+  if (payment.status == Order::PaymentStatus::refunded)
+    (payment.terms.uses_intent ? sums.manual : sums.sent) +=
+        std::max<std::int64_t>(0, order.total().minor - sums.sent - sums.manual - sums.unasked());
+  return sums;
+}
+
+bool is_standing_request(const Refund& refund) {
+  const bool is_requested = refund.origin == Refund::Origin::seller ||
+                            refund.origin == Refund::Origin::shop_operator ||
+                            refund.origin == Refund::Origin::holder;
+  return is_requested && !refund.attempt && !refund.is_refused();
+}
+
+ResaleStanding standing_of(const Order::State& order, const Payment& payment) {
+  if (!payment.books || order.is_called_off) return {};
+  return payment.books->resale.value_or(ResaleStanding{});
+}
+
+std::int64_t due_for_line(const Order::State& order, const Payment& payment, const LineItem& line) {
+  if (is_promised(payment, line.ticket)) return line.price.minor;
+  if (const TicketResale* resale = order.find_resale(line.ticket))
+    return resale->by_payout ? 0 : std::min(resale->price, line.price).minor;
+  const TicketReturn* returned = order.find_return(line.ticket);
+  if (!returned || returned->void_reason) return 0;
+  // The money that undid this sale may come back, after an appeal or from the buyer's bank.
+  const bool has_bounced =
+      std::any_of(payment.refunds.begin(), payment.refunds.end(),
+                  [](const Refund& each) { return each.has_bounced() && each.tickets.empty(); });
+  const bool is_passed_on = returned->relisted || standing_of(order, payment).is_undone;
+  return is_passed_on || has_bounced ? line.price.minor : 0;
+}
+
+// What Usher's own refunds have to add up to.
+std::int64_t promised_of(const Order::State& order, const Payment& payment) {
+  if (!is_sale(payment) || order.is_called_off) return order.total().minor;
+  if (payment.refunds.empty() && order.returns.empty() && order.resold.empty()) return 0;
+  std::int64_t sum = 0;
+  for (const LineItem& line : order.items()) sum += due_for_line(order, payment, line);
+  for (const Refund& refund : payment.refunds)
+    if (is_standing_request(refund) && refund.tickets.empty()) sum += refund.amount.minor;
+  return sum;
+}
+
+// Of Usher's own refunds. A buyer never gets back more than the payment by them.
+std::int64_t debt_of(const Order::State& order, const Payment& payment, const Returns& gone) {
+  const std::int64_t most = order.total().minor - gone.unasked();
+  const std::int64_t due = std::min(promised_of(order, payment), most);
+  return std::max<std::int64_t>(0, due - gone.sent - gone.manual);
+}
+
+struct Division {
+  Returns gone;
+  std::int64_t owed = 0;
+  std::int64_t covered = 0;
+  std::int64_t kept =
+      0;  // for the payee and the shop; a chargeback after a refund makes it negative
+  std::int64_t commission = 0;
+  std::int64_t withheld = 0;
+
+  [[nodiscard]] std::int64_t share() const { return kept - commission - withheld; }
+};
+
+// The fee goes back in proportion to the money that does.
+std::int64_t fee_left(const Order::State& order, const Payment& payment, std::int64_t returned) {
+  const std::int64_t total = order.total().minor;
+  const std::int64_t fee = payment.terms.fee.minor;
+  return fee - share_of(fee, std::clamp<std::int64_t>(returned, 0, total), total);
+}
+
+Division division_of(const Order::State& order, const Payment& payment) {
+  Division money{returns_of(order, payment)};
+  const Returns& gone = money.gone;
+  const std::int64_t total = order.total().minor;
+  money.owed = debt_of(order, payment, gone) + gone.dashboard_pending;
+  if (payment.books && !order.is_called_off)
+    for (const Cover& each : payment.books->covers) money.covered += each.amount.minor;
+  money.kept =
+      total - gone.sent - gone.manual - gone.dashboard - gone.lost - money.owed + money.covered;
+  money.commission = fee_left(order, payment, total - money.kept);
+  money.withheld = standing_of(order, payment).withheld.minor;
+  return money;
+}
+
+// What the payee keeps of the gateway's own transfer once so much of it is reversed.
+std::int64_t paid_directly(const Order::State& order, const Payment& payment,
+                           std::int64_t reversed) {
+  if (payment.terms.destination.empty()) return 0;
+  return order.total().minor - reversed - fee_left(order, payment, reversed);
+}
+
+std::int64_t credited_of(const Payment& payment) {
+  return payment.books ? payment.books->credited.minor : 0;
+}
+
+Entry entry_head(const Order::State& order, const Payment& payment, TimeMs at) {
+  const bool is_resale = order.resale && order.resale->by_payout;
+  const EntrySource source{.payment = payment.id,
+                           .ticket = order.ticket.id,
+                           .is_for_show = order.show.has_value(),
+                           .is_sale = is_sale(payment),
+                           .is_resale = is_resale,
+                           .is_first = !payment.balances,
+                           .paid_at = is_sale(payment) ? order.ended_at : payment.at};
+  Entry entry{source.is_first ? source.paid_at : at, books_of(payment.mode()), {}, source};
+  if (payment.books) entry.payee = payment.books->payee;
+  if (const UserId* payee = order.payee()) entry.payee = *payee;
+  return entry;
+}
+
+}  // namespace
+}  // namespace position_rules
+
+Balances position_of(const Order::State& order, const Order::Payment& payment) {
+  using enum LedgerAccount;
+  Balances position;
+  if (!payment.has_charge()) return position;
+  const auto money = position_rules::division_of(order, payment);
+  position.add(charges, order.total().minor);
+  position.add(refunds, -money.gone.sent - money.gone.dashboard);
+  position.add(other_refunds, -money.gone.manual);
+  position.add(disputes, -money.gone.lost - money.gone.open);
+  position.add(disputed, money.gone.open);
+  position.add(owed, -money.owed);
+  position.add(commission, -money.commission);
+  position.add(cover, money.covered - money.withheld);
+  if (!pays_out(payment)) {
+    position.add(takings, -money.share());
+    return position;
+  }
+  const auto paid = position_rules::paid_directly(order, payment, reversed_of(payment).minor);
+  const std::int64_t credited = position_rules::credited_of(payment);
+  const std::int64_t rest = money.share() - paid - credited;
+  position.add(transfers, -paid);
+  position.add(payable, -credited);
+  position.add(rest > 0 ? held : receivable, -rest);
+  return position;
+}
+
+Balances balances_of(const Order::State& order, const Order::Payment& payment) {
+  return payment.balances ? Balances{*payment.balances} : position_of(order, payment);
+}
+
+std::optional<Entry> entry_for(const Order::State& order, const Order::Payment& payment,
+                               std::int64_t tickets_before, TimeMs now) {
+  if (!payment.books || !payment.has_charge()) return std::nullopt;
+  if (!payment.balances) return opening_entry(order, payment);
+  Balances difference = position_of(order, payment);
+  difference.add(*payment.balances, -1);
+  Entry entry = position_rules::entry_head(order, payment, now);
+  entry.postings = difference.postings();
+  EntrySource& source = entry.source.value();
+  if (source.is_sale) source.tickets = tickets_sold(order) - tickets_before;
+  if (entry.postings.empty() && source.tickets == 0) return std::nullopt;
+  INVARIANT(is_balanced(entry.postings));
+  return entry;
+}
+
+Entry opening_entry(const Order::State& order, const Order::Payment& payment) {
+  Entry entry = position_rules::entry_head(order, payment, 0);
+  entry.postings = position_of(order, payment).postings();
+  EntrySource& source = entry.source.value();
+  if (source.is_sale) source.tickets = tickets_sold(order);
+  INVARIANT(is_balanced(entry.postings));
+  return entry;
+}
+
+std::int64_t tickets_sold(const Order::State& order) {
+  if (order.status != Order::Status::complete) return 0;
+  std::size_t gone = order.returns.size();
+  for (const TicketResale& resale : order.resold)
+    if (!resale.by_payout && !order.find_return(resale.ticket)) ++gone;
+  return static_cast<std::int64_t>(order.places() - gone);
+}
+
+bool is_promised(const Order::Payment& payment, const TicketId& ticket) {
+  return std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& refund) {
+    return position_rules::is_standing_request(refund) && refund.names(ticket);
+  });
+}
+
+Money unsent_debt(const Order::State& order, const Order::Payment& payment) {
+  if (!payment.has_charge()) return {};
+  const auto gone = position_rules::returns_of(order, payment);
+  return {
+      std::max<std::int64_t>(0, position_rules::debt_of(order, payment, gone) - gone.under_way)};
+}
+
+Money refundable(const Order::State& order, const Order::Payment& payment) {
+  const auto gone = position_rules::returns_of(order, payment);
+  const std::int64_t used = gone.sent + gone.manual + gone.under_way + gone.unasked();
+  return {std::max<std::int64_t>(0, order.total().minor - used)};
+}
+
+bool pays_out(const Order::Payment& payment) {
+  return !payment.terms.destination.empty() || (payment.books && payment.books->hold);
+}
+
+Money reversed_of(const Order::Payment& payment) {
+  Money by_refunds;
+  for (const Refund& refund : payment.refunds)
+    if (refund.reverses_transfer && !refund.reference.empty())
+      by_refunds.minor += refund.amount.minor;
+  return std::max(by_refunds, payment.reversed);
+}
+
+std::optional<Money> reversal_due(const Order::State& order, const Order::Payment& payment) {
+  if (payment.terms.destination.empty() || !payment.has_charge()) return std::nullopt;
+  if (payment.books && (payment.books->needs_review || payment.books->clear_at))
+    return std::nullopt;
+  const auto money = position_rules::division_of(order, payment);
+  const std::int64_t total = order.total().minor;
+  const std::int64_t reversed = reversed_of(payment).minor;
+  // An offset only stands in for the reversal. Otherwise the payee would keep this transfer for
+  // another sale, whose own debt could then never be collected.
+  const std::int64_t may_keep =
+      money.share() - std::max<std::int64_t>(0, position_rules::credited_of(payment));
+  const auto paid = [&](std::int64_t part) {
+    return position_rules::paid_directly(order, payment, part);
+  };
+  if (reversed >= total || paid(reversed) <= may_keep) return std::nullopt;
+  const std::int64_t returned = std::clamp<std::int64_t>(total - money.kept, 0, total);
+  if (paid(returned) == may_keep) return Money{returned};
+  // The gateway returns the fee in proportion, so this searches for the least that is enough.
+  std::int64_t too_little = reversed;
+  std::int64_t enough = total;
+  while (enough - too_little > 1) {
+    const std::int64_t middle = too_little + (enough - too_little) / 2;
+    (paid(middle) <= may_keep ? enough : too_little) = middle;
+  }
+  return Money{enough};
+}
+
+Money frozen_share(const Order::State& order, const Order::Payment& payment) {
+  const auto money = position_rules::division_of(order, payment);
+  const std::int64_t share = std::max<std::int64_t>(0, money.share());
+  const bool is_all = position_rules::standing_of(order, payment).is_frozen;
+  return {is_all ? share : std::min(share, money.gone.open)};
+}
+
+Money share_at_risk(const Order::State& order, const Order::Payment& payment) {
+  if (!payment.has_charge() || !pays_out(payment)) return {};
+  const std::int64_t held = -position_of(order, payment)[LedgerAccount::held];
+  return {std::max<std::int64_t>(0, frozen_share(order, payment).minor - held)};
+}
+
+std::vector<Money> shortfalls_of(const Order::State& order) {
+  const Order::Payment* payment = order.captured_payment();
+  const std::int64_t unasked = payment ? position_rules::returns_of(order, *payment).unasked() : 0;
+  if (unasked == 0) return std::vector<Money>(order.places());
+  std::vector<Money> prices;
+  std::int64_t whole = 0;
+  for (const LineItem& line : order.items()) {
+    prices.push_back(is_promised(*payment, line.ticket) ? Money{} : line.price);
+    whole += prices.back().minor;
+  }
+  return spread({std::min(unasked, whole)}, prices);
+}
+
+Money proceeds_of(const Order::State& order) {
+  const Order::Payment* payment = order.captured_payment();
+  if (!payment) return {};
+  const auto money = position_rules::division_of(order, *payment);
+  return {std::max<std::int64_t>(0, money.kept - money.commission)};
+}
+
+bool freezes_resales(const Order::State& order) {
+  const Order::Payment* payment = order.captured_payment();
+  return payment && (payment->has_dispute_in(Dispute::Status::open) ||
+                     position_rules::standing_of(order, *payment).is_frozen);
+}
+
+std::optional<Ticket::Restriction> restriction_of(const Order::State& order,
+                                                  const TicketId& ticket) {
+  const Order::Payment* payment = order.captured_payment();
+  if (!payment || order.find_resale(ticket)) return std::nullopt;
+  const auto takes_it_back = [&](const Refund& refund) {
+    if (refund.status != Refund::Status::requested) return false;
+    return refund.tickets.empty() ? refundable(order, *payment) == Money{} : refund.names(ticket);
+  };
+  if (order.find_return(ticket) ||
+      std::any_of(payment->refunds.begin(), payment->refunds.end(), takes_it_back))
+    return Ticket::Restriction::refund;
+  if (payment->has_dispute_in(Dispute::Status::open) ||
+      payment->has_dispute_in(Dispute::Status::inquiry))
+    return Ticket::Restriction::dispute;
+  return std::nullopt;
+}
+
+SaleAmounts Order::State::amounts() const {
+  const Payment* payment = captured_payment();
+  return payment ? balances_of(*this, *payment).sale_amounts() : SaleAmounts{};
+}
+
+}  // namespace usher

@@ -1,0 +1,59 @@
+// Who has what because of one payment. All of it follows from the order's state, so it does not
+// depend on the order in which refunds, disputes and resales happened. Entries post the difference.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
+
+namespace usher {
+
+[[nodiscard]] Balances position_of(const Order::State& order, const Order::Payment& payment);
+// As posted. Without books it is the position.
+[[nodiscard]] Balances balances_of(const Order::State& order, const Order::Payment& payment);
+// The entry that turns the payment's balances into its position; nullopt if they are equal.
+// `tickets_before` is tickets_sold() before the change.
+[[nodiscard]] std::optional<Entry> entry_for(const Order::State& order,
+                                             const Order::Payment& payment,
+                                             std::int64_t tickets_before, TimeMs now);
+// The first entry that a payment without books will get.
+[[nodiscard]] Entry opening_entry(const Order::State& order, const Order::Payment& payment);
+[[nodiscard]] std::int64_t tickets_sold(const Order::State& order);
+
+// ---- the buyer
+
+// A refund of the ticket was requested and not refused, so its price is the buyer's.
+[[nodiscard]] bool is_promised(const Order::Payment& payment, const TicketId& ticket);
+// What is owed, and in no refund that is under way.
+[[nodiscard]] Money unsent_debt(const Order::State& order, const Order::Payment& payment);
+// What is neither returned nor in a refund that is under way.
+[[nodiscard]] Money refundable(const Order::State& order, const Order::Payment& payment);
+
+// ---- the payee
+
+[[nodiscard]] bool pays_out(const Order::Payment& payment);
+// The part of the gateway's own transfer that is known to be reversed.
+[[nodiscard]] Money reversed_of(const Order::Payment& payment);
+// The total to have reversed of that transfer, if more has to come back.
+[[nodiscard]] std::optional<Money> reversal_due(const Order::State& order,
+                                                const Order::Payment& payment);
+// The part of the payee's share that open disputes could take away.
+[[nodiscard]] Money frozen_share(const Order::State& order, const Order::Payment& payment);
+// The part of that which is no longer held.
+[[nodiscard]] Money share_at_risk(const Order::State& order, const Order::Payment& payment);
+
+// ---- the chain of a ticket's sales
+
+// What the chargebacks and the gateway's own refunds have taken from each line.
+[[nodiscard]] std::vector<Money> shortfalls_of(const Order::State& order);
+// What a resale leaves for its reseller before anything is withheld.
+[[nodiscard]] Money proceeds_of(const Order::State& order);
+// Whether this sale of the ticket, or an earlier one, is disputed.
+[[nodiscard]] bool freezes_resales(const Order::State& order);
+[[nodiscard]] std::optional<Ticket::Restriction> restriction_of(const Order::State& order,
+                                                                const TicketId& ticket);
+
+}  // namespace usher

@@ -1,0 +1,71 @@
+#include "actors/market/domain/sales/treasury.hpp"
+
+#include <algorithm>
+
+#include "actors/market/domain/rejection.hpp"
+
+namespace usher {
+namespace treasury_rules {
+namespace {
+
+template <class Days>
+auto find_day(Days& days, const Treasury::DayCosts& wanted) {
+  return std::find_if(days.begin(), days.end(), [&](const Treasury::DayCosts& each) {
+    return each.mode == wanted.mode && each.day == wanted.day;
+  });
+}
+
+std::optional<Treasury::Event> change_costs(const Treasury::State& state,
+                                            const Treasury::DayCosts& costs) {
+  const auto known = find_day(state.costs, costs);
+  const bool is_new = known == state.costs.end();
+  if (is_new && state.costs.size() >= Treasury::days_max && costs.day <= state.costs.front().day)
+    return std::nullopt;
+  const std::int64_t more = costs.total.minor - (is_new ? 0 : known->total.minor);
+  if (more == 0) return std::nullopt;
+  Entry entry{costs.day, books_of(costs.mode)};
+  entry.postings = {{LedgerAccount::gateway_fees, {-more}}, {LedgerAccount::gateway_costs, {more}}};
+  return Treasury::CostsChanged{costs, std::move(entry)};
+}
+
+}  // namespace
+}  // namespace treasury_rules
+
+Treasury::Decision Treasury::decide(const State* state, const Command& command, TimeMs now) {
+  std::optional<Event> event;
+  if (const auto* open = std::get_if<Open>(&command)) {
+    if (!state) event = RestoreChanged{open->is_restored ? std::optional{now} : std::nullopt};
+  } else if (!state) {
+    return reject(Rejection::not_found);
+  } else if (const auto* record = std::get_if<RecordCosts>(&command)) {
+    event = treasury_rules::change_costs(*state, record->costs);
+  } else if (const auto* lost = std::get_if<NoteLostPayment>(&command)) {
+    if (std::count(state->returned.begin(), state->returned.end(), lost->payment.charge) == 0)
+      event = PaymentLost{lost->payment};
+  } else if (state->restored_at) {
+    event = RestoreChanged{};
+  }
+  Accepted<Event, Effect> accepted;
+  if (event) accepted.events.push_back(*std::move(event));
+  return accepted;
+}
+
+Treasury::State Treasury::evolve(const State* state, const Event& event) {
+  State next = state ? *state : State{};
+  if (const auto* restore = std::get_if<RestoreChanged>(&event)) {
+    next.restored_at = restore->restored_at;
+    next.returned.clear();
+  } else if (const auto* changed = std::get_if<CostsChanged>(&event)) {
+    const auto known = treasury_rules::find_day(next.costs, changed->costs);
+    (known == next.costs.end() ? next.costs.emplace_back() : *known) = changed->costs;
+    std::stable_sort(next.costs.begin(), next.costs.end(),
+                     [](const DayCosts& a, const DayCosts& b) { return a.day < b.day; });
+    if (next.costs.size() > days_max) next.costs.erase(next.costs.begin());
+  } else {
+    if (next.returned.size() >= returned_max) next.returned.erase(next.returned.begin());
+    next.returned.push_back(std::get<PaymentLost>(event).payment.charge);
+  }
+  return next;
+}
+
+}  // namespace usher

@@ -1,0 +1,92 @@
+// The shop's own part of the books: what the gateway charges it, and whether the books can be
+// trusted after a restore. There is one, and no sale depends on it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/market/domain/sales/ledger.hpp"
+#include "actors/runtime/model/decision.hpp"
+#include "actors/runtime/model/reminder.hpp"
+
+namespace usher {
+
+using TreasuryId = Id<struct TreasuryTag>;
+inline constexpr TreasuryId the_treasury{};
+
+struct Treasury {
+  using Key = TreasuryId;
+
+  static constexpr std::size_t days_max = 400;  // the costs of earlier days can no longer change
+  static constexpr std::size_t returned_max = 10'000;
+
+  struct DayCosts {
+    PaymentMode mode = PaymentMode::live;
+    TimeMs day = 0;  // its start in UTC
+    Money total;
+    bool operator==(const DayCosts&) const = default;
+  };
+  // A charge whose order a restore has lost.
+  struct LostPayment {
+    std::string charge;
+    UserId buyer;
+    std::string title;
+    Money amount;
+    bool operator==(const LostPayment&) const = default;
+  };
+
+  struct Open {  // changes nothing if it exists
+    static constexpr std::uint16_t since = 13;
+    bool is_restored = false;
+    bool operator==(const Open&) const = default;
+  };
+  struct FinishRestore {  // reconciliation has caught up with the gateway
+    static constexpr std::uint16_t since = 13;
+    bool operator==(const FinishRestore&) const = default;
+  };
+  struct RecordCosts {  // all of that day so far
+    static constexpr std::uint16_t since = 13;
+    DayCosts costs;
+    bool operator==(const RecordCosts&) const = default;
+  };
+  struct NoteLostPayment {  // before its refund; tells the buyer once
+    static constexpr std::uint16_t since = 13;
+    LostPayment payment;
+    bool operator==(const NoteLostPayment&) const = default;
+  };
+  using Command = std::variant<Open, FinishRestore, RecordCosts, NoteLostPayment>;
+
+  struct RestoreChanged {
+    std::optional<TimeMs> restored_at;
+    bool operator==(const RestoreChanged&) const = default;
+  };
+  struct CostsChanged {
+    DayCosts costs;
+    Entry entry;
+    bool operator==(const CostsChanged&) const = default;
+  };
+  struct PaymentLost {
+    LostPayment payment;
+    bool operator==(const PaymentLost&) const = default;
+  };
+  using Event = std::variant<RestoreChanged, CostsChanged, PaymentLost>;
+
+  struct State {
+    std::optional<TimeMs> restored_at = {};  // until it is reconciled, nothing is paid out
+    std::vector<DayCosts> costs = {};        // oldest first
+    std::vector<std::string> returned = {};  // the charges of lost payments since the restore
+    bool operator==(const State&) const = default;
+  };
+
+  using Effect = std::monostate;
+  using Decision = Decided<Event, Effect>;
+
+  static Decision decide(const State* state, const Command& command, TimeMs now);
+  static State evolve(const State* state, const Event& event);
+  static std::vector<Reminder> reminders(const State&) { return {}; }
+};
+
+}  // namespace usher

@@ -1,0 +1,133 @@
+#include "actors/market/ledger/books.hpp"
+
+#include <algorithm>
+#include <atomic>
+
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/chain.hpp"
+#include "actors/market/domain/sales/position.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
+#include "actors/market/ledger/payouts.hpp"
+#include "actors/market/sales/clearing.hpp"
+#include "actors/market/sales/order_service.hpp"
+
+namespace usher {
+namespace book_cases {
+namespace {
+
+constexpr std::size_t orders_at_once = 64;
+
+// Runs the tasks concurrently. Answers with their number, or with one of their failures.
+Task<std::size_t> all_of(std::vector<Task<Seen<Order>>> tasks) {
+  struct Progress {
+    std::vector<Answered<Seen<Order>>> answers;
+    std::atomic<std::size_t> left;
+  };
+  return Task<std::size_t>{[tasks = std::move(tasks)](const Callback<std::size_t>& done) mutable {
+    if (tasks.empty()) return done(std::size_t{0});
+    const auto progress = std::make_shared<Progress>();
+    progress->answers.resize(tasks.size());
+    progress->left = tasks.size();
+    for (std::size_t i = 0; i < tasks.size(); ++i)
+      tasks[i]([progress, i, done](Answered<Seen<Order>> answer) {
+        progress->answers[i] = std::move(answer);
+        if (--progress->left > 0) return;
+        for (const auto& each : progress->answers)
+          if (!each) return done(tl::unexpected{each.error()});
+        done(progress->answers.size());
+      });
+  }};
+}
+
+Task<std::monostate> require_reconciled(Invocation call) {
+  const auto waits = co_await awaits_reconciliation(call);
+  if (!waits) co_return tl::unexpected{waits.error()};
+  if (*waits) co_return rejected_as(Rejection::awaits_reconciliation);
+  co_return std::monostate{};
+}
+
+Task<Seen<Order>> open_books(Invocation call, OrderId id) {
+  const auto order = co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
+  if (!order || has_books(*order->state)) co_return order;
+  co_return co_await clear_order(call.market, order->state->clearer(), id, call.deadline());
+}
+
+Task<Seen<Order>> instruct(Invocation call, OrderId id, Order::Instruction instruction) {
+  auto opened = co_await open_books(call, id);
+  if (!opened) co_return opened;
+  const Order::Command command = Order::Instruct{instruction};
+  co_return co_await task_of(call.market.orders, &OrderService::ask, id, command,
+                             call.ask_options());
+}
+
+bool would_change(const Order::State& order, Order::Instruction instruction, TimeMs now) {
+  if (!has_books(order)) return true;
+  const auto decided = Order::decide(&order, Order::Instruct{instruction}, now);
+  return decided && !decided->events.empty();
+}
+
+}  // namespace
+}  // namespace book_cases
+
+Task<Seen<Order>> refund_order(Invocation call, OrderId id, RefundRequest request) {
+  Market& market = call.market;
+  if (all_nodes_read_release_0_4() && !request.void_reason) {
+    const auto known = co_await book_cases::require_reconciled(call);
+    if (!known) co_return tl::unexpected{known.error()};
+  }
+  auto order =
+      co_await task_of(market.payments, &PaymentService::refund, id, request, call.deadline());
+  const Order::Payment* payment = order ? order->state->captured_payment() : nullptr;
+  const Refund* refund = payment ? payment->find_refund(request.id) : nullptr;
+  if (!refund || !refund->awaits_cover) co_return order;
+  // If this fails the refund stays requested, and the next payout run decides.
+  static_cast<void>(co_await settle_with(call, payment->books.value().payee, /*is_asked=*/true));
+  const auto later =
+      co_await task_of(market.payments, &PaymentService::refund, id, request, call.deadline());
+  co_return later ? later : order;
+}
+
+Task<Seen<Order>> instruct_order(Invocation call, OrderId order, Order::Instruction instruction) {
+  if (!call.caller.is_operator) co_return rejected_as(Rejection::not_owner);
+  const auto known = co_await book_cases::require_reconciled(call);
+  if (!known) co_return tl::unexpected{known.error()};
+  co_return co_await book_cases::instruct(call, order, instruction);
+}
+
+Task<std::size_t> instruct_show(Invocation call, ShowId show, Order::Instruction instruction) {
+  if (!call.caller.is_operator) co_return rejected_as(Rejection::not_owner);
+  const auto known = co_await book_cases::require_reconciled(call);
+  if (!known) co_return tl::unexpected{known.error()};
+  std::size_t changed = 0;
+  PageRequest wanted{book_cases::orders_at_once, {}, "ledger"};
+  do {
+    const auto page =
+        co_await task_of(call.market.ledger, &LedgerService::paid_orders_of, show, wanted);
+    if (!page) co_return tl::unexpected{page.error()};
+    std::vector<Task<Seen<Order>>> tasks;
+    for (const OrderRow& row : page->rows)
+      if (book_cases::would_change(row.state, instruction, call.market.now()))
+        tasks.push_back(book_cases::instruct(call, row.id, instruction));
+    const auto told = co_await book_cases::all_of(std::move(tasks));
+    if (!told) co_return told;
+    changed += *told;
+    wanted.after = page->next;
+  } while (wanted.after);
+  co_return changed;
+}
+
+Task<std::size_t> open_old_books(Invocation call) {
+  for (std::size_t opened = 0;;) {
+    const auto ids = co_await task_of(call.market.ledger, &LedgerService::unopened_orders,
+                                      book_cases::orders_at_once);
+    if (!ids) co_return tl::unexpected{ids.error()};
+    if (ids->empty()) co_return opened;
+    std::vector<Task<Seen<Order>>> tasks;
+    for (const OrderId& id : *ids) tasks.push_back(book_cases::open_books(call, id));
+    const auto count = co_await book_cases::all_of(std::move(tasks));
+    if (!count) co_return count;
+    opened += *count;
+  }
+}
+
+}  // namespace usher

@@ -1,0 +1,25 @@
+// Refunds, and what the operator decides about an order's money.
+#pragma once
+
+#include <cstddef>
+
+#include "actors/market/core/task.hpp"
+#include "actors/market/market.hpp"
+#include "actors/market/sales/payment_service.hpp"
+
+namespace usher {
+
+// PaymentService::refund, which also takes a refund's money back from a payee who was paid out.
+// Rejected as awaits_reconciliation after a restore.
+Task<Seen<Order>> refund_order(Invocation call, OrderId order, RefundRequest request);
+
+// For the operator. The second answers with the number of orders that it changed, and can be
+// repeated after a failure. Both are rejected as awaits_reconciliation after a restore.
+Task<Seen<Order>> instruct_order(Invocation call, OrderId order, Order::Instruction instruction);
+Task<std::size_t> instruct_show(Invocation call, ShowId show, Order::Instruction instruction);
+
+// Opens the books of the orders that an earlier release took money for. It can be interrupted.
+// Answers with their number.
+Task<std::size_t> open_old_books(Invocation call);
+
+}  // namespace usher

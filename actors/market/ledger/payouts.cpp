@@ -1,0 +1,282 @@
+#include "actors/market/ledger/payouts.hpp"
+
+#include <algorithm>
+
+#include "actors/market/accounts/account_service.hpp"
+#include "actors/market/domain/sales/position.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/sales/order_service.hpp"
+#include "actors/market/sales/paced_call.hpp"
+
+namespace usher {
+namespace payouts {
+namespace {
+
+constexpr std::size_t debts_per_step_max = 100;
+constexpr std::size_t payees_per_page = 200;
+constexpr int conflicts_max = 5;
+
+// The gateway's definite refusal is a result. Anything else that fails is Failure::unknown.
+template <class T>
+Task<AdminResult<T>> at_gateway(Invocation call, std::function<AdminResult<T>()> work) {
+  return Task<AdminResult<T>>{[call, work = std::move(work)](const Callback<AdminResult<T>>& done) {
+    call_paced<T>(call.market.payments, GatewayEndpoint::reverse_transfer, work, call.deadline(),
+                  [done](AdminResult<T> result) {
+                    if (!result && result.error().kind != AdminFailure::Kind::rejected)
+                      return done(failed_with(Failure::unknown));
+                    done(Answered<AdminResult<T>>{tl::in_place, std::move(result)});
+                  });
+  }};
+}
+
+Task<Seen<Seller>> tell_payee(Invocation call, UserId payee, Seller::Command command,
+                              std::optional<Version> if_version = {}) {
+  return task_of(call.market.ledger, &LedgerService::ask_payee, std::move(payee),
+                 std::move(command), AskOptions{call.deadline(), if_version});
+}
+
+Task<Seen<Order>> offset(Invocation call, const PayeeDebt& debt, Money amount, bool is_last) {
+  return task_of(call.market.orders, &OrderService::ask, debt.order,
+                 Order::Command{Order::Offset{debt.payment, debt.credited, amount, is_last}},
+                 call.ask_options());
+}
+
+struct Position {
+  PayeeStanding standing;
+  std::vector<PayeeDebt> requests;  // the debts of refunds that the seller is waiting for
+};
+
+void add_order(const OrderRow& row, Position& position) {
+  PayeeStanding& standing = position.standing;
+  for (const Order::Payment& payment : row.state.payments) {
+    if (!payment.books || payment.books->needs_review || books_of(payment.mode()) != standing.mode)
+      continue;
+    standing.at_risk.minor += share_at_risk(row.state, payment).minor;
+    const PayeeDebt debt{row.id,
+                         payment.id,
+                         payment.books->credited,
+                         {balances_of(row.state, payment)[LedgerAccount::receivable]},
+                         reversal_due(row.state, payment).has_value() ||
+                             (payment.books->clear_at && !payment.terms.destination.empty())};
+    const auto& refunds = payment.refunds;
+    const bool is_reversing = std::any_of(refunds.begin(), refunds.end(), [](const Refund& each) {
+      return each.reverses_transfer && each.status == Refund::Status::requested;
+    });
+    if (debt.amount == Money{} || is_reversing) continue;
+    standing.debts.push_back(debt);
+    if (!debt.is_direct && std::any_of(refunds.begin(), refunds.end(), [](const Refund& each) {
+          return each.awaits_cover && each.origin == Refund::Origin::seller;
+        }))
+      position.requests.push_back(debt);
+  }
+}
+
+// The balance is read before the debts, so that a refund in between can only hold money back.
+Task<Position> position_of_payee(Invocation call, UserId payee, bool is_asked) {
+  const PaymentGateway& gateway = call.market.ledger.gateway();
+  Position position;
+  PayeeStanding& standing = position.standing;
+  standing.mode = books_of(gateway.mode());
+  standing.unit = gateway.limits().step;
+  standing.is_asked = is_asked;
+  const auto sums = co_await sums_of(call, payee, standing.mode);
+  if (!sums) co_return tl::unexpected{sums.error()};
+  standing.payable.minor = -sums->all[LedgerAccount::payable];
+  if (standing.payable == Money{} && sums->all[LedgerAccount::receivable] == 0) co_return position;
+  PageRequest wanted{debts_per_step_max, {}, "payouts"};
+  do {
+    const auto page = co_await task_of(call.market.ledger, &LedgerService::orders_in,
+                                       MoneyList::of_payee, payee, wanted);
+    if (!page) co_return tl::unexpected{page.error()};
+    for (const OrderRow& row : page->rows) add_order(row, position);
+    wanted.after = page->next;
+  } while (wanted.after && standing.debts.size() < debts_per_step_max);
+  co_return position;
+}
+
+Task<bool> is_blocked(Invocation call, UserId payee) {
+  const auto account = co_await task_of(call.market.accounts, &AccountService::account_of, payee);
+  if (account) co_return account->state.blocked;
+  if (is(account.error(), Rejection::not_found)) co_return false;
+  co_return tl::unexpected{account.error()};
+}
+
+// The caller has just looked for the step at the gateway, because idempotency keys expire.
+Task<Seen<Seller>> move_money(Invocation call, UserId payee, std::string account, PayoutStep step) {
+  std::function<AdminResult<Transfer>()> work = [admin = call.market.ledger.gateway().admin(),
+                                                 payee, account, step] {
+    return step.reverses ? admin->reverse_transfer(step)
+                         : admin->create_transfer(payee, account, step);
+  };
+  const auto moved = co_await at_gateway<Transfer>(call, work);
+  if (!moved) co_return tl::unexpected{moved.error()};
+  Seller::Command outcome = Seller::FinishStep{step.id, *moved ? "" : moved->error().why};
+  if (*moved) outcome = Seller::RecordTransfers{payee, {**moved}};
+  auto seller = co_await tell_payee(call, payee, outcome);
+  if (seller && seller->state->payouts.value().step == step)
+    co_return failed_with(Failure::unknown);
+  co_return seller;
+}
+
+Task<Seen<Seller>> finish_step(Invocation call, UserId payee, PayoutStep step, bool is_looked_up) {
+  const Seller::Command finished = Seller::FinishStep{step.id};
+  if (step.kind == PayoutStep::Kind::offset) {
+    for (const PayeeDebt& debt : step.offsets) {
+      const auto order = co_await offset(call, debt, debt.amount, false);
+      if (!order && !is(order.error(), Rejection::not_found))
+        co_return tl::unexpected{order.error()};
+    }
+    co_return co_await tell_payee(call, payee, finished);
+  }
+  // Real money waits for its gateway to return. A step with test money is dropped.
+  if (step.mode != books_of(call.market.ledger.gateway().mode())) {
+    if (step.mode == PaymentMode::live) co_return failed_with(Failure::unavailable);
+    co_return co_await tell_payee(call, payee, finished);
+  }
+  auto reading =
+      is_looked_up ? task_of(call.market.ledger, &LedgerService::get_payee, payee, call.deadline())
+                   : record_transfers(call, payee);
+  const auto seller = co_await reading;
+  if (!seller || seller->state->payouts.value().step != step) co_return seller;
+  const PayoutAccount* account = seller->state->account_in(call.market.ledger.gateway().mode());
+  if (!account) co_return rejected_as(Rejection::seller_not_ready);
+  // If the gateway still completes a transfer that is dropped here, the next look-up posts it.
+  if (!is_looked_up && step.kind == PayoutStep::Kind::transfer) {
+    const auto blocked = co_await is_blocked(call, payee);
+    if (!blocked) co_return tl::unexpected{blocked.error()};
+    if (*blocked) co_return co_await tell_payee(call, payee, finished);
+  }
+  co_return co_await move_money(call, payee, account->id, step);
+}
+
+// Whether it took a step, or learned something that may change the next one.
+Task<bool> take_step(Invocation call, UserId payee, bool is_asked, bool& is_looked_up) {
+  const auto seller =
+      co_await task_of(call.market.ledger, &LedgerService::get_payee, payee, call.deadline());
+  if (!seller) co_return tl::unexpected{seller.error()};
+  const Payouts before = seller->state->payouts.value_or(Payouts{});
+  if (before.step) {
+    const auto finished = co_await finish_step(call, payee, *before.step, false);
+    if (!finished) co_return tl::unexpected{finished.error()};
+    co_return true;
+  }
+  auto position = co_await position_of_payee(call, payee, is_asked);
+  if (!position) co_return tl::unexpected{position.error()};
+  PayeeStanding& standing = position->standing;
+  auto step = seller->state->next_step(standing, call.market.now());
+  if (step && step->kind == PayoutStep::Kind::transfer) {
+    const auto blocked = co_await is_blocked(call, payee);
+    if (!blocked) co_return blocked;
+    standing.is_blocked = *blocked;
+    step = seller->state->next_step(standing, call.market.now());
+  }
+  if (!step) {
+    for (const PayeeDebt& debt : position->requests) {
+      const auto order = co_await offset(call, debt, Money{}, true);
+      if (!order) co_return tl::unexpected{order.error()};
+    }
+    co_return false;
+  }
+  // After a restore, or a reversal in the gateway's dashboard, the gateway knows more than the
+  // ledger.
+  if (step->kind != PayoutStep::Kind::offset && !std::exchange(is_looked_up, true)) {
+    const auto recorded = co_await record_transfers(call, payee);
+    if (!recorded) co_return tl::unexpected{recorded.error()};
+    if (recorded->version != seller->version) co_return true;
+  }
+  const Seller::Command start =
+      Seller::StartStep{PayoutId{call.market.ids.new_payment_id(0).bytes()}, standing};
+  const auto started = co_await tell_payee(call, payee, start, seller->version);
+  if (!started) co_return tl::unexpected{started.error()};
+  step = started->state->payouts.value_or(Payouts{}).step;
+  if (!step) co_return false;
+  const auto finished = co_await finish_step(call, payee, *step, true);
+  if (!finished) co_return tl::unexpected{finished.error()};
+  co_return true;
+}
+
+Task<std::uint64_t> refusals_of(Invocation call, UserId payee) {
+  const auto seller =
+      co_await task_of(call.market.ledger, &LedgerService::get_payee, payee, call.deadline());
+  if (!seller) co_return tl::unexpected{seller.error()};
+  co_return seller->state->payouts.value_or(Payouts{}).refusals;
+}
+
+Task<std::monostate> take_steps(Invocation call, UserId payee, bool is_asked) {
+  bool is_looked_up = false;
+  for (int conflicts = 0; conflicts < conflicts_max;) {
+    const auto has_stepped = co_await take_step(call, payee, is_asked, is_looked_up);
+    if (has_stepped && !*has_stepped) co_return std::monostate{};
+    if (!has_stepped && is(has_stepped.error(), Rejection::not_found)) co_return std::monostate{};
+    if (!has_stepped && !is(has_stepped.error(), Rejection::stale_version))
+      co_return tl::unexpected{has_stepped.error()};
+    if (!has_stepped) ++conflicts;
+    if (!is_asked) continue;
+    const auto refusals = co_await refusals_of(call, payee);
+    if (!refusals) co_return tl::unexpected{refusals.error()};
+    is_asked = *refusals == 0;  // the gateway has been asked, and has said no
+  }
+  co_return failed_with(Failure::overloaded);
+}
+
+}  // namespace
+}  // namespace payouts
+
+Task<bool> awaits_reconciliation(Invocation call) {
+  if (call.market.ledger.gateway().mode() == PaymentMode::sandbox) co_return false;
+  const auto treasury =
+      co_await task_of(call.market.ledger, &LedgerService::treasury, call.deadline());
+  if (!treasury) co_return tl::unexpected{treasury.error()};
+  co_return treasury->state->restored_at.has_value();
+}
+
+Task<LedgerSums> sums_of(Invocation call, std::optional<UserId> payee, PaymentMode mode) {
+  const auto months = co_await task_of(call.market.ledger, &LedgerService::months_of, payee);
+  if (!months) co_return tl::unexpected{months.error()};
+  LedgerSums sums;
+  for (const MonthTotals& month : *months)
+    if (month.mode == books_of(mode)) sums.add(month);
+  co_return sums;
+}
+
+Task<Seen<Seller>> record_transfers(Invocation call, UserId payee) {
+  const auto seller =
+      co_await task_of(call.market.ledger, &LedgerService::get_payee, payee, call.deadline());
+  if (!seller) co_return seller;
+  const TimeMs since = seller->state->payouts.value_or(Payouts{}).forgotten_until;
+  std::function<AdminResult<std::vector<Transfer>>()> work =
+      [admin = call.market.ledger.gateway().admin(), payee, since] {
+        return admin->transfers_to(payee, since);
+      };
+  const auto listed = co_await payouts::at_gateway<std::vector<Transfer>>(call, work);
+  if (!listed || !*listed) co_return failed_with(Failure::unavailable);
+  const Seller::Command record = Seller::RecordTransfers{payee, **listed};
+  co_return co_await payouts::tell_payee(call, payee, record);
+}
+
+Task<std::monostate> settle_with(Invocation call, UserId payee, bool is_asked) {
+  if (!call.market.ledger.gateway().admin()) co_return std::monostate{};
+  const auto waits = co_await awaits_reconciliation(call);
+  if (!waits) co_return tl::unexpected{waits.error()};
+  if (*waits) co_return rejected_as(Rejection::awaits_reconciliation);
+  co_return co_await payouts::take_steps(call, payee, is_asked);
+}
+
+Task<std::monostate> settle_with_all(Invocation call) {
+  Answered<std::monostate> outcome;
+  for (UserId after;;) {
+    const auto payees = co_await task_of(call.market.ledger, &LedgerService::unpaid_payees, after,
+                                         payouts::payees_per_page);
+    if (!payees) co_return tl::unexpected{payees.error()};
+    if (payees->empty()) co_return outcome;
+    for (const UserId& payee : *payees) {
+      auto settled = co_await settle_with(call, payee, /*is_asked=*/false);
+      if (!settled && is(settled.error(), Rejection::awaits_reconciliation)) co_return settled;
+      if (!settled) outcome = std::move(settled);
+    }
+    after = payees->back();
+  }
+}
+
+}  // namespace usher

@@ -1,0 +1,49 @@
+// The movements of the shop's balance at the gateway, by the charge or transfer that caused them.
+// Pure.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "actors/market/domain/sales/treasury.hpp"
+#include "actors/market/payments/gateway_admin.hpp"
+
+namespace usher {
+
+// What moved for one charge or transfer, before the gateway's fees.
+struct MovedMoney {
+  Balances sums;
+  std::int64_t pending_refunds = 0;  // negative; not in `sums`
+  std::set<LedgerAccount> inexact;   // another currency was involved, so their sums say nothing
+  std::string charge_currency;       // in which the charge was credited
+  bool is_empty = true;
+};
+
+class BalanceHistory {
+ public:
+  [[nodiscard]] static TimeMs day_of(TimeMs time);  // its start in UTC
+
+  void add(BalanceChange change);
+
+  // With its refunds, its disputes, and the gateway's own transfer and fee.
+  [[nodiscard]] MovedMoney of_charge(const std::string& charge) const;
+  [[nodiscard]] MovedMoney of_transfer(const std::string& transfer) const;
+
+  // Marks a charge or a transfer as this shop's. Others may share the gateway's account.
+  void claim(const std::string& id);
+  // The fees of what was claimed, and those of the account itself. A fee in another currency is
+  // converted at its own rate, or else at that of the last conversion before it.
+  [[nodiscard]] std::vector<Treasury::DayCosts> costs_by_day(PaymentMode mode) const;
+
+ private:
+  void add_source(const std::string& source, MovedMoney& moved) const;
+
+  std::map<std::string, BalanceChange> changes_;
+  std::map<std::string, std::vector<std::string>> by_source_;
+  std::map<std::string, std::set<std::string>> sources_by_charge_;
+  std::set<std::string> claimed_sources_;
+};
+
+}  // namespace usher

@@ -1,0 +1,42 @@
+// Recovers the payments that a restore has lost. Another shop may share the gateway's account, and
+// a backup may be tried out while its shop runs elsewhere. Their payments must not be touched.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "actors/market/core/task.hpp"
+#include "actors/market/ledger/reconciliation.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+struct RestoreTimes {
+  TimeMs backup_at = 0;  // the backup is at least this new
+  TimeMs restored_at = 0;
+
+  // Moves backup_at to the order's latest time before the restore.
+  void note(const Order::State& order);
+};
+
+struct RecoveryPlan {
+  // The charge of a later sale that shows that the original shop is still running. Then nothing
+  // is recovered.
+  std::string sold_elsewhere = {};
+  std::vector<UnknownPayment> lost = {};  // adopted if `has_order`, and otherwise undone
+};
+
+// Pure. `unknown` has been through identify_payment.
+[[nodiscard]] RecoveryPlan plan_recovery(const RestoreTimes& times,
+                                         const std::vector<UnknownPayment>& unknown);
+
+// Sets what the journal knows of the payment's order, buyer and payee.
+Task<UnknownPayment> identify_payment(Invocation call, UnknownPayment unknown);
+Task<bool> has_account(Invocation call, UserId user);
+
+// Adopts the payment, or tells its buyer and refunds it, or cancels its intent. The answer says
+// which, and is not `repaired` if that was refused. It can be repeated.
+Task<PaymentDifference> recover_payment(Invocation call, ReconciliationScope scope,
+                                        UnknownPayment lost);
+
+}  // namespace usher

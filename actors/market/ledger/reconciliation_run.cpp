@@ -1,0 +1,359 @@
+#include "actors/market/ledger/reconciliation_run.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <future>
+#include <memory>
+#include <set>
+#include <thread>
+#include <utility>
+
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/position.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
+#include "actors/market/ledger/reconciliation_payouts.hpp"
+#include "actors/market/ledger/reconciliation_restore.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
+#include "actors/market/sales/order_service.hpp"
+#include "actors/market/sales/paced_call.hpp"
+
+namespace usher {
+namespace reconciliation_run {
+namespace {
+
+constexpr DurationMs step_ms_max = 60'000;
+constexpr int attempts_per_step = 3;
+
+// The error is for the operator.
+template <class T>
+using Step = tl::expected<T, std::string>;
+
+std::string reason_of(const AdminFailure& failure) { return failure.why; }
+std::string reason_of(const Refusal& refusal) {
+  return std::visit([](auto reason) { return std::string{name_of(reason)}; }, refusal.why);
+}
+
+void append(PaymentDifferences& all, const PaymentDifferences& more) {
+  all.insert(all.end(), more.begin(), more.end());
+}
+
+// Whether another reading could still give the order news. One that never can must not keep a
+// restored shop waiting.
+bool can_catch_up(const GatewayLedger& ledger, const PaymentDifferences& left) {
+  const auto is_anomaly = [](const PaymentDifference& each) { return each.kind == "anomaly"; };
+  const auto is_news = [&](const PaymentDifference& each) {
+    return (each.kind == "refund_mismatch" || each.kind == "dispute_mismatch" ||
+            each.kind == "charge_without_sale") &&
+           ledger.find(each.gateway_id);
+  };
+  return std::none_of(left.begin(), left.end(), is_anomaly) &&
+         std::any_of(left.begin(), left.end(), is_news);
+}
+
+class Run {
+ public:
+  explicit Run(const ReconciliationRun& run) : run_(run), market_(run.market) {
+    status_.state = ReconciliationStatus::State::running;
+  }
+
+  ReconciliationStatus finish() {
+    const auto ran = find_differences();
+    status_.state = ran ? ReconciliationStatus::State::done : ReconciliationStatus::State::failed;
+    if (!ran) status_.error = ran.error();
+    return std::move(status_);
+  }
+
+ private:
+  Step<void> find_differences() {
+    if (!run_.gateway.admin())
+      return tl::unexpected{std::string{"this gateway cannot list its payments"}};
+    auto ran = read_restore().and_then([this] { return read_both_sides(); });
+    if (ran && restore_) ran = recover_lost_payments();
+    if (ran) ran = repair_orders();
+    if (ran && has_ledger_) ran = reconcile_payouts_and_costs();
+    if (ran && restore_) ran = finish_restore();
+    return ran;
+  }
+
+  // ---- waiting
+
+  Invocation call() const { return {market_, Principal::the_operator(), step_ms_max}; }
+
+  // Calls `start(callback)` and blocks for its result, with a few attempts.
+  template <class Result, class Start>
+  Step<typename Result::value_type> await(const char* what, const Start& start,
+                                          int attempts = attempts_per_step) const {
+    constexpr std::chrono::milliseconds pause{100};
+    while (!run_.stopping) {
+      const auto promise = std::make_shared<std::promise<Result>>();
+      auto future = promise->get_future();
+      start([promise](Result answer) { promise->set_value(std::move(answer)); });
+      while (!run_.stopping && future.wait_for(pause) != std::future_status::ready) continue;
+      if (run_.stopping) break;
+      Result result = future.get();
+      if (result) return *std::move(result);
+      if (--attempts == 0)
+        return tl::unexpected{"cannot " + std::string{what} + ": " + reason_of(result.error())};
+      std::this_thread::sleep_for(pause);
+    }
+    return tl::unexpected{std::string{"the node is stopping"}};
+  }
+
+  template <class T>
+  Step<T> read_page(const std::function<AdminResult<T>()>& list) const {
+    return await<AdminResult<T>>("read the gateway", [&](auto done) {
+      call_paced<T>(market_.payments, GatewayEndpoint::reports, list, call().deadline(), done);
+    });
+  }
+
+  Step<void> tell_treasury(const Treasury::Command& command) const {
+    const auto ask = [&](auto done) {
+      market_.ledger.ask_treasury(command, call().ask_options(), done);
+    };
+    return await<Answered<Seen<Treasury>>>("write the ledger", ask).map([](const auto&) {});
+  }
+
+  // ---- reading
+
+  Step<void> for_each_order(const std::function<void(const OrderRow&)>& visit) {
+    constexpr std::size_t orders_per_page = 500;
+    PageRequest request{orders_per_page, std::nullopt, "reconciliation"};
+    std::size_t count = 0;
+    do {
+      const auto page = await<Answered<Page<OrderRow>>>(
+          "read the orders", [&](auto done) { market_.payments.all_orders(request, done); });
+      if (!page) return tl::unexpected{page.error()};
+      for (const OrderRow& row : page->rows) visit(row);
+      request.after = page->next;
+      count += page->rows.size();
+      status_.orders = std::max(status_.orders, count);
+      run_.on_progress(status_);
+    } while (request.after);
+    return {};
+  }
+
+  Step<void> read_restore() {
+    if (!has_ledger_) return {};
+    const auto treasury = await<Answered<Seen<Treasury>>>(
+        "read the ledger", [&](auto done) { market_.ledger.treasury(call().deadline(), done); });
+    if (!treasury) return tl::unexpected{treasury.error()};
+    posted_costs_ = treasury->state->costs;
+    if (!treasury->state->restored_at) return {};
+    status_.restore_pending = true;
+    restore_ = RestoreTimes{0, *treasury->state->restored_at};
+    return for_each_order([this](const OrderRow& row) { restore_->note(row.state); });
+  }
+
+  Step<GatewayLedger> read_gateway() {
+    using Kind = GatewayRecord::Kind;
+    constexpr DurationMs dispute_life_ms = DurationMs{180} * 24 * 3'600'000;
+    const TimeMs now = market_.now();
+    const TimeMs since = (restore_ ? std::min(restore_->backup_at, now) : now) - run_.window_ms;
+    GatewayLedger ledger{{run_.currency, run_.gateway.mode(), since, now}};
+    // Costs are posted for whole days.
+    const TimeMs first_day = BalanceHistory::day_of(since - ReconciliationScope::grace_ms);
+    for (const Kind kind :
+         {Kind::intent, Kind::charge, Kind::refund, Kind::dispute, Kind::transfer}) {
+      const TimeMs from = first_day - (kind == Kind::dispute ? dispute_life_ms : 0);
+      std::string cursor;
+      do {
+        auto page = read_page<GatewayPage>([admin = run_.gateway.admin(), kind, from, cursor] {
+          return admin->list(kind, from, cursor);
+        });
+        if (!page) return tl::unexpected{page.error()};
+        for (auto& record : page->records) ledger.add(std::move(record));
+        cursor = page->next;
+        status_.gateway_objects += page->records.size();
+        status_.gateway_payments = std::max(status_.gateway_payments, ledger.payment_count());
+        run_.on_progress(status_);
+      } while (!cursor.empty());
+    }
+    if (const auto read = read_balance(ledger, first_day); !read)
+      return tl::unexpected{read.error()};
+    return ledger;
+  }
+
+  Step<void> read_balance(GatewayLedger& ledger, TimeMs from) {
+    std::string cursor;
+    do {
+      auto page = read_page<BalancePage>([admin = run_.gateway.admin(), from, cursor] {
+        return admin->list_balance(from, cursor);
+      });
+      if (!page) return tl::unexpected{page.error()};
+      status_.compared_balances = page->is_readable;
+      if (!page->is_readable) return {};
+      if (cursor.empty()) ledger.begin_history();
+      for (auto& change : page->changes) ledger.add(std::move(change));
+      cursor = page->next;
+      status_.gateway_objects += page->changes.size();
+      run_.on_progress(status_);
+    } while (!cursor.empty());
+    return {};
+  }
+
+  // A payment is durable before the gateway is called, so with the journal read last, a payment
+  // that it lacks is really unknown.
+  Step<void> read_both_sides() {
+    ledger_.reset();
+    suspects_.clear();
+    auto read = read_gateway();
+    if (!read) return tl::unexpected{read.error()};
+    ledger_.emplace(*std::move(read));
+    return for_each_order([this](const OrderRow& row) {
+      if (auto found = ledger_->compare(row.id, row.state); !found.empty())
+        suspects_.push_back(std::move(found));
+    });
+  }
+
+  // ---- orders
+
+  Step<Seen<Order>> read_order(const OrderId& id) const {
+    return await<Answered<Seen<Order>>>(
+        "read the orders", [&](auto done) { market_.orders.get(id, call().deadline(), done); });
+  }
+
+  // The shop keeps selling during a run, so a difference counts only if a second reading of both
+  // sides shows it too.
+  Step<void> repair_orders() {
+    for (const PaymentDifference& unknown : ledger_->unknown_payments())
+      if (!unknown.is_in(recovered_)) status_.differences.push_back(unknown);
+    append(status_.differences, recovered_);
+    if (suspects_.empty()) return {};
+    auto again = read_gateway();
+    if (!again) return tl::unexpected{again.error()};
+    for (const PaymentDifferences& suspected : suspects_)
+      if (auto done = confirm_and_repair(*again, suspected); !done) return done;
+    return {};
+  }
+
+  Step<void> confirm_and_repair(GatewayLedger& ledger, const PaymentDifferences& suspected) {
+    const OrderId id = suspected.front().order.value();
+    auto order = read_order(id);
+    if (!order) return tl::unexpected{order.error()};
+    PaymentDifferences confirmed = ledger.compare(id, *order->state);
+    std::erase_if(confirmed, [&](const auto& each) { return !each.is_in(suspected); });
+    std::set<PaymentId> payments;
+    for (const auto& difference : confirmed) payments.insert(difference.payment);
+    bool is_read = true;
+    for (const PaymentId& payment : payments) is_read = repair(ledger, {id, payment}) && is_read;
+    order = read_order(id);
+    if (!order) return tl::unexpected{order.error()};
+    const PaymentDifferences left = ledger.compare(id, *order->state);
+    for (auto& difference : confirmed) difference.repaired = !difference.is_in(left);
+    if (!is_read && can_catch_up(ledger, left)) is_caught_up_ = false;
+    append(status_.differences, confirmed);
+    return {};
+  }
+
+  // False if a step failed. The difference is then reported as not repaired.
+  bool repair(const GatewayLedger& ledger, const PaymentLocation& where) const {
+    Step<Seen<Order>> order;
+    bool is_read = true;
+    for (const auto topic : {SyncTopic::payment, SyncTopic::refunds, SyncTopic::disputes}) {
+      const auto sync = [&](auto done) {
+        market_.payments.sync(where, topic, call().deadline(), done);
+      };
+      order = await<Answered<Seen<Order>>>("read a payment", sync, /*attempts=*/1);
+      is_read = is_read && order;
+    }
+    if (!is_read) return false;
+    // An order reads its transfer only when it wants to reverse it.
+    const Order::Payment* payment = order->state->find_payment(where.payment);
+    const GatewayRecord* transfer = payment ? ledger.transfer_of(payment->detail) : nullptr;
+    if (!transfer || !payment->books || !transfer->anomaly.empty() ||
+        transfer->destination != payment->terms.destination ||
+        transfer->amount <= reversed_of(*payment) || transfer->amount > order->state->total())
+      return true;
+    const Order::Observe reversal{where.payment, GatewayEndpoint::reverse_transfer,
+                                  ReversalReport{transfer->amount}};
+    const auto observe = [&](auto done) {
+      market_.orders.ask(where.order, reversal, call().ask_options(), done);
+    };
+    return await<Answered<Seen<Order>>>("record a reversal", observe).has_value();
+  }
+
+  // ---- payouts and the gateway's fees
+
+  Step<void> reconcile_payouts_and_costs() {
+    PayeeCheck check = restore_ ? PayeeCheck::restored : PayeeCheck::routine;
+    if (may_recover_) check = PayeeCheck::recovering;
+    std::set<UserId> known;
+    for (const auto& each : ledger_->payouts_by_payee()) {
+      const auto report = await<Answered<PayeeReport>>("record the transfers", [&](auto done) {
+        reconcile_payee(call(), ledger_->scope(), each.first, each.second, check)(done);
+      });
+      if (!report) return tl::unexpected{report.error()};
+      if (report->is_known) known.insert(each.first);
+      append(status_.differences, report->differences);
+    }
+    for (const Treasury::DayCosts& costs : ledger_->costs_by_day(known)) {
+      if (std::count(posted_costs_.begin(), posted_costs_.end(), costs) > 0) continue;
+      if (auto told = tell_treasury(Treasury::RecordCosts{costs}); !told) return told;
+    }
+    return {};
+  }
+
+  // ---- after a restore
+
+  Step<void> recover_lost_payments() {
+    std::vector<UnknownPayment> unknown = ledger_->unknown_records();
+    for (UnknownPayment& each : unknown) {
+      auto identified = await<Answered<UnknownPayment>>(
+          "read the orders", [&](auto done) { identify_payment(call(), each)(done); });
+      if (!identified) return tl::unexpected{identified.error()};
+      each = *std::move(identified);
+    }
+    const RecoveryPlan plan = plan_recovery(*restore_, unknown);
+    if (!plan.sold_elsewhere.empty())
+      return tl::unexpected{"this shop was restored, but another copy of it made the charge " +
+                            plan.sold_elsewhere +
+                            " afterwards. Nothing was recovered. If that copy is stopped for good, "
+                            "refund its later charges at the gateway and reconcile again"};
+    may_recover_ = run_.is_by_operator;
+    if (plan.lost.empty()) return {};
+    if (!may_recover_) {
+      is_caught_up_ = false;
+      return {};
+    }
+    for (const UnknownPayment& lost : plan.lost) {
+      const auto outcome = await<Answered<PaymentDifference>>(
+          "recover a lost payment",
+          [&](auto done) { recover_payment(call(), ledger_->scope(), lost)(done); });
+      if (!outcome) return tl::unexpected{outcome.error()};
+      recovered_.push_back(*outcome);
+    }
+    return read_both_sides();
+  }
+
+  // A scheduled run ends the restore only if it found that nothing was lost.
+  Step<void> finish_restore() {
+    const auto& found = status_.differences;
+    const bool has_news = std::any_of(found.begin(), found.end(),
+                                      [](const PaymentDifference& each) { return each.repaired; });
+    if (!is_caught_up_ || (has_news && !run_.is_by_operator)) return {};
+    return tell_treasury(Treasury::FinishRestore{}).map([this] {
+      status_.restore_pending = false;
+    });
+  }
+
+  const ReconciliationRun& run_;
+  Market& market_;
+  const bool has_ledger_ = all_nodes_read_release_0_4();
+  ReconciliationStatus status_;
+  std::vector<Treasury::DayCosts> posted_costs_;
+  std::optional<RestoreTimes> restore_;
+  std::optional<GatewayLedger> ledger_;
+  std::vector<PaymentDifferences> suspects_;  // one entry for each order that differs
+  PaymentDifferences recovered_;
+  bool may_recover_ = false;
+  bool is_caught_up_ = true;  // the journal has everything that this run can give it
+};
+
+}  // namespace
+}  // namespace reconciliation_run
+
+ReconciliationStatus reconcile(const ReconciliationRun& run) {
+  return reconciliation_run::Run{run}.finish();
+}
+
+}  // namespace usher

@@ -1,0 +1,31 @@
+// One reconciliation. It reads the gateway and the journal, lists their differences, and records
+// what the journal lacks. It blocks, so it needs a thread of its own.
+#pragma once
+
+#include <atomic>
+#include <functional>
+#include <string>
+#include <tl/expected.hpp>
+
+#include "actors/market/ledger/reconciliation_report.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+class PaymentGateway;
+
+struct ReconciliationRun {
+  Market& market;
+  PaymentGateway& gateway;
+  Currency currency = usd;
+  DurationMs window_ms = 0;  // how far back it looks, from now or from a restored backup
+  // Only the operator's run adopts or refunds the payments that a restore has lost.
+  bool is_by_operator = false;
+  const std::atomic<bool>& stopping;
+  std::function<void(const ReconciliationStatus&)> on_progress;
+};
+
+// The status is `done` or `failed`.
+[[nodiscard]] ReconciliationStatus reconcile(const ReconciliationRun& run);
+
+}  // namespace usher

@@ -1,0 +1,149 @@
+#include "actors/market/ledger/totals/ledger_lines.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/position.hpp"
+#include "actors/market/domain/sales/seller.hpp"
+#include "actors/market/domain/sales/treasury.hpp"
+#include "actors/runtime/projections/stored_state.hpp"
+
+namespace usher {
+namespace ledger_lines {
+namespace {
+
+constexpr std::size_t part_records_max = 4'096;
+
+std::optional<EntryCause> cause_of(const Record& record) {
+  switch (static_cast<RecordType>(record.type)) {
+    case RecordType::order_paid:
+    case RecordType::order_refund_due:
+      return EntryCause::payment;
+    case RecordType::order_refunded:
+    case RecordType::order_refund_refused:
+    case RecordType::order_refund_changed:
+    case RecordType::order_ticket_returned:
+      return EntryCause::refund;
+    case RecordType::order_dispute_changed:
+      return EntryCause::dispute;
+    case RecordType::order_transfer_reversed:
+      return EntryCause::reversal;
+    case RecordType::order_ticket_resold:
+      return EntryCause::resale;
+    case RecordType::order_called_off:
+      return EntryCause::cancellation;
+    case RecordType::order_books_changed:
+      return EntryCause::clearing;
+    case RecordType::seller_transfer_changed:
+      return EntryCause::payout;
+    case RecordType::treasury_costs_changed:
+      return EntryCause::costs;
+    default:
+      return std::nullopt;
+  }
+}
+
+std::string reference_in(const Order::Event& event) {
+  if (const auto* paid = std::get_if<Order::Paid>(&event)) return paid->charge;
+  if (const auto* late = std::get_if<Order::RefundDue>(&event)) return late->charge;
+  if (const auto* changed = std::get_if<Order::RefundChanged>(&event))
+    return changed->refund.reference;
+  if (const auto* changed = std::get_if<Order::DisputeChanged>(&event))
+    return changed->dispute.reference;
+  return {};
+}
+
+bool name_payee(const Journal& journal, ShardNumber shard, Entry& entry) {
+  if (!entry.payee.text.empty()) return true;
+  const auto ticket = stored_aggregate<Ticket>(journal, shard, entry.source.value().ticket);
+  if (ticket && ticket->state) entry.payee = ticket->state->listing.owner;
+  return ticket && ticket->state;
+}
+
+template <class A, class Kind>
+std::optional<Kind> decoded_as(const Record& record) {
+  auto event = decode_event<A>(record.type, record.schema, record.payload);
+  auto* found = event ? std::get_if<Kind>(&*event) : nullptr;
+  return found ? std::optional{std::move(*found)} : std::nullopt;
+}
+
+}  // namespace
+}  // namespace ledger_lines
+
+std::string_view name_of(EntryCause cause) {
+  constexpr std::array names = {"opening", "payment",      "refund",   "dispute", "reversal",
+                                "resale",  "cancellation", "clearing", "payout",  "costs"};
+  static_assert(names.size() == static_cast<std::size_t>(last_of(EntryCause{})));
+  return names.at(static_cast<std::size_t>(cause) - 1);
+}
+
+Answered<std::optional<LedgerLine>> line_in(const Journal& journal, const Record& record) {
+  using ledger_lines::decoded_as;
+  const auto cause = ledger_lines::cause_of(record);
+  if (!cause) return std::nullopt;
+  if (cause == EntryCause::payout) {
+    const auto changed = decoded_as<Seller, Seller::TransferChanged>(record);
+    if (!changed) return failed_with(Failure::unavailable);
+    return LedgerLine{changed->entry, *cause, {}, {}, changed->transfer.reference};
+  }
+  if (cause == EntryCause::costs) {
+    const auto changed = decoded_as<Treasury, Treasury::CostsChanged>(record);
+    if (!changed) return failed_with(Failure::unavailable);
+    return LedgerLine{changed->entry, *cause};
+  }
+  const auto event = decode_event<Order>(record.type, record.schema, record.payload);
+  if (!event) return failed_with(Failure::unavailable);
+  const Entry* entry = Order::entry_in(*event);
+  if (!entry) return std::nullopt;
+  const bool opens = entry->source.value().is_first && cause == EntryCause::clearing;
+  LedgerLine line{*entry, opens ? EntryCause::opening : *cause, key_of<Order>(record.stream),
+                  std::visit([](const auto& each) { return each.buyer; }, *event),
+                  ledger_lines::reference_in(*event)};
+  if (!ledger_lines::name_payee(journal, record.shard, line.entry))
+    return failed_with(Failure::unavailable);
+  return line;
+}
+
+Answered<std::vector<LedgerLine>> opening_lines(const Journal& journal, ShardNumber shard,
+                                                const OrderId& id) {
+  const auto order = stored_aggregate<Order>(journal, shard, id);
+  if (!order || !order->state) return failed_with(Failure::unavailable);
+  std::vector<LedgerLine> lines;
+  for (const Order::Payment& payment : order->state->payments) {
+    if (payment.books || !payment.has_charge()) continue;
+    lines.push_back({opening_entry(*order->state, payment), EntryCause::opening, id,
+                     order->state->buyer, payment.detail});
+    if (!ledger_lines::name_payee(journal, shard, lines.back().entry))
+      return failed_with(Failure::unavailable);
+  }
+  return lines;
+}
+
+bool is_unbooked_charge(const Record& record, const std::optional<LedgerLine>& line) {
+  return !line && ledger_lines::cause_of(record) == EntryCause::payment;
+}
+
+Answered<LedgerPart> read_ledger(const Journal& journal, ShardNumber shard, Offset from) {
+  const auto records = journal.read_shard(shard, from, ledger_lines::part_records_max);
+  if (!records) return failed_with(Failure::unavailable);
+  LedgerPart part;
+  for (const Record& record : *records) {
+    auto line = line_in(journal, record);
+    if (!line) return tl::unexpected{line.error()};
+    if (!is_unbooked_charge(record, *line)) {
+      if (*line) part.lines.push_back(**std::move(line));
+      continue;
+    }
+    const auto event = decode_event<Order>(record.type, record.schema, record.payload);
+    const auto lines = opening_lines(journal, shard, key_of<Order>(record.stream).value());
+    if (!lines || !event) return failed_with(Failure::unavailable);
+    for (const LedgerLine& each : *lines)
+      if (each.reference == ledger_lines::reference_in(*event)) part.lines.push_back(each);
+  }
+  if (!records->empty() && records->back().offset + 1 < journal.shard_end(shard))
+    part.next = records->back().offset + 1;
+  return part;
+}
+
+}  // namespace usher

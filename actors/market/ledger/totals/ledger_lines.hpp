@@ -1,0 +1,56 @@
+// The ledger's entries as they stand in a shard's log. These functions block on the disk.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "actors/market/core/answers.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "persistence/journal.hpp"
+
+namespace usher {
+
+// Travels between nodes: never renumber.
+enum class EntryCause : std::uint8_t {
+  opening = 1,  // the balances of a payment that an earlier release took
+  payment = 2,
+  refund = 3,
+  dispute = 4,
+  reversal = 5,  // of the gateway's own transfer
+  resale = 6,
+  cancellation = 7,
+  clearing = 8,  // a release, a cover or an offset
+  payout = 9,    // a transfer or its reversal
+  costs = 10,
+};
+constexpr EntryCause last_of(EntryCause) { return EntryCause::costs; }
+[[nodiscard]] std::string_view name_of(EntryCause cause);
+
+struct LedgerLine {
+  Entry entry;  // a source always has its payee here
+  EntryCause cause = EntryCause::payment;
+  std::optional<OrderId> order = {};
+  UserId buyer = {};
+  std::string reference = {};  // the gateway's id of the charge, refund, dispute or transfer
+};
+
+// nullopt if the record has no entry.
+[[nodiscard]] Answered<std::optional<LedgerLine>> line_in(const Journal& journal,
+                                                          const Record& record);
+// The lines that the order's payments without books will get when those are opened.
+[[nodiscard]] Answered<std::vector<LedgerLine>> opening_lines(const Journal& journal,
+                                                              ShardNumber shard, const OrderId& id);
+// Whether a payment without books took its money in this record.
+[[nodiscard]] bool is_unbooked_charge(const Record& record, const std::optional<LedgerLine>& line);
+
+// A part of one shard's ledger. A payment without books has its opening line where it took its
+// money.
+struct LedgerPart {
+  std::vector<LedgerLine> lines;
+  std::optional<Offset> next;  // nullopt: the log ends here
+};
+[[nodiscard]] Answered<LedgerPart> read_ledger(const Journal& journal, ShardNumber shard,
+                                               Offset from);
+
+}  // namespace usher

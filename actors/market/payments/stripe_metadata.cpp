@@ -1,0 +1,90 @@
+#include "actors/market/payments/stripe_metadata.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <string_view>
+
+#include "actors/market/payments/stripe_objects.hpp"
+
+namespace usher::stripe {
+namespace {
+
+// The bound keeps sums of times and amounts far from overflow.
+std::optional<std::int64_t> metadata_number(std::string_view text) {
+  constexpr std::int64_t most = std::int64_t{1} << 53;
+  std::int64_t number = 0;
+  const char* end = text.data() + text.size();
+  const auto read = std::from_chars(text.data(), end, number);
+  if (read.ec != std::errc{} || read.ptr != end || number < 0 || number > most) return std::nullopt;
+  return number;
+}
+
+UserId metadata_user(const Json& object, const char* name) {
+  return {id_at(at_path(object, {"metadata"}), name)};
+}
+
+}  // namespace
+
+std::string metadata_value(const std::string& text) {
+  constexpr std::size_t value_bytes_max = 500;
+  if (text.size() <= value_bytes_max) return text;
+  std::size_t end = value_bytes_max;
+  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0) == 0x80) --end;  // UTF-8
+  return text.substr(0, end);
+}
+
+void add_origin(Form& form, const Order::GatewayCall& call) {
+  const Books& books = call.payment.books.value();
+  form.emplace_back("metadata[buyer]", call.buyer.text);
+  if (!books.payee.text.empty()) form.emplace_back("metadata[payee]", books.payee.text);
+  if (!books.hold) return;
+  // The charge itself shows the fee of a payment that is not held.
+  form.emplace_back("metadata[fee_minor]", std::to_string(call.payment.terms.fee.minor));
+  form.emplace_back("metadata[hold_ms]", std::to_string(books.hold->delay_ms));
+}
+
+PaymentOrigin read_origin(const Json& object, const Currency& currency) {
+  PaymentOrigin origin;
+  origin.order = OrderId::parse(metadata_at(object, "order"));
+  origin.buyer = metadata_user(object, "buyer");
+  origin.title = words(metadata_at(object, "ticket"), "your tickets");
+  origin.intent = id_at(object, "payment_intent");
+  origin.books.payee = metadata_user(object, "payee");
+  origin.destination = id_at(at_path(object, {"transfer_data"}), "destination");
+  origin.fee = parse_amount(object, "charge", "application_fee_amount", currency).value_or(Money{});
+  if (const auto delay_ms = metadata_number(metadata_at(object, "hold_ms"))) {
+    origin.books.hold = PayoutHold{*delay_ms};
+    origin.fee.minor = metadata_number(metadata_at(object, "fee_minor")).value_or(0);
+  }
+  return origin;
+}
+
+// The positions of all tickets of the largest order take 289 bytes.
+void add_purpose(Form& form, const RefundPurpose& purpose) {
+  static_assert(Order::tickets_max <= 150, "the positions must fit into one metadata value");
+  std::string lines;
+  for (const std::uint64_t line : purpose.lines)
+    lines += (lines.empty() ? "" : ",") + std::to_string(line);
+  form.emplace_back("metadata[attempt]", std::to_string(purpose.attempt));
+  if (!lines.empty()) form.emplace_back("metadata[lines]", lines);
+  if (purpose.relist) form.emplace_back("metadata[relist]", "true");
+}
+
+std::optional<RefundPurpose> read_purpose(const Json& refund) {
+  const auto attempt = metadata_number(metadata_at(refund, "attempt"));
+  if (!attempt) return std::nullopt;
+  RefundPurpose purpose;
+  purpose.attempt = static_cast<std::uint64_t>(*attempt);
+  purpose.relist = metadata_at(refund, "relist") == "true";
+  const std::string lines = metadata_at(refund, "lines");
+  for (std::string_view rest = lines; !rest.empty();) {
+    const std::size_t end = std::min(rest.find(','), rest.size());
+    const auto line = metadata_number(rest.substr(0, end));
+    if (!line || purpose.lines.size() >= Order::tickets_max) return std::nullopt;
+    purpose.lines.push_back(static_cast<std::uint64_t>(*line));
+    rest.remove_prefix(std::min(end + 1, rest.size()));
+  }
+  return purpose;
+}
+
+}  // namespace usher::stripe

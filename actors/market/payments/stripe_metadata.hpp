@@ -1,0 +1,25 @@
+// What Usher writes into the metadata of Stripe's objects, and reads back after a restore. Objects
+// outlive releases, so a key never changes its meaning. Pure.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "actors/market/payments/gateway_admin.hpp"
+#include "actors/market/payments/stripe_json.hpp"
+
+namespace usher::stripe {
+
+// At most as long as Stripe allows a value to be.
+[[nodiscard]] std::string metadata_value(const std::string& text);
+
+// For an intent of a payment with books. Its charge inherits them.
+void add_origin(Form& form, const Order::GatewayCall& call);
+// Of an intent or a charge. What is missing or malformed stays empty.
+[[nodiscard]] PaymentOrigin read_origin(const Json& object, const Currency& currency);
+
+void add_purpose(Form& form, const RefundPurpose& purpose);
+// nullopt if the refund has none, or a malformed one.
+[[nodiscard]] std::optional<RefundPurpose> read_purpose(const Json& refund);
+
+}  // namespace usher::stripe

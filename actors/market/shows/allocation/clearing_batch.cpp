@@ -1,0 +1,217 @@
+#include "actors/market/shows/allocation/clearing_batch.hpp"
+
+#include <algorithm>
+
+#include "actors/market/core/hosting.hpp"
+#include "actors/market/domain/sales/chain.hpp"
+#include "actors/market/domain/sales/position.hpp"
+
+namespace usher {
+
+const OrderId* ClearingBatch::order_in(const Allocator::Command& command) {
+  if (const auto* clear = std::get_if<Allocator::Clear>(&command)) return &clear->order;
+  const auto* refund = std::get_if<Allocator::Refund>(&command);
+  return refund ? &refund->order : nullptr;
+}
+
+void ClearingBatch::run(Transaction::Done done) {
+  done_ = std::move(done);
+  for (Request& request : requests_) {
+    const OrderId& id = *order_in(request.ask.command);
+    if (id.slot() == clearer_.slot())
+      transaction_.include<Order>(id);
+    else
+      request.answer.emplace(refused_for(Rejection::not_found));
+  }
+  acquire_then(&ClearingBatch::include_tickets);
+}
+
+void ClearingBatch::acquire_then(void (ClearingBatch::*step)()) {
+  transaction_.acquire([this, step](std::optional<Failure> failure) {
+    if (!failure) return (this->*step)();
+    transaction_.abort();
+    std::exchange(done_, {})(failure);
+  });
+}
+
+void ClearingBatch::include_tickets() {
+  for (Request& request : requests_) {
+    if (request.answer) continue;
+    const OrderState found = order(*order_in(request.ask.command));
+    if (!found || found->clearer() != clearer_) {
+      request.answer.emplace(refused_for(Rejection::not_found));
+      continue;
+    }
+    for (const LineItem& line : found->items()) {
+      transaction_.include<Ticket>(line.ticket);
+      tickets_.insert(line.ticket);
+    }
+  }
+  acquire_then(&ClearingBatch::include_other_orders);
+}
+
+// The tickets are locked, so no resale can add an order to those found here.
+void ClearingBatch::include_other_orders() {
+  for (const TicketId& id : tickets_) {
+    const TicketState found = ticket(id);
+    INVARIANT(found != nullptr);
+    if (const Ticket::Hold* sale = found->sale()) transaction_.include<Order>(sale->order);
+    for (const Ticket::Resold& link : found->resales) {
+      transaction_.include<Order>(link.from);
+      transaction_.include<Order>(link.to);
+    }
+  }
+  acquire_then(&ClearingBatch::clear_and_commit);
+}
+
+void ClearingBatch::clear_and_commit() {
+  now_ = clock_.now_ms();
+  for (Request& request : requests_) {
+    if (request.answer || !request.ask.done) continue;
+    const OrderId& id = *order_in(request.ask.command);
+    const auto* refund = std::get_if<Allocator::Refund>(&request.ask.command);
+    if (refund && now_ > request.ask.options.deadline) {
+      request.answer.emplace(failed_with(Failure::timed_out));
+      continue;
+    }
+    request.answer.emplace(clear(id, refund ? &refund->request : nullptr).map([&] {
+      const auto cleared = transaction_.seen<Order>(id);
+      auto answer = std::make_shared<Allocator::State>();
+      answer->order = *cleared.state;
+      return Seen<Allocator>{cleared.version, std::move(answer)};
+    }));
+  }
+  transaction_.commit(std::exchange(done_, {}));
+}
+
+Answered<void> ClearingBatch::clear(const OrderId& id, const Order::RequestRefund* refund) {
+  const auto lines = order(id)->items();
+  const bool is_paid = order(id)->status == Order::Status::complete;
+  if (is_paid)
+    for (const LineItem& line : lines) catch_up(id, line.ticket);
+  if (!refund || !has_books(*order(id))) open_books(id);
+  if (refund)
+    if (auto requested = request_refund(id, *refund); !requested) return requested;
+  if (!is_paid) return {};
+
+  bool is_finished = true;
+  for (const LineItem& line : lines) {
+    is_finished = undo_unpaid_resales(line.ticket) && is_finished;
+    pass_on_proceeds(line.ticket);
+    restrict(line.ticket);
+  }
+  if (stock_) {
+    const Show::State& show = stock_->inventory.show();
+    // Nothing is released while the cancellation is still on its way to this order.
+    if (show.stage == Show::Stage::cancelled && !show.cancellation_finished &&
+        !order(id)->is_called_off)
+      return {};
+    stage(id, Order::FollowShowEnd{show.details.occasion().end()});
+  }
+  if (is_finished) stage(id, Order::FinishClearing{});
+  return {};
+}
+
+// The messages between the ticket and its orders may still be on their way.
+void ClearingBatch::catch_up(const OrderId& id, const TicketId& ticket_id) {
+  if (const auto hold = ticket(ticket_id)->hold; hold && hold->order == id && !hold->sold)
+    stage(ticket_id, Ticket::Sell{id, order(id)->ended_at});
+  const TicketState sold = ticket(ticket_id);
+  for (const Ticket::Resold& link : sold->resales)
+    stage(link.from, Order::NoteResale{ticket_id, link.to, link.price, link.by_payout, link.at});
+  for (const Ticket::Resold& link : sold->resales) {
+    if (has_books(*order(link.from)) && has_books(*order(link.to))) continue;
+    const bool is_broken = is_broken_resale(ticket_id, link, *order(link.from), *order(link.to));
+    for (const OrderId& each : {link.from, link.to}) {
+      const UserId* payee = order(each)->payee();
+      const bool has_broken_chain = is_broken || has_uncovered_resale(*order(each));
+      stage(each, Order::OpenBooks{payee ? *payee : sold->listing.owner, has_broken_chain});
+    }
+  }
+}
+
+void ClearingBatch::open_books(const OrderId& id) {
+  const OrderState opened = order(id);
+  const UserId* payee = opened->payee();
+  stage(id, Order::OpenBooks{payee ? *payee : ticket(opened->ticket.id)->listing.owner});
+}
+
+Answered<void> ClearingBatch::request_refund(const OrderId& id, Order::RequestRefund request) {
+  request.is_cleared = true;
+  const OrderState before = order(id);
+  const auto decided = Order::decide(before.get(), request, now_);
+  if (!decided) return refused_for(decided.error());
+  Order::State after = *before;
+  for (const Order::Event& event : decided->events) after = Order::evolve(&after, event);
+  for (const LineItem& line : before->items())
+    if (const auto why = why_not_taken_back(id, *before, after, line.ticket, *ticket(line.ticket),
+                                            request.by_holder.has_value()))
+      return refused_for(*why);
+  stage(id, request);
+  return {};
+}
+
+bool ClearingBatch::undo_unpaid_resales(const TicketId& id) {
+  for (;;) {
+    const TicketState now = ticket(id);
+    if (!now->sale() || now->called_off || now->resales.empty() ||
+        now->resales.back().to != now->sale()->order)
+      return true;
+    const Ticket::Resold link = now->resales.back();
+    const OrderState last = order(link.to);
+    const TicketReturn* returned = last->find_return(id);
+    if (!returned || !returned->to_reseller) return true;
+    if (now->is_being_resold()) return false;  // that buyer may have been charged already
+    if (now->admission) {
+      stage(id, Ticket::Void{link.to, returned->at});
+      return true;
+    }
+    stage(link.to, Order::NoteStanding{{.is_undone = true}});
+    stage(link.from, Order::NoteCover{{id, {}}});
+    stage(link.from, Order::UndoResale{id});
+    const OrderState earlier = order(link.from);
+    const UserId& reseller = last->resale.value().reseller;
+    stage(id,
+          Ticket::UndoResale{reseller, reseller != earlier->buyer, restriction_of(*earlier, id)});
+    INVARIANT(ticket(id)->resales.size() < now->resales.size());
+  }
+}
+
+// A sale's proceeds include its own cover, so that is passed back from the last sale. A dispute
+// freezes the sales after it, so that is passed forward.
+void ClearingBatch::pass_on_proceeds(const TicketId& id) {
+  const TicketState sold = ticket(id);
+  if (sold->called_off) return;
+  const auto& links = sold->resales;
+  for (auto link = links.rbegin(); link != links.rend(); ++link)
+    if (link->by_payout)
+      stage(link->from,
+            Order::NoteCover{{id, cover_between(id, *order(link->from), *order(link->to))}});
+  for (const Ticket::Resold& link : links)
+    if (link.by_payout)
+      stage(link.to, Order::NoteStanding{{cover_between(id, *order(link.from), *order(link.to)),
+                                          freezes_resales(*order(link.from))}});
+}
+
+void ClearingBatch::restrict(const TicketId& id) {
+  const TicketState sold = ticket(id);
+  if (const Ticket::Hold* sale = sold->sale())
+    stage(id, Ticket::Restrict{restriction_of(*order(sale->order), id)});
+}
+
+void ClearingBatch::stage(const OrderId& id, const Order::Command& command) {
+  static_cast<void>(transaction_.stage<Order>(id, command, now_));
+}
+
+void ClearingBatch::stage(const TicketId& id, const Ticket::Command& command) {
+  const Version before = transaction_.seen<Ticket>(id).version;
+  static_cast<void>(transaction_.stage<Ticket>(id, command, now_));
+  const auto after = transaction_.seen<Ticket>(id);
+  if (!stock_ || after.version == before) return;
+  const Ticket::Hold* sale = after.state->sale();
+  const OrderState buyer = sale ? order(sale->order) : nullptr;
+  stock_->inventory.observe(after.state->seat.index, after.state.get(),
+                            buyer ? &buyer->buyer : nullptr);
+}
+
+}  // namespace usher

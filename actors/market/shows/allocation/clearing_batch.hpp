@@ -1,0 +1,72 @@
+// Clearing: one transaction makes an order's tickets, and the other sales of those tickets, follow
+// a refund, a dispute or a resale. It locks the orders, then their tickets, then the other orders.
+//
+// For each ticket it undoes resales that are no longer paid, lets each resale's proceeds cover a
+// chargeback of the sale before it, and restricts the ticket during a refund or a dispute. It reads
+// only the present state, so it can be repeated.
+#pragma once
+
+#include <set>
+#include <vector>
+
+#include "actors/market/shows/allocation/allocation_batch.hpp"
+
+namespace usher {
+
+class ClearingBatch {
+ public:
+  using Request = AllocationBatch::Request;
+
+  static constexpr std::size_t requests_max = 32;
+
+  // The stock is null for a standalone ticket. Stock and requests must outlive the batch.
+  ClearingBatch(Transaction::Site site, ShowId clearer, Stock* stock,
+                std::vector<Request>& requests)
+      : clock_(site.runtime->clock),
+        transaction_(std::move(site)),
+        clearer_(clearer),
+        stock_(stock),
+        requests_(requests) {}
+
+  // `done` may destroy the batch.
+  void run(Transaction::Done done);
+  // Null unless the command is for such a batch.
+  [[nodiscard]] static const OrderId* order_in(const Allocator::Command& command);
+
+ private:
+  using OrderState = std::shared_ptr<const Order::State>;
+  using TicketState = std::shared_ptr<const Ticket::State>;
+
+  void acquire_then(void (ClearingBatch::*step)());
+  void include_tickets();
+  void include_other_orders();
+  void clear_and_commit();
+
+  [[nodiscard]] Answered<void> clear(const OrderId& id, const Order::RequestRefund* refund);
+  void catch_up(const OrderId& id, const TicketId& ticket);
+  void open_books(const OrderId& id);
+  [[nodiscard]] Answered<void> request_refund(const OrderId& id, Order::RequestRefund request);
+  [[nodiscard]] bool undo_unpaid_resales(const TicketId& id);  // false: one has to wait
+  void pass_on_proceeds(const TicketId& id);
+  void restrict(const TicketId& id);
+
+  [[nodiscard]] OrderState order(const OrderId& id) const {
+    return transaction_.seen<Order>(id).state;
+  }
+  [[nodiscard]] TicketState ticket(const TicketId& id) const {
+    return transaction_.seen<Ticket>(id).state;
+  }
+  void stage(const OrderId& id, const Order::Command& command);
+  void stage(const TicketId& id, const Ticket::Command& command);
+
+  const Clock& clock_;
+  Transaction transaction_;
+  const ShowId clearer_;
+  Stock* stock_;
+  std::vector<Request>& requests_;
+  Transaction::Done done_;
+  TimeMs now_ = 0;
+  std::set<TicketId> tickets_;
+};
+
+}  // namespace usher

@@ -1,0 +1,112 @@
+// `usher ledger export`: every entry of the ledger, written as it is read.
+#include <nlohmann/json.hpp>
+
+#include "cli/commands.hpp"
+#include "cli/stopped_nodes.hpp"
+#include "http/views/ledger/ledger_text.hpp"
+#include "service/process/output.hpp"
+
+namespace usher::cli {
+namespace ledger_export {
+namespace {
+
+using http::LedgerText;
+
+// For each shard, the journal that has most of it; null if none holds it.
+std::vector<const Journal*> best_journals(const std::vector<ExportedDirectory>& directories) {
+  std::vector<const Journal*> best(directories.empty() ? 0 : directories[0].journal->shard_count());
+  const bool is_complete = directories.size() == 1 && directories[0].journal->has_feed();
+  for (const ExportedDirectory& each : directories)
+    for (const ShardNumber shard : each.journal->held_shards()) {
+      // Without a log entry, the shard's first transfer to that node had not finished.
+      if (!is_complete && each.journal->log_end(shard).index == 0) continue;
+      if (!best[shard] || each.journal->shard_end(shard) > best[shard]->shard_end(shard))
+        best[shard] = each.journal.get();
+    }
+  return best;
+}
+
+int from_directories(const std::vector<std::string>& paths, LedgerText::Format format) {
+  const auto nodes = open_stopped_nodes(paths);
+  if (!nodes) return 1;
+  const auto journals = best_journals(nodes->directories);
+  const auto shards = static_cast<ShardNumber>(journals.size());
+  ShardSet missing;
+  for (ShardNumber shard = 0; shard < shards; ++shard)
+    if (!journals[shard]) missing.push_back(shard);
+  if (!missing.empty()) return fail_for_missing(missing);
+  LedgerText text{format, nodes->currency};
+  Output out;
+  out.print(text.header());
+  for (ShardNumber shard = 0; shard < shards; ++shard)
+    for (std::optional<Offset> from = 0; from && !out.failed();) {
+      const auto part = read_ledger(*journals[shard], shard, *from);
+      if (!part) return out.finish(fail("the ledger cannot be read; run `usher verify`"));
+      for (const LedgerLine& line : part->lines)
+        out.print(text.lines_of(http::exported_entry(line)));
+      from = part->next;
+    }
+  return out.finish(0);
+}
+
+std::optional<LedgerAccount> account_named(const std::string& name) {
+  for (int number = 1; number <= static_cast<int>(last_of(LedgerAccount{})); ++number)
+    if (const auto account = static_cast<LedgerAccount>(number); name_of(account) == name)
+      return account;
+  return std::nullopt;
+}
+
+// nullopt if it names an account that only a newer version has.
+std::optional<http::ExportedEntry> entry_in(const nlohmann::json& row) {
+  http::ExportedEntry entry{.at = row.at("at").get<std::string>(),
+                            .mode = row.at("mode").get<std::string>(),
+                            .cause = row.at("cause").get<std::string>(),
+                            .order = row.value("orderId", ""),
+                            .payment = row.value("paymentId", ""),
+                            .show = row.value("showId", ""),
+                            .buyer = row.value("buyerId", ""),
+                            .payee = row.value("payeeId", ""),
+                            .reference = row.value("reference", "")};
+  for (const auto& posting : row.at("postings")) {
+    const auto account = account_named(posting.at("account").get<std::string>());
+    if (!account) return std::nullopt;
+    entry.postings.push_back({*account, {posting.at("amountMinor").get<std::int64_t>()}});
+  }
+  return entry;
+}
+
+int from_node(const std::string& node, LedgerText::Format format) {
+  const auto settings = read_from_node(node, "/api/config");
+  if (!settings) return fail(settings.error());
+  const auto config = nlohmann::json::parse(settings->body);
+  const auto code = config.at("currency").get<std::string>();
+  LedgerText text{format, {code, config.at("currencyDecimals").get<int>()}};
+  Output out;
+  auto page = read_from_node(node, "/api/admin/ledger/entries");
+  if (page) out.print(text.header());
+  for (; page; page = read_from_node(node, *page->next)) {
+    for (const auto& row : nlohmann::json::parse(page->body)) {
+      const auto entry = entry_in(row);
+      if (!entry) return out.finish(fail(node + " has an account that this version does not know"));
+      out.print(text.lines_of(*entry));
+    }
+    if (!page->next || out.failed()) return out.finish(0);
+  }
+  return out.finish(fail(page.error()));
+}
+
+}  // namespace
+}  // namespace ledger_export
+
+int export_ledger(const LedgerExport& wanted) {
+  using Format = http::LedgerText::Format;
+  const Format format = wanted.format == "csv" ? Format::csv : Format::hledger;
+  if (wanted.node.empty()) return ledger_export::from_directories(wanted.data, format);
+  try {
+    return ledger_export::from_node(wanted.node, format);
+  } catch (const nlohmann::json::exception&) {
+    return fail(wanted.node + " did not answer with a ledger");
+  }
+}
+
+}  // namespace usher::cli

@@ -1,0 +1,124 @@
+// What the operator decides about money: instructions for an order or a show, and a payout run.
+#include <array>
+#include <utility>
+
+#include "actors/market/core/upgrade.hpp"
+#include "actors/market/ledger/books.hpp"
+#include "actors/market/ledger/payouts.hpp"
+#include "actors/market/sales/order_service.hpp"
+#include "actors/market/shows/show_service.hpp"
+#include "http/front/end_turn.hpp"
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/routes/accounts/access.hpp"
+#include "http/routes/sales/payment_access.hpp"
+#include "http/routes/sales/seller_account.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace instruction_routes {
+namespace {
+
+struct KnownInstruction {
+  std::string_view name;
+  Order::Instruction instruction;
+  AuditAction action;
+};
+constexpr std::array<KnownInstruction, 3> known_instructions{
+    {{"pay", Order::Instruction::pay, AuditAction::pay_debt},
+     {"release", Order::Instruction::release, AuditAction::release_payout},
+     {"accept", Order::Instruction::accept, AuditAction::accept_opening}}};
+
+tl::expected<KnownInstruction, Response> read_instruction(const Context& context,
+                                                          const Request& request) {
+  if (!is_operator(context.options.auth, request)) return tl::unexpected{not_authorized()};
+  static constexpr std::array<std::string_view, 1> names{"instruction"};
+  BodyRules rules = context.options.body;
+  rules.names = names;
+  const auto body = parse_body(request, rules);
+  if (!body) return tl::unexpected{problem(body.error())};
+  for (const KnownInstruction& known : known_instructions)
+    if (body->text("instruction").value_or("") == known.name) return known;
+  return tl::unexpected{field_error(code::invalid_instruction,
+                                    "Instruction must be pay, release or accept", "instruction")};
+}
+
+// POST /api/admin/orders/:id/instructions {instruction, reason}
+//   ->  200 | 400 | 401 | 404 | 409 | 503
+asio::awaitable<Response> post_for_order(Context& context, const Request& request) {
+  const auto told = read_instruction(context, request);
+  if (!told) co_return told.error();
+  const auto id = OrderId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  auto reading = get<Order>(context.market.orders, *id, context.deadline());
+  const auto found = co_await std::move(reading);
+  if (!found) co_return problem(found.error());
+  auto auditing = refuse_unless_audited(context, request, told->action, id->hex());
+  const auto refusal = co_await std::move(auditing);
+  if (refusal) co_return *refusal;
+  auto instructing =
+      result_of(instruct_order(context.call_by(Principal::the_operator()), *id, told->instruction));
+  const auto order = co_await std::move(instructing);
+  if (!order) co_return problem(order.error());
+  auto rendering = render_sale(context, *id, *order, {.is_seller = true, .is_operator = true});
+  co_return co_await std::move(rendering);
+}
+
+// Work of many steps may have taken effect before one of them failed.
+Response partly_done(const Refusal& refusal) {
+  const bool never_began =
+      is(refusal, Rejection::awaits_reconciliation) || refusal.code == awaits_upgrade_code;
+  return problem(never_began ? refusal : failed_with(Failure::unknown).value());
+}
+
+Response changed_orders(std::size_t count) {
+  return private_json(200, json_of([count](JsonWriter& json) {
+                        json.begin_object().field("changed", count).end_object();
+                      }));
+}
+
+// POST /api/admin/shows/:id/instructions {instruction, reason}
+//   ->  200 | 400 | 401 | 404 | 409 | 503
+asio::awaitable<Response> post_for_show(Context& context, const Request& request) {
+  const auto told = read_instruction(context, request);
+  if (!told) co_return told.error();
+  const auto id = ShowId::parse(request.path_param("id"));
+  if (!id) co_return not_found();
+  auto reading = get<Show>(context.market.shows, *id, context.deadline());
+  const auto show = co_await std::move(reading);
+  if (!show) co_return problem(show.error());
+  auto auditing = refuse_unless_audited(context, request, told->action, id->hex());
+  const auto refusal = co_await std::move(auditing);
+  if (refusal) co_return *refusal;
+  end_turn(request);
+  auto instructing =
+      result_of(instruct_show(context.call_by(Principal::the_operator()), *id, told->instruction));
+  const auto changed = co_await std::move(instructing);
+  co_return changed ? changed_orders(*changed) : partly_done(changed.error());
+}
+
+asio::awaitable<Response> replay_for_show(Context&, const Request&) { co_return changed_orders(0); }
+
+// POST /api/admin/payouts  ->  204 | 400 | 401 | 409 | 503
+asio::awaitable<Response> post_payouts(Context& context, const Request& request) {
+  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+  if (!context.options.connect) co_return without_connect();
+  end_turn(request);
+  auto settling = result_of(settle_with_all(context.call_by(Principal::the_operator())));
+  const auto settled = co_await std::move(settling);
+  co_return settled ? no_content() : partly_done(settled.error());
+}
+
+}  // namespace
+}  // namespace instruction_routes
+
+void add_instruction_routes(Routes& routes) {
+  routes
+      .on("POST", "/api/admin/orders/:id/instructions", instruction_routes::post_for_order,
+          replayed_by(replay_sale))
+      .on("POST", "/api/admin/shows/:id/instructions", instruction_routes::post_for_show,
+          replayed_by(instruction_routes::replay_for_show))
+      .on("POST", "/api/admin/payouts", instruction_routes::post_payouts, harmless_repeats);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,118 @@
+// For the operator: the ledger's balances, lists and entries. /api/admin/ledger
+#include <charconv>
+#include <utility>
+
+#include "actors/market/ledger/ledger_service.hpp"
+#include "http/front/json.hpp"
+#include "http/routes/context.hpp"
+#include "http/routes/ledger/overview.hpp"
+#include "http/routes/listing.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace ledger_routes {
+namespace {
+
+constexpr std::string_view entries_path = "/api/admin/ledger/entries";
+// A page of entries ends with the part that reaches either limit.
+constexpr std::size_t page_entries = 1'000;
+constexpr int page_parts_max = 64;
+
+// GET /api/admin/ledger  ->  200 | 401 | 503
+asio::awaitable<Response> get_ledger(Context& context, const Request& request) {
+  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+  auto reading = result_of(read_overview(context.call_by(Principal::the_operator()),
+                                         /*was_restored=*/context.history() != 0));
+  const auto overview = co_await std::move(reading);
+  if (!overview) co_return problem(overview.error());
+  co_return private_json(200, overview_json(*overview, context.options.currency()));
+}
+
+// GET /api/admin/ledger/{debts,disputes,held}?limit&after  ->  200 | 400 | 401 | 410 | 503
+asio::awaitable<Response> get_list(MoneyList list, std::string_view path, Context& context,
+                                   const Request& request) {
+  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+  const ListScope scope{std::string{path}, context.history()};
+  const auto wanted = read_page(request, context.options.pages, scope);
+  if (!wanted) co_return list_problem(wanted.error());
+  auto reading =
+      result_of(context.market.ledger, &LedgerService::orders_in, list, UserId{}, *wanted);
+  const auto page = co_await std::move(reading);
+  if (!page) co_return list_problem(page.error());
+  const HoldingLimit limit{context.options.holding_limit_ms};
+  auto response = private_json(200, money_list_json(list, page->rows, limit, context.market.now(),
+                                                    context.options.currency()));
+  add_next_link(response, request, path, scope, page->next, context.options.pages);
+  co_return response;
+}
+
+// Where a page of entries begins. In a cursor it is "12-3456".
+struct EntryPlace {
+  ShardNumber shard = 0;
+  Offset from = 0;
+
+  [[nodiscard]] std::string text() const {
+    return std::to_string(shard) + '-' + std::to_string(from);
+  }
+};
+
+std::optional<EntryPlace> parse_entry_place(const std::string& text) {
+  EntryPlace place;
+  const char* const end = text.data() + text.size();
+  const char* const dash = std::from_chars(text.data(), end, place.shard).ptr;
+  if (dash != end) std::from_chars(dash + 1, end, place.from);
+  return place.text() == text ? std::optional{place} : std::nullopt;
+}
+
+// GET /api/admin/ledger/entries?after  ->  200 | 400 | 401 | 410 | 503
+asio::awaitable<Response> list_entries(Context& context, const Request& request) {
+  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+  if (auto unknown = unknown_parameters(request, {"after"}); !unknown.empty())
+    co_return problem(std::move(unknown));
+  const ListScope scope{std::string{entries_path}, context.history()};
+  const auto wanted = read_page(request, context.options.pages, scope);
+  if (!wanted) co_return list_problem(wanted.error());
+  const LedgerService& ledger = context.market.ledger;
+  const auto first = parse_entry_place(wanted->after.value_or(EntryPlace{}.text()));
+  if (!first || first->shard >= ledger.shard_count())
+    co_return list_problem(rejected_as(Rejection::not_found).value());
+
+  EntryPlace place = *first;
+  std::string body;
+  JsonWriter json{body};
+  json.begin_array();
+  std::size_t entries = 0;
+  for (int parts = 0;
+       place.shard < ledger.shard_count() && entries < page_entries && parts < page_parts_max;
+       ++parts) {
+    auto reading = result_of(ledger, &LedgerService::read, place.shard, place.from);
+    const auto part = co_await std::move(reading);
+    if (!part) co_return problem(part.error());
+    for (const LedgerLine& line : part->lines)
+      write_ledger_line(json, line, context.options.currency());
+    entries += part->lines.size();
+    if (!part->next) ++place.shard;
+    place.from = part->next.value_or(0);
+  }
+  json.end_array();
+  auto response = private_json(200, std::move(body));
+  if (place.shard < ledger.shard_count())
+    response.header("Link", next_link(entries_path, {{"after", cursor_in(scope, place.text())}}));
+  co_return response;
+}
+
+}  // namespace
+}  // namespace ledger_routes
+
+void add_ledger_routes(Routes& routes) {
+  const auto add_list = [&routes](MoneyList list, std::string_view path) {
+    routes.on("GET", path, std::bind_front(ledger_routes::get_list, list, path));
+  };
+  add_list(MoneyList::debts, "/api/admin/ledger/debts");
+  add_list(MoneyList::disputes, "/api/admin/ledger/disputes");
+  add_list(MoneyList::held, "/api/admin/ledger/held");
+  routes.on("GET", "/api/admin/ledger", ledger_routes::get_ledger)
+      .on("GET", ledger_routes::entries_path, ledger_routes::list_entries);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,66 @@
+// A payee's balance and statements, for the payee and the operator.
+#include <utility>
+
+#include "actors/market/ledger/ledger_service.hpp"
+#include "http/front/json.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/views/ledger/statement_view.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace statement_routes {
+namespace {
+
+// GET /api/seller/balance  ->  200 | 401 | 503
+asio::awaitable<Response> get_balance(Context& context, const Request& request) {
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  const LedgerService& ledger = context.market.ledger;
+  auto looking = result_of(ledger, &LedgerService::get_payee, session->user, context.deadline());
+  const auto payee = co_await std::move(looking);
+  if (!payee && !is(payee.error(), Rejection::not_found)) co_return problem(payee.error());
+  auto reading = result_of(ledger, &LedgerService::months_of, session->user);
+  const auto months = co_await std::move(reading);
+  if (!months) co_return problem(months.error());
+  Payouts payouts;
+  if (payee && payee->state->payouts) payouts = *payee->state->payouts;
+  const PayoutPolicy policy{context.options.connect, context.options.payout_delay_ms};
+  co_return private_json(200, balance_json(*months, payouts, policy, context.options.currency()));
+}
+
+asio::awaitable<Response> statements_of(Context& context, UserId payee) {
+  auto reading = result_of(context.market.ledger, &LedgerService::months_of, payee);
+  const auto months = co_await std::move(reading);
+  if (!months) co_return problem(months.error());
+  co_return private_json(200, statements_json(*months, context.options.currency()));
+}
+
+// GET /api/seller/statements  ->  200 | 401 | 503
+asio::awaitable<Response> get_own_statements(Context& context, const Request& request) {
+  auto asking_who = signed_in(context, request);
+  const auto session = co_await std::move(asking_who);
+  if (!session) co_return session.error();
+  auto answering = statements_of(context, session->user);
+  co_return co_await std::move(answering);
+}
+
+// GET /api/admin/accounts/:id/statements  ->  200 | 401 | 503
+// A seller whose session was signed elsewhere has no account, so none is looked up.
+asio::awaitable<Response> get_account_statements(Context& context, const Request& request) {
+  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+  const UserId payee{std::string{request.path_param("id")}};
+  auto answering = statements_of(context, payee);
+  co_return co_await std::move(answering);
+}
+
+}  // namespace
+}  // namespace statement_routes
+
+void add_statement_routes(Routes& routes) {
+  routes.on("GET", "/api/seller/balance", statement_routes::get_balance)
+      .on("GET", "/api/seller/statements", statement_routes::get_own_statements)
+      .on("GET", "/api/admin/accounts/:id/statements", statement_routes::get_account_statements);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,125 @@
+#include "http/views/ledger/ledger_text.hpp"
+
+#include <utility>
+
+#include "actors/market/domain/price_text.hpp"
+#include "actors/market/domain/shows/show_ids.hpp"
+#include "base/hex.hpp"
+#include "http/front/json.hpp"
+#include "http/views/ledger/ledger_view.hpp"
+#include "http/views/shows/sales_csv.hpp"
+
+namespace usher::http {
+namespace ledger_text {
+namespace {
+
+struct AccountPlace {
+  std::string_view parent;
+  const std::string* party = nullptr;
+};
+
+AccountPlace place_in(const ExportedEntry& entry, LedgerAccount account) {
+  using enum LedgerAccount;
+  switch (account) {
+    case charges:
+    case refunds:
+    case disputes:
+    case transfers:
+    case gateway_fees:
+      return {"assets:gateway"};
+    case other_refunds:
+    case disputed:
+      return {"assets"};
+    case receivable:
+      return {"assets", &entry.payee};
+    case owed:
+      return {"liabilities", &entry.buyer};
+    case held:
+    case payable:
+    case takings:
+      return {"liabilities", &entry.payee};
+    case cover:
+      return {"liabilities"};
+    case commission:
+      return {"income"};
+    case gateway_costs:
+      break;
+  }
+  return {"expenses"};
+}
+
+// A user id may be any text, so it is percent-encoded. "test:liabilities:held:ada%20b"
+std::string account_path(const ExportedEntry& entry, LedgerAccount account) {
+  const AccountPlace place = place_in(entry, account);
+  std::string path = entry.mode == "live" ? "" : entry.mode + ':';
+  path.append(place.parent).append(":").append(usher::name_of(account));
+  if (place.party && !place.party->empty()) path.append(":").append(percent_encoded(*place.party));
+  return path;
+}
+
+}  // namespace
+}  // namespace ledger_text
+
+ExportedEntry exported_entry(const LedgerLine& line) {
+  const Entry& entry = line.entry;
+  const auto& source = entry.source;
+  return {.at = iso_time(entry.at),
+          .mode = std::string{mode_name(entry.mode)},
+          .cause = std::string{usher::name_of(line.cause)},
+          .order = line.order ? line.order->hex() : "",
+          .payment = source ? source->payment.hex() : "",
+          .show = source && source->is_for_show ? show_of(source->ticket).hex() : "",
+          .buyer = line.buyer.text,
+          .payee = entry.payee.text,
+          .reference = line.reference,
+          .postings = entry.postings};
+}
+
+std::string_view LedgerText::header() const {
+  // Without the directive, hledger could read 1.000 KWD as a thousand dinars.
+  if (format_ == Format::hledger) return "decimal-mark .\n";
+  return "entry,time,mode,cause,account,amount,currency,order,payment,show,buyer,payee,reference\n";
+}
+
+std::string LedgerText::lines_of(const ExportedEntry& entry) {
+  const bool is_opening = entry.cause == usher::name_of(EntryCause::opening);
+  if (entry.postings.empty() || (is_opening && !opened_.insert(entry.payment).second)) return {};
+  ++count_;
+  return format_ == Format::csv ? csv_rows(entry) : transaction(entry);
+}
+
+std::string LedgerText::csv_rows(const ExportedEntry& entry) const {
+  const std::string before =
+      std::to_string(count_) + ',' + entry.at + ',' + entry.mode + ',' + entry.cause + ',';
+  std::string after = ',' + std::string{currency_.code};
+  for (const std::string* text :
+       {&entry.order, &entry.payment, &entry.show, &entry.buyer, &entry.payee, &entry.reference})
+    after.append(",").append(spreadsheet_text(*text));
+  std::string rows;
+  for (const Posting& posting : entry.postings) {
+    rows.append(before).append(ledger_text::account_path(entry, posting.account)).append(",");
+    rows.append(price_text(posting.amount, currency_)).append(after).append("\n");
+  }
+  return rows;
+}
+
+std::string LedgerText::transaction(const ExportedEntry& entry) const {
+  std::string text = '\n' + entry.at.substr(0, entry.at.find('T')) + ' ' + entry.cause;
+  text.append("  ; time:").append(entry.at);
+  const auto add_tag = [&text](std::string_view name, const std::string& value) {
+    if (!value.empty()) text.append(", ").append(name).append(":").append(percent_encoded(value));
+  };
+  add_tag("order", entry.order);
+  add_tag("payment", entry.payment);
+  add_tag("show", entry.show);
+  add_tag("buyer", entry.buyer);
+  add_tag("payee_id", entry.payee);  // hledger has a tag "payee" of its own
+  add_tag("reference", entry.reference);
+  for (const Posting& posting : entry.postings) {
+    text.append("\n    ").append(ledger_text::account_path(entry, posting.account)).append("  ");
+    text.append(amount_with_currency(posting.amount, currency_));
+  }
+  return text + '\n';
+}
+
+}  // namespace usher::http

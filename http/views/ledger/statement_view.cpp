@@ -1,0 +1,106 @@
+#include "http/views/ledger/statement_view.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "http/front/json.hpp"
+#include "http/views/sale_view.hpp"
+
+namespace usher::http {
+namespace statement_view {
+namespace {
+
+// The sandbox's money and that of a test key count as one here.
+std::map<std::int64_t, LedgerSums> by_month(const std::vector<MonthTotals>& months, bool is_live) {
+  std::map<std::int64_t, LedgerSums> sums;
+  for (const MonthTotals& month : months)
+    if ((month.mode == PaymentMode::live) == is_live) sums[month.month].add(month);
+  return sums;
+}
+
+// More may have been transferred than was payable, for example before a restore. That is a debt.
+void write_balance(JsonWriter& json, const Balances& of, const Currency& currency) {
+  using enum LedgerAccount;
+  json.begin_object();
+  write_money(json, "held", {-of[held]}, currency);
+  write_money(json, "due", {std::max<std::int64_t>(0, -of[payable])}, currency);
+  write_money(json, "paid", {-of[transfers]}, currency);
+  write_money(json, "debt", {of[receivable] + std::max<std::int64_t>(0, of[payable])}, currency);
+  json.end_object();
+}
+
+void write_statements(JsonWriter& json, const std::map<std::int64_t, LedgerSums>& months,
+                      const Currency& currency) {
+  Balances closing;
+  json.begin_array();
+  for (const auto& [month, sums] : months) {
+    json.begin_object().field("month", month_text(month));
+    write_sum_fields(json, {static_cast<std::size_t>(sums.count), sums.sales.sale_amounts()},
+                     currency);
+    write_money(json, "covered", {sums.sales[LedgerAccount::cover]}, currency);
+    write_money(json, "paid", {-sums.all[LedgerAccount::transfers]}, currency);
+    closing.add(sums.all.postings());
+    write_balance(json.key("closing"), closing, currency);
+    json.end_object();
+  }
+  json.end_array();
+}
+
+void write_payouts(JsonWriter& json, const Payouts& payouts, const Currency& currency) {
+  const auto& all = payouts.transfers;
+  json.key("transfers").begin_array();
+  for (std::size_t shown = 0; shown < std::min(all.size(), shown_transfers_max); ++shown) {
+    const Transfer& transfer = all[all.size() - 1 - shown];
+    json.begin_object().field("id", transfer.reference);
+    write_money(json, "amount", transfer.amount, currency);
+    write_money(json, "reversed", transfer.reversed, currency);
+    json.field("createdAt", iso_time(transfer.at));
+    json.field("test", books_of(transfer.mode) != PaymentMode::live).end_object();
+  }
+  json.end_array();
+  if (payouts.refusals == 0) return;
+  json.key("refusal").begin_object().field("reason", payouts.refusal);
+  json.field("at", iso_time(payouts.refused_at)).field("count", payouts.refusals).end_object();
+}
+
+std::string_view policy_name(const PayoutPolicy& policy) {
+  if (!policy.pays_out) return "off";
+  return policy.delay_ms ? "held" : "direct";
+}
+
+}  // namespace
+}  // namespace statement_view
+
+std::string month_text(std::int64_t month) {
+  std::string text = std::to_string(month);
+  return text.insert(text.size() - 2, 1, '-');
+}
+
+std::string balance_json(const std::vector<MonthTotals>& months, const Payouts& payouts,
+                         const PayoutPolicy& policy, const Currency& currency) {
+  LedgerSums live;
+  LedgerSums test;
+  for (const MonthTotals& month : months)
+    (month.mode == PaymentMode::live ? live : test).add(month);
+  return json_of([&](JsonWriter& json) {
+    json.begin_object().field("currency", currency.code);
+    json.field("payouts", statement_view::policy_name(policy));
+    if (policy.delay_ms) json.field("payoutDelayMs", *policy.delay_ms);
+    statement_view::write_balance(json.key("live"), live.all, currency);
+    statement_view::write_balance(json.key("test"), test.all, currency);
+    statement_view::write_payouts(json, payouts, currency);
+    json.end_object();
+  });
+}
+
+std::string statements_json(const std::vector<MonthTotals>& months, const Currency& currency) {
+  return json_of([&](JsonWriter& json) {
+    json.begin_object().field("currency", currency.code);
+    for (const bool is_live : {true, false})
+      statement_view::write_statements(json.key(is_live ? "live" : "test"),
+                                       statement_view::by_month(months, is_live), currency);
+    json.end_object();
+  });
+}
+
+}  // namespace usher::http

@@ -1,0 +1,33 @@
+// A payee's balance and monthly statements as JSON. Test money is always shown apart.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "actors/market/domain/sales/seller.hpp"
+#include "actors/market/ledger/totals/month_totals.hpp"
+
+namespace usher::http {
+
+inline constexpr std::size_t shown_transfers_max = 20;
+
+// How the shop pays out new sales.
+struct PayoutPolicy {
+  bool pays_out = false;
+  std::optional<DurationMs> delay_ms = {};  // set if it holds the proceeds
+};
+
+// "2027-12", of MonthTotals::month.
+[[nodiscard]] std::string month_text(std::int64_t month);
+
+// `months` are those of one payee, oldest first.
+[[nodiscard]] std::string balance_json(const std::vector<MonthTotals>& months,
+                                       const Payouts& payouts, const PayoutPolicy& policy,
+                                       const Currency& currency);
+[[nodiscard]] std::string statements_json(const std::vector<MonthTotals>& months,
+                                          const Currency& currency);
+
+}  // namespace usher::http

@@ -1,0 +1,112 @@
+#include "server/ledger_figures.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "actors/market/ledger/ledger_service.hpp"
+#include "http/routes/ledger/overview.hpp"
+
+namespace usher::cli {
+namespace {
+
+void count_disputes(const Order::State& order, PaymentMode mode, TimeMs now,
+                    LedgerFigures& figures) {
+  for (const Order::Payment& payment : order.payments)
+    for (const Dispute& dispute : payment.disputes) {
+      if (books_of(payment.mode()) != mode || dispute.status > Dispute::Status::open) continue;
+      ++figures.open_disputes;
+      // An answered dispute stays open past its deadline, and must not hide the next deadline.
+      if (dispute.answer_by && *dispute.answer_by > now)
+        figures.dispute_deadline =
+            std::min(*dispute.answer_by, figures.dispute_deadline.value_or(*dispute.answer_by));
+    }
+}
+
+}  // namespace
+
+Task<LedgerFigures> read_ledger_figures(Invocation call, http::HoldingLimit limit,
+                                        bool was_restored) {
+  const auto overview = co_await http::read_overview(call, was_restored);
+  if (!overview) co_return tl::unexpected{overview.error()};
+  const PaymentMode mode = overview->mode;
+  const Balances balances = overview->sums_in(mode).all;
+  LedgerFigures figures;
+  figures.owed.minor = -balances[LedgerAccount::owed];
+  figures.debts.minor = balances[LedgerAccount::receivable];
+  figures.under_review = overview->orders_under_review;
+  figures.unopened = overview->unopened_orders;
+  figures.awaits_reconciliation = overview->restored_at.has_value();
+
+  const TimeMs now = call.market.now();
+  auto disputes = http::visit_money_list(call, MoneyList::disputes, [&](const Order::State& order) {
+    count_disputes(order, mode, now, figures);
+    return true;
+  });
+  const auto counted = co_await disputes;
+  if (!counted) co_return tl::unexpected{counted.error()};
+
+  // The oldest come first, so the first that is not near the limit ends the search.
+  auto held = http::visit_money_list(call, MoneyList::held, [&](const Order::State& order) {
+    const Order::Payment* payment = order.captured_payment();
+    if (!payment || books_of(payment->mode()) != mode) return true;
+    figures.oldest_held_ms = std::max(figures.oldest_held_ms, now - order.ended_at);
+    if (limit.threatens(order, now)) ++figures.held_near_limit;
+    return limit.is_near(order.ended_at, now);
+  });
+  const auto searched = co_await held;
+  if (!searched) co_return tl::unexpected{searched.error()};
+  co_return figures;
+}
+
+Task<std::size_t> count_refused_payees(Invocation call) {
+  constexpr std::size_t page_payees = 200;
+  const LedgerService& ledger = call.market.ledger;
+  std::size_t refused = 0;
+  for (UserId after;;) {
+    const auto payees = co_await task_of(ledger, &LedgerService::unpaid_payees, after, page_payees);
+    if (!payees) co_return tl::unexpected{payees.error()};
+    if (payees->empty()) co_return refused;
+    for (const UserId& id : *payees) {
+      const auto payee = co_await task_of(ledger, &LedgerService::get_payee, id, call.deadline());
+      if (!payee && !is(payee.error(), Rejection::not_found))
+        co_return tl::unexpected{payee.error()};
+      if (payee && payee->state->payouts && payee->state->payouts->refusals > 0) ++refused;
+    }
+    after = payees->back();
+  }
+}
+
+void add_ledger_figures(std::vector<http::Figure>& figures, const LedgerFigures& ledger,
+                        http::HoldingLimit limit, const Currency& currency) {
+  const auto gauge = [&](const char* name, const char* help, auto value) {
+    figures.push_back({name, help, static_cast<double>(value)});
+  };
+  const auto amount = [&](Money money) {
+    return static_cast<double>(money.minor) / std::pow(10, currency.decimals);
+  };
+  gauge("usher_ledger_owed", "Money owed to buyers, in the shop's currency", amount(ledger.owed));
+  gauge("usher_ledger_payee_debts", "Money that payees owe the shop, in its currency",
+        amount(ledger.debts));
+  gauge("usher_disputes_open", "Open disputes and inquiries", ledger.open_disputes);
+  gauge("usher_dispute_deadline_seconds",
+        "Unix time of the next deadline of an open dispute; 0 if none",
+        ledger.dispute_deadline.value_or(0) / 1'000);
+  gauge("usher_held_oldest_age_seconds", "Age of the oldest payment whose proceeds are held",
+        ledger.oldest_held_ms / 1'000);
+  gauge("usher_holding_limit_seconds", "The setting payments.holding_limit",
+        limit.limit_ms / 1'000);
+  gauge("usher_held_near_limit",
+        "Orders whose proceeds near the holding limit and will not be released before it",
+        ledger.held_near_limit);
+  gauge("usher_ledger_orders_under_review",
+        "Orders of an earlier release that wait for the operator's instruction",
+        ledger.under_review);
+  gauge("usher_ledger_orders_unopened",
+        "Orders of an earlier release whose books are not opened yet, up to 10000",
+        ledger.unopened);
+  gauge("usher_ledger_awaits_reconciliation",
+        "1 from a restore until a reconciliation has finished",
+        ledger.awaits_reconciliation ? 1 : 0);
+}
+
+}  // namespace usher::cli

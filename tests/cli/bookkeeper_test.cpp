@@ -1,0 +1,162 @@
+// The ledger's periodic work, over a whole node and with the test's own schedule.
+#include "server/bookkeeper.hpp"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+
+#include "actors/market/ledger/payouts.hpp"
+#include "actors/market/sales/payment_service.hpp"
+#include "http/routes/ledger/overview.hpp"
+#include "tests/support/before_upgrade.hpp"
+#include "tests/support/test_node.hpp"
+
+namespace bookkeeper_test {
+
+using namespace usher;
+using namespace usher::testing;
+
+namespace {
+
+constexpr DurationMs day = 86'400'000;
+
+Config holding_for(DurationMs delay_ms) {
+  Config config;
+  config.payments.connect = config.payments.hold_payouts = true;
+  config.payments.payout_delay_ms = delay_ms;
+  return config;
+}
+
+struct KeptShop {
+  explicit KeptShop(Config settings) : config(std::move(settings)) {}
+
+  static MarketOptions options_of(const Config& config) {
+    MarketOptions options;
+    options.payouts = config.payments.connect;
+    options.holds_payouts = config.payments.hold_payouts;
+    options.payout_delay_ms = config.payments.payout_delay_ms;
+    return options;
+  }
+
+  void sell() {
+    Market& market = node.market();
+    REQUIRE(node.wait<PayoutAccount>([&](auto done) {
+      market.payments.record_payout_account(ada, "acct_1", true, call.deadline(), done);
+    }));
+    const auto ticket = market.ids.new_ticket_id();
+    const auto order = market.ids.new_order_id(ticket.slot());
+    REQUIRE(node.ask(ticket, Ticket::Create{{ada, "Jazz", Money{2'000}}}));
+    REQUIRE(node.ask(ticket, Ticket::Reserve{order, {"bob"}, patience_ms}));
+    REQUIRE(node.pay(order, "bob", "tok_visa"));
+  }
+  void look_after(DurationMs ms, bool is_in_charge = true) {
+    now += std::chrono::milliseconds{ms};
+    keeper.look(is_in_charge, /*was_restored=*/false, now);
+    REQUIRE(node.eventually([&] { return !keeper.is_running(); }));
+  }
+  std::int64_t balance(LedgerAccount account) {
+    return node.wait<LedgerSums>(sums_of(call, ada, PaymentMode::sandbox)).value().all[account];
+  }
+  [[nodiscard]] double figure(std::string_view name) const {
+    std::vector<http::Figure> all;
+    keeper.add_figures(all);
+    const auto found = std::find_if(all.begin(), all.end(),
+                                    [&](const http::Figure& each) { return each.name == name; });
+    REQUIRE(found != all.end());
+    return found->value;
+  }
+
+  const UserId ada{"ada"};
+  const Config config;
+  TestNode node{options_of(config)};
+  const Invocation call{node.market(), Principal::the_operator(), patience_ms};
+  cli::Bookkeeper keeper{node.market(), config};
+  cli::Bookkeeper::Time now;
+};
+
+}  // namespace
+
+TEST_CASE("a shop without such work gets no record") {
+  KeptShop shop{holding_for(0)};
+  shop.look_after(0);
+  CHECK(shop.figure("usher_ledger_round_failures_total") == 0);
+  CHECK(shop.node.journal().feed_end() == 0);
+}
+
+TEST_CASE("only the node in charge pays out, at its interval and until it stops") {
+  KeptShop shop{holding_for(0)};
+  const DurationMs interval = shop.config.payments.payout_every_ms;
+  const auto sell_and_release = [&] {
+    shop.sell();
+    REQUIRE(shop.node.eventually([&] { return shop.balance(LedgerAccount::payable) == -2'000; }));
+  };
+  sell_and_release();
+  shop.look_after(0, /*is_in_charge=*/false);
+  CHECK(shop.balance(LedgerAccount::transfers) == 0);
+  shop.look_after(0);
+  CHECK(shop.balance(LedgerAccount::transfers) == -2'000);
+  sell_and_release();
+  shop.look_after(interval - cli::Bookkeeper::round_every_ms);
+  CHECK(shop.balance(LedgerAccount::transfers) == -2'000);
+  shop.look_after(cli::Bookkeeper::round_every_ms);
+  CHECK(shop.balance(LedgerAccount::transfers) == -4'000);
+  sell_and_release();
+  shop.keeper.stop();
+  shop.look_after(interval);
+  CHECK(shop.balance(LedgerAccount::transfers) == -4'000);
+}
+
+TEST_CASE("the books of earlier orders are opened as soon as the cluster version rises") {
+  KeptShop shop{Config{}};
+  {
+    const BeforeUpgrade older;
+    shop.sell();
+    shop.look_after(0);
+  }
+  const auto unopened = [&] {
+    return shop.node.wait<http::LedgerOverview>(http::read_overview(shop.call, false))
+        .value()
+        .unopened_orders;
+  };
+  CHECK(unopened() == 1);
+  shop.look_after(1);
+  CHECK(unopened() == 0);
+  CHECK(shop.figure("usher_ledger_orders_unopened") == 0);
+}
+
+TEST_CASE("the figures warn of the holding limit, on the node in charge only") {
+  KeptShop shop{holding_for(100 * day)};
+  shop.sell();
+  shop.sell();
+  shop.look_after(0);
+  CHECK(shop.figure("usher_held_near_limit") == 0);
+  shop.node.clock().advance_ms(76 * day);
+  shop.look_after(cli::Bookkeeper::round_every_ms - 1);
+  CHECK(shop.figure("usher_held_near_limit") == 0);
+  shop.look_after(1);
+  CHECK(shop.figure("usher_held_near_limit") == 2);
+  CHECK(shop.figure("usher_held_oldest_age_seconds") >= 76 * 86'400);
+  shop.look_after(0, /*is_in_charge=*/false);
+  CHECK(shop.figure("usher_held_near_limit") == 0);
+
+  const auto reads_all = [&](std::size_t orders_max) {
+    const auto go_on = [](const Order::State&) { return true; };
+    return shop.node
+        .wait<bool>(http::visit_money_list(shop.call, MoneyList::held, go_on, orders_max))
+        .value();
+  };
+  CHECK_FALSE(reads_all(1));
+  CHECK(reads_all(3));
+}
+
+TEST_CASE("a round that fails is counted, and tried again sooner") {
+  KeptShop shop{holding_for(0)};
+  REQUIRE(shop.node.stop());
+  shop.look_after(0);
+  shop.look_after(cli::Bookkeeper::retry_after_ms - 1);
+  CHECK(shop.figure("usher_ledger_round_failures_total") == 1);
+  shop.look_after(1);
+  CHECK(shop.figure("usher_ledger_round_failures_total") == 2);
+}
+
+}  // namespace bookkeeper_test

@@ -1,0 +1,482 @@
+// The books of a sale (O9): postings, held proceeds, debts and the chain of a ticket's sales.
+#include <doctest/doctest.h>
+
+#include "actors/market/domain/sales/chain.hpp"
+#include "actors/market/domain/sales/position.hpp"
+#include "tests/domain/order_examples.hpp"
+#include "tests/support/dice.hpp"
+
+namespace order_books_test {
+
+using namespace usher;
+using namespace usher::test;
+using enum LedgerAccount;
+using Endpoint = GatewayEndpoint;
+using Calls = std::vector<Order::GatewayCall>;
+
+constexpr DurationMs delay_ms = 1'000'000;
+constexpr DurationMs hour_ms = 3'600'000;
+enum class Payouts { none, direct, held, of_earlier_release };
+
+TicketId seat(std::uint64_t number) { return TicketId::mint(1'000'000, slot, number); }
+
+// A paid order with a fee of 5%, and the sum of all entries that its events carried.
+struct Sale {
+  explicit Sale(Payouts payouts, const std::vector<std::int64_t>& prices = {10'000},
+                bool is_resale = false) {
+    OrderedShow show{{}, UserId{"seller"}};
+    for (const std::int64_t each : prices) show.seats.push_back({seat(show.seats.size()), {each}});
+    Order::Placed first{{seat(0), "Gala", {prices[0]}, 1}, bob, placed_at, deadline, show};
+    if (is_resale) first.resale = OrderedResale{show.seller, UserId{"reseller"}, true};
+    order = Order::evolve(nullptr, first);
+    Order::StartPayment start{payment(1), bob, "pm", {PaymentMode::live, true}};
+    if (payouts != Payouts::none) start.terms.fee = platform_fee(order.total(), 500, 1);
+    if (payouts == Payouts::direct || payouts == Payouts::of_earlier_release)
+      start.terms.destination = "acct";
+    if (payouts != Payouts::of_earlier_release) start.books = Books{*order.payee()};
+    if (payouts == Payouts::held) start.books->hold = PayoutHold{delay_ms};
+    run(start);
+    run(Order::SettlePayment{payment(1), Order::Captured{"ch"}});
+  }
+
+  Calls run(const Order::Command& command) {
+    const auto decided = Order::decide(&order, command, now);
+    REQUIRE(decided.has_value());
+    for (const Order::Event& event : decided->events) {
+      order = Order::evolve(&order, event);
+      const Entry* entry = Order::entry_in(event);
+      if (!entry) continue;
+      CHECK(is_balanced(entry->postings));
+      posted.add(entry->postings);
+      tickets += entry->source.value().tickets;
+    }
+    Calls calls;
+    for (const auto& effect : decided->effects)
+      if (const auto* call = std::get_if<Order::GatewayCall>(&effect)) calls.push_back(*call);
+    // The order reads the refunds before it repeats one. The gateway has only `unknown` ones.
+    if (calls.size() != 1 || calls[0].endpoint != Endpoint::list_refunds ||
+        paid().refunds.end() !=
+            std::find_if(paid().refunds.begin(), paid().refunds.end(),
+                         [](const Refund& each) { return each.status == Refund::Status::pending; }))
+      return calls;
+    return run(Order::Observe{payment(1), Endpoint::list_refunds, RefundsReport{unknown}});
+  }
+  [[nodiscard]] const Order::Payment& paid() const { return order.payments.at(0); }
+  [[nodiscard]] const Refund& last() const { return paid().refunds.back(); }
+  // What the account holds for its party.
+  [[nodiscard]] std::int64_t credit(LedgerAccount account) const { return -posted[account]; }
+
+  Order::RequestRefund request(std::vector<TicketId> named = {}, bool by_operator = false) {
+    Order::RequestRefund made{RefundId::mint(0, slot, ++requests), by_operator, std::move(named)};
+    made.is_cleared = true;
+    return made;
+  }
+  Calls refund_is(Refund::Status status) {
+    const RefundReport report{"re_" + last().id.hex(), last().id, status, last().amount};
+    return run(Order::Observe{payment(1), Endpoint::create_refund, RefundsReport{{report}}});
+  }
+  Calls gateway_refuses(Endpoint endpoint = Endpoint::create_refund) {
+    return run(Order::Observe{payment(1), endpoint, RefusalReport{"balance_insufficient"},
+                              paid().refunds.empty() ? RefundId{} : last().id});
+  }
+  Calls dispute_is(Dispute::Status status, std::int64_t amount) {
+    return run(Order::Observe{payment(1), Endpoint::list_disputes,
+                              DisputesReport{{{"dp", status, {amount}}}}});
+  }
+  Calls remind(DurationMs later_ms) {
+    now += later_ms;
+    return run(Order::Remind{ReminderName::refund});
+  }
+  void release() {
+    now = order.release_at().value();
+    run(Order::FinishClearing{});
+  }
+
+  Order::State order;
+  TimeMs now = paid_at;
+  Balances posted;
+  std::int64_t tickets = 0;
+  std::uint64_t requests = 0;
+  std::vector<RefundReport> unknown;
+};
+
+bool is_only(const Calls& calls, Endpoint endpoint, std::int64_t amount) {
+  return calls.size() == 1 && calls[0].endpoint == endpoint && calls[0].amount.minor == amount;
+}
+
+TEST_CASE("a sale is posted to whoever has its money") {
+  CHECK(Sale{Payouts::none}.posted.postings() ==
+        std::vector<Posting>{{charges, {10'000}}, {takings, {-10'000}}});
+  CHECK(Sale{Payouts::direct}.posted.postings() ==
+        std::vector<Posting>{{charges, {10'000}}, {transfers, {-9'500}}, {commission, {-500}}});
+  CHECK(Sale{Payouts::held}.posted.postings() ==
+        std::vector<Posting>{{charges, {10'000}}, {held, {-9'500}}, {commission, {-500}}});
+}
+
+TEST_CASE("the lines share the fee to the cent") {
+  const auto lines = Sale{Payouts::held, {333, 333, 0, 334}}.order.items();
+  std::vector<std::int64_t> parts;
+  parts.reserve(lines.size());
+  for (const LineItem& line : lines) parts.push_back(line.commission.minor);
+  CHECK(parts == std::vector<std::int64_t>{16, 17, 0, 17});
+}
+
+TEST_CASE("held proceeds are released after the show, less an open dispute") {
+  Sale sale{Payouts::held, {10'000, 10'000}};
+  sale.run(Order::FollowShowEnd{50'000'000});
+  CHECK(sale.order.release_at() == 50'000'000 + delay_ms);
+  sale.now = 50'000'000 + delay_ms - 1;
+  sale.dispute_is(Dispute::Status::open, 10'000);
+  sale.run(Order::FinishClearing{});
+  CHECK(sale.credit(payable) == 0);
+  sale.release();
+  CHECK(sale.credit(payable) == 9'000);
+  CHECK(sale.credit(held) == 10'000);
+  sale.dispute_is(Dispute::Status::won, 10'000);
+  sale.run(Order::FinishClearing{});
+  CHECK(sale.credit(payable) == 19'000);
+  CHECK(sale.posted.at_gateway() == 20'000);
+}
+
+TEST_CASE("a dispute after the release puts the payee's money at risk") {
+  Sale sale{Payouts::held};
+  sale.release();
+  sale.dispute_is(Dispute::Status::open, 10'000);
+  CHECK(share_at_risk(sale.order, sale.paid()).minor == 9'500);
+  sale.dispute_is(Dispute::Status::lost, 10'000);
+  CHECK(share_at_risk(sale.order, sale.paid()).minor == 0);
+  CHECK(sale.posted[receivable] == 9'500);
+}
+
+TEST_CASE("a refund is owed until it is sent") {
+  Sale sale{Payouts::held};
+  CHECK(is_only(sale.run(sale.request()), Endpoint::create_refund, 10'000));
+  sale.refund_is(Refund::Status::pending);
+  CHECK(sale.order.amounts() == SaleAmounts{.gross = {10'000}, .owed = {10'000}});
+  sale.refund_is(Refund::Status::succeeded);
+  CHECK(sale.order.amounts() == SaleAmounts{.gross = {10'000}, .refunded = {10'000}});
+  CHECK(sale.tickets == 0);
+}
+
+TEST_CASE("a cancelled show owes what a chargeback has left") {
+  Sale sale{Payouts::held, {10'000, 10'000, 10'000, 10'000}};
+  sale.dispute_is(Dispute::Status::lost, 10'000);
+  CHECK(is_only(sale.run(Order::CallOff{}), Endpoint::create_refund, 30'000));
+  sale.gateway_refuses();
+  CHECK(sale.credit(owed) == 30'000);
+  CHECK(sale.order.is_unsettled(sale.paid(), ReminderName::refund));
+  sale.run(Order::SettleByOperator{payment(1), Order::Verdict::refunded, {}, "by bank transfer"});
+  CHECK(sale.credit(owed) == 0);
+  CHECK(sale.credit(other_refunds) == 30'000);
+}
+
+TEST_CASE("a refused debt is tried again under new keys, less and less often") {
+  Sale sale{Payouts::none};
+  sale.run(Order::CallOff{});
+  std::vector<RefundId> ids;
+  for (const DurationMs wait_ms : {1'000, 4'000, 16'000, 64'000}) {
+    ids.push_back(sale.last().id);
+    sale.gateway_refuses();
+    CHECK(sale.remind(wait_ms - 1).empty());
+    CHECK(is_only(sale.remind(1), Endpoint::create_refund, 10'000));
+    CHECK(std::count(ids.begin(), ids.end(), sale.last().id) == 0);
+  }
+  CHECK(sale.paid().refunds.size() == 2);
+  CHECK(delay_after_refusals(1'000) == hour_ms);
+  sale.refund_is(Refund::Status::succeeded);
+  CHECK(sale.remind(hour_ms).empty());
+  CHECK(sale.credit(owed) == 0);
+}
+
+TEST_CASE("a debt that was paid before a restore is not paid again") {
+  Sale sale{Payouts::none, {10'000, 10'000}};
+  sale.run(sale.request({seat(0)}));
+  sale.refund_is(Refund::Status::failed);
+  CHECK(sale.order.returns.size() == 1);
+  sale.unknown.push_back(
+      {"re_7", RefundId::mint(0, slot, 77), Refund::Status::succeeded, {10'000}});
+  sale.unknown.back().purpose = RefundPurpose{.attempt = 7};
+  CHECK(sale.remind(100 * hour_ms).empty());
+  CHECK(sale.credit(refunds) == 10'000);
+  CHECK(sale.credit(owed) == 0);
+}
+
+TEST_CASE("late money whose refund comes back is owed again") {
+  Sale sale{Payouts::none};
+  sale.run(Order::AdoptPayment{payment(2), {PaymentMode::live, true}, {}, "pi", "ch_2"});
+  for (const auto status : {Refund::Status::succeeded, Refund::Status::failed}) {
+    const RefundReport report{"re", sale.order.payments[1].refunds.at(0).id, status, {10'000}};
+    sale.run(Order::Observe{payment(2), Endpoint::list_refunds, RefundsReport{{report}}});
+  }
+  CHECK(sale.credit(owed) == 10'000);
+  CHECK(sale.credit(other_refunds) == 0);
+}
+
+TEST_CASE("the operator's advance for one debt does not pay for the seller's next refund") {
+  Sale sale{Payouts::held, {10'000, 10'000}};
+  sale.release();
+  sale.run(sale.request({seat(0)}));
+  CHECK(
+      is_only(sale.run(Order::Instruct{Order::Instruction::pay}), Endpoint::create_refund, 10'000));
+  sale.refund_is(Refund::Status::pending);
+  CHECK(sale.run(sale.request({seat(1)})).empty());
+  CHECK(sale.last().awaits_cover.has_value());
+}
+
+TEST_CASE("a refund that waits for cover ends when a chargeback has paid the buyer") {
+  Sale sale{Payouts::held};
+  sale.release();
+  sale.run(Order::CallOff{});
+  sale.dispute_is(Dispute::Status::lost, 10'000);
+  CHECK(sale.last().status == Refund::Status::failed);
+  CHECK_FALSE(sale.order.is_unsettled(sale.paid(), ReminderName::refund));
+}
+
+TEST_CASE("moving a show earlier does not release its proceeds earlier") {
+  Sale sale{Payouts::held};
+  sale.run(Order::FollowShowEnd{50'000'000});
+  sale.run(Order::FollowShowEnd{1});
+  CHECK(sale.order.release_at() == 50'000'000 + delay_ms);
+}
+
+TEST_CASE("a refund that the bank returns is sent again after a day, three times in all") {
+  Sale sale{Payouts::none};
+  sale.run(sale.request());
+  for (int bounce = 1; bounce <= 3; ++bounce) {
+    sale.refund_is(Refund::Status::succeeded);
+    sale.refund_is(Refund::Status::failed);
+    CHECK(sale.remind(23 * hour_ms).empty());
+    CHECK(sale.remind(hour_ms).size() == (bounce < 3 ? 1 : 0));
+  }
+  CHECK(sale.credit(owed) == 10'000);
+  CHECK(
+      is_only(sale.run(Order::Instruct{Order::Instruction::pay}), Endpoint::create_refund, 10'000));
+}
+
+TEST_CASE("after a payout a cancellation is refunded once the payee's money covers it") {
+  Sale sale{Payouts::held};
+  sale.release();
+  CHECK(sale.run(Order::CallOff{}).empty());
+  CHECK(sale.posted[receivable] == 9'500);
+  const Order::Offset part{payment(1), {9'500}, {9'000}, /*is_last=*/true};
+  CHECK(sale.run(part).empty());
+  CHECK(sale.run(part).empty());  // a repeat
+  CHECK(sale.posted[receivable] == 500);
+  SUBCASE("by the payee") {
+    CHECK(is_only(sale.run(Order::Offset{payment(1), {500}, {500}}), Endpoint::create_refund,
+                  10'000));
+  }
+  SUBCASE("by the shop, if the operator says so") {
+    CHECK(is_only(sale.run(Order::Instruct{Order::Instruction::pay}), Endpoint::create_refund,
+                  10'000));
+    CHECK(sale.posted[receivable] == 500);
+  }
+}
+
+TEST_CASE("only the operator can start a refund that the seller's money does not cover") {
+  SUBCASE("after a held payout") {
+    Sale sale{Payouts::held};
+    sale.release();
+    CHECK(sale.run(sale.request()).empty());
+    CHECK(sale.run(Order::Offset{payment(1), {9'500}, {}, /*is_last=*/true}).empty());
+    CHECK(sale.last().failure == refund_not_covered);
+    CHECK(sale.credit(owed) == 0);
+    CHECK(is_only(sale.run(sale.request({}, true)), Endpoint::create_refund, 10'000));
+  }
+  SUBCASE("after the gateway's own transfer") {
+    Sale sale{Payouts::direct};
+    sale.run(sale.request());
+    sale.gateway_refuses();
+    sale.run(Order::FinishClearing{});
+    CHECK(is_only(sale.run(sale.request()), Endpoint::reverse_transfer, 10'000));
+    CHECK(sale.gateway_refuses(Endpoint::reverse_transfer).empty());
+    CHECK(sale.last().failure == refund_not_covered);
+    CHECK(sale.posted == Sale{Payouts::direct}.posted);
+  }
+}
+
+TEST_CASE("a refund by amount voids nothing until all of the payment has gone back") {
+  Sale sale{Payouts::held, {6'000, 4'000}};
+  auto request = sale.request();
+  request.amount = Money{10'001};
+  CHECK(Order::decide(&sale.order, request, sale.now).error() == Rejection::refund_too_large);
+  request.amount = Money{2'000};
+  sale.run(request);
+  CHECK_FALSE(restriction_of(sale.order, seat(0)));
+  sale.refund_is(Refund::Status::succeeded);
+  CHECK(sale.order.amounts() ==
+        SaleAmounts{.gross = {10'000}, .refunded = {2'000}, .fee = {400}, .net = {7'600}});
+  request = sale.request();
+  request.amount = Money{8'000};
+  sale.run(request);
+  CHECK(restriction_of(sale.order, seat(1)) == Ticket::Restriction::refund);
+  sale.refund_is(Refund::Status::succeeded);
+  CHECK(sale.order.returns.size() == 2);
+}
+
+TEST_CASE("a voided ticket keeps its money and its reason, and can still be refunded") {
+  Sale sale{Payouts::held, {6'000, 4'000}};
+  auto request = sale.request({seat(1)});
+  request.void_reason = "fraud";
+  CHECK(sale.run(request).empty());
+  CHECK(sale.order.find_return(seat(1))->void_reason.value() == "fraud");
+  CHECK(sale.credit(held) == 9'500);
+  CHECK(sale.tickets == 1);
+  CHECK(is_only(sale.run(sale.request({seat(1)})), Endpoint::create_refund, 4'000));
+}
+
+// Buyer 1 bought at 100 and resold. This does what clearing does with the two orders.
+struct Resold {
+  explicit Resold(std::int64_t amount) : second{Payouts::held, {amount}, /*is_resale=*/true} {
+    first.run(Order::NoteResale{seat(0), OrderId::mint(5'000, slot, 1), {amount}, true, 9});
+  }
+  void clear() {
+    const Money covered = cover_between(seat(0), first.order, second.order);
+    first.run(Order::NoteCover{{seat(0), covered}});
+    second.run(Order::NoteStanding{{covered, freezes_resales(first.order)}});
+    CHECK(first.posted[cover] + second.posted[cover] == 0);
+  }
+  // The seller, the reseller and the shop.
+  [[nodiscard]] std::vector<std::int64_t> shares() const {
+    return {first.credit(held), second.credit(held),
+            first.credit(commission) + second.credit(commission)};
+  }
+  Sale first{Payouts::held};
+  Sale second;
+};
+
+TEST_CASE("a resale's proceeds cover a chargeback of the sale before it") {
+  using Shares = std::vector<std::int64_t>;
+  Resold cheap{6'000};
+  cheap.first.dispute_is(Dispute::Status::open, 10'000);
+  CHECK(cheap.first.order.awaits_clearing());
+  cheap.clear();
+  cheap.second.release();
+  CHECK(cheap.shares() == Shares{9'500, 5'700, 800});
+  cheap.first.dispute_is(Dispute::Status::lost, 10'000);
+  cheap.clear();
+  CHECK(cheap.shares() == Shares{5'415, 0, 585});
+  cheap.first.dispute_is(Dispute::Status::won, 10'000);
+  cheap.clear();
+  CHECK(cheap.first.credit(held) == 9'500);
+  CHECK(cheap.second.credit(payable) == 5'700);
+
+  Resold dear{15'000};
+  dear.first.dispute_is(Dispute::Status::lost, 10'000);
+  dear.clear();
+  CHECK(dear.shares() == Shares{9'500, 4'250, 1'250});
+  dear.first.run(Order::CallOff{});
+  dear.second.run(Order::CallOff{});
+  CHECK(dear.shares() == Shares{0, 0, 0});
+  CHECK(dear.first.credit(owed) == 0);
+  CHECK(dear.second.credit(owed) == 15'000);
+}
+
+TEST_CASE("a ticket goes back to the seller if the earlier sale is not paid either") {
+  Resold chain{6'000};
+  chain.first.dispute_is(Dispute::Status::lost, 10'000);
+  chain.second.run(chain.second.request({}, true));
+  chain.second.refund_is(Refund::Status::succeeded);
+  CHECK(chain.second.order.returns.at(0).to_reseller.has_value());
+  CHECK(chain.second.order.awaits_clearing());
+  chain.first.run(Order::UndoResale{seat(0)});
+  CHECK(chain.first.order.returns.at(0).relisted);
+  // The seat may be sold again, so a late win is the buyer's.
+  CHECK(is_only(chain.first.dispute_is(Dispute::Status::won, 10'000), Endpoint::create_refund,
+                10'000));
+}
+
+TEST_CASE("a seller cannot refund by amount what a resale has paid") {
+  Resold chain{6'000};
+  auto request = chain.first.request();
+  request.amount = Money{1};
+  CHECK(Order::decide(&chain.first.order, request, 0).error() == Rejection::refund_too_large);
+}
+
+TEST_CASE("a voided resale is undone once it is charged back") {
+  Resold chain{6'000};
+  auto request = chain.second.request({}, true);
+  request.void_reason = "fraud";
+  chain.second.run(request);
+  chain.second.dispute_is(Dispute::Status::lost, 6'000);
+  CHECK(chain.second.order.returns.at(0).to_reseller.has_value());
+  CHECK(chain.second.order.awaits_clearing());
+}
+
+TEST_CASE("a late win goes to the payee who bore the loss") {
+  Sale sale{Payouts::direct};
+  sale.dispute_is(Dispute::Status::lost, 10'000);
+  CHECK(is_only(sale.run(Order::FinishClearing{}), Endpoint::reverse_transfer, 10'000));
+  sale.run(Order::Observe{payment(1), Endpoint::reverse_transfer, ReversalReport{{10'000}}});
+  CHECK(sale.posted.at_gateway() == 0);
+  sale.dispute_is(Dispute::Status::won, 10'000);
+  CHECK(sale.credit(payable) == 9'500);
+  CHECK(sale.credit(commission) == 500);
+}
+
+TEST_CASE("opening the books of an earlier release posts what has moved") {
+  Sale sale{Payouts::of_earlier_release, {6'000, 4'000}};
+  sale.run(sale.request({seat(1)}));
+  sale.refund_is(Refund::Status::succeeded);
+  CHECK(sale.posted == Balances{});
+  SUBCASE("and goes on as usual") {
+    sale.run(Order::OpenBooks{UserId{"seller"}});
+    CHECK(sale.posted.postings() == std::vector<Posting>{{charges, {10'000}},
+                                                         {refunds, {-4'000}},
+                                                         {transfers, {-5'700}},
+                                                         {commission, {-300}}});
+    CHECK(sale.tickets == 1);
+    CHECK_FALSE(sale.paid().books->needs_review);
+  }
+  SUBCASE("and moves no money for an order that had gone wrong") {
+    sale.refund_is(Refund::Status::failed);
+    sale.run(Order::OpenBooks{UserId{"seller"}});
+    CHECK(sale.credit(owed) == 4'000);
+    CHECK(sale.remind(100 * hour_ms).empty());
+    CHECK(is_only(sale.run(Order::Instruct{Order::Instruction::accept}), Endpoint::create_refund,
+                  4'000));
+  }
+}
+
+TEST_CASE("a payment that a restore lost completes its order, or else is refunded") {
+  const Order::AdoptPayment lost{payment(7), {PaymentMode::live, true}, {}, "pi", "ch_7"};
+  const auto adopted = [&lost](const Order::State& order) {
+    const auto decided = Order::decide(&order, lost, 5'000);
+    Order::State after = *evolved<Order>(order, decided.value().events);
+    CHECK(Order::decide(&after, lost, 5'000).value().events.empty());
+    return after;
+  };
+  CHECK(adopted(order_created.state()).amounts().gross == price);
+  for (const auto& given : {order_paid, order_cancelled, order_awaiting}) {
+    const Order::State order = adopted(given.state());
+    CHECK(order.status == given.state().status);
+    CHECK(order.find_payment(payment(7))->refunds.at(0).amount == price);
+  }
+}
+
+TEST_CASE("whatever happens to a sale, its postings add up to its position") {
+  for (Seed seed = 1; seed <= 300; ++seed) {
+    CAPTURE(seed);
+    Dice dice{seed};
+    Sale sale{static_cast<Payouts>(seed % 3), {dice.between(1, 9'999), 0, dice.between(1, 9'999)}};
+    const std::int64_t total = sale.order.total().minor;
+    for (int step = 0; step < 12; ++step) {
+      auto request = sale.request({seat(dice.below(3))}, dice.one_in(2));
+      if (dice.one_in(3)) request.amount = Money{dice.between(1, total)};
+      const bool is_sent = !sale.paid().refunds.empty() && !sale.last().awaits_cover &&
+                           sale.last().amount != Money{} && !sale.last().is_refused();
+      const auto choice = dice.below(8);
+      if (choice < 2 && Order::decide(&sale.order, request, sale.now)) sale.run(request);
+      if (choice == 2 && is_sent) sale.refund_is(static_cast<Refund::Status>(dice.between(2, 4)));
+      if (choice == 3 && is_sent) sale.gateway_refuses();
+      if (choice == 4) sale.dispute_is(static_cast<Dispute::Status>(dice.between(1, 4)), total / 2);
+      if (choice == 5) sale.remind(delay_ms);
+      if (choice == 6) sale.run(Order::FinishClearing{});
+      if (choice == 7 && dice.one_in(4)) sale.run(Order::CallOff{});
+      REQUIRE(sale.posted == position_of(sale.order, sale.paid()));
+      REQUIRE(sale.tickets == tickets_sold(sale.order));
+    }
+  }
+}
+
+}  // namespace order_books_test

@@ -1,0 +1,165 @@
+"""Who has the ticket and who has the money after resales, refunds and chargebacks.
+
+Ann buys at 100 and resells to Ben. The results are those of the table in docs/ledger.md.
+"""
+import unittest
+
+from ledger_shop import DIRECT, HELD, LedgerShop
+from mail_server import codes_in
+
+
+class WithPayouts:
+    def resale(self, price=60, first_card="visa", second_card="visa"):
+        [first] = self.book(self.ann, card=first_card)
+        return first, self.resell(first, self.ann, self.ben, price, second_card)
+
+    def test_a_resale_pays_the_reseller(self):
+        _, second = self.resale()
+        self.assert_results(-43, -60, 95, 8)
+        self.assert_holder(second, self.ben)
+
+    def test_a_refunded_resale_returns_the_ticket_to_the_reseller_with_a_new_code(self):
+        first, second = self.resale()
+        self.operator.refund(second)
+        self.assert_results(-100, 0, 95, 5)
+        mail = self.only_mail(self.ann, "Your ticket is back")
+        self.assertEqual(codes_in(mail.pdf), [self.ann.pass_of(first)["code"]])
+        self.assertEqual([self.seller.scan(old) for old in (first, second)],
+                         ["410 code_replaced"] * 2)
+        self.assertEqual(self.available(self.show), 49)
+        self.assert_holder(first, self.ann)
+
+    def test_a_returned_ticket_can_be_resold_again(self):
+        first, second = self.resale()
+        self.operator.refund(second)
+        self.assert_results(-100, 0, 95, 5)
+        third = self.resell(first, self.ann, self.ben, 80)
+        self.assert_results(-24, -80, 95, 9)
+        self.assert_holder(third, self.ben)
+
+    def test_a_standalone_ticket_returns_to_the_reseller_too(self):
+        first = self.buy_listing(self.ann)
+        self.operator.refund(self.resell(first, self.ann, self.ben, 60))
+        self.assert_results(-100, 0, 95, 5)
+        self.assert_holder(first, self.ann)
+
+    def test_a_ticket_returns_to_the_friend_who_resold_it(self):
+        [first] = self.book(self.ann)
+        friend = self.person()
+        gift = self.ann.transfer(first, friend)
+        self.operator.refund(self.resell(gift, friend, self.ben, 60))
+        self.assert_results(-100, 0, 95, 5)
+        self.assertEqual(self.result_of(friend), 0)
+        self.assert_holder(first, friend)
+
+    def test_a_resale_that_is_voided_and_then_refunded_returns_the_ticket(self):
+        first, second = self.resale()
+        self.operator.does("POST", f"orders/{second['orderId']}/void", reason="a tout")
+        self.assert_results(-43, -60, 95, 8)
+        self.operator.refund(second)
+        self.assert_results(-100, 0, 95, 5)
+        self.assert_holder(first, self.ann)
+
+    def test_a_chargeback_of_the_resale_returns_the_ticket(self):
+        first, second = self.resale(second_card="laterDispute")
+        self.charge_back(second)
+        self.assert_results(-100, 0, 95, 5)
+        self.assertIn("60.00", self.only_mail(self.ann, "Payment charged back").text)
+        self.assert_holder(first, self.ann)
+
+    def test_the_reseller_bears_the_chargeback_of_a_used_ticket(self):
+        first, second = self.resale(second_card="laterDispute")
+        self.assert_holder(second, self.ben)
+        self.charge_back(second)
+        self.assert_results(-100, 0, 95, 5)
+        self.assertEqual(self.sale(first)["items"][0]["status"], "resold")
+        self.assertEqual(self.mails(self.ann, "Your ticket is back"), [])
+
+    def test_the_proceeds_of_a_resale_cover_the_resellers_chargeback(self):
+        first, second = self.resale(first_card="laterDispute")
+        self.charge_back(first)
+        self.assert_results(0, -60, 54.15, 5.85)
+        self.assertEqual([self.sale(first)["payout"]["covered"],
+                          self.sale(second)["payout"]["withheld"]], [57, 57])
+        self.assert_holder(second, self.ben)
+
+    def test_the_reseller_keeps_what_the_chargeback_leaves(self):
+        first, _ = self.resale(150, first_card="laterDispute")
+        self.charge_back(first)
+        self.assert_results(42.5, -150, 95, 12.5)
+
+    def test_a_ticket_that_nobody_has_paid_for_goes_back_on_sale(self):
+        first, second = self.resale(first_card="laterDispute")
+        self.charge_back(first)
+        self.operator.refund(second)
+        self.assert_results(0, 0, 0, 0)
+        self.settles_at(lambda: self.available(self.show), 50)
+        self.assertEqual(self.mails(self.ann, "Your ticket is back"), [])
+
+    def test_a_cancelled_show_undoes_every_sale(self):
+        _, second = self.resale(150)
+        self.cancel_show()
+        self.assert_results(0, 0, 0, 0)
+        self.assertEqual(self.seller.scan(second), "410 ticket_void")
+
+    def test_a_cancelled_show_does_not_refund_a_buyer_who_has_charged_back(self):
+        first, _ = self.resale(first_card="laterDispute")
+        self.charge_back(first)
+        self.cancel_show()
+        self.assert_results(0, 0, 0, 0)
+
+    def test_only_the_last_sale_can_be_refunded(self):
+        first, _ = self.resale()
+        refunds = f"orders/{first['orderId']}/refunds"
+        self.assertEqual(self.seller.tries("POST", refunds), "400 already_refunded")
+        self.assertEqual(self.seller.tries("POST", refunds, amount=1), "400 refund_too_large")
+        self.assert_results(-43, -60, 95, 8)
+
+    def test_refunds_undo_a_chain_of_resales_one_by_one(self):
+        first, second = self.resale()
+        cat = self.person()
+        self.operator.refund(self.resell(second, self.ben, cat, 40))
+        self.assert_results(-43, -60, 95, 8)
+        self.operator.refund(second)
+        self.assert_results(-100, 0, 95, 5)
+        self.assertEqual(self.result_of(cat), 0)
+        self.assert_holder(first, self.ann)
+
+
+class HeldPayouts(WithPayouts, LedgerShop):
+    settings, sends_mail = HELD, True
+
+
+class DirectPayouts(WithPayouts, LedgerShop):
+    settings, sends_mail = DIRECT, True
+
+
+class WithoutPayouts(LedgerShop):
+    def test_the_reseller_is_paid_by_a_refund(self):
+        [first] = self.book(self.ann)
+        self.resell(first, self.ann, self.ben, 60)
+        self.assert_results(-40, -60, 100, 0)
+
+    def test_a_resale_price_is_at_most_what_is_left_to_refund(self):
+        [first] = self.book(self.ann)
+        self.seller.does("POST", f"orders/{first['orderId']}/refunds", amount=30)
+        self.assertEqual(self.ann.tries("POST", f"tickets/{first['id']}/resale", price=70.01),
+                         "400 resale_price_too_high")
+        self.resell(first, self.ann, self.ben, 70)
+        self.assert_results(0, -70, 70, 0)
+
+    def test_a_refunded_resale_returns_the_ticket_to_the_seller(self):
+        [first] = self.book(self.ann)
+        self.seller.refund(self.resell(first, self.ann, self.ben, 60))
+        self.assert_results(-40, 0, 40, 0)
+        self.settles_at(lambda: self.available(self.show), 50)
+
+    def test_a_cancelled_show_refunds_the_rest_to_the_reseller(self):
+        [first] = self.book(self.ann)
+        self.resell(first, self.ann, self.ben, 60)
+        self.cancel_show()
+        self.assert_results(0, 0, 0, 0)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,185 @@
+"""Refunds of an amount, voiding, disputes, and what a refund may race with."""
+import unittest
+from functools import partial
+
+from ledger_shop import DIRECT, HELD, LedgerShop, together
+
+RACES = 12
+
+
+class Refunding(LedgerShop):
+    def refund(self, ticket, by=None, **body):
+        return (by or self.seller).tries("POST", f"orders/{ticket['orderId']}/refunds", **body)
+
+    def void(self, ticket, by=None, **body):
+        return (by or self.seller).tries("POST", f"orders/{ticket['orderId']}/void", **body)
+
+    def amounts(self, ticket, *names):
+        sale = self.sale(ticket)
+        return [sale[name] for name in names]
+
+
+class AmountsAndVoiding(Refunding):
+    settings, sends_mail = HELD, True
+
+    def test_a_part_is_refunded_with_its_share_of_the_fee_and_voids_nothing(self):
+        first, second = self.book(self.ann, 2)
+        self.assertEqual([self.refund(first, amount=30, key="once") for _ in range(2)], ["201"] * 2)
+        self.assert_results(-170, 0, 161.5, 8.5)
+        self.assertEqual(self.amounts(first, "refunded", "refundable"), [30, 170])
+        self.assertIn("30.00", self.only_mail(self.ann, "Refund").text)
+        self.assertEqual([self.seller.scan(each) for each in (first, second)], ["201"] * 2)
+
+    def test_parts_that_add_up_to_the_payment_void_its_tickets(self):
+        [ticket] = self.book(self.ann)
+        self.assertEqual([self.refund(ticket, amount=amount) for amount in (33.33, 66.68, 66.67)],
+                         ["201", "400 refund_too_large", "201"])
+        self.assert_results(0, 0, 0, 0)
+        self.settles_at(lambda: self.seller.scan(ticket), "410 ticket_void")
+
+    def test_a_ticket_refund_after_a_part_returns_only_the_rest(self):
+        [ticket] = self.book(self.ann)
+        self.refund(ticket, amount=30)
+        self.assertEqual(self.seller.refund(ticket)["amount"], 70)
+        self.assert_results(0, 0, 0, 0)
+
+    def test_an_invalid_amount_refunds_nothing(self):
+        [ticket] = self.book(self.ann)
+        for body in ({"amount": 0}, {"amount": -1}, {"amount": 0.001}, {"amount": "ten"},
+                     {"amount": 1e30}, {"amount": 1, "ticketIds": [ticket["id"]]}):
+            self.assertEqual(self.refund(ticket, **body)[:3], "400", body)
+        for person in (self.ann, self.ben, self.visitor):
+            self.assertEqual(self.refund(ticket, person, amount=1), "401 not_authorized")
+        self.assertEqual(self.sale(ticket)["refunds"], [])
+
+    def test_voiding_keeps_the_money_and_tells_the_buyer_once(self):
+        voided, kept = self.book(self.ann, 2)
+        for _ in range(2):
+            self.assertEqual(self.void(voided, ticketIds=[voided["id"]], reason="A tout"), "200")
+        items = self.ann.does("GET", f"orders/{voided['orderId']}/payment")["items"]
+        self.assertEqual([(item["status"], item.get("voidReason")) for item in items],
+                         [("void", "A tout"), ("valid", None)])
+        self.assertEqual([self.seller.scan(voided), self.seller.scan(kept)],
+                         ["410 ticket_void", "201"])
+        self.assertIn("without a refund", self.only_mail(self.ann, "Tickets voided").text)
+        self.assert_results(-200, 0, 190, 10)
+
+    def test_voiding_needs_a_reason_and_the_right_to_refund(self):
+        [ticket] = self.book(self.ann)
+        self.assertEqual(self.void(ticket, ticketIds=[ticket["id"]]), "400 reason_required")
+        for person in (self.ann, self.ben, self.visitor, self.seller.hire()[0]):
+            self.assertEqual(self.void(ticket, person, reason="Mine"), "401 not_authorized")
+        self.assertEqual(self.seller.scan(ticket), "201")
+
+    def test_a_voided_ticket_can_still_be_refunded(self):
+        ticket = self.buy_listing(self.ann)
+        self.void(ticket, reason="A mistake")
+        self.assertEqual(self.refund(ticket), "201")
+        self.assert_results(0, 0, 0, 0)
+
+
+class Debts(Refunding):
+    settings, sends_mail = HELD, True
+
+    def test_a_pending_refund_is_owed_until_it_is_sent(self):
+        [ticket] = self.book(self.ann, card="pendingRefund")
+        self.assertEqual(self.seller.refund(ticket)["status"], "pending")
+        self.assertEqual(self.amounts(ticket, "owed", "refunded", "net"), [100, 0, 0])
+        self.restart()
+        self.settles_at(lambda: self.amounts(ticket, "owed", "refunded", "net"), [0, 100, 0])
+
+    def bounced(self):
+        [ticket] = self.book(self.ann, card="refundFail")
+        self.seller.refund(ticket)
+        self.settles_at(lambda: self.debts(ticket, "owed", "refundStatus"), [[100, "failed"]])
+        return ticket
+
+    def test_the_operator_has_a_bounced_refund_sent_again(self):
+        ticket = self.bounced()
+        for _ in range(2):
+            self.instruct(ticket, "pay")
+        self.assert_results(0, 0, 0, 0)
+        self.assertEqual(self.listed("debts", ticket), [])
+
+    def test_the_operator_records_that_a_debt_was_paid_in_another_way(self):
+        ticket = self.bounced()
+        payment = self.sale(ticket)["payment"]["id"]
+        self.program.run("settle", "--node", f"http://127.0.0.1:{self.node.port}",
+                         "--order", ticket["orderId"], "--payment", payment,
+                         "--verdict", "refunded", "--note", "by bank transfer")
+        self.assertEqual(self.amounts(ticket, "owed", "refunded"), [0, 100])
+        accounts = {each["account"]: each["amount"] for each in self.books()["accounts"]}
+        self.assertEqual(accounts["other_refunds"], -100)
+
+    def test_a_disputed_ticket_admits_but_is_not_resold_or_refunded(self):
+        for ticket in (self.book(self.ann, card="createDispute")[0],
+                       self.buy_listing(self.ann, card="createDispute")):
+            self.assertIs(self.ann.pass_of(ticket)["disputed"], True)
+            self.assertEqual([self.ann.tries("POST", f"tickets/{ticket['id']}/resale", price=60),
+                              self.refund(ticket), self.seller.scan(ticket)],
+                             ["400 payment_disputed", "400 payment_disputed", "201"])
+
+    def test_a_dispute_is_listed_and_its_seller_is_told_once(self):
+        [ticket] = self.book(self.ann, card="createDispute")
+        self.seller.does("POST", f"orders/{ticket['orderId']}/payment/sync")
+        [row] = self.listed("disputes", ticket)
+        self.assertEqual([row["status"], row["amount"], row["payeeId"]],
+                         ["open", 100, self.seller.id])
+        self.assertIn("100.00", self.only_mail(self.seller, "Payment disputed").text)
+
+    def test_a_cancelled_show_owes_a_disputed_payment_until_the_dispute_ends(self):
+        [ticket] = self.book(self.ann, card="createDispute")
+        self.cancel_show()
+        self.settles_at(lambda: self.debts(ticket, "owed"), [[100]])
+        self.assertEqual(self.sale(ticket)["refunds"], [])
+
+
+class WithoutPayouts(Refunding):
+    sends_mail = True
+
+    def test_the_seller_is_told_of_disputes(self):
+        self.buy_listing(self.ann, card="createDispute")
+        self.book(self.ann, card="lostDispute")
+        for subject in ("Payment disputed", "Payment charged back"):
+            self.only_mail(self.seller, subject)
+
+
+class Races(Refunding):
+    settings = DIRECT
+
+    def test_a_refund_and_a_resale_never_both_pay_the_holder(self):
+        for number in range(RACES):
+            ann, ben = self.person(), self.person()
+            ticket = self.book(ann)[0] if number % 2 else self.buy_listing(ann)
+            ann.resell(ticket, 60)
+
+            def buy(ben=ben, ticket=ticket):
+                order = ben.call("POST", "orders", ticketId=ticket["id"])
+                return order.status == 201 and ben.tries_to_pay(order.json) == "201"
+            body = {"amount": 100} if number % 3 == 0 else {"relist": False}
+            refund, is_resold = together(partial(self.refund, ticket, **body), buy)
+            self.assertNotEqual(refund == "201", is_resold, refund)
+            self.settles_at(partial(self.result_of, ann), -43 if is_resold else 0)
+
+    def test_a_refund_waits_for_a_reserved_resale(self):
+        [ticket] = self.book(self.ann)
+        self.ann.resell(ticket, 60)
+        order = self.ben.reserve(ticket["id"])
+        self.assertEqual([self.refund(ticket), self.refund(ticket, amount=100),
+                          self.void(ticket, reason="A tout")], ["409 resale_in_progress"] * 3)
+        self.ben.cancel(order)
+        self.assertEqual(self.refund(ticket), "201")
+
+    def test_a_place_is_either_used_or_sold_again(self):
+        used = 0
+        for _ in range(RACES):
+            [ticket] = self.book(self.person())
+            refund, scan = together(partial(self.refund, ticket), partial(self.seller.scan, ticket))
+            self.assertEqual(refund, "201")
+            self.assertIn(scan, ("201", "409 refund_in_progress", "410 ticket_void"))
+            used += scan == "201"
+        self.settles_at(lambda: self.available(self.show), 50 - used)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,71 @@
+// Signing up, blocks and closed accounts.
+#include <limits>
+
+#include "actors/market/customers/blocking.hpp"
+#include "actors/market/customers/customer.hpp"
+#include "tests/sim/shop/people.hpp"
+
+namespace usher::sim::shop {
+namespace {
+
+constexpr std::size_t person_count = 14;
+
+Story sign_up(Shop& shop, const Person& person) {
+  const Account::Command command = Account::SignUp{person.id, person.email.text, "hash"};
+  co_await shop.client.call(person.id, request::change_account, person.email, command);
+  const std::string account = account_of(person.id);
+  co_await shop.client.call(person.id, request::onboard, account);
+  co_return Done{};
+}
+
+Task<Seen<Account>> set_blocked(Shop& shop, const Person& person, Account::Change change) {
+  return shop.client.call(the_operator, request::change_account, person.email,
+                          Account::Command{Account::Update{person.id, change}});
+}
+
+}  // namespace
+
+Story sign_everybody_up(Shop& shop) {
+  for (std::size_t i = 0; i < person_count; ++i) {
+    const Email email{"person" + std::to_string(i) + "@example.com"};
+    shop.people.push_back({{shop.new_id<OrderId>(slot_of_text(email.text)).hex()}, email});
+  }
+  for (const Person& person : shop.people) shop.client.start(sign_up(shop, person));
+  co_return Done{};
+}
+
+Story block_somebody(Shop& shop) {
+  Person& person =
+      shop.dice.one_in(2) ? shop.people[shop.dice.below(seller_count)] : shop.any_person();
+  if (!std::exchange(person.is_active, false)) co_return Done{};
+  co_await set_blocked(shop, person, Account::Change::block);
+  person.blocks.emplace_back(shop.now(), std::numeric_limits<TimeMs>::max());
+  shop.count("blocked");
+  co_await shop.client.call(the_operator, stop_activity, person.id);
+  co_await shop.client.sleep(shop.dice.between(1'000, 6'000));
+  if (shop.is_open) co_await unblock(shop, person);
+  co_return Done{};
+}
+
+Story unblock(Shop& shop, Person& person) {
+  if (person.blocks.empty() || person.blocks.back().second <= shop.now()) co_return Done{};
+  person.blocks.back().second = shop.now();
+  co_await set_blocked(shop, person, Account::Change::unblock);
+  co_await shop.client.call(the_operator, resume_listings, person.id);
+  person.is_active = true;
+  co_return Done{};
+}
+
+// Whoever closes an account is still owed refunds and payouts.
+Story close_an_account(Shop& shop) {
+  Person& person = shop.any_person();
+  if (!std::exchange(person.is_active, false)) co_return Done{};
+  const auto account = co_await shop.client.call(person.id, request::find_account, person.id);
+  co_await shop.client.call(person.id, close_account, account.value());
+  const auto after = co_await shop.client.call(person.id, request::find_account, person.id);
+  person.is_active = !after.value().state.closed;
+  if (!person.is_active) shop.count("account closed");
+  co_return Done{};
+}
+
+}  // namespace usher::sim::shop

@@ -1,0 +1,142 @@
+// The judge's own books: what the simulated people did, and who is entitled to what because of it.
+// Prices come from the sellers, and chargebacks from the bank. No amount comes from the shop.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
+#include "tests/sim/shop/bank.hpp"
+
+namespace usher::sim::shop {
+
+enum class PayoutMode { off, direct, held };
+
+struct ShowFacts {
+  ShowId id;
+  UserId seller;
+  std::map<std::string, Cents> prices = {};  // by category
+  TimeMs ends_at = 0;                        // the earliest end that a release may count from
+  // These three are set when the request is sent.
+  bool is_cancelled = false;
+  bool is_released = false;
+  bool is_advanced = false;
+};
+
+struct Sale;
+
+// One ticket, from a sale by its seller until it goes back to the seller or is voided.
+struct Seat {
+  TicketId ticket;
+  std::vector<Sale*> chain;  // the sales that stand, the first one first
+  UserId holder;
+  std::vector<CodeId> codes;  // all that it has had; only the last one admits
+  bool is_used = false;
+  bool is_reserved = false;  // by the buyer of a resale, whose payment may still succeed
+};
+
+struct Line {
+  TicketId ticket;
+  Cents price = 0;
+  Seat* seat = nullptr;
+  Cents asking_price = 0;  // whenever this line is offered for resale
+  Sale* resale = nullptr;
+  bool is_refunded = false;   // by name
+  bool is_voided = false;     // with a reason, and without a refund
+  bool has_ended = false;     // it admits nobody
+  bool goes_back = false;     // to the reseller, as soon as it is not reserved
+  bool is_passed_on = false;  // it has gone back, so the buyer keeps the price after an appeal
+};
+
+// An order that was placed. The fields from `is_paid` on change as its story goes on.
+struct Sale {
+  OrderId id;
+  UserId buyer;
+  UserId payee;
+  ShowFacts* show = nullptr;
+  std::vector<Line> lines = {};
+  Sale* earlier = nullptr;  // of a resale
+  UserId reseller = {};
+
+  bool is_paid = false;
+  std::optional<PaymentId> payment = {};  // none if it is free
+  Cents refunded_amounts = 0;             // that name no ticket
+  Cents paid_by_hand = 0;                 // by the operator, outside the gateway
+  bool is_released = false;
+  bool is_advanced = false;
+  Cents frozen = 0;  // by a dispute that the shop has known of since `frozen_at`
+  TimeMs frozen_at = 0;
+  // Only in a first sale: itself and all resales of its tickets.
+  std::vector<Sale*> family = {};
+  bool is_busy = false;  // an episode is being played with them
+
+  [[nodiscard]] Cents total() const;
+  [[nodiscard]] Sale& first() { return earlier ? earlier->first() : *this; }
+  [[nodiscard]] Line& line_of(const TicketId& ticket);
+  [[nodiscard]] bool is_cancelled() const { return show && show->is_cancelled; }
+};
+
+// How the total of a sale is divided in the end.
+struct Entitlements {
+  Cents buyer = 0;  // goes back, by refunds and chargebacks
+  Cents payee = 0;
+  Cents commission = 0;
+};
+
+// What the bank has done with one charge.
+struct Returned {
+  Cents refunded = 0;   // by the shop, and arrived
+  Cents dashboard = 0;  // refunded at the gateway
+  Cents lost = 0;
+  Cents open = 0;
+  [[nodiscard]] Cents unasked() const { return dashboard + lost; }
+};
+[[nodiscard]] Returned returned_of(const Bank::Entry& charge);
+
+class JudgesBooks {
+ public:
+  using MailKey = std::tuple<MailKind, UserId, std::string>;  // with MailRequest::about
+  static constexpr Cents fee_basis_points = 500;
+
+  JudgesBooks(const Bank& bank, PayoutMode payouts) : mode(payouts), bank_(bank) {}
+
+  // ---- facts (holdings.cpp)
+  void complete(Sale& sale, std::optional<PaymentId> payment);
+  void refund_tickets(Sale& sale, const std::vector<TicketId>& tickets);  // none named: all
+  void void_tickets(Sale& sale, const std::vector<TicketId>& tickets);
+  void follow_money(Sale& sale);  // after a refund by amount, or news from the bank
+  void undo_unpaid_resales(Seat& seat);
+  [[nodiscard]] static bool admits(const Seat& seat);
+
+  // ---- money (entitlements.cpp)
+  [[nodiscard]] Entitlements entitlements(const Sale& sale) const;
+  [[nodiscard]] Returned returned(const Sale& sale) const;
+  [[nodiscard]] Cents owed_to_buyer(const Sale& sale) const;
+  [[nodiscard]] Cents commission(Cents total, Cents gone_back) const;
+  [[nodiscard]] Cents frozen(const Sale& sale) const;
+  [[nodiscard]] Cents cover(const Sale& sale, const Line& line) const;
+
+  const PayoutMode mode;
+  std::deque<ShowFacts> shows;
+  std::map<OrderId, Sale> sales;
+  std::deque<Seat> seats;
+  std::map<MailKey, int> mails;           // that must be sent
+  std::set<RefundId> operator_refunds;    // the shop may advance these
+  std::set<RefundId> new_seller_refunds;  // and never these, whatever was said of earlier debts
+
+ private:
+  void end(Sale& sale, Line& line) const;
+  [[nodiscard]] bool is_all_returned(const Sale& sale) const;
+  [[nodiscard]] Cents due_to_buyer(const Sale& sale) const;
+  [[nodiscard]] Cents staying(const Sale& sale) const;
+
+  const Bank& bank_;
+};
+
+}  // namespace usher::sim::shop

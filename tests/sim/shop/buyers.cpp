@@ -1,0 +1,160 @@
+// Ordering, waiting lists, paying and challenges.
+#include <iterator>
+
+#include "tests/sim/shop/people.hpp"
+
+namespace usher::sim::shop {
+namespace {
+
+constexpr DurationMs shoppers_hold_ms = 2'500;
+
+template <class Map>
+const auto& any_key(Dice& dice, const Map& map) {
+  return std::next(map.begin(), static_cast<std::ptrdiff_t>(dice.below(map.size())))->first;
+}
+
+ShowFacts& any_show(Shop& shop) { return shop.books.shows[shop.dice.one_in(3) ? 1 : 0]; }
+
+WantedItem any_item(Dice& dice, const ShowFacts& show) {
+  if (show.prices.contains("Adult") && dice.one_in(4))
+    return {{}, 1, false, ticket_at(show.id, dice.below(seat_count + 8))};
+  return {any_key(dice, show.prices), 1 + dice.below(3), !dice.one_in(3)};
+}
+
+OrderRequest any_wish(Shop& shop) {
+  Dice& dice = shop.dice;
+  if (dice.one_in(2) && !shop.listings.empty())
+    return {std::nullopt, {WantedItem{{}, 1, false, any_key(dice, shop.listings)}}};
+  const ShowFacts& show = any_show(shop);
+  OrderRequest wanted{show.id, {any_item(dice, show)}};
+  if (dice.one_in(2)) wanted.items.push_back(any_item(dice, show));
+  return wanted;
+}
+
+PaymentAttempt any_attempt(Shop& shop, const Sale& sale) {
+  const std::vector<std::string> cards{"pm_visa",      "pm_visa",      "pm_visa",
+                                       "pm_visa",      "pm_declined",  "pm_challenge",
+                                       "pm_challenge", "pm_processing"};
+  return {sale.id, shop.new_id<PaymentId>(sale.id.slot()), shop.dice.any_of(cards), sale.buyer.text,
+          Client::step_ms};
+}
+
+// The buyer passes it, fails it, walks away, or passes it in one tab and cancels in another.
+Story meet_challenge(Shop& shop, Sale& sale, PaymentId payment) {
+  const std::size_t choice = shop.dice.below(6);
+  if (choice == 0) {
+    shop.count("challenge abandoned");
+    co_return Done{};
+  }
+  shop.bank.finish_challenge(payment, /*passes=*/choice != 1);
+  if (choice == 2) co_return co_await cancel(shop, sale);
+  const std::string reference = payment.hex();
+  if (shop.dice.one_in(2))
+    co_await shop.client.call(sale.buyer, request::webhook, reference, SyncTopic::payment);
+  co_return Done{};
+}
+
+void complete(Shop& shop, Sale& sale, std::optional<PaymentId> payment) {
+  shop.books.complete(sale, payment);
+  if (!sale.earlier) shop.first_sales.push_back(&sale);
+  shop.count(sale.earlier ? "resold" : payment ? "sold" : "free");
+  std::string lines;
+  for (const Line& line : sale.lines)
+    lines += " " + std::to_string(line.price) + " for " + line.ticket.hex();
+  shop.note(sale, "paid" + lines);
+}
+
+}  // namespace
+
+// The shop chooses the places. Their prices are the ones that the seller set.
+Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order) {
+  Sale& sale = shop.books.sales.emplace(id, Sale{id, order.buyer, {}}).first->second;
+  if (!order.show) {
+    const Listed& listed = shop.listings.at(order.ticket.id);
+    sale.payee = listed.seller;
+    sale.lines.push_back({order.ticket.id, listed.price});
+    return sale;
+  }
+  for (ShowFacts& show : shop.books.shows)
+    if (show.id == order.show->id) sale.show = &show;
+  sale.payee = sale.show->seller;
+  for (const OrderedSeat& seat : order.show->seats)
+    sale.lines.push_back({seat.ticket, sale.show->prices.at(seat.category)});
+  return sale;
+}
+
+Story pay(Shop& shop, Sale& sale) {
+  const PaymentAttempt attempt = any_attempt(shop, sale);
+  auto paid = co_await shop.client.call(sale.buyer, pay_order, attempt);
+  if (paid && paid->state->challenged_payment())
+    co_await meet_challenge(shop, sale, attempt.payment);
+  while (paid && paid->state->status != Order::Status::complete) {
+    co_await shop.client.sleep(400);
+    paid = co_await shop.client.call(sale.buyer, pay_order, attempt);
+  }
+  if (!paid) co_return Done{};
+  const bool is_charged = shop.bank.captured_at.contains(attempt.payment);
+  const Cents charged = is_charged ? shop.bank.ledger.at(attempt.payment).intent.amount.minor : 0;
+  shop.expect(charged == sale.total(), "charges",
+              "order " + sale.id.hex() + " is complete, and was charged " +
+                  std::to_string(charged) + " instead of " + std::to_string(sale.total()));
+  complete(shop, sale, is_charged ? std::optional{attempt.payment} : std::nullopt);
+  co_return Done{};
+}
+
+Story cancel(Shop& shop, Sale& sale) {
+  const Order::Command command = Order::Cancel{sale.buyer};
+  co_await shop.client.call(sale.buyer, request::change_order, sale.id, command);
+  co_return Done{};
+}
+
+Story check_out(Shop& shop, OrderId id) {
+  const auto placed = co_await shop.client.call(the_operator, request::read_order, id);
+  shop.expect(placed.has_value(), "orders", "the acknowledged order " + id.hex() + " is lost");
+  if (!placed) co_return Done{};
+  const Order::State& order = *placed->state;
+  Sale& sale = enter_order(shop, id, order);
+  // Resales are bought in episodes. This buyer only gets in their way.
+  if (order.resale) co_return co_await cancel(shop, sale);
+  if (sale.total() == 0 && order.status == Order::Status::complete)
+    complete(shop, sale, std::nullopt);
+  for (int attempts = 0; attempts < 2 && !sale.is_paid && !shop.dice.one_in(6); ++attempts)
+    co_await pay(shop, sale);
+  if (!sale.is_paid && shop.dice.one_in(2)) co_await cancel(shop, sale);
+  co_return Done{};
+}
+
+Story go_shopping(Shop& shop) {
+  const Person& buyer = shop.any_person();
+  if (!buyer.is_active) co_return Done{};
+  const OrderRequest wanted = any_wish(shop);
+  const OnceKey key = shop.new_key();
+  const auto placed =
+      co_await shop.client.call(buyer.id, request::order, wanted, shoppers_hold_ms, key);
+  if (!placed) co_return Done{};
+  co_await check_out(shop, placed->id);
+  if (!shop.dice.one_in(8)) co_return Done{};
+  const auto again =
+      co_await shop.client.call(buyer.id, request::order, wanted, shoppers_hold_ms, key);
+  shop.expect(again && again->id == placed->id, "orders",
+              "a repeat did not find order " + placed->id.hex());
+  co_return Done{};
+}
+
+// The buyer learns of an offer by mail.
+Story use_waiting_list(Shop& shop) {
+  const Person& buyer = shop.any_person();
+  if (!buyer.is_active) co_return Done{};
+  const ShowFacts& show = any_show(shop);
+  const WantedItem wish = any_item(shop.dice, show);
+  const Allocator::Command leave = Allocator::LeaveList{buyer.id};
+  const std::string no_token;
+  if (shop.dice.one_in(5))
+    co_await shop.client.call(buyer.id, request::allocate, show.id, leave);
+  else
+    co_await shop.client.call(buyer.id, join_waiting_list, show.id, wish.category, wish.quantity,
+                              no_token);
+  co_return Done{};
+}
+
+}  // namespace usher::sim::shop

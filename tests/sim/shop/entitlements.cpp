@@ -1,0 +1,98 @@
+// Who is entitled to what, by the rules in docs/ledger.md.
+#include <algorithm>
+
+#include "tests/sim/shop/books.hpp"
+
+namespace usher::sim::shop {
+
+Returned returned_of(const Bank::Entry& charge) {
+  Returned sums;
+  for (const RefundReport& refund : charge.refunds)
+    if (refund.status == Refund::Status::succeeded)
+      (refund.id == RefundId{} ? sums.dashboard : sums.refunded) += refund.amount.minor;
+  for (const Dispute& dispute : charge.disputes) {
+    if (dispute.status == Dispute::Status::lost) sums.lost += dispute.amount.minor;
+    if (dispute.status == Dispute::Status::open) sums.open += dispute.amount.minor;
+  }
+  return sums;
+}
+
+Cents Sale::total() const {
+  Cents sum = 0;
+  for (const Line& line : lines) sum += line.price;
+  return sum;
+}
+
+Returned JudgesBooks::returned(const Sale& sale) const {
+  return sale.payment ? returned_of(bank_.ledger.at(*sale.payment)) : Returned{};
+}
+
+Cents JudgesBooks::commission(Cents total, Cents gone_back) const {
+  if (mode == PayoutMode::off || total == 0) return 0;
+  const Cents fee = total * fee_basis_points / 10'000;
+  return fee - fee * gone_back / total;
+}
+
+// Nobody gets back more than they paid.
+Cents JudgesBooks::due_to_buyer(const Sale& sale) const {
+  if (sale.is_cancelled()) return sale.total();
+  Cents due = sale.refunded_amounts + returned(sale).unasked();
+  for (const Line& line : sale.lines) {
+    if (line.is_refunded || line.is_passed_on)
+      due += line.price;
+    else if (line.resale && mode == PayoutMode::off)
+      due += line.resale->total();
+  }
+  return std::min(due, sale.total());
+}
+
+Cents JudgesBooks::owed_to_buyer(const Sale& sale) const {
+  const Returned gone = returned(sale);
+  return due_to_buyer(sale) - gone.unasked() - gone.refunded - sale.paid_by_hand;
+}
+
+// The proceeds of a line's resale make good its part of the sale's chargebacks. That part is in
+// proportion to the prices of the lines that are not refunded by name.
+Cents JudgesBooks::cover(const Sale& sale, const Line& line) const {
+  if (!line.resale || mode == PayoutMode::off || sale.is_cancelled()) return 0;
+  Cents before = 0;
+  Cents all = 0;
+  for (const Line& each : sale.lines) {
+    if (&each == &line) before = all;
+    if (!each.is_refunded) all += each.price;
+  }
+  if (all == 0) return 0;
+  const Cents loss = std::min(returned(sale).unasked(), all);
+  const Cents part = loss * (before + line.price) / all - loss * before / all;
+  const Cents total = line.resale->total();
+  const Cents stays = staying(*line.resale);
+  return std::min(part, stays - commission(total, total - stays));
+}
+
+Cents JudgesBooks::staying(const Sale& sale) const {
+  Cents sum = sale.total() - due_to_buyer(sale);
+  for (const Line& line : sale.lines) sum += cover(sale, line);
+  return sum;
+}
+
+Entitlements JudgesBooks::entitlements(const Sale& sale) const {
+  if (!sale.is_paid) return {};
+  const Cents stays = staying(sale);
+  const Cents fee = commission(sale.total(), sale.total() - stays);
+  Cents withheld = 0;
+  if (sale.earlier)
+    if (const Line& line = sale.earlier->line_of(sale.lines.front().ticket); line.resale == &sale)
+      withheld = cover(*sale.earlier, line);
+  return {due_to_buyer(sale), stays - fee - withheld, fee};
+}
+
+// A disputed amount waits, and so do the proceeds of every later sale of its tickets.
+Cents JudgesBooks::frozen(const Sale& sale) const {
+  for (const Sale* later = &sale; later->earlier; later = later->earlier) {
+    if (later->earlier->line_of(sale.lines.front().ticket).resale != later) break;
+    if (returned(*later->earlier).open > 0) return sale.total();
+  }
+  return returned(sale).open;
+}
+
+}  // namespace usher::sim::shop

@@ -1,0 +1,80 @@
+// The door, and gifts.
+#include "tests/sim/shop/people.hpp"
+
+namespace usher::sim::shop {
+namespace {
+
+Story give(Shop& shop, Seat& seat) {
+  const UserId from = seat.holder;
+  const UserId to = shop.any_person().id;
+  if (!shop.person(from).is_active) co_return Done{};
+  Sale& sale = *seat.chain.back();
+  const auto code = shop.new_id<CodeId>();
+  const Ticket::Command reissue = Ticket::Reissue{{from, sale.id}, to, code};
+  // A dead seat's ticket may be this person's again, by another order.
+  if (!JudgesBooks::admits(seat)) co_return Done{};
+  const auto given = co_await shop.client.call(from, request::change_ticket, seat.ticket, reissue);
+  if (!given) co_return Done{};
+  seat.holder = to;
+  seat.codes.push_back(code);
+  shop.note(sale, "ticket " + seat.ticket.hex() + " given away");
+  if (from != to) ++shop.books.mails[{MailKind::transfer_received, to, seat.ticket.hex()}];
+  co_return Done{};
+}
+
+Story undo_scan(Shop& shop, Seat& seat) {
+  const UserId seller = seat.chain.front()->payee;
+  const Ticket::Command undo = Ticket::UndoCheckIn{{seller}};
+  co_await shop.client.call(seller, request::change_ticket, seat.ticket, undo);
+  seat.is_used = false;
+  shop.note(*seat.chain.back(), "scan of " + seat.ticket.hex() + " undone");
+  co_return Done{};
+}
+
+}  // namespace
+
+Line& any_line(Shop& shop, Sale& sale) { return sale.lines[shop.dice.below(sale.lines.size())]; }
+
+// A scan that is repeated after a refund is rejected, so the ticket says whether it admitted.
+Story scan(Shop& shop, Seat& seat, CodeId code) {
+  const UserId seller = seat.chain.front()->payee;
+  const bool is_valid = code == seat.codes.back() && JudgesBooks::admits(seat);
+  const auto id = shop.new_id<ScanId>();
+  const Ticket::Command check_in = Ticket::CheckIn{{seller}, code, {id}};
+  auto ticket = co_await shop.client.call(seller, request::change_ticket, seat.ticket, check_in);
+  if (!ticket) ticket = co_await shop.client.call(seller, request::read_ticket, seat.ticket);
+  const auto& admission = ticket.value().state->admission;
+  if (!admission || admission->id != id) co_return Done{};
+  Sale& sale = *seat.chain.back();
+  shop.note(sale, "ticket " + seat.ticket.hex() + " admitted");
+  shop.count("admitted");
+  const std::string& story = shop.notes[sale.first().id];
+  shop.expect(is_valid || sale.is_cancelled(), "door", "a void code admitted" + story);
+  shop.expect(!seat.is_used, "door", "a ticket admitted twice" + story);
+  seat.is_used = true;
+  co_return Done{};
+}
+
+// Two people come with codes of one ticket.
+Story come_to_the_door(Shop& shop, Sale& sale) {
+  Seat& seat = *any_line(shop, sale).seat;
+  if (seat.is_used && JudgesBooks::admits(seat)) co_return co_await undo_scan(shop, seat);
+  const CodeId one = shop.dice.any_of(seat.codes);
+  const CodeId other = shop.dice.any_of(seat.codes);
+  Story race = shop.client.both(scan(shop, seat, one), scan(shop, seat, other));
+  co_return co_await race;
+}
+
+// Sometimes the old code is scanned at the same time. Only one of the two can succeed.
+Story transfer_ticket(Shop& shop, Sale& sale) {
+  Seat& seat = *any_line(shop, sale).seat;
+  const CodeId code = seat.codes.back();
+  Story race = shop.client.both(
+      give(shop, seat), shop.dice.one_in(3) ? scan(shop, seat, code) : shop.client.sleep(0));
+  co_await race;
+  shop.expect(!seat.is_used || code == seat.codes.back(), "door",
+              "a used ticket changed hands" + shop.notes[sale.first().id]);
+  co_return Done{};
+}
+
+}  // namespace usher::sim::shop

@@ -1,0 +1,108 @@
+// Who holds a ticket after each thing that people do.
+#include <algorithm>
+
+#include "tests/sim/shop/books.hpp"
+
+namespace usher::sim::shop {
+namespace {
+
+bool is_named(const std::vector<TicketId>& tickets, const Line& line) {
+  return tickets.empty() || std::count(tickets.begin(), tickets.end(), line.ticket) > 0;
+}
+
+}  // namespace
+
+Line& Sale::line_of(const TicketId& ticket) {
+  return *std::find_if(lines.begin(), lines.end(),
+                       [&](const Line& line) { return line.ticket == ticket; });
+}
+
+bool JudgesBooks::admits(const Seat& seat) {
+  Sale& last = *seat.chain.back();
+  return !last.is_cancelled() && !last.line_of(seat.ticket).has_ended;
+}
+
+void JudgesBooks::complete(Sale& sale, std::optional<PaymentId> payment) {
+  sale.is_paid = true;
+  sale.payment = payment;
+  sale.first().family.push_back(&sale);
+  ++mails[{MailKind::confirmation, sale.buyer, sale.id.hex()}];
+  for (Line& line : sale.lines) {
+    if (sale.earlier) {
+      Line& before = sale.earlier->line_of(line.ticket);
+      before.resale = &sale;
+      line.seat = before.seat;
+    } else {
+      line.seat = &seats.emplace_back(Seat{line.ticket, {}, {}, {}});
+    }
+    line.seat->chain.push_back(&sale);
+    line.seat->holder = sale.buyer;
+    line.seat->codes.emplace_back(sale.id.bytes());
+  }
+  // Without payouts the reseller is paid by a refund, which may be the last of that sale's money.
+  if (sale.earlier) follow_money(*sale.earlier);
+}
+
+// Without payouts the shop has bought a resold ticket back, so it never returns to the reseller.
+// With them, even a voided resale is undone once its money goes back.
+void JudgesBooks::end(Sale& sale, Line& line) const {
+  const bool has_reseller = sale.earlier && mode != PayoutMode::off;
+  if (line.has_ended && !(line.is_voided && has_reseller)) return;
+  line.has_ended = true;
+  line.is_voided = false;
+  line.goes_back = has_reseller;
+}
+
+void JudgesBooks::refund_tickets(Sale& sale, const std::vector<TicketId>& tickets) {
+  for (Line& line : sale.lines) {
+    // A line that a chargeback has ended is not refunded by name.
+    if (!is_named(tickets, line) || line.resale || (line.has_ended && !line.is_voided)) continue;
+    line.is_refunded = true;
+    end(sale, line);
+  }
+  follow_money(sale);
+}
+
+void JudgesBooks::void_tickets(Sale& sale, const std::vector<TicketId>& tickets) {
+  bool has_voided = false;
+  for (Line& line : sale.lines)
+    if (is_named(tickets, line) && !line.resale && !line.has_ended)
+      has_voided = line.has_ended = line.is_voided = true;
+  if (has_voided) ++mails[{MailKind::voided, sale.buyer, sale.id.hex()}];
+}
+
+// Refunds by name end only their own tickets, so free ones stay valid.
+bool JudgesBooks::is_all_returned(const Sale& sale) const {
+  return sale.refunded_amounts + returned(sale).unasked() > 0 && due_to_buyer(sale) == sale.total();
+}
+
+void JudgesBooks::follow_money(Sale& sale) {
+  for (Line& line : sale.lines)
+    if (!line.resale && is_all_returned(sale)) end(sale, line);
+  for (Line& line : sale.lines) undo_unpaid_resales(*line.seat);
+}
+
+void JudgesBooks::undo_unpaid_resales(Seat& seat) {
+  while (!seat.is_reserved) {
+    Sale& last = *seat.chain.back();
+    Line& line = last.line_of(seat.ticket);
+    if (!line.goes_back || last.is_cancelled()) return;
+    line.goes_back = false;
+    if (seat.is_used) return;
+    line.is_passed_on = true;
+    seat.chain.pop_back();
+    seat.holder = last.reseller;
+    seat.codes.emplace_back();  // the holder reads the new one from the shop
+
+    Sale& earlier = *last.earlier;
+    Line& before = earlier.line_of(seat.ticket);
+    before.resale = nullptr;
+    if (!before.has_ended && is_all_returned(earlier)) {
+      end(earlier, before);
+      before.is_passed_on = !earlier.earlier;  // it goes on sale again
+    }
+    if (!before.has_ended) ++mails[{MailKind::resale_undone, seat.holder, seat.ticket.hex()}];
+  }
+}
+
+}  // namespace usher::sim::shop

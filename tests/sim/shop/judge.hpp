@@ -1,0 +1,29 @@
+// The checks. Each compares the shop, or the bank, with the judge's books.
+#pragma once
+
+#include "tests/sim/shop/shop.hpp"
+
+namespace usher::sim::shop {
+
+// ---- judge_tickets.cpp
+// Waits until every ticket of the first sale is with its holder, and clearing has ended.
+Story compare_holders(Shop& shop, Sale& first);
+Story try_every_code(Shop& shop);
+Story compare_orders(Shop& shop);
+Story compare_availability(Shop& shop);
+void compare_mail(Shop& shop);
+void expect_no_reminders(Shop& shop);
+
+// ---- judge_money.cpp; each reports its first difference, because the shop may still be at work
+// The ledger's totals and lists, which must be right even while debts and disputes are open.
+Story compare_ledger(Shop& shop, Finding& difference);
+// What every party has at the bank, once all debts can be paid.
+void compare_parties(Shop& shop, Finding& difference);
+// Adds the orders whose money the shop and the bank do not have at rest.
+Story explain(Shop& shop, Finding& difference);
+
+// ---- judge_payouts.cpp
+// Checks every refund and transfer at the moment when its money moves.
+void watch_payouts(Shop& shop);
+
+}  // namespace usher::sim::shop

@@ -1,0 +1,169 @@
+// Every party's money, and the ledger's account of it, to the cent.
+#include <set>
+
+#include "actors/market/domain/sales/position.hpp"
+#include "actors/market/ledger/payouts.hpp"
+#include "tests/sim/shop/judge.hpp"
+
+namespace usher::sim::shop {
+namespace {
+
+struct Expected {
+  Balances shop;  // without the accounts of payees
+  std::map<UserId, Cents> payees;
+  std::map<OrderId, Cents> debts;
+  std::set<OrderId> disputed;
+};
+
+// A charge that bought nothing is owed in full.
+Expected expected_of(Shop& shop) {
+  using enum LedgerAccount;
+  Expected expected;
+  for (const auto& [payment, at] : shop.bank.captured_at) {
+    const Bank::Entry& charge = shop.bank.ledger.at(payment);
+    const Sale& sale = shop.books.sales.at(charge.order);
+    const Returned gone = returned_of(charge);
+    const bool is_sale = sale.payment == payment;
+    const Cents debt =
+        is_sale ? shop.books.owed_to_buyer(sale) : charge.intent.amount.minor - gone.refunded;
+    expected.shop.add(charges, charge.intent.amount.minor);
+    expected.shop.add(refunds, -gone.refunded - gone.dashboard);
+    expected.shop.add(disputes, -gone.lost - gone.open);
+    expected.shop.add(disputed, gone.open);
+    expected.shop.add(owed, -debt);
+    if (debt != 0) expected.debts[sale.id] += debt;
+    if (gone.open != 0) expected.disputed.insert(sale.id);
+    if (!is_sale) continue;
+    const Entitlements due = shop.books.entitlements(sale);
+    expected.shop.add(other_refunds, -sale.paid_by_hand);
+    expected.shop.add(commission, -due.commission);
+    expected.payees[sale.payee] += due.payee;
+  }
+  return expected;
+}
+
+void compare(Finding& difference, const char* check, const std::string& what, Cents found,
+             Cents right, const std::string& story = {}) {
+  if (found != right && difference.check.empty())
+    difference = {check, what + " is " + std::to_string(found) + " instead of " +
+                             std::to_string(right) + story};
+}
+
+void compare_sale(Shop& shop, const OrderRow& row, Finding& difference) {
+  const auto known = shop.books.sales.find(row.id);
+  if (known == shop.books.sales.end() || !known->second.is_paid) return;
+  Sale& sale = known->second;
+  const SaleAmounts found = row.state.amounts();
+  const Entitlements due = shop.books.entitlements(sale);
+  const std::string of = " of order " + sale.id.hex();
+  const std::string story =
+      shop.notes[sale.first().id] + (sale.is_cancelled() ? "\n  cancelled" : "");
+  compare(difference, "ledger", "the buyer's claim" + of, found.owed.minor,
+          shop.books.owed_to_buyer(sale), story);
+  compare(difference, "ledger", "the commission" + of, found.fee.minor, due.commission, story);
+  compare(difference, "ledger", "the payee's share" + of, found.net.minor, due.payee, story);
+}
+
+Task<LedgerSums> read_sums(Shop& shop, const std::optional<UserId>& payee) {
+  return shop.client.call(the_operator, sums_of, payee, PaymentMode::live);
+}
+
+Story compare_payee(Shop& shop, UserId payee, Cents share, Finding& difference) {
+  using enum LedgerAccount;
+  auto reading = read_sums(shop, payee);
+  const auto sums = co_await reading;
+  const Balances& all = sums.value().all;
+  const Cents received = shop.bank.received_by(payee);
+  compare(difference, "ledger", "the transfers to " + payee.text, -all[transfers], received);
+  compare(difference, "ledger", "the balance of " + payee.text,
+          -all[held] - all[payable] - all[receivable] - all[takings], share - received);
+  co_return Done{};
+}
+
+Story compare_list(Shop& shop, MoneyList list, std::set<OrderId> missing, Finding& difference) {
+  const auto page = co_await shop.client.call(the_operator, request::money_list, list);
+  for (const OrderRow& row : page.value().rows) missing.erase(row.id);
+  if (!missing.empty() && difference.check.empty())
+    difference = Finding{"lists", "the operator is not shown order " + missing.begin()->hex()};
+  co_return Done{};
+}
+
+std::string describe_payment(const Order::Payment& payment) {
+  std::string text = "\n  reversed " + std::to_string(payment.reversed.minor);
+  for (const Posting& posting : payment.balances.value_or(std::vector<Posting>{}))
+    text +=
+        ", " + std::string{name_of(posting.account)} + " " + std::to_string(posting.amount.minor);
+  for (const Refund& refund : payment.refunds)
+    text += "\n  refund of " + std::to_string(refund.amount.minor) + " with origin " +
+            std::to_string(static_cast<int>(refund.origin)) + " and status " +
+            std::to_string(static_cast<int>(refund.status)) +
+            (refund.awaits_cover ? ", waiting" : "") +
+            (refund.reverses_transfer ? ", reversing " : " ") + refund.failure;
+  return text;
+}
+
+}  // namespace
+
+Story explain(Shop& shop, Finding& difference) {
+  using enum LedgerAccount;
+  const auto orders = co_await shop.client.call(the_operator, request::all_orders);
+  for (const OrderRow& row : orders.value().rows)
+    for (const Order::Payment& payment : row.state.payments) {
+      if (!shop.bank.captured_at.contains(payment.id)) continue;
+      const Balances posted = balances_of(row.state, payment);
+      const Money reversed = shop.bank.ledger.at(payment.id).reversed;
+      if (posted[owed] == 0 && posted[receivable] == 0 && reversed == reversed_of(payment))
+        continue;
+      Sale& sale = shop.books.sales.at(row.id);
+      difference.what += "\nOrder " + row.id.hex() + " of payee " + sale.payee.text +
+                         ", of which the bank has reversed " + std::to_string(reversed.minor) +
+                         ":" + describe_payment(payment) + shop.notes[sale.first().id];
+    }
+  co_return Done{};
+}
+
+Story compare_ledger(Shop& shop, Finding& difference) {
+  using enum LedgerAccount;
+  const auto orders = co_await shop.client.call(the_operator, request::all_orders);
+  for (const OrderRow& row : orders.value().rows) compare_sale(shop, row, difference);
+
+  Expected expected = expected_of(shop);
+  auto reading = read_sums(shop, std::nullopt);
+  const auto sums = co_await reading;
+  const Balances& all = sums.value().all;
+  for (const LedgerAccount account :
+       {charges, refunds, disputes, other_refunds, disputed, owed, commission, cover})
+    compare(difference, "ledger", "the account " + std::string{name_of(account)}, all[account],
+            expected.shop[account]);
+  compare(difference, "ledger", "the balance at the gateway", all.at_gateway(),
+          shop.bank.shop_balance());
+  for (const Person& person : shop.people)
+    co_await compare_payee(shop, person.id, expected.payees[person.id], difference);
+
+  std::set<OrderId> debts;
+  for (const auto& [order, amount] : expected.debts) debts.insert(order);
+  co_await compare_list(shop, MoneyList::debts, debts, difference);
+  co_await compare_list(shop, MoneyList::disputes, expected.disputed, difference);
+  co_return Done{};
+}
+
+// Without payouts the sellers' takings stay in the shop's balance.
+void compare_parties(Shop& shop, Finding& difference) {
+  Cents shops = 0;
+  std::map<UserId, Cents> payees;
+  for (auto& [id, sale] : shop.books.sales) {
+    const Entitlements due = shop.books.entitlements(sale);
+    compare(difference, "parties", "what the buyer paid for order " + id.hex(),
+            shop.bank.paid_with_card(id) - sale.paid_by_hand,
+            sale.is_paid ? sale.total() - due.buyer : 0,
+            shop.notes[sale.first().id] + (sale.is_cancelled() ? "\n  cancelled" : ""));
+    shops += due.commission + sale.paid_by_hand;
+    (shop.books.mode == PayoutMode::off ? shops : payees[sale.payee]) += due.payee;
+  }
+  for (const Person& person : shop.people)
+    compare(difference, "parties", "what payee " + person.id.text + " has",
+            shop.bank.received_by(person.id), payees[person.id]);
+  compare(difference, "parties", "what the shop has", shop.bank.shop_balance(), shops);
+}
+
+}  // namespace usher::sim::shop

@@ -1,0 +1,72 @@
+// What the simulated people do. Each function is a story that runs beside all the others.
+#pragma once
+
+#include "tests/sim/shop/shop.hpp"
+
+namespace usher::sim::shop {
+
+inline constexpr std::size_t seller_count = 3;
+inline constexpr std::uint32_t seat_count = 24;
+
+// ---- accounts.cpp
+Story sign_everybody_up(Shop& shop);
+Story block_somebody(Shop& shop);  // until later, or until unblock()
+Story unblock(Shop& shop, Person& person);
+Story close_an_account(Shop& shop);
+
+// ---- sellers.cpp
+Story put_on_show(Shop& shop, bool is_seated);  // publishes and edits it, and may cancel it
+Story list_ticket(Shop& shop);
+Story take_ticket_down(Shop& shop);
+
+// ---- buyers.cpp
+Story go_shopping(Shop& shop);
+Story use_waiting_list(Shop& shop);
+// Enters a placed order into the books, and pays or abandons it.
+Story check_out(Shop& shop, OrderId id);
+Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order);
+Story pay(Shop& shop, Sale& sale);  // one attempt, until its outcome is definite
+Story cancel(Shop& shop, Sale& sale);
+
+// ---- back_office.cpp
+Story send_mail(Shop& shop);
+Story deliver_webhook(Shop& shop);
+Story pay_payees(Shop& shop);
+Story instruct_about_show(Shop& shop);
+
+// ---- episodes.cpp
+// Does one thing with a sale, or races two, and then compares its tickets with the books. A first
+// sale and its resales have one episode at a time, so that the judge knows the order of events.
+Story play_episode(Shop& shop);
+using Episode = Story (*)(Shop&, Sale&);
+Story play(Shop& shop, Sale& sale, Episode episode);
+
+// ---- refunds.cpp
+Story refund_tickets(Shop& shop, Sale& sale);
+Story refund_amount(Shop& shop, Sale& sale);
+Story void_tickets(Shop& shop, Sale& sale);
+Story refund_at_the_door(Shop& shop, Sale& sale);
+Story press_for_debt(Shop& shop, Sale& sale);
+Story resume_refunds(Shop& shop, Sale& sale);  // that the shop has given up
+Story release_early(Shop& shop, Sale& sale);
+Story pay_debt_by_hand(Shop& shop, Sale& sale);
+[[nodiscard]] RefundRequest refund_request(Shop& shop, const Sale& sale,
+                                           std::vector<TicketId> tickets);
+// Sets `is_granted`, and leaves the books to the caller.
+Story ask_for_refund(Shop& shop, Sale& sale, RefundRequest request, bool& is_granted);
+
+// ---- disputes.cpp
+Story open_dispute(Shop& shop, Sale& sale);
+Story decide_dispute(Shop& shop, Sale& sale);  // or the appeal against a lost one
+Story refund_in_dashboard(Shop& shop, Sale& sale);
+Story tell_shop(Shop& shop, Sale& sale, SyncTopic topic);
+[[nodiscard]] const Dispute* latest_dispute(const Shop& shop, const Sale& sale);
+
+// ---- holders.cpp and resales.cpp
+Story come_to_the_door(Shop& shop, Sale& sale);
+Story transfer_ticket(Shop& shop, Sale& sale);
+Story scan(Shop& shop, Seat& seat, CodeId code);
+Story resell(Shop& shop, Sale& sale);
+[[nodiscard]] Line& any_line(Shop& shop, Sale& sale);
+
+}  // namespace usher::sim::shop

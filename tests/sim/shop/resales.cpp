@@ -1,0 +1,96 @@
+// A resale, and what may race its reservation or come between that and the payment.
+#include <algorithm>
+
+#include "tests/sim/shop/people.hpp"
+
+namespace usher::sim::shop {
+namespace {
+
+constexpr DurationMs resale_hold_ms = 20'000;
+
+// Leaves `resale` null unless the order that it places buys the line.
+Story reserve(Shop& shop, Sale& sale, Line& line, Sale*& resale) {
+  const Person& buyer = shop.any_person();
+  if (!buyer.is_active) co_return Done{};
+  OrderRequest wanted;
+  wanted.items.push_back({{}, 1, false, line.ticket});
+  const OnceKey key = shop.new_key();
+  const auto placed =
+      co_await shop.client.call(buyer.id, request::order, wanted, resale_hold_ms, key);
+  if (!placed) co_return Done{};
+  const auto ticket = co_await shop.client.call(buyer.id, request::read_ticket, line.ticket);
+  const auto& offer = ticket.value().state->resale;
+  if (!offer || offer->sale.order != sale.id) {  // a refund has put it on sale again
+    shop.client.start(check_out(shop, placed->id));
+    co_return Done{};
+  }
+  const UserId& reseller = line.seat->holder;
+  const UserId& payee = shop.books.mode == PayoutMode::off ? sale.payee : reseller;
+  resale = &shop.books.sales.emplace(placed->id, Sale{placed->id, buyer.id, payee, sale.show})
+                .first->second;
+  resale->lines.push_back({line.ticket, line.asking_price});
+  resale->earlier = &sale;
+  resale->reseller = reseller;
+  line.seat->is_reserved = true;
+  shop.note(*resale, "reserved from " + sale.id.hex());
+  co_return Done{};
+}
+
+Story reserve_during_refund(Shop& shop, Sale& sale, Line& line, Sale*& resale) {
+  const RefundRequest request = refund_request(shop, sale, std::vector<TicketId>(1, line.ticket));
+  bool is_granted = false;
+  Story race = shop.client.both(ask_for_refund(shop, sale, request, is_granted),
+                                reserve(shop, sale, line, resale));
+  co_await race;
+  shop.count("refund races a resale");
+  if (is_granted) shop.books.refund_tickets(sale, request.tickets);
+  co_return Done{};
+}
+
+Story interlude(Shop& shop, Sale& sale, Seat& seat) {
+  const Dispute* dispute = latest_dispute(shop, sale);
+  const bool is_decided = !dispute || dispute->status > Dispute::Status::open;
+  const std::size_t choice = shop.dice.below(12);
+  if (choice == 0) return scan(shop, seat, seat.codes.back());
+  if (choice == 1) return refund_tickets(shop, sale);
+  if (choice == 2 && is_decided) return open_dispute(shop, sale);
+  return shop.client.sleep(0);
+}
+
+}  // namespace
+
+Story resell(Shop& shop, Sale& any) {
+  Seat& seat = *any_line(shop, any).seat;
+  Sale& sale = *seat.chain.back();
+  Line& line = sale.line_of(seat.ticket);
+  const bool by_payout = shop.books.mode != PayoutMode::off;
+  if (!JudgesBooks::admits(seat) || line.price == 0 || !shop.person(seat.holder).is_active)
+    co_return Done{};
+  if (line.asking_price == 0)
+    line.asking_price = shop.dice.between(line.price / 2 + 1, line.price * (by_payout ? 3 : 2) / 2);
+  const Money price{line.asking_price};
+  const bool is_disputed = shop.books.returned(sale).open > 0;
+  co_await shop.client.call(seat.holder, request::offer_resale, seat.ticket, sale.id, price,
+                            by_payout);
+  if (shop.dice.one_in(8)) co_return Done{};  // the offer stays open
+
+  Sale* resale = nullptr;
+  const bool is_raced = shop.dice.one_in(6);
+  Story reserving = is_raced ? reserve_during_refund(shop, sale, line, resale)
+                             : reserve(shop, sale, line, resale);
+  co_await reserving;
+  if (!resale) co_return Done{};
+  const std::string& story = shop.notes[sale.first().id];
+  shop.expect(!is_disputed, "resales", "a ticket was reserved during a dispute" + story);
+  if (!is_raced) co_await interlude(shop, sale, seat);
+  for (int attempts = 0; attempts < 2 && !resale->is_paid; ++attempts) co_await pay(shop, *resale);
+  if (!resale->is_paid) co_await cancel(shop, *resale);
+  shop.expect(!resale->is_paid || !seat.is_used, "resales", "a used ticket was resold" + story);
+  shop.expect(!resale->is_paid || !by_payout || !line.is_refunded, "resales",
+              "a ticket was both refunded and resold" + story);
+  seat.is_reserved = false;
+  shop.books.undo_unpaid_resales(seat);
+  co_return Done{};
+}
+
+}  // namespace usher::sim::shop

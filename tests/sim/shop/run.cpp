@@ -1,0 +1,205 @@
+#include "tests/sim/shop/run.hpp"
+
+#include <array>
+
+#include "consensus/factory.hpp"
+#include "tests/sim/shop/judge.hpp"
+#include "tests/sim/shop/people.hpp"
+
+namespace usher::sim::shop {
+namespace {
+
+constexpr int trading_ticks = 600;
+constexpr DurationMs patience_ms = 90'000;
+constexpr DurationMs day_ms = 86'400'000;
+
+struct Activity {
+  Story (*story)(Shop&);
+  std::size_t one_in;  // ticks
+};
+
+// A feature joins the simulation with a line here, or with an episode (episodes.cpp).
+constexpr std::array activities{Activity{go_shopping, 3},          Activity{play_episode, 1},
+                                Activity{list_ticket, 20},         Activity{use_waiting_list, 12},
+                                Activity{deliver_webhook, 3},      Activity{send_mail, 15},
+                                Activity{pay_payees, 25},          Activity{block_somebody, 120},
+                                Activity{close_an_account, 250},   Activity{take_ticket_down, 200},
+                                Activity{instruct_about_show, 900}};
+
+void tick(Shop& shop) {
+  if (shop.dice.below(12) < shop.bank.unfinished()) shop.bank.finish_something();
+  shop.client.run_what_is_due();
+  shop.cluster.pass(MovingCluster::tick_ms);
+}
+
+bool has_ended(const Shop& shop) { return shop.cluster.findings.any(); }
+
+void pass(Shop& shop, DurationMs ms) {
+  for (; ms > 0 && !has_ended(shop); ms -= MovingCluster::tick_ms) tick(shop);
+}
+
+void await_stories(Shop& shop) {
+  const TimeMs end = shop.now() + patience_ms;
+  while (!has_ended(shop) && (shop.client.stories() > 0 || shop.bank.unfinished() > 0)) {
+    if (shop.now() > end) {
+      std::string busy;
+      for (const Sale* sale : shop.first_sales)
+        if (sale->is_busy) busy += shop.notes[sale->id];
+      shop.expect(false, "progress", "somebody never got an answer" + busy);
+    }
+    tick(shop);
+  }
+}
+
+void await(Shop& shop, Story story) {
+  if (has_ended(shop)) return;
+  shop.client.start(std::move(story));
+  await_stories(shop);
+}
+
+void disturb(Shop& shop) {
+  Dice& dice = shop.dice;
+  MovingCluster& cluster = shop.cluster;
+  cluster.heal();
+  const auto shard = static_cast<ShardNumber>(dice.below(MovingCluster::shard_count));
+  const NodeNumber leader = cluster.leader_of(shard);
+  if (leader == 0) return;
+  const std::size_t choice = dice.below(6);
+  if (choice < 2) {
+    cluster.crash(ReplicaSet{}.set(leader), dice.between(0, 2'000));
+    shop.count("leader crashed");
+  } else if (choice == 2) {
+    cluster.partition(ReplicaSet{}.set(leader));
+    shop.count("leader isolated");
+  } else if (choice == 3) {
+    const auto what = dice.one_in(2) ? NodeChange::What::drain : NodeChange::What::undrain;
+    cluster.submit(leader, {what, 2});
+  }
+}
+
+void trade(Shop& shop) {
+  Dice& dice = shop.dice;
+  shop.client.start(put_on_show(shop, /*is_seated=*/true));
+  shop.client.start(put_on_show(shop, /*is_seated=*/false));
+  for (int i = 0; i < 6; ++i) shop.client.start(list_ticket(shop));
+  pass(shop, 500);
+  shop.bank.faults_one_in = 3 + dice.below(6);
+  for (int ticks = 0; ticks < trading_ticks && !has_ended(shop); ++ticks) {
+    if (dice.one_in(60)) disturb(shop);
+    for (const Activity& activity : activities)
+      if (dice.one_in(activity.one_in)) shop.client.start(activity.story(shop));
+    const UserId payee =
+        shop.people[dice.below(dice.one_in(2) ? seller_count : shop.people.size())].id;
+    if (dice.one_in(15)) shop.bank.pay_out(payee);
+    if (dice.one_in(60)) shop.bank.pay_back(payee);
+    if (dice.one_in(20) && shop.bank.lacks_funds()) shop.bank.top_up(5'000);
+    tick(shop);
+  }
+  shop.is_open = false;
+  shop.bank.faults_one_in = 0;
+  shop.bank.top_up(10'000'000);
+  shop.cluster.heal();
+  await_stories(shop);
+}
+
+// The shop learns all that it has missed, as it does by reconciliation.
+void catch_up(Shop& shop) {
+  for (const auto& [payment, at] : shop.bank.captured_at) {
+    const Bank::Entry& charge = shop.bank.ledger.at(payment);
+    Sale& sale = shop.books.sales.at(charge.order);
+    if (sale.payment != payment)
+      shop.count("late money");
+    else if (!charge.refunds.empty())
+      shop.client.start(tell_shop(shop, sale, SyncTopic::refunds));
+  }
+  await_stories(shop);
+}
+
+// Debts are paid in several steps, so the shop has a few rounds to come to rest.
+void audit(Shop& shop, bool is_final) {
+  Finding difference;
+  for (int round = 0; round < 5 && !has_ended(shop); ++round) {
+    if (is_final) shop.cluster.jump(day_ms);
+    pass(shop, 2'500);
+    await(shop, pay_payees(shop));
+    difference = {};
+    await(shop, compare_ledger(shop, difference));
+    if (is_final) compare_parties(shop, difference);
+    if (difference.check.empty()) return;
+  }
+  await(shop, explain(shop, difference));
+  shop.expect(false, difference.check, difference.what);
+}
+
+// Disputes are decided, blocks are lifted, and payees have money again.
+void remove_obstacles(Shop& shop) {
+  for (auto& [id, sale] : shop.books.sales)
+    if (sale.payment && shop.books.owed_to_buyer(sale) > 0 && shop.dice.one_in(4) &&
+        shop.books.returned(sale).open == 0)
+      await(shop, pay_debt_by_hand(shop, sale));
+  for (bool has_decided = true; std::exchange(has_decided, false) && !has_ended(shop);) {
+    for (auto& [id, sale] : shop.books.sales) {
+      const Dispute* dispute = latest_dispute(shop, sale);
+      if (!dispute || dispute->status > Dispute::Status::open || sale.first().is_busy) continue;
+      shop.client.start(play(shop, sale, decide_dispute));
+      has_decided = true;
+    }
+    await_stories(shop);
+  }
+  for (auto& [id, sale] : shop.books.sales) shop.client.start(resume_refunds(shop, sale));
+  for (Person& person : shop.people) {
+    shop.bank.pay_back(person.id);
+    shop.client.start(unblock(shop, person));
+  }
+  await_stories(shop);
+}
+
+void judge_tickets(Shop& shop) {
+  shop.client.start(send_mail(shop));
+  for (Sale* first : shop.first_sales) shop.client.start(compare_holders(shop, *first));
+  await_stories(shop);
+  await(shop, compare_orders(shop));
+  await(shop, compare_availability(shop));
+  await(shop, try_every_code(shop));
+  compare_mail(shop);
+  pass(shop, 500);
+  expect_no_reminders(shop);
+}
+
+// Offers to the waiting list follow each other until the sale has ended.
+void close_sales(Shop& shop) {
+  shop.cluster.jump(60'000);
+  pass(shop, 1'000);
+  await(shop, send_mail(shop));
+  catch_up(shop);
+}
+
+Outcome play_seed(Seed seed) {
+  Shop shop{seed};
+  watch_payouts(shop);
+  shop.client.run_what_is_due();
+  await(shop, sign_everybody_up(shop));
+  if (!has_ended(shop)) trade(shop);
+  close_sales(shop);
+  audit(shop, /*is_final=*/false);
+  remove_obstacles(shop);
+  audit(shop, /*is_final=*/true);
+  if (!has_ended(shop)) judge_tickets(shop);
+
+  const auto nodes = nodes_in(shop.cluster.running());
+  if (!has_ended(shop)) shop.cluster.finish();
+  if (shop.cluster.oracle.returns > 0) shop.count("shard moved back");
+  Outcome outcome{shop.cluster.findings.first(), shop.counts, shop.cluster.trace_hash(), {}};
+  for (const NodeNumber node : nodes) outcome.disks.push_back(shop.cluster.at(node).disk);
+  return outcome;
+}
+
+}  // namespace
+
+Outcome run_shop(Seed seed) {
+  Outcome outcome;
+  consensus::run_within_raft(USHER_RAFT_LIBRARY, [&] { outcome = play_seed(seed); });
+  return outcome;
+}
+
+}  // namespace usher::sim::shop

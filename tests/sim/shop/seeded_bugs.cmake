@@ -1,0 +1,57 @@
+# Joins SOURCES into OUTPUT, with bugs that are switched on by name (seeded_bug.hpp).
+cmake_minimum_required(VERSION 3.25)
+
+set(code "#include \"tests/sim/shop/seeded_bug.hpp\"\n")
+foreach(source IN LISTS SOURCES)
+  file(READ ${source} text)
+  if(source MATCHES "/domain/tickets/")  # both folders have a private accept()
+    string(REPLACE "accept(" "accept_for_ticket(" text "${text}")
+  endif()
+  string(APPEND code "#line 1 \"${source}\"\n${text}")
+endforeach()
+
+# Replaces `right`, which must occur exactly once. In `wrong`, RIGHT stands for that text, and BUG
+# is true while the bug is switched on.
+function(seed name right wrong)
+  string(FIND "${code}" "${right}" first)
+  string(FIND "${code}" "${right}" last REVERSE)
+  if(first EQUAL -1 OR NOT first EQUAL last)
+    message(FATAL_ERROR "The seeded bug ${name} no longer applies. Update it in "
+                        "${CMAKE_CURRENT_LIST_FILE}: `${right}` must occur exactly once.")
+  endif()
+  string(REPLACE BUG "(usher::sim::shop::seeded_bug == \"${name}\")" wrong "${wrong}")
+  string(REPLACE RIGHT "${right}" wrong "${wrong}")
+  string(REPLACE "${right}" "${wrong}" code "${code}")
+  set(code "${code}" PARENT_SCOPE)
+endfunction()
+
+# Payments
+seed(challenge_is_success "case IntentReport::Status::requires_action:"
+     "RIGHT if (BUG) return change.run(Order::SettlePayment{payment.id, Order::Captured{\"ch\"}});")
+seed(intent_stays_payable "return GatewayEndpoint::cancel_intent;"
+     "if (BUG && payment.status == Order::PaymentStatus::declined) return std::nullopt; RIGHT")
+seed(only_first_ticket_told "tell.tickets.push_back({seat.ticket,"
+     "if (!BUG || state.status == Status::complete || tell.tickets.empty()) RIGHT")
+
+# Refunds and disputes
+seed(commission_is_a_cent_short "money.commission = fee_left(order, payment, total - money.kept)"
+     "RIGHT - (BUG && money.kept > 0 && money.kept < total && payment.terms.fee.minor > 0)")
+seed(disputes_are_ignored "if (is_news) change" "if (is_news && !BUG) change")
+seed(debt_is_not_retried "const DurationMs after_refusal_ms" "if (BUG) return false; RIGHT")
+seed(resale_covers_nothing "return std::min(shortfall_of_line(" "if (BUG) return {}; RIGHT")
+seed(reseller_loses_ticket "returned.to_reseller = true;" "if (!BUG) RIGHT")
+
+# Payouts
+seed(shop_advances_refunds "refund.awaits_cover = true;" "if (!BUG) RIGHT")
+seed(payee_keeps_refunded_share "target = reversal_due(order, payment);"
+     "target = BUG ? std::nullopt : reversal_due(order, payment);")
+seed(release_ignores_show "std::max(ended_at, hold->show_ends_at)" "(BUG ? ended_at : RIGHT)")
+seed(blocked_payee_is_paid "standing.is_blocked ||" "(standing.is_blocked && !BUG) ||")
+
+# The door
+seed(any_code_admits "ticket.valid_code() != check_in.code" "!BUG && RIGHT")
+seed(first_scan_is_ignored "if (ticket.admission) return unchanged();"
+     "if (ticket.admission && !BUG) return unchanged();")
+seed(dispute_allows_resale "return Ticket::Restriction::dispute;" "if (!BUG) RIGHT")
+
+file(WRITE ${OUTPUT} "${code}")

@@ -1,0 +1,70 @@
+#include "tests/sim/shop/shop.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace usher::sim::shop {
+namespace {
+
+constexpr NodeNumber node_count = 4;  // and three replicas of each shard
+
+PayoutMode payout_mode_of(Seed seed) {
+  constexpr std::array modes{PayoutMode::off, PayoutMode::held, PayoutMode::direct,
+                             PayoutMode::held};
+  return modes[seed % modes.size()];
+}
+
+MovingCluster::Tenant tenant_of(Seed seed, Bank& bank) {
+  MarketOptions options;
+  options.attaches = true;  // mail
+  options.reminder_tick_ms = 250;
+  options.settle_retry_ms_max = options.reminder_retry_ms_max = 2'000;
+  options.let_go_after_ms = 2'000;
+  options.challenge_ms = 3'000;
+  options.payouts = payout_mode_of(seed) != PayoutMode::off;
+  options.holds_payouts = payout_mode_of(seed) == PayoutMode::held;
+  options.payout_delay_ms = payout_delay_ms;
+  options.fee_basis_points = JudgesBooks::fee_basis_points;
+  options.recover_from_memory = seed % 3 != 1;
+  if (seed % 5 == 0) options.idle_actors_max = 1;
+  if (seed % 7 == 0) options.active_aggregates_max = 24;
+  if (seed % 3 == 2) bank.rate_limits = {25, 100};
+  return {&bank, options};
+}
+
+}  // namespace
+
+Shop::Shop(Seed from)
+    : seed(from),
+      has_webhooks(seed % 3 != 0),
+      dice(~seed),
+      bank(dice, [this] { return now(); }),
+      books(bank, payout_mode_of(seed)),
+      client({[this] { return now(); }, [this] { return cluster.market(); },
+              [this](const std::string& what) { count(what); }}),
+      cluster(seed, node_count, MoveMutant::none, tenant_of(seed, bank)) {
+  bank.steady_ms = [this] { return now(); };
+  bank.count = [this](const std::string& what) { count(what); };
+}
+
+Person& Shop::person(const UserId& id) {
+  return *std::find_if(people.begin(), people.end(),
+                       [&](const Person& each) { return each.id == id; });
+}
+
+OnceKey Shop::new_key() {
+  OnceKey key;
+  for (std::uint8_t& byte : key.id.bytes) byte = static_cast<std::uint8_t>(dice.bits());
+  return key;
+}
+
+void Shop::expect(bool holds, const std::string& check, const std::string& otherwise) {
+  if (!holds) cluster.findings.report(check, otherwise);
+}
+
+void Shop::note(Sale& sale, const std::string& what) {
+  notes[sale.first().id] +=
+      "\n  " + std::to_string(now() % 1'000'000) + " ms, order " + sale.id.hex() + ": " + what;
+}
+
+}  // namespace usher::sim::shop

@@ -1,0 +1,67 @@
+// One seeded run of the whole shop: the cluster, the bank, the people and the judge's books.
+// docs/testing.md explains how a feature joins it.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "tests/sim/placement/moving_cluster.hpp"
+#include "tests/sim/shop/bank.hpp"
+#include "tests/sim/shop/books.hpp"
+#include "tests/sim/shop/client.hpp"
+#include "tests/sim/shop/requests.hpp"
+
+namespace usher::sim::shop {
+
+using Counts = std::map<std::string, int>;
+
+inline constexpr DurationMs payout_delay_ms = 2'000;
+inline const Principal the_operator = Principal::the_operator();
+
+struct Person {
+  UserId id;
+  Email email;
+  bool is_active = true;                               // otherwise blocked or closed
+  std::vector<std::pair<TimeMs, TimeMs>> blocks = {};  // from acknowledged until lifted
+};
+
+struct Listed {
+  UserId seller;
+  Cents price = 0;
+};
+
+// The members are destroyed from the last to the first, and a node that stops still answers.
+struct Shop {
+  explicit Shop(Seed from);
+
+  [[nodiscard]] TimeMs now() const { return cluster.now(); }
+  [[nodiscard]] Person& any_person() { return people[dice.below(people.size())]; }
+  [[nodiscard]] Person& person(const UserId& id);
+  template <class AnId>
+  [[nodiscard]] AnId new_id(Slot slot = 0) {
+    return AnId::draw(now() * 1'000, slot, dice.bits());
+  }
+  [[nodiscard]] OnceKey new_key();
+  void count(const std::string& what) { ++counts[what]; }
+  void expect(bool holds, const std::string& check, const std::string& otherwise);
+  // Adds a line to the story of the sale's tickets, which is printed with a finding.
+  void note(Sale& sale, const std::string& what);
+
+  const Seed seed;
+  const bool has_webhooks;
+  bool is_open = true;  // people still start something new
+  Dice dice;
+  Counts counts;
+  Bank bank;
+  JudgesBooks books;
+  std::vector<Person> people;  // the sellers come first
+  std::map<TicketId, Listed> listings;
+  std::vector<Sale*> first_sales;  // that are paid
+  std::map<MailId, MailRequest> sent_mails;
+  std::map<OrderId, std::string> notes;  // by first sale
+  Client client;
+  MovingCluster cluster;
+};
+
+}  // namespace usher::sim::shop

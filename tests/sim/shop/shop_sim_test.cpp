@@ -1,0 +1,168 @@
+// The simulation of the whole shop. USHER_SHOP_SEEDS=FIRST-LAST replays or extends the seeds, and
+// USHER_SHOP_BUG=NAME plays them with a seeded bug.
+#include <doctest/doctest.h>
+
+#include <cstdlib>
+#include <functional>
+#include <string>
+
+#include "actors/market/wiring/all_aggregates.hpp"
+#include "persistence/journal/verify.hpp"
+#include "tests/sim/shop/run.hpp"
+#include "tests/sim/shop/seeded_bug.hpp"
+#include "tests/support/long_run.hpp"
+
+namespace shop_sim_test {
+
+using namespace usher;
+using namespace usher::sim::shop;
+using test::Seed;
+
+// Those with underscores are rejections.
+const std::vector<std::string> counted_cases{
+    // the cluster
+    "leader crashed", "leader isolated", "shard moved back",
+    // orders and payments
+    "sold", "free", "sold_out", "no_seats_together", "buyer_limit", "ticket_reserved",
+    "mail waiting_list_offer", "challenge abandoned", "late money",
+    // shows and accounts
+    "show edited", "mail show_changed", "called off", "cancelled before its release",
+    "cancelled after its release", "blocked", "account closed",
+    // refunds
+    "whole refund", "ticket refunded", "amount refunded", "voided", "relisted", "not relisted",
+    "refund_too_large", "refund bounced", "refund waits for funds", "refund not covered",
+    "debt advanced", "paid by hand",
+    // disputes
+    "dispute lost", "dispute partly lost", "dispute won", "won on appeal", "payment_disputed",
+    "late win owed to the buyer", "covered by a resale", "dashboard refund",
+    // holders
+    "admitted", "code_replaced", "ticket_void", "mail transfer_received", "resold",
+    "resale_in_progress", "refund_in_progress", "refund races a resale", "mail resale_undone",
+    // payouts
+    "transfer", "payout reversed", "transfer reversed separately", "reversal refused",
+    "released early"};
+
+const Outcome& first_outcome() {
+  static const Outcome outcome = run_shop(1);
+  return outcome;
+}
+
+// What `usher verify` reports if this had been recorded instead of each event.
+template <class A>
+std::string verify_with(const std::function<void(typename A::Event&)>& change) {
+  std::string all;
+  for (const auto& disk : first_outcome().disks) {
+    const MemoryStore store{disk};
+    Replay replay{100'000};
+    VerifyOptions options;
+    options.visit = [&](Record record) {
+      if (key_of<A>(record.stream)) {
+        auto event = decode_event<A>(record.type, record.schema, record.payload).value();
+        change(event);
+        record.payload = encode(event).payload;
+      }
+      replay.see(record);
+    };
+    options.shard_done = [&](ShardNumber shard) { replay.finish_shard(store, shard); };
+    static_cast<void>(verify(store, options));
+    for (const auto& finding : replay.findings()) all += finding.what + '\n';
+  }
+  return all;
+}
+
+template <class Lost>
+std::string verify_without() {
+  return verify_with<Ticket>([](Ticket::Event& event) {
+    if (Ticket::change_in<Lost>(event))
+      std::get<Ticket::Amended>(event).change = Ticket::ResaleCapped{};
+  });
+}
+
+std::string verify_with_placed(const std::function<void(Order::Placed&)>& change) {
+  return verify_with<Order>([&](Order::Event& event) {
+    if (auto* placed = std::get_if<Order::Placed>(&event); placed && placed->show) change(*placed);
+  });
+}
+
+bool mentions(const std::string& text, const char* part) {
+  return text.find(part) != std::string::npos;
+}
+
+TEST_CASE("every party has its money to the cent, and every ticket is with its holder") {
+  Seed first = 1;
+  Seed last = testing::quick_or_long<Seed>(10, 400);
+  const char* range = std::getenv("USHER_SHOP_SEEDS");
+  if (range != nullptr) {
+    const std::string text = range;
+    first = std::stoull(text);
+    last = std::stoull(text.substr(text.find('-') + 1));
+  }
+  if (const char* bug = std::getenv("USHER_SHOP_BUG")) seeded_bug = bug;
+  std::map<std::string, int> counts;
+  for (Seed seed = first; seed <= last; ++seed) {
+    const Outcome outcome = seed == 1 ? first_outcome() : run_shop(seed);
+    const sim::Finding& found = outcome.finding;
+    CHECK_MESSAGE(found.check.empty(),
+                  "seed " << seed << ": " << found.check << ": " << found.what);
+    for (const auto& [what, times] : outcome.counts) counts[what] += times;
+  }
+  std::string summary;
+  for (const auto& [what, times] : counts) summary += what + ": " + std::to_string(times) + "; ";
+  MESSAGE(summary);
+  if (range != nullptr) return;
+  for (const std::string& what : counted_cases) CHECK_MESSAGE(counts.contains(what), what);
+}
+
+TEST_CASE("a seed replays exactly") {
+  const Outcome again = run_shop(1);
+  CHECK(again.trace_hash == first_outcome().trace_hash);
+  CHECK(again.counts == first_outcome().counts);
+}
+
+TEST_CASE("verify finds a journal that breaks the rules of the door or of a show") {
+  CHECK(verify_without<Ticket::Withdrawn>().find("P9") == std::string::npos);
+  CHECK(mentions(verify_without<Ticket::AdmissionUndone>(), "was admitted twice"));
+  CHECK(mentions(verify_without<Ticket::Reissued>(), "was admitted with a void code"));
+  CHECK(mentions(verify_with_placed([](Order::Placed& placed) {
+                   placed.show->seats.back().ticket = ticket_at(placed.show->id, 999);
+                 }),
+                 "does not hold its ticket"));
+  const std::string crowded = verify_with_placed([](Order::Placed& placed) {
+    placed.buyer = {"one"};
+    for (OrderedSeat& seat : placed.show->seats) seat.capacity = 1;
+  });
+  CHECK(mentions(crowded, ": quota "));
+  CHECK(mentions(crowded, ": buyer one has"));
+}
+
+TEST_CASE("each bug in the product's rules is caught by the check that it breaks") {
+  struct Bug {
+    std::string name;  // in seeded_bugs.cmake
+    std::string check;
+    Seed first_seed;  // the search keeps its kind of payouts
+  };
+  const std::vector<Bug> bugs{
+      {"challenge_is_success", "charges", 1},   {"intent_stays_payable", "orders", 4},
+      {"only_first_ticket_told", "places", 4},  {"commission_is_a_cent_short", "ledger", 1},
+      {"disputes_are_ignored", "resales", 1},   {"debt_is_not_retried", "parties", 1},
+      {"resale_covers_nothing", "ledger", 1},   {"reseller_loses_ticket", "holders", 1},
+      {"shop_advances_refunds", "advances", 2}, {"payee_keeps_refunded_share", "parties", 6},
+      {"release_ignores_show", "payouts", 1},   {"blocked_payee_is_paid", "blocks", 1},
+      {"any_code_admits", "door", 1},           {"first_scan_is_ignored", "door", 1},
+      {"dispute_allows_resale", "resales", 1}};
+  for (const Bug& bug : bugs) SUBCASE(bug.name.c_str()) {
+      seeded_bug = bug.name;
+      std::string found;
+      bool is_caught = false;
+      for (Seed seed = bug.first_seed; seed < bug.first_seed + 40 && !is_caught; seed += 4) {
+        const std::string check = run_shop(seed).finding.check;
+        found += " " + std::to_string(seed) + ":" + check;
+        is_caught = check == bug.check;
+      }
+      seeded_bug = {};
+      MESSAGE("seeds and findings:" << found);
+      CHECK(is_caught);
+    }
+}
+
+}  // namespace shop_sim_test

@@ -1,0 +1,126 @@
+// Transfers, reversals and onboarding when Stripe refuses, fails, or differs from the usual.
+import { expect, test } from 'vitest';
+import type { SellerBalance } from '../../src/lib/schema';
+import type { BalanceTransaction, Transfer } from '../stripe/objects';
+import { errorReply } from '../stripe/standIn';
+import { booksOf, expectBooksAgree, Parties, type Party, payoutSettings } from './parties';
+import { expectReconciled, openShop } from './scene';
+
+const transfer = 'POST /v1/transfers';
+const in_euros = { settlement: { currency: 'eur', rate: 0.8 } };
+const balanceOf = ({ caller }: Party) => caller.ok<SellerBalance>('GET', '/api/seller/balance');
+
+test('a transfer is made once, whether its reply is malformed, a stored 500 or a refusal', async () => {
+  const shop = await openShop({ settings: payoutSettings('held') });
+  const { stripe } = shop;
+  stripe.ledger.requiresCardPayments = true;
+  const { first, seller, buy, release, afterPayouts, balances } = await Parties.gather(shop);
+  const sellAndRun = async (sales = 1) => {
+    for (let i = 0; i < sales; ++i) await buy(first);
+    await release();
+    return (await shop.operator.call('POST', '/api/admin/payouts')).status;
+  };
+
+  stripe.failOnce(transfer, (execute) => ({ status: 200, body: execute().body.replace('"amount":19000', '"amount":1') }));
+  expect(await sellAndRun(2)).toBe(503);
+  expect([(await balanceOf(seller)).live.paid, await shop.metric('usher_gateway_anomalies_total')]).toEqual([0, 1]);
+  expect(await afterPayouts()).toEqual([-20000, 0, 19000, 1000]);
+
+  stripe.storeError(transfer, 'executed');
+  expect(await sellAndRun()).toBe(503);
+  stripe.forgetIdempotencyKeys();
+  expect(await afterPayouts()).toEqual([-30000, 0, 28500, 1500]);
+
+  // Stripe may still carry this one out, so no other key is tried.
+  stripe.storeError(transfer, 'not executed');
+  expect([await sellAndRun(), await sellAndRun(0), balances()]).toEqual([503, 503, [-40000, 0, 28500, 11500]]);
+  stripe.forgetIdempotencyKeys();
+  expect(await afterPayouts()).toEqual([-40000, 0, 38000, 2000]);
+
+  stripe.ledger.balance.payOut(stripe.ledger.balance.available + 1000);
+  expect(await sellAndRun()).toBe(204);
+  expect(await balanceOf(seller)).toMatchObject({ live: { due: 95 }, refusal: { reason: expect.stringContaining('too low') as string } });
+  stripe.ledger.balance.topUp(1000);
+  await expect.poll(afterPayouts).toEqual([-50000, 0, 47500, 2500]);
+
+  expect([...stripe.ledger.transfers.values()].map(({ amount }) => amount)).toEqual([19000, 9500, 9500, 9500]);
+  expect((await seller.caller.ok<{ url: string }>('POST', '/api/seller/dashboard')).url).toContain(seller.account.id);
+  await expectBooksAgree(shop);
+});
+
+test('a refused reversal is tried again under a new key, and one by hand is recorded', async () => {
+  const shop = await openShop({ settings: payoutSettings('direct') });
+  const { ledger, calls } = shop.stripe;
+  const { first, seller, buy, balances } = await Parties.gather(shop);
+  const { intent, debt } = await buy(first);
+  ledger.payOut(seller.account);
+  ledger.closeDispute(ledger.openDispute(intent), 'lost');
+  const reversals = () => calls.filter(({ endpoint }) => endpoint.endsWith('/reversals'));
+  await expect.poll(() => reversals()[0]?.status).toBe(400);
+  expect(await debt()).toMatchObject({ payeeDebt: 95 });
+  await expectBooksAgree(shop);
+  ledger.topUp(seller.account, 9500);
+  await expect.poll(balances).toEqual([0, 0, 0, 0]);
+  expect(reversals().at(-1)?.key).not.toBe(reversals()[0]?.key);
+  await expect.poll(debt).toBeUndefined();
+
+  // A reversal in Stripe's dashboard leaves the seller with a claim.
+  await buy(first);
+  ledger.reverse([...ledger.transfers.values()].at(-1) as Transfer, { amount: 2000, refund_application_fee: true });
+  expect((await shop.reconcile()).output).toMatch(/^transfer_mismatch .* \(repaired\)\n.*: 1 difference/);
+  expect(await balanceOf(seller)).toMatchObject({ live: { due: 19, paid: 76 } });
+  await expectBooksAgree(shop);
+});
+
+test('with another settlement currency, direct payouts are reversed in proportion and fees are converted', async () => {
+  const shop = await openShop({ settings: payoutSettings('direct'), stripe: in_euros });
+  const { ledger } = shop.stripe;
+  const { first, seller, buy, places } = await Parties.gather(shop);
+  const [disputed, refunded] = [await buy(first, places(2)), await buy(first)];
+  expect(seller.account.balance).toBe(22800);
+  await refunded.refund(seller.caller, { amount: 25 });
+  ledger.closeDispute(ledger.openDispute(disputed.intent, 10000), 'lost');
+  await expect.poll(disputed.sale).toMatchObject({ net: 95, payout: { debt: 0 } });
+  expect(seller.account.balance).toBe(13300);
+  await expectReconciled(shop);
+  // 22.56 euros of fees are 28.20 dollars.
+  expect([ledger.balance.fees, await shop.metric('usher_gateway_anomalies_total')]).toEqual([2256, 0]);
+  expect(await booksOf(shop)).toMatchObject({ commission: 8.75, gatewayCosts: 28.2 });
+});
+
+test('with another settlement currency, reconciliation and the refusal of a held payout name the cause', async () => {
+  const shop = await openShop({ settings: payoutSettings('held'), stripe: in_euros });
+  const { first, seller, buy, payOutSeller } = await Parties.gather(shop);
+  await buy(first);
+  expect((await shop.reconcile()).output).toMatch(/^settlement_currency .* converts held payments to eur[^]*: 1 difference/);
+  await payOutSeller();
+  expect(await balanceOf(seller)).toMatchObject({ live: { due: 95, paid: 0 }, refusal: { reason: expect.stringContaining('settles in eur') as string } });
+});
+
+test('reconciliation finds a cent that moved differently, records a reversal by hand, and ignores other money', async () => {
+  const shop = await openShop({ settings: payoutSettings('held') });
+  const { ledger } = shop.stripe;
+  const { first, seller, buy, release, runPayouts } = await Parties.gather(shop);
+  const { id } = await buy(first);
+  await release();
+  await runPayouts();
+  ledger.balance.bill(200);
+  ledger.balance.payOut(5000);
+  await expectBooksAgree(shop);
+  ledger.createCharge({ amount: 7000, currency: 'usd', source: 'tok_visa' });
+  await expectReconciled(shop);
+  expect(await booksOf(shop)).toMatchObject({ gatewayCosts: 5.2 });
+
+  const [charged, transferred] = [...ledger.balance.transactions.values()] as [BalanceTransaction, BalanceTransaction];
+  for (const changed of [charged, transferred]) changed.amount -= 1;
+  const { output } = await shop.reconcile();
+  for (const text of [`balance_mismatch order=${id}`, '99.99 usd at the gateway and 100 usd', '-95.01 usd at the gateway and -95 usd', ': 2 differences']) expect(output).toContain(text);
+  for (const changed of [charged, transferred]) changed.amount += 1;
+
+  ledger.reverse([...ledger.transfers.values()][0] as Transfer, { amount: 1000 });
+  expect((await shop.reconcile()).output).toMatch(/^transfer_mismatch .* \(repaired\)\n.*: 1 difference/);
+  expect(await balanceOf(seller)).toMatchObject({ live: { due: 10, paid: 85 } });
+
+  shop.stripe.faults.set('GET /v1/balance_transactions', () => errorReply(403, 'invalid_request_error'));
+  expect(await shop.reconcile()).toMatchObject({ exitCode: 0, progress: expect.stringContaining('Balances were not compared') as string });
+});

@@ -1,0 +1,130 @@
+// A restored backup lacks what happened at Stripe after it was taken. Reconciliation catches up.
+import { describe, expect, onTestFinished, test } from 'vitest';
+import type { CurrentUser, Ledger } from '../../src/lib/schema';
+import { find, type Intent } from '../stripe/objects';
+import { Inbox } from '../support/mail';
+import { expectBooksAgree, Parties, payoutSettings } from './parties';
+import { onboardedSeller, openShop, Purchase } from './scene';
+import type { Settings, Shop } from './shop';
+
+const isWaiting = async ({ operator }: Shop) => (await operator.ok<Ledger>('GET', '/api/admin/ledger')).restoredAt !== undefined;
+const writes = ({ stripe }: Shop) => stripe.calls.filter(({ endpoint }) => endpoint.startsWith('POST')).length;
+
+/** A paid intent with Usher's metadata that this shop never made. */
+function paymentElsewhere({ stripe: { ledger } }: Shop, digit: string, shift_s: number, metadata = {}): Intent {
+  const names = { order: digit.repeat(24), payment: digit.repeat(24), ...metadata };
+  const intent = ledger.createIntent({ amount: 2000, currency: 'usd', confirm: true, payment_method: 'pm_card_visa', metadata: names });
+  for (const object of [intent, find(ledger.charges, intent.latest_charge)]) object.created += shift_s;
+  return intent;
+}
+
+describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
+  test('later payments are adopted or refunded, later refunds reach their tickets, and no payout is repeated', async () => {
+    const inbox = await Inbox.start();
+    onTestFinished(() => inbox.stop());
+    const mail = Object.fromEntries(inbox.args().flatMap((argument) => (argument === '--set' ? [] : [argument.split('=')]))) as Settings;
+    const shop = await openShop({ settings: { ...payoutSettings(mode), ...mail } });
+    const { ledger, webhooks } = shop.stripe;
+    const { first, second, seller, order, pay, buy, places, release, afterPayouts, balances } = await Parties.gather(shop);
+    const [pair, disputed] = [await buy(first, places(2)), await buy(first)];
+    const [adopted, paidTwice] = [await order(second), await order(second)];
+    await release();
+    const restore = await shop.backUp();
+
+    const ticketIds = [(await pair.sale()).items[1]?.ticketId];
+    await pair.refund(seller.caller, { ticketIds, relist: true });
+    ledger.closeDispute(ledger.openDispute(disputed.intent), 'lost');
+    for (const each of [adopted, paidTwice]) await pay(second, each);
+    const lost = await buy(second);
+    await expect.poll(() => webhooks.pending).toBe(0);
+    await expect.poll(afterPayouts).toEqual(mode === 'held' ? [-10000, -30000, 9500, 30500] : [-10000, -30000, 38000, 2000]);
+
+    await restore();
+    await pay(second, paidTwice);
+    expect((await pair.refund(seller.caller)).code).toBe('awaits_reconciliation');
+    if (mode === 'held') expect((await shop.operator.call('POST', '/api/admin/payouts')).code).toBe('awaits_reconciliation');
+    const { output } = await shop.reconcile();
+    expect(output.split('\n').filter((line) => line.includes('gateway=') && !line.endsWith('(repaired)'))).toEqual([]);
+    expect(await isWaiting(shop), output).toBe(false);
+
+    expect(await adopted.sale()).toMatchObject({ orderStatus: 'complete', net: 95, items: [{ status: 'valid' }] });
+    expect(await pair.sale()).toMatchObject({ refunded: 100, items: [{ status: 'valid' }, { status: 'relisted' }] });
+    expect(await disputed.sale()).toMatchObject({ items: [{ status: 'void' }] });
+    await expect.poll(() => [lost, paidTwice].map(({ id }) => ledger.spentOn(id))).toEqual([0, 10000]);
+    const { currentUser } = await second.caller.ok<{ currentUser: CurrentUser }>('GET', '/api/users/currentuser');
+    expect((await inbox.take(currentUser.email ?? '', /Payment returned: Gala/)).text).toContain('100');
+    await inbox.take(currentUser.email ?? '', /^Refund/);
+    if (mode === 'held') expect(await afterPayouts()).toEqual([-10000, -20000, 9500, 20500]);
+    await release();
+    await expect.poll(afterPayouts).toEqual([-10000, -20000, 28500, 1500]);
+    await expectBooksAgree(shop);
+    expect(balances()).toEqual([-10000, -20000, 28500, 1500]);
+  });
+});
+
+test('a scheduled run ends a restore only if nothing was lost, and never moves money', async () => {
+  const shop = await openShop({ settings: { 'payments.reconcile_every': '1s' } });
+  const { seller, buyer } = await Purchase.paid(shop);
+  const hasRun = () => expect.poll(() => shop.metric('usher_reconcile_completed_seconds')).toBeGreaterThan(0);
+  await hasRun();
+  const restore = await shop.backUp();
+  await restore();
+  await expect.poll(() => isWaiting(shop)).toBe(false);
+
+  const lost = await Purchase.paid(shop, { seller, buyer });
+  const challenged = await Purchase.challenged(shop, { seller, buyer });
+  await restore();
+  const before = writes(shop);
+  await hasRun();
+  expect([await isWaiting(shop), writes(shop)]).toEqual([true, before]);
+  await shop.reconcile();
+  expect([await isWaiting(shop), lost.kept(), challenged.intent.status]).toEqual([false, 0, 'canceled']);
+});
+
+test('the payments of another shop, or of a copy that is still selling, are not touched', async () => {
+  const shop = await openShop();
+  const { ledger } = shop.stripe;
+  const { seller, buyer } = await Purchase.paid(shop);
+  const restore = await shop.backUp();
+  const lost = await Purchase.paid(shop, { seller, buyer });
+  for (const [digit, shift_s] of [['1', -3600], ['2', 0]] as const) paymentElsewhere(shop, digit, shift_s, { buyer: '3'.repeat(24) });
+  await restore();
+
+  const byCopy = paymentElsewhere(shop, '4', 60, { buyer: lost.intent.metadata.buyer });
+  const before = writes(shop);
+  expect((await shop.reconcile()).progress).toContain('another copy');
+  expect([await isWaiting(shop), writes(shop)]).toEqual([true, before]);
+
+  ledger.createRefund({ payment_intent: byCopy.id });
+  await shop.reconcile();
+  expect([await isWaiting(shop), lost.kept(), ledger.kept('1'.repeat(24)), ledger.kept('2'.repeat(24))]).toEqual([false, 0, 2000, 2000]);
+});
+
+test('a lost payment is refunded although its seller has withdrawn it, and the transfer stays listed', async () => {
+  const shop = await openShop({ settings: payoutSettings('direct') });
+  const { seller, account } = await onboardedSeller(shop);
+  const restore = await shop.backUp();
+  const lost = await Purchase.paid(shop, { seller });
+  shop.stripe.ledger.payOut(account);
+  await restore();
+  expect((await shop.reconcile()).output).toContain('its buyer is unknown');
+  expect([await isWaiting(shop), lost.kept()]).toEqual([false, 0]);
+  expect((await shop.reconcile()).output).toMatch(/^transfer_mismatch .* is not fully reversed\n.*: 1 difference/);
+});
+
+test('a payout to an account that the restore has lost is recorded, and taken back with its lost sale', async () => {
+  const shop = await openShop({ settings: payoutSettings('held') });
+  const seller = await shop.person();
+  const restore = await shop.backUp();
+  const { url } = await seller.ok<{ url: string }>('POST', '/api/seller/onboarding', { returnUrl: `${shop.node().url}/sales` });
+  const { account } = shop.stripe.ledger.onboard(url);
+  const lost = await Purchase.paid(shop, { seller });
+  await shop.operator.ok('POST', `/api/admin/orders/${lost.id}/instructions`, { instruction: 'release', reason: 'Delivered' });
+  await shop.operator.ok('POST', '/api/admin/payouts');
+  await restore();
+  await shop.reconcile();
+  expect([lost.kept(), account.balance]).toEqual([0, 1900]);
+  await shop.operator.ok('POST', '/api/admin/payouts');
+  expect(account.balance).toBe(0);
+  await expectBooksAgree(shop);
+});

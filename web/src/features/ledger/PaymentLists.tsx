@@ -1,0 +1,127 @@
+// The operator's lists of payments whose money needs attention.
+import { type ReactNode, useState } from 'react';
+import { Button } from '@/components/Button';
+import { Notice } from '@/components/Notice';
+import { Section } from '@/components/Page';
+import { announce } from '@/lib/announce';
+import { formatDateTime, money } from '@/lib/format';
+import type { Debt, HeldProceeds, LedgerPayment, OpenDispute } from '@/lib/schema';
+import { useCurrency } from '@/lib/session';
+import { type Decision, isUnderWay, type PaymentPages, rowsOf, usePayments } from './api';
+import { Decisions } from './Decisions';
+import css from './ledger.module.css';
+import { words } from './texts';
+import { Unavailable } from './Unavailable';
+
+const when = (at: string): string => formatDateTime(new Date(at));
+const readable = (code: string): string => code.replaceAll('_', ' ');
+
+interface Description {
+  key: string;
+  sentences: (string | false | undefined)[];
+  warning?: string | false;
+  decisions?: Decision[];
+  amount?: number; // that a decision is about
+}
+
+export function Debts({ token }: { token: string }): ReactNode {
+  const currency = useCurrency();
+  const { debts } = words;
+  const describe = (debt: Debt): Description => ({
+    key: debt.paymentId,
+    sentences: [
+      debt.owed > 0 && debts.owed(money(debt.owed, currency)),
+      debt.awaitsCover && debts.awaitsCover,
+      isUnderWay(debt) && debts.underWay,
+      debt.owed > 0 && debt.failure && debts.failed(readable(debt.failure)),
+      debt.payeeDebt > 0 && debts.payeeDebt(money(debt.payeeDebt, currency)),
+      debt.advanced > 0 && debts.advanced(money(debt.advanced, currency)),
+    ],
+    warning: debt.needsReview && debts.review,
+    decisions: [...(debt.owed > 0 && !isUnderWay(debt) ? (['pay', 'record'] as const) : []), ...(debt.needsReview ? (['accept'] as const) : [])],
+    amount: debt.owed,
+  });
+  return <PaymentList {...debts} pages={usePayments<Debt>('debts', token)} describe={describe} token={token} />;
+}
+
+export function Disputes({ token }: { token: string }): ReactNode {
+  const currency = useCurrency();
+  const { disputes } = words;
+  const describe = ({ id, status, amount, reason, answerBy }: OpenDispute): Description => ({
+    key: id,
+    sentences: [disputes.line(disputes.kinds[status === 'inquiry' ? 'inquiry' : 'dispute'], money(amount, currency), readable(reason)), disputes.lead],
+    warning: answerBy && disputes.answerBy(when(answerBy)),
+  });
+  return <PaymentList {...disputes} pages={usePayments<OpenDispute>('disputes', token)} describe={describe} token={token} />;
+}
+
+export function HeldMoney({ token }: { token: string }): ReactNode {
+  const currency = useCurrency();
+  const describe = ({ paymentId, held, releaseAt, frozen, nearsLimit, limitAt }: HeldProceeds): Description => ({
+    key: paymentId,
+    sentences: [releaseAt ? words.held.until(money(held, currency), when(releaseAt)) : words.held.open(money(held, currency)), frozen && words.held.frozen],
+    warning: nearsLimit && words.held.limit(when(limitAt)),
+    decisions: releaseAt ? ['release'] : [],
+    amount: held,
+  });
+  return <PaymentList {...words.held} pages={usePayments<HeldProceeds>('held', token)} describe={describe} token={token} />;
+}
+
+interface ListProps<Row> {
+  title: string;
+  none: string;
+  pages: PaymentPages<Row>;
+  describe: (row: Row) => Description;
+  token: string;
+}
+
+function PaymentList<Row extends LedgerPayment>({ title, none, pages, describe, token }: ListProps<Row>): ReactNode {
+  // The result stands above the list, because a decided payment may leave it.
+  const [result, setResult] = useState({ text: '', count: 0 });
+  const report = (text: string): void => {
+    announce(text);
+    setResult(({ count }) => ({ text, count: count + 1 }));
+  };
+  const rows = rowsOf(pages);
+  return (
+    <Section title={title}>
+      <Unavailable error={pages.failureReason} />
+      {result.text && (
+        <Notice key={result.count} tone="good" outcome>
+          {result.text}
+        </Notice>
+      )}
+      {pages.data && rows.length === 0 && !pages.hasNextPage && <p className="soft">{none}</p>}
+      {rows.length > 0 && (
+        <ul className={css.rows}>
+          {rows.map((row) => {
+            const { key, decisions = [], amount = 0, ...facts } = describe(row);
+            return (
+              <li key={key}>
+                <Facts payment={row} {...facts} />
+                {decisions.length > 0 && <Decisions payment={row} amount={amount} offered={decisions} token={token} onDone={report} />}
+              </li>
+            );
+          })}
+        </ul>
+      )}
+      {pages.hasNextPage && (
+        <Button busy={pages.isFetchingNextPage} onClick={() => void pages.fetchNextPage()}>
+          {words.more}
+        </Button>
+      )}
+    </Section>
+  );
+}
+
+function Facts({ payment, sentences, warning }: { payment: LedgerPayment } & Pick<Description, 'sentences' | 'warning'>): ReactNode {
+  const { title, orderId, payeeId, paidAt, test } = payment;
+  return (
+    <div>
+      <strong dir="auto">{title}</strong>
+      <p>{sentences.filter(Boolean).join(' ')}</p>
+      {warning && <p className={css.urgent}>{warning}</p>}
+      <small>{[test && words.test, words.paidAt(when(paidAt)), words.order(orderId), payeeId && words.payee(payeeId)].filter(Boolean).join(' · ')}</small>
+    </div>
+  );
+}

@@ -1,0 +1,27 @@
+// What is left to refund or void of a sale. The server decides; this only predicts it for the forms.
+import type { Refund, Sale } from '@/lib/schema';
+
+export type Item = Sale['items'][number];
+
+const sumOf = (refunds: Refund[]): number => refunds.reduce((sum, { amount }) => sum + amount, 0);
+const standingRefunds = ({ refunds }: Sale): Refund[] => refunds.filter(({ status }) => status !== 'failed');
+
+export const isValid = ({ status }: Item): boolean => status === 'valid';
+
+export const isDisputed = ({ disputes }: Sale): boolean => disputes.some(({ status }) => status === 'open' || status === 'lost');
+
+export const isNotCovered = (refund: Refund | undefined): boolean => refund?.status === 'failed' && refund.reason === 'not_covered';
+
+/** The tickets that are valid, or void without a refund, and that no refund names. */
+export function unrefundedTickets(sale: Sale): Item[] {
+  const named = standingRefunds(sale).flatMap(({ ticketIds }) => ticketIds);
+  return sale.items.filter((item) => (isValid(item) || item.voidReason !== undefined) && !named.includes(item.ticketId));
+}
+
+/** A refund of tickets also pays what is owed and not under way. */
+export function refundOf(sale: Sale, tickets: Item[], decimals: number): number {
+  const standing = standingRefunds(sale);
+  const unsent = Math.max(0, sale.owed - sumOf(standing.filter(({ status }) => status !== 'succeeded')));
+  const wanted = tickets.reduce((sum, { price }) => sum + price, unsent);
+  return Number(Math.min(wanted, sale.total - sumOf(standing)).toFixed(decimals));
+}
