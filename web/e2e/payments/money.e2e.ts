@@ -50,6 +50,17 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
     await expect.poll(afterPayouts).toEqual([0, 0, 0, 0]);
   });
 
+  test('the operator’s first refund is paid although the seller has withdrawn', async () => {
+    const { first, seller, buy, payOutSeller, balances, afterPayouts } = await Parties.gather(shop);
+    const { refund, debt } = await buy(first);
+    await payOutSeller();
+    expect((await refund(shop.operator)).body.status).toBe('succeeded');
+    expect(balances()).toEqual([0, 0, 9500, -9500]);
+    await expect.poll(debt).toMatchObject({ owed: 0, payeeDebt: 95, advanced: 95 });
+    shop.stripe.ledger.topUp(seller.account, 9500);
+    await expect.poll(afterPayouts).toEqual([0, 0, 0, 0]);
+  });
+
   test('a resale covers a chargeback of the sale before it, and an appeal gives everything back', async () => {
     const { ledger } = shop.stripe;
     const { first, buy, resell, release, afterPayouts } = await Parties.gather(shop);

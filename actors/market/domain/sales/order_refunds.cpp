@@ -213,16 +213,19 @@ void record_refund(OrderChange& change, Refund refund) {
   const bool moves_money = refund.amount != Money{};
   const Books books = payment.books.value_or(Books{});
   const bool is_sellers = refund.origin == Refund::Origin::seller && !refund.attempt;
-  const bool is_advanced = books.is_advanced && !is_sellers;
+  const bool is_operators = refund.origin == Refund::Origin::shop_operator;
+  // An order under review makes no separate reversal.
+  const bool is_advanced =
+      payment.books && !books.needs_review && (is_operators || (books.is_advanced && !is_sellers));
   // After a bounce or a separate reversal, the seller's share may be with the shop already. A
-  // refusal may mean that the seller's balance is short. The transfer is then reversed on its own.
+  // refusal may mean that the seller's balance is short, and an advance must not depend on that
+  // balance. The transfer is then reversed on its own.
   refund.reverses_transfer = moves_money && !payment.terms.destination.empty() &&
                              payment.reversed == Money{} &&
                              !has_refund_in(payment, Refund::Status::failed) && !is_advanced &&
                              books.credited == Money{} && books.covers.empty() && !books.resale;
   if (!moves_money) refund.status = Refund::Status::succeeded;
-  if (moves_money && payment.books && !refund.reverses_transfer && !is_advanced &&
-      refund.origin != Refund::Origin::shop_operator) {
+  if (moves_money && payment.books && !refund.reverses_transfer && !is_advanced && !is_operators) {
     OrderChange trial{change.order(), payment.id, change.now()};
     trial.record<Order::RefundChanged>(refund);
     if (position_of(trial.order(), trial.payment())[LedgerAccount::receivable] > 0)
