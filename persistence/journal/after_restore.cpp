@@ -6,15 +6,15 @@
 
 namespace usher {
 
-tl::expected<void, StorageError> begin_after_restore(Journal& journal) {
+tl::expected<void, StorageError> begin_after_restore(Journal& journal, Epoch first) {
   if (!journal.holds_all()) return tl::unexpected(StorageError::not_held);
   std::vector<LogPlace> ends, begun;
   for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
     const LogPlace end = journal.log_end(shard);
     ends.push_back(end);
     // That what waits counts is on the disk only with an entry behind it.
-    if (!is_after_restore(end.term) || end != journal.applied_end(shard))
-      begun.push_back({shard, end.index + 1, std::max(end.term + 1, epochs_after_restore)});
+    if (end.term < first || end != journal.applied_end(shard))
+      begun.push_back({shard, end.index + 1, std::max(end.term + 1, first)});
   }
   journal.apply(ends);
   Journal::Turn turn = journal.prepare_epochs(begun);

@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <atomic>
+#include <future>
 #include <tuple>
 #include <vector>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/restored_shop.hpp"
 #include "actors/runtime/projections/audit.hpp"
@@ -267,6 +269,27 @@ TEST_CASE("given a node that has only the first parts of copies") {
     TestNode node{{}, in_shards(disk, TestNode{}.journal().shard_count())};
     CHECK(shown_by(node) == Shown{});
   }
+}
+
+TEST_CASE("a restored shop waits for a reconciliation, and resharding does not change that") {
+  const auto waits = [](const std::shared_ptr<MemoryDisk>& disk) {
+    TestNode node{{}, disk};
+    std::promise<Answered<Seen<Treasury>>> read;
+    node.market().ledger.treasury(node.market().now() + quarter_hour_ms,
+                                  [&](auto answer) { read.set_value(std::move(answer)); });
+    return read.get_future().get().value().state->restored_at.has_value();
+  };
+  const auto disk = std::make_shared<MemoryDisk>();
+  SUBCASE("with a treasury") { CHECK_FALSE(waits(disk)); }
+  SUBCASE("without one, as in release 0.3.0") { (void)TestNode{{}, disk}; }
+  const ShardNumber shards = TestNode{}.journal().shard_count();
+  CHECK_FALSE(waits(in_shards(disk, shards)));
+  {
+    MemoryStore store{disk};
+    REQUIRE(begin_restored_shop(store).has_value());
+  }
+  CHECK(waits(in_shards(disk, shards)));
+  CHECK(waits(disk));
 }
 
 // The second attempt saw no half of a copy any more, and left the rows of the other history.

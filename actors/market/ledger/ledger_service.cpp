@@ -271,7 +271,7 @@ void LedgerService::treasury(TimeMs deadline, Callback<Seen<Treasury>> done) con
     for (ShardNumber shard = 0; shard < shard_count(); ++shard)
       newest = std::max(newest, runtime.epochs[shard].load());
     if (newest == 0) return done(failed_with(Failure::unavailable));  // it leads no shard
-    ask_treasury(Treasury::Open{is_after_restore(newest)}, {deadline, std::nullopt}, done);
+    ask_treasury(Treasury::Open{newest >= epochs_after_loss}, {deadline, std::nullopt}, done);
   };
   queries_.door().get<Treasury>(the_treasury, deadline, open);
 }

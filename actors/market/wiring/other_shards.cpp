@@ -120,7 +120,7 @@ tl::expected<void, std::string> copy_in_shards(
   const auto positions = moved_positions(from, **to);
   if (!positions) return tl::unexpected(positions.error());
   if (!into.write(*positions)) return tl::unexpected(std::string{"a write failed"});
-  return begin_restored_shop(into);
+  return begin_resharded_shop(from, into);
 }
 
 }  // namespace usher

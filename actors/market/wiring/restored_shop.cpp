@@ -36,13 +36,20 @@ std::optional<Append> settling_lost_letters(const Journal& journal, const Subscr
   return append;
 }
 
-// A shop without a treasury may be of a release that has none. LedgerService marks it later.
-tl::expected<void, std::string> mark_treasury(const Journal& journal,
-                                              std::vector<Append>& appends) {
-  const ShardNumber shard = ShardMap{journal.shard_count()}.shard_of(slot_of(the_treasury));
+ShardNumber treasury_shard(const Journal& journal) {
+  return ShardMap{journal.shard_count()}.shard_of(slot_of(the_treasury));
+}
+
+// A shop without a treasury may be of a release that has none. LedgerService marks it later, and
+// knows from the epochs that it has to.
+tl::expected<void, std::string> mark_treasury(Journal& journal, std::vector<Append>& appends) {
+  const ShardNumber shard = treasury_shard(journal);
   const auto treasury = stored_aggregate<Treasury>(journal, shard, the_treasury);
   if (!treasury) return tl::unexpected<std::string>("the treasury cannot be read");
-  if (!treasury->state) return {};
+  if (!treasury->state) {
+    if (begin_after_restore(journal, epochs_after_loss)) return {};
+    return tl::unexpected<std::string>("a write failed");
+  }
   // An offline write does not advance the journal's time, so this tells a repeated call from the
   // restore of a shop that has run since its last one.
   const TimeMs written_at = journal.newest_stamp() / 1'000;
@@ -74,7 +81,9 @@ Position within(Position position, const Journal& journal) {
   return position;
 }
 
-tl::expected<void, std::string> begin_restored_shop(Store& store) {
+namespace {
+
+tl::expected<void, std::string> begin_new_history(Store& store, bool needs_reconciliation) {
   const auto halves = note_half_copies(store);
   if (!halves) return tl::unexpected(halves.error());
   const auto opened = open_journal_of<TicketShop>(store);
@@ -89,6 +98,8 @@ tl::expected<void, std::string> begin_restored_shop(Store& store) {
   if (!subscriptions) return unreadable;
   WriteBatch batch;
   std::vector<Append> appends;
+  if (needs_reconciliation)
+    if (auto marked = mark_treasury(journal, appends); !marked) return marked;
   for (const SubscriptionRow& row : *subscriptions) {
     if (auto append = settling_lost_letters(journal, row)) appends.push_back(*std::move(append));
     const auto last = read_position(journal, row.id);
@@ -97,12 +108,26 @@ tl::expected<void, std::string> begin_restored_shop(Store& store) {
     if (const Position left = within(position, journal); left != position)
       put_position(batch, row.id, left, journal.shard_count());
   }
-  if (auto marked = mark_treasury(journal, appends); !marked) return marked;
   if (!batch.puts.empty() && !store.write(batch))
     return tl::unexpected<std::string>("a write failed");
   for (const auto& written : journal.write(appends))
     if (!written) return tl::unexpected<std::string>("a write failed");
   return {};
+}
+
+}  // namespace
+
+tl::expected<void, std::string> begin_restored_shop(Store& store) {
+  return begin_new_history(store, /*needs_reconciliation=*/true);
+}
+
+// A treasury was copied with its mark. Without one, the mark is in the old epochs.
+tl::expected<void, std::string> begin_resharded_shop(const Journal& from, Store& store) {
+  const ShardNumber shard = treasury_shard(from);
+  const auto treasury = stored_aggregate<Treasury>(from, shard, the_treasury);
+  if (!treasury) return tl::unexpected<std::string>("the treasury cannot be read");
+  return begin_new_history(store,
+                           !treasury->state && from.log_end(shard).term >= epochs_after_loss);
 }
 
 }  // namespace usher

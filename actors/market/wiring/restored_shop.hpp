@@ -18,5 +18,9 @@ namespace usher {
 // passes over what happens from now on, or has a dead letter that is lost. Refunds and payouts
 // wait for a reconciliation. Changes nothing when it is called again.
 [[nodiscard]] tl::expected<void, std::string> begin_restored_shop(Store& store);
+// The same for a copy of `from` in other shards. It has lost nothing, so it waits for a
+// reconciliation only if `from` did.
+[[nodiscard]] tl::expected<void, std::string> begin_resharded_shop(const Journal& from,
+                                                                   Store& store);
 
 }  // namespace usher
