@@ -27,6 +27,12 @@ struct ShowFacts {
   bool is_cancelled = false;
   bool is_released = false;
   bool is_advanced = false;
+  std::map<TimeMs, std::map<std::string, Cents>> former_prices = {};  // by when they ended
+
+  [[nodiscard]] Cents price_at(TimeMs time, const std::string& category) const {
+    const auto former = former_prices.upper_bound(time);
+    return (former == former_prices.end() ? prices : former->second).at(category);
+  }
 };
 
 struct Sale;

@@ -79,7 +79,7 @@ Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order) {
     if (show.id == order.show->id) sale.show = &show;
   sale.payee = sale.show->seller;
   for (const OrderedSeat& seat : order.show->seats)
-    sale.lines.push_back({seat.ticket, sale.show->prices.at(seat.category)});
+    sale.lines.push_back({seat.ticket, sale.show->price_at(order.placed_at, seat.category)});
   return sale;
 }
 

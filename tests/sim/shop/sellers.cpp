@@ -1,9 +1,13 @@
 // Shows, their edits and their cancellation, and standalone tickets.
+#include <utility>
+
 #include "actors/market/shows/seating/seat_plan.hpp"
 #include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {
 namespace {
+
+constexpr DurationMs pause_ms = 100;
 
 SeatPlan hall() {
   constexpr std::uint32_t width = 6;
@@ -65,6 +69,25 @@ Story edit(Shop& shop, ShowFacts& show, Show::Details& details) {
   co_return Done{};
 }
 
+// Sales pause meanwhile, so that the time of an order tells the judge its price.
+Story change_prices(Shop& shop, ShowFacts& show, Show::Details& details) {
+  const auto stopped = co_await move_to(shop, show, Show::Stage::stopped);
+  if (!stopped) co_return Done{};
+  co_await shop.client.sleep(pause_ms);
+  ShowFacts next = show;
+  for (auto& [category, price] : next.prices)
+    if (price != 0) price += shop.dice.between(1, 99);
+  const Show::Command command = Show::Edit{show.seller, details, categories_of(next, 16)};
+  const auto edited = co_await change(shop, show, command);
+  if (edited) {
+    show.former_prices[shop.now()] = std::exchange(show.prices, next.prices);
+    shop.count("prices changed");
+  }
+  co_await shop.client.sleep(pause_ms);
+  co_await move_to(shop, show, Show::Stage::published);
+  co_return Done{};
+}
+
 Story crash_leader_soon(Shop& shop, Slot slot) {
   co_await shop.client.sleep(MovingCluster::tick_ms);
   const NodeNumber leader =
@@ -115,8 +138,9 @@ Story put_on_show(Shop& shop, bool is_seated) {
   while (shop.is_open) {
     co_await shop.client.sleep(dice.between(1'000, 4'000));
     if (is_doomed && shop.now() >= cancel_at) co_return co_await cancel_show(shop, show);
-    if (shop.person(show.seller).is_active && shop.now() < details.starts_at)
-      co_await edit(shop, show, details);
+    if (!shop.person(show.seller).is_active || shop.now() >= details.starts_at) continue;
+    const auto step = dice.one_in(4) ? change_prices : edit;
+    co_await step(shop, show, details);
   }
   co_return Done{};
 }

@@ -26,8 +26,8 @@ const std::vector<std::string> counted_cases{
     "sold", "free", "sold_out", "no_seats_together", "buyer_limit", "ticket_reserved",
     "mail waiting_list_offer", "challenge abandoned", "late money",
     // shows and accounts
-    "show edited", "mail show_changed", "called off", "cancelled before its release",
-    "cancelled after its release", "blocked", "account closed",
+    "show edited", "prices changed", "mail show_changed", "called off",
+    "cancelled before its release", "cancelled after its release", "blocked", "account closed",
     // refunds
     "whole refund", "ticket refunded", "amount refunded", "voided", "relisted", "not relisted",
     "refund_too_large", "refund bounced", "refund waits for funds", "refund not covered",
