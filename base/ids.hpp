@@ -47,6 +47,13 @@ class Id {
     return mint(now_us / 1000, slot, fraction << random_bits | low);
   }
   // `tail`: its low 48 bits are the last six bytes.
+  // In whole seconds.
+  [[nodiscard]] constexpr TimeMs made_at() const {
+    TimeMs seconds = 0;
+    for (std::size_t i = 0; i < 4; ++i) seconds = seconds << 8 | bytes()[i];
+    return seconds * 1000;
+  }
+
   static constexpr Id mint(TimeMs now, Slot slot, std::uint64_t tail) {
     const auto seconds = static_cast<std::uint32_t>(now / 1000);
     Bytes b{};

@@ -332,17 +332,20 @@ void add_restore(CommandSet& all) {
 void add_payments(CommandSet& all) {
   struct Told {
     std::string node;
+    bool is_original_stopped = false;
   };
   auto [payments, told] = all.add<Told>(
       &all.app(), "payments", "List unresolved payments and refunds, oldest first, as JSON lines",
       [](const Told& it) { return list_unsettled(it.node); });
   take_node(payments, told.node, running_node);
   payments->require_subcommand(0, 1);
-  auto [reconcile, target] =
-      all.add<Told>(payments, "reconcile",
-                    "Compare the gateway's records with the journal and list every difference",
-                    [](const Told& it) { return reconcile_payments(it.node); });
+  auto [reconcile, target] = all.add<Told>(
+      payments, "reconcile",
+      "Compare the gateway's records with the journal and list every difference",
+      [](const Told& it) { return reconcile_payments(it.node, it.is_original_stopped); });
   take_node(reconcile, target.node, running_node);
+  reconcile->add_flag("--original-stopped", target.is_original_stopped,
+                      "After a restore: no other copy runs, so refund the lost payments");
   // The subcommand has its own --node.
   reconcile->preparse_callback(
       [node = payments->get_option("--node")](std::size_t) { node->required(false); });

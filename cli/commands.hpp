@@ -44,9 +44,10 @@ tl::expected<NodeAnswer, std::string> read_from_node(const std::string& node,
 int list_unsettled(const std::string& node);
 
 // Compares the gateway with the journal on a running node. Exits with 1 if they differ.
-int reconcile_payments(const std::string& node);
+int reconcile_payments(const std::string& node, bool is_original_stopped);
 // The status of the node's reconciliation, as JSON.
-tl::expected<std::string, std::string> ask_reconciliation(const std::string& node, bool start);
+tl::expected<std::string, std::string> ask_reconciliation(const std::string& node, bool start,
+                                                          bool is_original_stopped);
 
 // What an operator has found out about one of them; recorded in the order's history.
 struct Settlement {

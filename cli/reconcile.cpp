@@ -25,16 +25,22 @@ int print_reconciliation(const nlohmann::json& status) {
   if (!status.value("comparedBalances", true))
     std::fputs("Balances were not compared: the key may not read balance transactions.\n", stderr);
   const bool is_pending = status.value("restorePending", false);
-  if (is_pending)
+  if (const int waiting = status.value("awaitingConfirmation", 0); waiting > 0)
+    out.print(
+        "The restore has lost " + std::to_string(waiting) +
+        (waiting == 1 ? " payment" : " payments") +
+        " that must be refunded or cancelled. Until then, refunds and payouts wait.\n"
+        "If the original shop is stopped for good, run this again with --original-stopped.\n");
+  else if (is_pending)
     out.print("The restore is not finished, so refunds and payouts still wait. Run this again.\n");
   return out.finish(differences.empty() && !is_pending ? 0 : 1);
 }
 
-int follow_reconciliation(const std::string& node) {
+int follow_reconciliation(const std::string& node, bool is_original_stopped) {
   constexpr std::chrono::milliseconds poll_interval{500};
   std::string last_progress;
   for (bool start = true;; start = false) {
-    const auto answer = ask_reconciliation(node, start);
+    const auto answer = ask_reconciliation(node, start, is_original_stopped);
     if (!answer) return fail(answer.error());
     const auto status = nlohmann::json::parse(*answer);
     const auto progress = "Read " + status.at("gatewayObjects").dump() + " gateway objects and " +
@@ -52,9 +58,9 @@ int follow_reconciliation(const std::string& node) {
 
 }  // namespace
 
-int reconcile_payments(const std::string& node) {
+int reconcile_payments(const std::string& node, bool is_original_stopped) {
   try {
-    return follow_reconciliation(node);
+    return follow_reconciliation(node, is_original_stopped);
   } catch (const nlohmann::json::exception&) {
     return fail(node + " did not answer with a reconciliation status");
   }

@@ -187,8 +187,10 @@ int list_unsettled(const std::string& node) {
   return print_list(node, "/api/admin/payments/unsettled");
 }
 
-tl::expected<std::string, std::string> ask_reconciliation(const std::string& node, bool start) {
-  const char* const path = "/api/admin/payments/reconciliation";
+tl::expected<std::string, std::string> ask_reconciliation(const std::string& node, bool start,
+                                                          bool is_original_stopped) {
+  std::string path = "/api/admin/payments/reconciliation";
+  if (start && is_original_stopped) path += "?originalStopped=true";
   const auto asker = asker_of(node);
   if (!asker) return tl::unexpected(asker.error());
   const auto answer = start ? asker->client->Post(path, asker->headers, "{}", "application/json")

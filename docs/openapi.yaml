@@ -3052,6 +3052,11 @@ paths:
       operationId: startReconciliation
       summary: Compare the gateway's records with the journal.
       security: [{operator: []}]
+      parameters:
+        - name: originalStopped
+          in: query
+          description: After a restore, confirms that no other copy of the shop runs. Only then are lost live payments refunded.
+          schema: {type: boolean, default: false}
       responses:
         '202':
           description: A run has started or was in progress.
@@ -4369,7 +4374,7 @@ components:
             show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed,
             hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost,
             payment_returned and voided. New kinds may come.
-        userId: {type: string}
+        userId: {type: string, description: Empty if a restore has lost the recipient's account.}
         queuedAt: {type: string, format: date-time}
         about: {type: string, description: "The id of the order, ticket or show, if the mail is about one."}
         title: {type: string, description: The title of that ticket or show.}
@@ -5050,6 +5055,7 @@ components:
         orders: {type: integer}
         comparedBalances: {type: boolean, description: Present when it is done. False if the key may not read balance transactions.}
         restorePending: {type: boolean, description: Present when it is done. True if refunds and payouts still wait after a restore.}
+        awaitingConfirmation: {type: integer, description: Present when it is done. The lost payments that only a run with `originalStopped` refunds or cancels.}
         error: {type: string}
         differences:
           type: array
@@ -5061,7 +5067,7 @@ components:
                 type: string
                 enum: [sale_without_charge, charge_without_sale, unknown_payment, open_intent,
                        amount_mismatch, refund_mismatch, dispute_mismatch, transfer_mismatch, anomaly,
-                       balance_mismatch, settlement_currency]
+                       balance_mismatch]
               orderId: {$ref: '#/components/schemas/Id'}
               paymentId: {$ref: '#/components/schemas/Id', description: "For a payout, which has no order, the payout's ID."}
               gatewayId: {type: string}

@@ -153,13 +153,27 @@ TEST_CASE_FIXTURE(Sale, "an intent that a failed call left unused is no differen
   CHECK(differences() == "open_intent");
 }
 
-TEST_CASE_FIXTURE(Sale, "a held payment has no fee at the gateway, and must not be converted") {
+TEST_CASE_FIXTURE(Sale, "a held payment has no fee at the gateway") {
   payment.terms.fee = Money{100};
   payment.books = Books{.payee = {"ada"}, .hold = PayoutHold{}};
   move(LedgerAccount::charges, 2'000);
   CHECK(differences() == "");
-  changes.front().currency = "eur";
-  CHECK(differences() == "settlement_currency");
+}
+
+TEST_CASE_FIXTURE(Sale, "a reversal that the order has missed is found") {
+  payment.terms.destination = "acct_1";
+  payment.books = Books{};
+  add(Kind::transfer, Money{500}).destination = "acct_1";
+  SUBCASE("if the transfer is too old to be listed") {
+    payment.at = 999;
+    move(LedgerAccount::transfers, 500).transfer = records.back();
+    records.clear();
+  }
+  SUBCASE("if the payment came too late and bought nothing") {
+    payment.status = Order::PaymentStatus::refunded;
+    add(Kind::refund, price);
+  }
+  CHECK(differences() == "transfer_mismatch");
 }
 
 TEST_CASE_FIXTURE(Sale, "with books, a reversal that is still due is a debt and no difference") {
@@ -169,7 +183,7 @@ TEST_CASE_FIXTURE(Sale, "with books, a reversal that is still due is a debt and 
   add(Kind::dispute, price).dispute_status = Dispute::Status::open;  // under appeal
   payment.disputes = {{records.back().id, Dispute::Status::lost, price}};
   CHECK(differences() == "");
-  records.at(1).converted = ConvertedTransfer{1'600, 800};
+  records.at(1).converted = TransferUnits{1'600, 800};
   CHECK(differences() == "transfer_mismatch");
   payment.reversed = Money{1'000};
   CHECK(differences() == "");

@@ -106,16 +106,41 @@ TEST_CASE("a transfer that is malformed or not the one requested is counted and 
   }
 }
 
-TEST_CASE("the refusal of a transfer says so if the account has no balance in the currency") {
-  const auto why_with = [](const char* currency) {
-    const Json balance{{"available", Json::array({Json{{"currency", currency}}})}};
-    return Scripted{{fails(400, "invalid_request_error", "balance_insufficient"), ok(balance)}}
-        .pay()
-        .error()
-        .why;
-  };
-  CHECK(why_with("eur").find("settles in eur") != std::string::npos);
-  CHECK(why_with("usd").find("too low") != std::string::npos);
+TEST_CASE("an account that converts its charges pays out at the rate of the last one") {
+  const auto is_short = fails(400, "invalid_request_error", "balance_insufficient");
+  const Json charged = movement(1'000, {{"object", "charge"}, {"id", "ch_1"}, {"currency", "usd"}});
+  const auto converted =
+      page(changed(charged, {{"currency", "eur"}, {"exchange_rate", 0.8}}), true);
+  SUBCASE("and the transfer counts in the shop's currency") {
+    Json made = transfer({{"amount", 7'600}, {"currency", "eur"}});
+    made["metadata"].update({{"converted_from", "usd"}, {"amount_minor", "9500"}});
+    Scripted stripe{{is_short, converted, ok(made)}};
+    CHECK(stripe.pay().value().amount == Money{9'500});
+    CHECK(stripe.sent(1, "created[lte]") == "1");
+    CHECK(stripe.sent(2, "amount") == "7600");
+    CHECK(stripe.sent(2, "currency") == "eur");
+    CHECK(stripe.server.asked().at(2).idempotency_key != stripe.server.asked()[0].idempotency_key);
+  }
+  SUBCASE("unless it does not convert") {
+    const auto failure = Scripted{{is_short, page(charged, false)}}.pay().error();
+    CHECK(failure.kind == Kind::rejected);
+    CHECK(failure.why.find("too low") != std::string::npos);
+  }
+  SUBCASE("without the rate nothing is decided, because an earlier attempt may have paid") {
+    CHECK(Scripted{{is_short, fails(500, "api_error")}}.pay().error().kind == Kind::failed);
+  }
+}
+
+TEST_CASE("reversing the units for a part of a converted transfer reverses at least that part") {
+  const Money whole{1'999};
+  for (const std::int64_t amount : {13, 1'599, 1'999, 300'001})
+    for (Money part; part <= whole; ++part.minor) {
+      TransferUnits units{amount, 0};
+      units.reversed = units.units_for(part, whole);
+      REQUIRE(units.reversed_of(whole) >= part);
+      --units.reversed;
+      REQUIRE((part == Money{} || units.reversed_of(whole) < part));
+    }
 }
 
 TEST_CASE("the reversal of a payout is made only if the transfer does not show it yet") {
@@ -160,7 +185,7 @@ TEST_CASE("a balance transaction counts for the account and the charge of its so
 
   const Json reversal{{"object", "transfer_reversal"}, {"id", "trr_1"}, {"transfer", "tr_1"}};
   CHECK(change_in(movement(500, reversal)).source == "tr_1");
-  CHECK(change_in(movement(500, transfer())).payout.value().payee == ada);
+  CHECK(change_in(movement(500, transfer())).transfer.value().payout.value().payee == ada);
   CHECK(change_in(changed(movement(-200, nullptr), {{"reporting_category", "fee"}})).cost == 200);
   CHECK(change_in(movement(-200, {{"object", "payout"}, {"id", "po_1"}})).cost == 0);
 }

@@ -20,9 +20,9 @@ Reconciler::Reconciler(Market& market, PaymentGateway& gateway, const Reconciler
       options_(options),
       due_at_(market.now() + std::min(options.every_ms, reconcile_delay_ms)) {}
 
-void Reconciler::start(bool by_operator) {
+void Reconciler::start(RunStarter starter) {
   const std::lock_guard lock{mutex_};
-  is_operator_waiting_ = is_operator_waiting_ || by_operator;
+  starter_ = std::max(starter_, starter);
   if (stopping_ || status_.state == ReconciliationStatus::State::running) return;
   if (thread_.joinable()) thread_.join();  // it has published its result and takes no more locks
   early_run_at_ = 0;
@@ -66,14 +66,14 @@ void Reconciler::run() {
   };
   std::unique_lock lock{mutex_};
   for (;;) {
-    const bool by_operator = is_operator_waiting_;
+    const RunStarter starter = starter_;
     lock.unlock();
     ReconciliationStatus outcome =
-        reconcile({market_, gateway_, options_.currency, options_.window_ms, by_operator, stopping_,
+        reconcile({market_, gateway_, options_.currency, options_.window_ms, starter, stopping_,
                    show_progress});
     lock.lock();
-    if (outcome.restore_pending && is_operator_waiting_ && !by_operator) continue;
-    is_operator_waiting_ = false;
+    if (outcome.restore_pending && starter_ > starter) continue;
+    starter_ = RunStarter::schedule;
     return publish(std::move(outcome));
   }
 }

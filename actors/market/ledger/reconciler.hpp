@@ -32,9 +32,9 @@ class Reconciler {
   Reconciler(const Reconciler&) = delete;
   Reconciler& operator=(const Reconciler&) = delete;
 
-  // Starts no second run while one is in progress. But if a scheduled run leaves a restore pending,
-  // the operator's follows it at once.
-  void start(bool by_operator = false);
+  // Starts no second run while one is in progress. But if that one leaves a restore pending, a run
+  // that may recover more follows it at once.
+  void start(RunStarter starter = RunStarter::schedule);
   void stop();  // abandons a run; none starts afterwards
 
   // Makes a run due soon. All requests until it starts share it.
@@ -57,7 +57,7 @@ class Reconciler {
   std::atomic<TimeMs> early_run_at_{0};  // 0: none is requested
   std::atomic<bool> stopping_{false};
   mutable std::mutex mutex_;  // guards the members below
-  bool is_operator_waiting_ = false;
+  RunStarter starter_ = RunStarter::schedule;
   ReconciliationStatus status_;
   std::thread thread_;
 };

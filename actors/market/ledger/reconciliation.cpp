@@ -117,7 +117,8 @@ struct PaymentComparison {
   }
 
   void check_transfer(const GatewayRecord& record) const {
-    if (payment.status != Status::captured || payment.terms.destination.empty()) return;
+    if (payment.terms.destination.empty() || (payment.status != Status::captured && !payment.books))
+      return;
     if (record.destination != payment.terms.destination)
       return report("transfer_mismatch", record.id,
                     "the transfer went to " + record.destination + " instead of " +
@@ -128,7 +129,7 @@ struct PaymentComparison {
       // The gateway rounds each reversal in the other currency.
       const std::int64_t wanted = share_of(converted->amount, due.minor, order.total().minor);
       if (std::abs(converted->reversed - wanted) <= std::ssize(payment.refunds)) return;
-      reversed.minor = share_of(order.total().minor, converted->reversed, converted->amount);
+      reversed = converted->reversed_of(order.total());
     }
     // A refund in flight may or may not have reversed its part.
     if (reversed != due && !is_refunding())
@@ -195,8 +196,12 @@ void GatewayLedger::add(GatewayRecord record) {
 
 // A reversal shows a transfer that is too old to be listed.
 void GatewayLedger::add(BalanceChange change) {
-  const auto payout = std::exchange(change.payout, std::nullopt);
-  if (payout && change.amount > Money{}) note_payout(*payout);
+  if (auto transfer = std::exchange(change.transfer, std::nullopt)) {
+    if (transfer->payout)
+      note_payout(*transfer->payout);
+    else if (!transfer->charge.empty())
+      add(*std::move(transfer));
+  }
   history_.value().add(std::move(change));
 }
 
@@ -250,14 +255,12 @@ bool GatewayLedger::was_returned_as_lost(const std::string& charge) const {
                      [](const GatewayRecord* each) { return each->returns_lost_payment; });
 }
 
-void GatewayLedger::note_payment(const OrderId& id, const Order::Payment& payment) {
+void GatewayLedger::note_payment(const Order::Payment& payment) {
   if (by_payment_.contains(payment.id)) compared_.insert(payment.id);
   if (!payment.has_charge()) return;
   if (history_) history_->claim(payment.detail);
   if (!payment.books || !pays_out(payment)) return;
   if (!payment.books->payee.text.empty()) payees_.insert(payment.books->payee);
-  if (payment.books->hold && (!newest_held_ || payment.at > newest_held_->at))
-    newest_held_ = HeldCharge{payment.at, id, payment.id, payment.detail};
 }
 
 PaymentDifferences GatewayLedger::compare(const OrderId& id, const Order::State& order) {
@@ -265,7 +268,7 @@ PaymentDifferences GatewayLedger::compare(const OrderId& id, const Order::State&
   if (order.is_free()) return found;
   for (const Order::Payment& payment : order.payments) {
     if (payment.mode() != scope_.mode && payment.mode() != PaymentMode::unrecorded) continue;
-    note_payment(id, payment);
+    note_payment(payment);
     PaymentComparison{*this, scope_, id, order, payment, found}.run();
   }
   return found;
@@ -297,30 +300,31 @@ PaymentDifferences GatewayLedger::unknown_payments() const {
   for (const UnknownPayment& unknown : unknown_records()) {
     const GatewayRecord& record = unknown.record;
     const PaymentId& payment = record.payment.value();
-    const GatewayRecord* transfer = transfer_of(record.id);
-    if (record.is_payable || unknown.kept > Money{}) {
-      std::string detail =
-          "the journal does not have this payment of " + scope_.text(record.amount);
-      for (const auto& related : by_payment_.at(payment))
-        if (related != record.id) detail += ", see also " + related;
-      found.push_back({"unknown_payment", std::nullopt, payment, record.id, std::move(detail)});
-    } else if (transfer && was_returned_as_lost(record.id) &&
-               (transfer->converted ? transfer->converted->reversed < transfer->converted->amount
-                                    : transfer->amount < record.amount)) {
-      found.push_back({"transfer_mismatch", std::nullopt, payment, transfer->id,
-                       "a lost payment of " + scope_.text(record.amount) +
-                           " was refunded, but its transfer to " + transfer->destination +
-                           " is not fully reversed"});
-    }
+    if (!record.is_payable && unknown.kept == Money{}) continue;
+    std::string detail = "the journal does not have this payment of " + scope_.text(record.amount);
+    for (const auto& related : by_payment_.at(payment))
+      if (related != record.id) detail += ", see also " + related;
+    found.push_back({"unknown_payment", std::nullopt, payment, record.id, std::move(detail)});
   }
-  if (!newest_held_ || !history_) return found;
-  const std::string settled = history_->of_charge(newest_held_->charge).charge_currency;
-  if (!settled.empty() && settled != scope_.currency.code)
-    found.push_back({"settlement_currency", newest_held_->order, newest_held_->payment,
-                     newest_held_->charge,
-                     "the gateway converts held payments to " + settled +
-                         ", so they cannot be paid out in " + std::string{scope_.currency.code} +
-                         ": add that settlement currency to the gateway's account"});
+  return found;
+}
+
+std::vector<GatewayPayout> GatewayLedger::lost_transfers() const {
+  std::vector<GatewayPayout> found;
+  for (const UnknownPayment& unknown : unknown_records()) {
+    const GatewayRecord& charge = unknown.record;
+    const GatewayRecord* transfer = transfer_of(charge.id);
+    if (!transfer || !transfer->anomaly.empty() || !was_returned_as_lost(charge.id)) continue;
+    const Money reversed = transfer->reversed_of(charge.amount);
+    if (reversed >= charge.amount) continue;
+    const std::int64_t fee = std::min(charge.fee, charge.amount).minor;
+    const std::int64_t fee_left = fee - share_of(fee, reversed.minor, charge.amount.minor);
+    found.push_back(
+        {charge.origin.value().books.payee,
+         transfer->destination,
+         {transfer->id, PayoutId{charge.payment.value().bytes()}, scope_.mode,
+          Money{charge.amount.minor - fee_left}, reversed, transfer->at, charge.amount}});
+  }
   return found;
 }
 

@@ -23,6 +23,7 @@ struct UnknownPayment {
   bool is_disputed = false;
   // Set by whoever has looked them up in the journal.
   bool has_order = false;
+  bool is_order_open = false;  // so adopting the payment refunds nothing
   bool has_buyer = false;
   bool has_payee = false;
 };
@@ -50,10 +51,12 @@ class GatewayLedger {
 
   [[nodiscard]] PaymentDifferences compare(const OrderId& id, const Order::State& order);
 
-  // These four speak of the whole journal, once every order has been compared.
+  // These five speak of the whole journal, once every order has been compared.
   [[nodiscard]] std::vector<UnknownPayment> unknown_records() const;  // oldest first
   // The differences that belong to no order.
   [[nodiscard]] PaymentDifferences unknown_payments() const;
+  // What payees still have of lost payments that were refunded. A payee may be unknown.
+  [[nodiscard]] std::vector<GatewayPayout> lost_transfers() const;
   // Everybody who was paid at the gateway, or whom an order may pay.
   [[nodiscard]] std::map<UserId, std::vector<ListedPayout>> payouts_by_payee() const;
   // `payees` are those of this shop.
@@ -68,15 +71,8 @@ class GatewayLedger {
   [[nodiscard]] Money kept_of(const GatewayRecord& charge) const;
 
  private:
-  struct HeldCharge {
-    TimeMs at = 0;
-    OrderId order;
-    PaymentId payment;
-    std::string charge;
-  };
-
   void note_payout(const GatewayPayout& payout);
-  void note_payment(const OrderId& id, const Order::Payment& payment);
+  void note_payment(const Order::Payment& payment);
   [[nodiscard]] bool was_returned_as_lost(const std::string& charge) const;
 
   ReconciliationScope scope_;
@@ -87,7 +83,6 @@ class GatewayLedger {
   std::optional<BalanceHistory> history_;
   std::set<PaymentId> compared_;
   std::set<UserId> payees_;
-  std::optional<HeldCharge> newest_held_;
 };
 
 }  // namespace usher

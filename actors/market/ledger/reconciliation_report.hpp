@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -51,6 +52,13 @@ struct ReconciliationScope {
   }
 };
 
+// Who started a run decides what it does with the payments that a restore has lost.
+enum class RunStarter : std::uint8_t {
+  schedule,               // nothing
+  shop_operator,          // it adopts them, but refunds or cancels no real payment
+  operator_of_only_copy,  // who confirms that the original shop is stopped: it recovers them all
+};
+
 struct ReconciliationStatus {
   enum class State { idle, running, done, failed };
   State state = State::idle;
@@ -61,6 +69,8 @@ struct ReconciliationStatus {
   std::string error;
   bool compared_balances = false;  // the gateway showed its balance transactions
   bool restore_pending = false;    // refunds and payouts still wait for a reconciliation
+  // Lost payments that only RunStarter::operator_of_only_copy may refund or cancel.
+  std::size_t awaiting_confirmation = 0;
 };
 
 }  // namespace usher

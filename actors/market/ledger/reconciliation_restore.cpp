@@ -35,19 +35,32 @@ Task<std::string> undo_at_gateway(Invocation call, const GatewayRecord& record) 
   }};
 }
 
-Task<Seen<Order>> adopt(Invocation call, PaymentMode mode, const GatewayRecord& charge) {
+// Unless it `may_refund`, this is rejected if the order has ended.
+Task<Seen<Order>> adopt(Invocation call, PaymentMode mode, GatewayRecord charge, bool may_refund) {
   const PaymentOrigin& origin = charge.origin.value();
+  const OrderId id = origin.order.value();
+  AskOptions options = call.ask_options();
+  if (!may_refund) {
+    const auto order =
+        co_await task_of(call.market.orders, &OrderService::get, id, call.deadline());
+    if (!order || order->state->find_payment(charge.payment.value())) co_return order;
+    if (order->state->status != Order::Status::created)
+      co_return rejected_as(Rejection::stale_version);
+    options.if_version = order->version;
+  }
   const PaymentTerms terms{mode, true, 0, origin.destination, std::min(origin.fee, charge.amount)};
-  const Order::AdoptPayment command{charge.payment.value(), terms, origin.books, origin.intent,
-                                    charge.id};
-  return task_of(call.market.orders, &OrderService::ask, origin.order.value(),
-                 Order::Command{command}, call.ask_options());
+  const Order::Command command =
+      Order::AdoptPayment{charge.payment.value(), terms, origin.books, origin.intent, charge.id};
+  co_return co_await task_of(call.market.orders, &OrderService::ask, id, command, options);
 }
 
 Task<Seen<Treasury>> tell_buyer(Invocation call, const UnknownPayment& lost) {
   const PaymentOrigin& origin = lost.record.origin.value();
-  const Treasury::NoteLostPayment note{
-      {lost.record.id, lost.has_buyer ? origin.buyer : UserId{}, origin.title, lost.kept}};
+  Treasury::NoteLostPayment note{{lost.record.id, {}, origin.title, lost.kept}};
+  if (lost.has_buyer)
+    note.payment.buyer = origin.buyer;
+  else if (!origin.address.empty())
+    note.payment.address = origin.address;
   return task_of(call.market.ledger, &LedgerService::ask_treasury, Treasury::Command{note},
                  call.ask_options());
 }
@@ -100,6 +113,7 @@ Task<UnknownPayment> identify_payment(Invocation call, UnknownPayment unknown) {
     if (!sale && !is(sale.error(), Rejection::not_found)) co_return tl::unexpected{sale.error()};
     unknown.has_order = sale && sale->order.state->total() == unknown.record.amount;
     if (unknown.has_order) {
+      unknown.is_order_open = sale->order.state->status == Order::Status::created;
       unknown.record.origin->books.payee = sale->seller;  // release 0.3.0 did not name the payee
       co_return unknown;
     }
@@ -115,7 +129,7 @@ Task<UnknownPayment> identify_payment(Invocation call, UnknownPayment unknown) {
 }
 
 Task<PaymentDifference> recover_payment(Invocation call, ReconciliationScope scope,
-                                        UnknownPayment lost) {
+                                        UnknownPayment lost, bool may_refund) {
   const GatewayRecord& record = lost.record;
   PaymentDifference outcome;
   outcome.kind = "unknown_payment";
@@ -126,7 +140,7 @@ Task<PaymentDifference> recover_payment(Invocation call, ReconciliationScope sco
   if (lost.has_order) outcome.order = record.origin.value().order;
 
   if (record.is_paid && lost.has_order) {
-    const auto order = co_await recovery::adopt(call, scope.mode, record);
+    const auto order = co_await recovery::adopt(call, scope.mode, record, may_refund);
     if (!order) co_return tl::unexpected{order.error()};
     const Order::Payment* sale = order->state->captured_payment();
     outcome.detail += sale && sale->id == outcome.payment
@@ -145,7 +159,7 @@ Task<PaymentDifference> recover_payment(Invocation call, ReconciliationScope sco
     outcome.detail += ", and it could not be undone: " + *refusal;
   else if (!record.is_paid)
     outcome.detail += "; its intent is cancelled";
-  else if (lost.has_buyer)
+  else if (lost.has_buyer || !record.origin.value().address.empty())
     outcome.detail += " and its order; it is refunded";
   else
     outcome.detail += " and its order; it is refunded, but its buyer is unknown and was not told";

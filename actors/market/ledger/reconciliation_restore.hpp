@@ -35,8 +35,9 @@ Task<UnknownPayment> identify_payment(Invocation call, UnknownPayment unknown);
 Task<bool> has_account(Invocation call, UserId user);
 
 // Adopts the payment, or tells its buyer and refunds it, or cancels its intent. The answer says
-// which, and is not `repaired` if that was refused. It can be repeated.
+// which, and is not `repaired` if that was refused. It can be repeated. Without
+// `may_refund`, the adoption fails if the order can no longer use the payment.
 Task<PaymentDifference> recover_payment(Invocation call, ReconciliationScope scope,
-                                        UnknownPayment lost);
+                                        UnknownPayment lost, bool may_refund);
 
 }  // namespace usher

@@ -261,11 +261,12 @@ class Run {
     const Order::Payment* payment = order->state->find_payment(where.payment);
     const GatewayRecord* transfer = payment ? ledger.transfer_of(payment->detail) : nullptr;
     if (!transfer || !payment->books || !transfer->anomaly.empty() ||
-        transfer->destination != payment->terms.destination ||
-        transfer->amount <= reversed_of(*payment) || transfer->amount > order->state->total())
+        transfer->destination != payment->terms.destination)
       return true;
+    const Money reversed = transfer->reversed_of(order->state->total());
+    if (reversed <= reversed_of(*payment) || reversed > order->state->total()) return true;
     const Order::Observe reversal{where.payment, GatewayEndpoint::reverse_transfer,
-                                  ReversalReport{transfer->amount}};
+                                  ReversalReport{reversed}};
     const auto observe = [&](auto done) {
       market_.orders.ask(where.order, reversal, call().ask_options(), done);
     };
@@ -285,6 +286,13 @@ class Run {
       if (!report) return tl::unexpected{report.error()};
       if (report->is_known) known.insert(each.first);
       append(status_.differences, report->differences);
+    }
+    for (const GatewayPayout& lost : ledger_->lost_transfers()) {
+      const auto found = await<Answered<PaymentDifferences>>("record a debt", [&](auto done) {
+        record_lost_transfer(call(), ledger_->scope(), lost)(done);
+      });
+      if (!found) return tl::unexpected{found.error()};
+      append(status_.differences, *found);
     }
     for (const Treasury::DayCosts& costs : ledger_->costs_by_day(known)) {
       if (std::count(posted_costs_.begin(), posted_costs_.end(), costs) > 0) continue;
@@ -309,20 +317,24 @@ class Run {
                             plan.sold_elsewhere +
                             " afterwards. Nothing was recovered. If that copy is stopped for good, "
                             "refund its later charges at the gateway and reconcile again"};
-    may_recover_ = run_.is_by_operator;
-    if (plan.lost.empty()) return {};
-    if (!may_recover_) {
-      is_caught_up_ = false;
-      return {};
-    }
+    may_recover_ = run_.starter != RunStarter::schedule;
+    // The gateway's records look the same if this is a trial copy of a shop that is still running.
+    const bool may_undo = run_.starter == RunStarter::operator_of_only_copy ||
+                          run_.gateway.mode() != PaymentMode::live;
     for (const UnknownPayment& lost : plan.lost) {
+      const bool completes_order = lost.record.is_paid && lost.is_order_open;
+      if (!may_recover_ || !(may_undo || completes_order)) {
+        is_caught_up_ = false;
+        if (may_recover_) ++status_.awaiting_confirmation;
+        continue;
+      }
       const auto outcome = await<Answered<PaymentDifference>>(
           "recover a lost payment",
-          [&](auto done) { recover_payment(call(), ledger_->scope(), lost)(done); });
+          [&](auto done) { recover_payment(call(), ledger_->scope(), lost, may_undo)(done); });
       if (!outcome) return tl::unexpected{outcome.error()};
       recovered_.push_back(*outcome);
     }
-    return read_both_sides();
+    return recovered_.empty() ? Step<void>{} : read_both_sides();
   }
 
   // A scheduled run ends the restore only if it found that nothing was lost.
@@ -330,7 +342,7 @@ class Run {
     const auto& found = status_.differences;
     const bool has_news = std::any_of(found.begin(), found.end(),
                                       [](const PaymentDifference& each) { return each.repaired; });
-    if (!is_caught_up_ || (has_news && !run_.is_by_operator)) return {};
+    if (!is_caught_up_ || (has_news && !may_recover_)) return {};
     return tell_treasury(Treasury::FinishRestore{}).map([this] {
       status_.restore_pending = false;
     });

@@ -19,8 +19,7 @@ struct ReconciliationRun {
   PaymentGateway& gateway;
   Currency currency = usd;
   DurationMs window_ms = 0;  // how far back it looks, from now or from a restored backup
-  // Only the operator's run adopts or refunds the payments that a restore has lost.
-  bool is_by_operator = false;
+  RunStarter starter = RunStarter::schedule;
   const std::atomic<bool>& stopping;
   std::function<void(const ReconciliationStatus&)> on_progress;
 };

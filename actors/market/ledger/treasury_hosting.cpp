@@ -11,9 +11,13 @@ void Hosted<Treasury>::attach(const AttachContext& context, const TreasuryId&,
   MailBatch mail{context, out};
   for (const Treasury::Event& event : events) {
     const auto* lost = std::get_if<Treasury::PaymentLost>(&event);
-    if (!lost || lost->payment.buyer.text.empty()) continue;
+    if (!lost || (lost->payment.buyer.text.empty() && !lost->payment.address)) continue;
     const Treasury::LostPayment& payment = lost->payment;
-    mail.add({MailKind::payment_returned, payment.buyer, {}, payment.title, payment.amount});
+    mail.add({.kind = MailKind::payment_returned,
+              .to = payment.buyer,
+              .title = payment.title,
+              .amount = payment.amount,
+              .address = payment.address});
   }
 }
 

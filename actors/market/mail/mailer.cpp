@@ -39,6 +39,15 @@ bool is_failed_attempt(const Mail::Command& result) {
   return deferred != nullptr && deferred->error != Mail::over_limit;
 }
 
+// A recipient without an account is treated like an unconfirmed one.
+Task<AccountRow> recipient_of(Invocation call, MailRequest request) {
+  if (!request.address)
+    co_return co_await task_of(call.market.accounts, &AccountService::account_of, request.to);
+  AccountRow recipient{};
+  recipient.id.text = recipient.state.email = *request.address;
+  co_return recipient;
+}
+
 TimeMs mailer_steady_ms() {
   return std::chrono::steady_clock::now().time_since_epoch() / std::chrono::milliseconds{1};
 }
@@ -185,8 +194,7 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   if (now - mail.state.queued_at >= Mail::lifetime_ms ||
       (request.until != 0 && now >= request.until))
     co_return failed(MailOutcome::expired, mail.state.error);
-  const auto account =
-      co_await on_loop(task_of(call_.market.accounts, &AccountService::account_of, request.to));
+  const auto account = co_await on_loop(recipient_of(call_, request));
   if (!account && !is(account.error(), Rejection::not_found))
     co_return tl::unexpected{account.error()};
   if (!account || account->state.closed) co_return finished(MailOutcome::obsolete);

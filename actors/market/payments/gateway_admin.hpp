@@ -30,6 +30,7 @@ struct NewSeller {
 struct PaymentOrigin {
   std::optional<OrderId> order = {};
   UserId buyer = {};
+  std::string address = {};  // from the card's billing details; empty if they have none
   std::string title = {};
   std::string intent = {};  // of a charge
   std::string destination = {};
@@ -44,10 +45,19 @@ struct GatewayPayout {
   Transfer transfer;
 };
 
-// The transfer of a charge that the gateway converted, in the smallest unit of the other currency.
-struct ConvertedTransfer {
+// A transfer in the smallest unit of its own currency, which need not be the shop's.
+struct TransferUnits {
   std::int64_t amount = 0;
   std::int64_t reversed = 0;
+
+  // `whole` is what the transfer stands for in the shop's currency. The first rounds down and the
+  // second up, so reversing units_for(part) always reverses at least that part.
+  [[nodiscard]] Money reversed_of(Money whole) const {
+    return {share_of(whole.minor, reversed, amount)};
+  }
+  [[nodiscard]] std::int64_t units_for(Money part, Money whole) const {
+    return amount - share_of(amount, whole.minor - part.minor, whole.minor);
+  }
 };
 
 // One object in the gateway's account, which need not be ours.
@@ -74,7 +84,12 @@ struct GatewayRecord {
   bool is_unused = false;                    // an intent that was never confirmed
   bool returns_lost_payment = false;         // a refund by undo_lost_payment
   std::optional<GatewayPayout> payout = {};
-  std::optional<ConvertedTransfer> converted = {};  // then `amount` is zero
+  std::optional<TransferUnits> converted = {};  // the transfer of a charge; then `amount` is zero
+
+  // Of the transfer of a charge of that size.
+  [[nodiscard]] Money reversed_of(Money charged) const {
+    return converted ? converted->reversed_of(charged) : amount;
+  }
 };
 
 struct GatewayPage {
@@ -91,11 +106,11 @@ struct BalanceChange {
   std::string charge = {};  // if the source names one
   // Before the gateway's fee; negative if it left. Empty if the shop's currency cannot express it.
   std::optional<Money> amount = {};
-  bool is_pending = false;  // a refund that is not sent yet
-  std::optional<GatewayPayout> payout = {};
-  std::string currency = {};  // of the balance
-  std::int64_t cost = 0;      // the gateway's fee, in the smallest unit of that currency
-  double rate = 0;            // so many of these units make one of the shop's; 0: it does not say
+  bool is_pending = false;                     // a refund that is not sent yet
+  std::optional<GatewayRecord> transfer = {};  // the source as it is now, if it is a transfer
+  std::string currency = {};                   // of the balance
+  std::int64_t cost = 0;  // the gateway's fee, in the smallest unit of that currency
+  double rate = 0;        // so many of these units make one of the shop's; 0: it does not say
 };
 
 struct BalancePage {

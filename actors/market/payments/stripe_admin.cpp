@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <atomic>
+#include <cmath>
 
 #include "actors/market/payments/stripe_amounts.hpp"
 #include "actors/market/payments/stripe_balance.hpp"
 #include "actors/market/payments/stripe_exchange.hpp"
+#include "actors/market/payments/stripe_metadata.hpp"
 #include "actors/market/payments/stripe_objects.hpp"
 #include "base/hex.hpp"
 #include "base/log/log.hpp"
@@ -53,6 +55,10 @@ Form page_query(TimeMs since, const std::string& after) {
 }
 
 std::string transfer_group(const UserId& payee) { return "usher-payee-" + payee.text; }
+
+bool is_short_of_funds(const Exchange& reply) {
+  return reply.is_refusal() && reply.error.code == "balance_insufficient";
+}
 
 class StripeAdmin final : public GatewayAdmin {
  public:
@@ -111,17 +117,26 @@ class StripeAdmin final : public GatewayAdmin {
 
   AdminResult<Transfer> create_transfer(const UserId& payee, const std::string& account,
                                         const PayoutStep& step) override {
-    const Form form{{"amount", amount_text(step.amount)},
-                    {"currency", std::string{client_.currency().code}},
-                    {"destination", account},
-                    {"transfer_group", transfer_group(payee)},
-                    {"metadata[payout]", step.id.hex()},
-                    {"metadata[payee]", payee.text}};
-    const Exchange reply{client_.post("/v1/transfers", "usher-transfer-" + step.id.hex(), form)};
+    const auto post = [&](Form form, const char* key_suffix) {
+      form.insert(form.end(), {{"destination", account},
+                               {"transfer_group", transfer_group(payee)},
+                               {"metadata[payout]", step.id.hex()},
+                               {"metadata[payee]", payee.text}});
+      const auto key = "usher-transfer-" + step.id.hex() + key_suffix;
+      return Exchange{client_.post("/v1/transfers", key, form)};
+    };
+    Exchange reply = post(
+        {{"amount", amount_text(step.amount)}, {"currency", std::string{client_.currency().code}}},
+        "");
+    if (is_short_of_funds(reply)) {
+      const auto converted = in_settlement_currency(step);
+      if (!converted) return AdminError{converted.error()};
+      if (!converted->empty()) reply = post(*converted, "-converted");
+    }
     if (!reply.succeeded()) {
       AdminFailure failure = payout_failure(reply, step).value();
-      if (reply.is_refusal() && reply.error.code == "balance_insufficient")
-        failure.why = why_balance_is_short();
+      if (is_short_of_funds(reply))
+        failure.why = "The shop's available balance at Stripe is too low for the transfer.";
       return AdminError{std::move(failure)};
     }
     const auto made = payout_in(reply.body);
@@ -138,21 +153,26 @@ class StripeAdmin final : public GatewayAdmin {
     const auto path = "/v1/transfers/" + percent_encoded(before.reference);
     const Exchange read{client_.get(path)};
     if (!read.succeeded()) return failure_of(read, /*may_reject=*/false);
-    const auto current = payout_in(read.body);
-    if (!current) return AdminError{current.error()};
-    Transfer transfer = current->transfer;
-    if (transfer.reference != before.reference || transfer.amount != before.amount)
-      return anomaly("the transfer " + transfer.reference + " is not the one requested");
-    if (transfer.reversed.minor >= before.reversed.minor + step.amount.minor) return transfer;
-
-    const Form form{{"amount", amount_text(step.amount)}, {"metadata[payout]", step.id.hex()}};
-    const Exchange reply{
-        client_.post(path + "/reversals", "usher-payout-reversal-" + step.id.hex(), form)};
-    if (!reply.succeeded()) return payout_failure(reply, step);
-    const auto added = parse_amount(reply.body, "transfer_reversal", "amount", client_.currency());
-    if (!added || *added != step.amount || id_at(reply.body, "transfer") != transfer.reference)
-      return anomaly("the reversal of " + transfer.reference + " is not the one requested");
-    transfer.reversed.minor += added->minor;
+    auto units = parse_units(read.body);
+    if (!units || !is_transfer(read.body, before))
+      return anomaly("the gateway's reply is not the transfer " + before.reference);
+    const Money whole = before.lost_charge.value_or(before.amount);
+    const Money wanted{std::min(before.amount.minor, before.reversed.minor + step.amount.minor)};
+    if (const std::int64_t missing = units->units_for(wanted, whole) - units->reversed;
+        missing > 0) {
+      const Form form{{"amount", std::to_string(missing)}, {"metadata[payout]", step.id.hex()}};
+      const Exchange reply{
+          client_.post(path + "/reversals", "usher-payout-reversal-" + step.id.hex(), form)};
+      if (!reply.succeeded()) return payout_failure(reply, step);
+      if (text_at(reply.body, "object") != "transfer_reversal" ||
+          text_at(reply.body, "currency") != text_at(read.body, "currency") ||
+          integer_at(reply.body, "amount") != missing ||
+          id_at(reply.body, "transfer") != before.reference)
+        return anomaly("the reversal of " + before.reference + " is not the one requested");
+      units->reversed += missing;
+    }
+    Transfer transfer = before;
+    transfer.reversed = std::min(before.amount, units->reversed_of(whole));
     return transfer;
   }
 
@@ -260,18 +280,36 @@ class StripeAdmin final : public GatewayAdmin {
     return AdminError{std::move(failure)};
   }
 
-  // An account that converts the shop's currency never has a balance in it.
-  std::string why_balance_is_short() {
-    const std::string code{client_.currency().code};
-    const Exchange reply{client_.get("/v1/balance")};
-    const Json& balances = at_path(reply.body, {"available"});
-    if (!balances.is_array() || balances.empty() ||
-        std::any_of(balances.begin(), balances.end(),
-                    [&](const Json& balance) { return text_at(balance, "currency") == code; }))
-      return "The shop's available balance at Stripe is too low for the transfer.";
-    return "The shop's Stripe account settles in " + shown(text_at(balances.front(), "currency")) +
-           ", so it has no " + code + " to transfer. The operator must add " + code +
-           " as a settlement currency and fund it.";
+  // An account that converts the shop's currency never has a balance in it. This gives the amount
+  // and currency of a transfer at the rate of the last charge, or nothing if that was not
+  // converted. Later charges do not count, so that a repeat has the same parameters.
+  AdminResult<Form> in_settlement_currency(const PayoutStep& step) {
+    const Exchange reply{client_.get("/v1/balance_transactions",
+                                     {{"type", "charge"},
+                                      {"created[lte]", std::to_string(step.id.made_at() / 1'000)},
+                                      {"limit", "100"},
+                                      {"expand[0]", "data.source"}})};
+    if (reply.status() == 403) return Form{};
+    if (const auto listed = cursor_in(reply, {}); !listed) return AdminError{listed.error()};
+    for (const Json& object : reply.body.at("data")) {
+      const auto charge = parse_balance_change(object, client_.currency());
+      if (!charge) return anomaly(charge.error().why);
+      if (charge->account != LedgerAccount::charges || charge->rate == 0) continue;
+      if (charge->currency == client_.currency().code) break;
+      const auto units = std::llround(static_cast<double>(step.amount.minor) * charge->rate);
+      Form form{{"amount", std::to_string(std::max(units, 1LL))}, {"currency", charge->currency}};
+      add_converted_payout(form, step.amount, client_.currency());
+      return form;
+    }
+    return Form{};
+  }
+
+  bool is_transfer(const Json& object, const Transfer& known) const {
+    if (id_at(object, "id") != known.reference) return false;
+    if (known.lost_charge) return true;
+    const auto payout = parse_payout(object, client_.currency());
+    return payout && payout->transfer.amount == known.amount &&
+           payout->transfer.mode == client_.mode();
   }
 
   Exchange post_account(const Json& account) {

@@ -20,7 +20,7 @@ void attribute_change(BalanceChange& change, const Json& source, const Currency&
   } else if (type == "transfer") {
     change.account = LedgerAccount::transfers;
     change.charge = id_at(source, "source_transaction");
-    if (auto payout = parse_payout(source, currency)) change.payout = *std::move(payout);
+    change.transfer = parse_record(GatewayRecord::Kind::transfer, source, currency);
   } else if (type == "application_fee") {
     // A destination charge transfers the whole amount, and then collects the fee.
     change.account = LedgerAccount::transfers;

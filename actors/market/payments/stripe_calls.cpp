@@ -183,7 +183,7 @@ class PaymentCalls {
   }
 
   // The transfer is in the account's settlement currency, so the same proportion is reversed.
-  GatewayReply reverse_converted(const std::string& path, const ConvertedTransfer& transfer,
+  GatewayReply reverse_converted(const std::string& path, const TransferUnits& transfer,
                                  const Json& charge) {
     const auto total = parse_amount(charge, "charge", "amount", client_.currency());
     if (!total) return total.error();

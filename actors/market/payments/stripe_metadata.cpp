@@ -47,6 +47,8 @@ PaymentOrigin read_origin(const Json& object, const Currency& currency) {
   PaymentOrigin origin;
   origin.order = OrderId::parse(metadata_at(object, "order"));
   origin.buyer = metadata_user(object, "buyer");
+  origin.address = id_at(at_path(object, {"billing_details"}), "email");
+  if (origin.address.empty()) origin.address = id_at(object, "receipt_email");
   origin.title = words(metadata_at(object, "ticket"), "your tickets");
   origin.intent = id_at(object, "payment_intent");
   origin.books.payee = metadata_user(object, "payee");
@@ -57,6 +59,17 @@ PaymentOrigin read_origin(const Json& object, const Currency& currency) {
     origin.fee.minor = metadata_number(metadata_at(object, "fee_minor")).value_or(0);
   }
   return origin;
+}
+
+void add_converted_payout(Form& form, Money amount, const Currency& currency) {
+  form.emplace_back("metadata[converted_from]", std::string{currency.code});
+  form.emplace_back("metadata[amount_minor]", std::to_string(amount.minor));
+}
+
+std::optional<Money> read_converted_payout(const Json& transfer, const Currency& currency) {
+  const auto minor = metadata_number(metadata_at(transfer, "amount_minor")).value_or(0);
+  if (minor == 0 || metadata_at(transfer, "converted_from") != currency.code) return std::nullopt;
+  return Money{minor};
 }
 
 // The positions of all tickets of the largest order take 289 bytes.

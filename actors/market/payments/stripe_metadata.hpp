@@ -22,4 +22,9 @@ void add_purpose(Form& form, const RefundPurpose& purpose);
 // nullopt if the refund has none, or a malformed one.
 [[nodiscard]] std::optional<RefundPurpose> read_purpose(const Json& refund);
 
+// A payout in the account's settlement currency names its amount in the shop's.
+void add_converted_payout(Form& form, Money amount, const Currency& currency);
+[[nodiscard]] std::optional<Money> read_converted_payout(const Json& transfer,
+                                                         const Currency& currency);
+
 }  // namespace usher::stripe

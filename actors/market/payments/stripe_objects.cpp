@@ -74,6 +74,7 @@ Parsed<Money> fill_record(GatewayRecord& record, const Json& object, const Curre
   record.charge = id_at(object, "source_transaction");
   record.destination = id_at(object, "destination");
   if (auto payout = parse_payout(object, currency)) record.payout = *std::move(payout);
+  if (record.payout) return record.payout->transfer.reversed;
   record.converted = parse_converted(object, currency);
   if (record.converted) return Money{};
   return parse_amount(object, "transfer", "amount_reversed", currency);
@@ -169,10 +170,12 @@ Parsed<Dispute> parse_dispute(const Json& object, const Currency& currency) {
 }
 
 Parsed<GatewayPayout> parse_payout(const Json& object, const Currency& currency) {
-  const auto amount = parse_amount(object, "transfer", "amount", currency);
+  const auto units = parse_units(object);
+  if (!units) return anomaly_in(object, "is not a valid transfer");
+  const auto converted_from = read_converted_payout(object, currency);
+  const auto amount = converted_from ? Parsed<Money>{*converted_from}
+                                     : parse_amount(object, "transfer", "amount", currency);
   if (!amount) return tl::unexpected{amount.error()};
-  const auto reversed = parse_amount(object, "transfer", "amount_reversed", currency);
-  if (!reversed || *reversed > *amount) return anomaly_in(object, "has no valid amount_reversed");
   const auto step = PayoutId::parse(metadata_at(object, "payout"));
   const UserId payee{id_at(at_path(object, {"metadata"}), "payee")};
   if (!step || payee.text.empty()) return anomaly_in(object, "names no payout and payee");
@@ -181,19 +184,24 @@ Parsed<GatewayPayout> parse_payout(const Json& object, const Currency& currency)
   if (!at || account.empty() || !at_path(object, {"livemode"}).is_boolean())
     return anomaly_in(object, "lacks its time, destination or mode");
   const auto mode = is_true(object, "livemode") ? PaymentMode::live : PaymentMode::test;
-  return GatewayPayout{payee, account, {id_at(object, "id"), *step, mode, *amount, *reversed, *at}};
+  const Money reversed = units->reversed_of(*amount);
+  return GatewayPayout{payee, account, {id_at(object, "id"), *step, mode, *amount, reversed, *at}};
 }
 
-std::optional<ConvertedTransfer> parse_converted(const Json& object, const Currency& currency) {
-  const auto code = id_at(object, "currency");
-  if (text_at(object, "object") != "transfer" || id_at(object, "id").empty() || code.empty() ||
-      code == currency.code || id_at(object, "source_transaction").empty())
-    return std::nullopt;
+std::optional<TransferUnits> parse_units(const Json& object) {
   const auto amount = integer_at(object, "amount");
   const auto reversed = integer_at(object, "amount_reversed");
-  if (!amount || !reversed || *amount <= 0 || *reversed < 0 || *reversed > *amount)
+  if (text_at(object, "object") != "transfer" || id_at(object, "id").empty() ||
+      id_at(object, "currency").empty() || !amount || !reversed || *amount <= 0 || *reversed < 0 ||
+      *reversed > *amount)
     return std::nullopt;
-  return ConvertedTransfer{*amount, *reversed};
+  return TransferUnits{*amount, *reversed};
+}
+
+std::optional<TransferUnits> parse_converted(const Json& object, const Currency& currency) {
+  if (text_at(object, "currency") == currency.code || id_at(object, "source_transaction").empty())
+    return std::nullopt;
+  return parse_units(object);
 }
 
 GatewayRecord parse_record(GatewayRecord::Kind kind, const Json& object, const Currency& currency) {

@@ -18,9 +18,11 @@ using Parsed = tl::expected<T, Anomaly>;
 [[nodiscard]] Parsed<Dispute> parse_dispute(const Json& object, const Currency& currency);
 // A transfer that Usher made to a payee.
 [[nodiscard]] Parsed<GatewayPayout> parse_payout(const Json& object, const Currency& currency);
+// nullopt unless it is a valid transfer.
+[[nodiscard]] std::optional<TransferUnits> parse_units(const Json& object);
 // nullopt unless it is a valid transfer of a charge, in another currency than the shop's.
-[[nodiscard]] std::optional<ConvertedTransfer> parse_converted(const Json& object,
-                                                               const Currency& currency);
+[[nodiscard]] std::optional<TransferUnits> parse_converted(const Json& object,
+                                                           const Currency& currency);
 [[nodiscard]] GatewayRecord parse_record(GatewayRecord::Kind kind, const Json& object,
                                          const Currency& currency);
 

@@ -35,7 +35,8 @@ std::string reconciliation_json(const ReconciliationStatus& status) {
     json.key("differences").array(status.differences, write_difference);
     if (status.state == ReconciliationStatus::State::done)
       json.field("comparedBalances", status.compared_balances)
-          .field("restorePending", status.restore_pending);
+          .field("restorePending", status.restore_pending)
+          .field("awaitingConfirmation", status.awaiting_confirmation);
     if (!status.error.empty()) json.field("error", status.error);
     json.end_object();
   });
@@ -47,7 +48,9 @@ asio::awaitable<Response> serve_reconciliation(Context& context, const Request& 
   Reconciler* reconciler = context.services.reconciler;
   if (!reconciler) co_return not_found();
   const bool starts = request.method == "POST";
-  if (starts) reconciler->start(/*by_operator=*/true);
+  const bool is_only_copy = request.query_param("originalStopped") == "true";
+  if (starts)
+    reconciler->start(is_only_copy ? RunStarter::operator_of_only_copy : RunStarter::shop_operator);
   co_return private_json(starts ? 202 : 200, reconciliation_json(reconciler->status()));
 }
 

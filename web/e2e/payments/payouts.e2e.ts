@@ -88,13 +88,16 @@ test('with another settlement currency, direct payouts are reversed in proportio
   expect(await booksOf(shop)).toMatchObject({ commission: 8.75, gatewayCosts: 28.2 });
 });
 
-test('with another settlement currency, reconciliation and the refusal of a held payout name the cause', async () => {
+test('with another settlement currency, held payouts are converted, and reversed in proportion', async () => {
   const shop = await openShop({ settings: payoutSettings('held'), stripe: in_euros });
-  const { first, seller, buy, payOutSeller } = await Parties.gather(shop);
-  await buy(first);
-  expect((await shop.reconcile()).output).toMatch(/^settlement_currency .* converts held payments to eur[^]*: 1 difference/);
-  await payOutSeller();
-  expect(await balanceOf(seller)).toMatchObject({ live: { due: 95, paid: 0 }, refusal: { reason: expect.stringContaining('settles in eur') as string } });
+  const { first, seller, buy, release, runPayouts } = await Parties.gather(shop);
+  const { refund } = await buy(first);
+  await release();
+  await runPayouts();
+  expect([seller.account.balance, (await balanceOf(seller)).live]).toMatchObject([7600, { due: 0, paid: 95 }]);
+  expect((await refund(seller.caller, { amount: 20 })).body.status).toBe('succeeded');
+  expect([seller.account.balance, (await balanceOf(seller)).live]).toMatchObject([6080, { due: 0, paid: 76, debt: 0 }]);
+  await expectReconciled(shop);
 });
 
 test('reconciliation finds a cent that moved differently, records a reversal by hand, and ignores other money', async () => {

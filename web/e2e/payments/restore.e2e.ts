@@ -1,6 +1,6 @@
 // A restored backup lacks what happened at Stripe after it was taken. Reconciliation catches up.
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { CurrentUser, Ledger } from '../../src/lib/schema';
+import type { CurrentUser, Ledger, SellerBalance } from '../../src/lib/schema';
 import { find, type Intent } from '../stripe/objects';
 import { Inbox } from '../support/mail';
 import { expectBooksAgree, Parties, payoutSettings } from './parties';
@@ -8,6 +8,7 @@ import { onboardedSeller, openShop, Purchase } from './scene';
 import type { Settings, Shop } from './shop';
 
 const isWaiting = async ({ operator }: Shop) => (await operator.ok<Ledger>('GET', '/api/admin/ledger')).restoredAt !== undefined;
+const recover = (shop: Shop) => shop.reconcile('--original-stopped');
 const writes = ({ stripe }: Shop) => stripe.calls.filter(({ endpoint }) => endpoint.startsWith('POST')).length;
 
 /** A paid intent with Usher's metadata that this shop never made. */
@@ -18,11 +19,15 @@ function paymentElsewhere({ stripe: { ledger } }: Shop, digit: string, shift_s: 
   return intent;
 }
 
+async function openInbox() {
+  const inbox = await Inbox.start();
+  onTestFinished(() => inbox.stop());
+  return { inbox, mail: Object.fromEntries(inbox.args().flatMap((argument) => (argument === '--set' ? [] : [argument.split('=')]))) as Settings };
+}
+
 describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
   test('later payments are adopted or refunded, later refunds reach their tickets, and no payout is repeated', async () => {
-    const inbox = await Inbox.start();
-    onTestFinished(() => inbox.stop());
-    const mail = Object.fromEntries(inbox.args().flatMap((argument) => (argument === '--set' ? [] : [argument.split('=')]))) as Settings;
+    const { inbox, mail } = await openInbox();
     const shop = await openShop({ settings: { ...payoutSettings(mode), ...mail } });
     const { ledger, webhooks } = shop.stripe;
     const { first, second, seller, order, pay, buy, places, release, afterPayouts, balances } = await Parties.gather(shop);
@@ -43,7 +48,7 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
     await pay(second, paidTwice);
     expect((await pair.refund(seller.caller)).code).toBe('awaits_reconciliation');
     if (mode === 'held') expect((await shop.operator.call('POST', '/api/admin/payouts')).code).toBe('awaits_reconciliation');
-    const { output } = await shop.reconcile();
+    const { output } = await recover(shop);
     expect(output.split('\n').filter((line) => line.includes('gateway=') && !line.endsWith('(repaired)'))).toEqual([]);
     expect(await isWaiting(shop), output).toBe(false);
 
@@ -77,7 +82,7 @@ test('a scheduled run ends a restore only if nothing was lost, and never moves m
   const before = writes(shop);
   await hasRun();
   expect([await isWaiting(shop), writes(shop)]).toEqual([true, before]);
-  await shop.reconcile();
+  await recover(shop);
   expect([await isWaiting(shop), lost.kept(), challenged.intent.status]).toEqual([false, 0, 'canceled']);
 });
 
@@ -92,24 +97,45 @@ test('the payments of another shop, or of a copy that is still selling, are not 
 
   const byCopy = paymentElsewhere(shop, '4', 60, { buyer: lost.intent.metadata.buyer });
   const before = writes(shop);
-  expect((await shop.reconcile()).progress).toContain('another copy');
+  expect((await recover(shop)).progress).toContain('another copy');
   expect([await isWaiting(shop), writes(shop)]).toEqual([true, before]);
 
   ledger.createRefund({ payment_intent: byCopy.id });
-  await shop.reconcile();
+  await recover(shop);
   expect([await isWaiting(shop), lost.kept(), ledger.kept('1'.repeat(24)), ledger.kept('2'.repeat(24))]).toEqual([false, 0, 2000, 2000]);
 });
 
-test('a lost payment is refunded although its seller has withdrawn it, and the transfer stays listed', async () => {
+test('a lost payment is refunded although its seller has withdrawn it, and becomes the seller’s debt', async () => {
   const shop = await openShop({ settings: payoutSettings('direct') });
   const { seller, account } = await onboardedSeller(shop);
+  const debt = async () => (await seller.ok<SellerBalance>('GET', '/api/seller/balance')).live.debt;
   const restore = await shop.backUp();
   const lost = await Purchase.paid(shop, { seller });
   shop.stripe.ledger.payOut(account);
   await restore();
-  expect((await shop.reconcile()).output).toContain('its buyer is unknown');
-  expect([await isWaiting(shop), lost.kept()]).toEqual([false, 0]);
-  expect((await shop.reconcile()).output).toMatch(/^transfer_mismatch .* is not fully reversed\n.*: 1 difference/);
+  expect((await recover(shop)).output).toContain('its buyer is unknown');
+  expect([await isWaiting(shop), lost.kept(), await debt()]).toEqual([false, 0, 19]);
+  await expectBooksAgree(shop);
+  shop.stripe.ledger.topUp(account, 1900);
+  await shop.operator.ok('POST', '/api/admin/payouts');
+  expect([account.balance, await debt()]).toEqual([0, 0]);
+  await expectBooksAgree(shop);
+});
+
+test('real money is refunded only once the original shop is said to be stopped, and a lost buyer is told', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: mail });
+  const adopted = await Purchase.ordered(shop);
+  const restore = await shop.backUp();
+  await adopted.pay();
+  const lost = await Purchase.paid(shop, { card: shop.stripe.ledger.createPaymentMethod('tok_visa', 'lost@example.com').id });
+  await restore();
+  const before = writes(shop);
+  expect((await shop.reconcile()).output).toMatch(/it now pays for its order[^]*lost 1 payment [^]*--original-stopped/);
+  expect([await isWaiting(shop), writes(shop)]).toEqual([true, before]);
+  await recover(shop);
+  expect([await isWaiting(shop), adopted.kept(), lost.kept()]).toEqual([false, 2000, 0]);
+  expect((await inbox.take('lost@example.com', /Payment returned: Concert/)).text).toContain('20');
 });
 
 test('a payout to an account that the restore has lost is recorded, and taken back with its lost sale', async () => {
@@ -122,7 +148,7 @@ test('a payout to an account that the restore has lost is recorded, and taken ba
   await shop.operator.ok('POST', `/api/admin/orders/${lost.id}/instructions`, { instruction: 'release', reason: 'Delivered' });
   await shop.operator.ok('POST', '/api/admin/payouts');
   await restore();
-  await shop.reconcile();
+  await recover(shop);
   expect([lost.kept(), account.balance]).toEqual([0, 1900]);
   await shop.operator.ok('POST', '/api/admin/payouts');
   expect(account.balance).toBe(0);

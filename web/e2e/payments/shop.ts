@@ -139,10 +139,10 @@ export class Shop {
     };
   }
 
-  reconcile(): Promise<{ exitCode: number; output: string; progress: string }> {
+  reconcile(...flags: string[]): Promise<{ exitCode: number; output: string; progress: string }> {
     const env = { ...process.env, USHER_OPERATOR_TOKEN: operator_token };
     return new Promise((done) => {
-      execFile(shopBinary(), ['payments', 'reconcile', '--node', this.node().url], { env }, (error, output, progress) =>
+      execFile(shopBinary(), ['payments', 'reconcile', '--node', this.node().url, ...flags], { env }, (error, output, progress) =>
         done({ exitCode: error ? Number(error.code ?? NaN) : 0, output, progress }),
       );
     });

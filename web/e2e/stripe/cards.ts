@@ -2,6 +2,7 @@
 import { type CardError, invalidParameter } from './objects';
 
 export interface Card {
+  email?: string; // from the billing details of its payment method
   challenge?: true;
   processing?: true;
   decline?: CardError;

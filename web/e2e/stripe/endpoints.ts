@@ -19,12 +19,13 @@ interface Listed {
   charge?: string;
   payment_intent?: string | null;
   transfer_group?: string | null;
+  type?: string;
 }
 
-type ListParams = Stripe.RefundListParams & Pick<Stripe.TransferListParams, 'transfer_group'>;
+type ListParams = Stripe.RefundListParams & Pick<Stripe.TransferListParams, 'transfer_group'> & Pick<Stripe.BalanceTransactionListParams, 'type'>;
 
 /** One page, newest first. */
-function list(objects: Map<string, Listed>, { limit = page_default, starting_after, created, charge, payment_intent, transfer_group }: ListParams): object {
+function list(objects: Map<string, Listed>, { limit = page_default, starting_after, created, charge, payment_intent, transfer_group, type }: ListParams): object {
   if (!(limit >= 1 && limit <= page_max)) throw invalidParameter('limit', 'parameter_invalid_integer', `The limit must be from 1 to ${page_max}.`);
   const range: Stripe.RangeQueryParam = typeof created === 'number' ? { gte: created, lte: created } : (created ?? {});
   const { gt = -1, gte = 0, lt = Infinity, lte = Infinity } = range;
@@ -33,7 +34,7 @@ function list(objects: Map<string, Listed>, { limit = page_default, starting_aft
     .slice(starting_after ? all.indexOf(find(objects, starting_after)) + 1 : 0)
     .filter((row) => row.created > gt && row.created >= gte && row.created < lt && row.created <= lte)
     .filter((row) => (!charge || row.charge === charge) && (!payment_intent || row.payment_intent === payment_intent))
-    .filter((row) => !transfer_group || row.transfer_group === transfer_group);
+    .filter((row) => (!transfer_group || row.transfer_group === transfer_group) && (!type || row.type === type));
   return { object: 'list', data: rows.slice(0, limit), has_more: rows.length > limit };
 }
 
@@ -91,7 +92,6 @@ export const endpoints = {
   'POST /v1/transfers/:id/reversals': endpoint<Stripe.TransferCreateReversalParams>('TransferCreateReversalParams', (ledger, params, id) =>
     ledger.reverse(find(ledger.transfers, id), params),
   ),
-  'GET /v1/balance': endpoint('BalanceRetrieveParams', ({ balance }) => ({ object: 'balance', available: [{ amount: balance.available, currency: balance.currency }], pending: [] })),
   'GET /v1/balance_transactions': endpoint<Stripe.BalanceTransactionListParams>('BalanceTransactionListParams', (ledger, params) => list(ledger.balance.transactions, params)),
   'POST /v1/accounts/:id/login_links': endpoint('AccountCreateLoginLinkParams', (ledger, _, id) => ledger.createLoginLink(find(ledger.accounts, id))),
   'POST /v2/core/accounts': endpoint('V2.Core.AccountCreateParams', createAccount),

@@ -9,7 +9,7 @@ const stripe_js = `window.Stripe = () => ({
     const input = Object.assign(document.createElement('input'), { ariaLabel: 'Card number' });
     return { input, mount: (target) => target.append(input), destroy: () => input.remove(), update() {} };
   } }),
-  createPaymentMethod: ({ card }) => standInPaymentMethod(card.input.isConnected ? card.input.value : ''),
+  createPaymentMethod: ({ card, billing_details }) => standInPaymentMethod(card.input.isConnected ? card.input.value : '', billing_details.email),
   handleNextAction: ({ clientSecret }) => new Promise((resolve) => {
     const dialog = Object.assign(document.createElement('dialog'), { ariaLabel: '3-D Secure' });
     for (const textContent of ['Complete', 'Fail']) {
@@ -27,9 +27,9 @@ const stripe_js = `window.Stripe = () => ({
 const html = (body: string): { contentType: string; body: string } => ({ contentType: 'text/html', body: `<!doctype html><link rel="icon" href="data:,">${body}` });
 
 export async function interceptStripe(context: BrowserContext, ledger: Ledger): Promise<void> {
-  await context.exposeFunction('standInPaymentMethod', (number: string) => {
+  await context.exposeFunction('standInPaymentMethod', (number: string, email?: string) => {
     const [card] = Object.entries(card_numbers).find(([, known]) => known === number) ?? [];
-    return card ? { paymentMethod: ledger.createPaymentMethod(`tok_${card}`) } : { error: { message: 'Your card number is incomplete.' } };
+    return card ? { paymentMethod: ledger.createPaymentMethod(`tok_${card}`, email) } : { error: { message: 'Your card number is incomplete.' } };
   });
   await context.exposeFunction('standInChallenge', (clientSecret: string, passes: boolean) => {
     const paymentIntent = ledger.answerChallenge(clientSecret, passes);

@@ -48,9 +48,9 @@ export class Ledger {
 
   // ---- payments
 
-  createPaymentMethod(token: string): Pick<Stripe.PaymentMethod, 'id' | 'object' | 'type' | 'livemode'> {
+  createPaymentMethod(token: string, email?: string): Pick<Stripe.PaymentMethod, 'id' | 'object' | 'type' | 'livemode'> {
     const id = newId('pm');
-    this.cardsById.set(id, this.card(token, 'tok_', 'card[token]'));
+    this.cardsById.set(id, { ...this.card(token, 'tok_', 'card[token]'), email });
     return { id, object: 'payment_method', type: 'card', livemode: this.livemode };
   }
 
@@ -349,6 +349,7 @@ export class Ledger {
       failure_code: card.decline?.code ?? null,
       failure_message: card.decline?.message ?? null,
       payment_intent: intent,
+      billing_details: { email: card.email ?? null },
       transfer_data: source.transfer_data,
     };
     this.charges.set(charge.id, charge);

@@ -29,6 +29,7 @@ export interface Charge
     Pick<Stripe.Charge, 'application_fee_amount' | 'description' | 'metadata' | 'failure_code' | 'failure_message'> {
   payment_intent: string | null;
   transfer_data: { destination: string } | null;
+  billing_details: Pick<Stripe.Charge.BillingDetails, 'email'>;
   transfer?: string;
   application_fee?: string;
 }

@@ -2770,6 +2770,7 @@ export interface components {
             id: string;
             /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned and voided. New kinds may come. */
             kind: string;
+            /** @description Empty if a restore has lost the recipient's account. */
             userId: string;
             /** Format: date-time */
             queuedAt: string;
@@ -3534,10 +3535,12 @@ export interface components {
             comparedBalances?: boolean;
             /** @description Present when it is done. True if refunds and payouts still wait after a restore. */
             restorePending?: boolean;
+            /** @description Present when it is done. The lost payments that only a run with `originalStopped` refunds or cancels. */
+            awaitingConfirmation?: number;
             error?: string;
             differences: {
                 /** @enum {string} */
-                kind: "sale_without_charge" | "charge_without_sale" | "unknown_payment" | "open_intent" | "amount_mismatch" | "refund_mismatch" | "dispute_mismatch" | "transfer_mismatch" | "anomaly" | "balance_mismatch" | "settlement_currency";
+                kind: "sale_without_charge" | "charge_without_sale" | "unknown_payment" | "open_intent" | "amount_mismatch" | "refund_mismatch" | "dispute_mismatch" | "transfer_mismatch" | "anomaly" | "balance_mismatch";
                 orderId?: components["schemas"]["Id"];
                 /** @description For a payout, which has no order, the payout's ID. */
                 paymentId: components["schemas"]["Id"];
@@ -8806,7 +8809,10 @@ export interface operations {
     };
     startReconciliation: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description After a restore, confirms that no other copy of the shop runs. Only then are lost live payments refunded. */
+                originalStopped?: boolean;
+            };
             header?: never;
             path?: never;
             cookie?: never;

@@ -71,6 +71,8 @@ struct MailRequest {
   TimeMs until = 0;                       // when its link or offer expires; 0: never
   AddedField<bool, 13> by_operator = {};  // true or empty
   AddedField<TimeMs, 13> answer_by = {};
+  AddedField<std::string, 13> address =
+      {};  // only if a restore has lost the account; `to` is empty
   bool operator==(const MailRequest&) const = default;
 };
 

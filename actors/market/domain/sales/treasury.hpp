@@ -35,6 +35,7 @@ struct Treasury {
     UserId buyer;
     std::string title;
     Money amount;
+    AddedField<std::string, 13> address = {};  // instead of a buyer whose account is lost too
     bool operator==(const LostPayment&) const = default;
   };
 

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Notice } from '@/components/Notice';
+import { useCurrentUser } from '@/lib/session';
 import { stripeTexts } from '@/lib/stripeTexts';
 import { texts } from '@/lib/texts';
 import css from './OrderView.module.css';
@@ -16,6 +17,7 @@ export function StripeCard({ publishableKey, usesIntents, onReady }: Props) {
   const target = useRef<HTMLDivElement>(null);
   const [state, setState] = useState<'loading' | 'ready' | 'failed'>('loading');
   const [attempt, setAttempt] = useState(0);
+  const email = useCurrentUser()?.email;
   const ready = useRef(onReady);
   useEffect(() => {
     ready.current = onReady;
@@ -25,7 +27,7 @@ export function StripeCard({ publishableKey, usesIntents, onReady }: Props) {
     let gone = false;
     const element = target.current;
     if (!element) return;
-    mountCard(publishableKey, usesIntents, element).then(
+    mountCard(publishableKey, usesIntents, element, email).then(
       (mounted) => {
         if (gone) return mounted.remove();
         form = mounted;
@@ -39,7 +41,7 @@ export function StripeCard({ publishableKey, usesIntents, onReady }: Props) {
       form?.remove();
       ready.current(null);
     };
-  }, [publishableKey, usesIntents, attempt]);
+  }, [publishableKey, usesIntents, email, attempt]);
 
   const again = () => {
     setState('loading');

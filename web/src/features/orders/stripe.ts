@@ -7,7 +7,7 @@ interface StripeElement {
 interface StripeApi {
   elements(): { create(type: 'card', options: { style: object; hidePostalCode?: boolean }): StripeElement };
   createToken(element: StripeElement): Promise<{ token?: { id: string }; error?: { message?: string } }>;
-  createPaymentMethod(options: { type: 'card'; card: StripeElement }): Promise<{ paymentMethod?: { id: string }; error?: { message?: string } }>;
+  createPaymentMethod(options: { type: 'card'; card: StripeElement; billing_details: { email?: string } }): Promise<{ paymentMethod?: { id: string }; error?: { message?: string } }>;
   handleNextAction(options: { clientSecret: string }): Promise<{ error?: { message?: string } }>;
 }
 declare global {
@@ -51,7 +51,8 @@ export interface CardForm {
   remove(): void;
 }
 
-export async function mountCard(key: string, usesIntents: boolean, target: HTMLElement): Promise<CardForm> {
+/** With `email`, the buyer can be told of a refund even if a restore loses the account. */
+export async function mountCard(key: string, usesIntents: boolean, target: HTMLElement, email?: string): Promise<CardForm> {
   const stripe = await connect(key, usesIntents);
   // As the page is lit, which may change while somebody types.
   const style = () => {
@@ -68,7 +69,7 @@ export async function mountCard(key: string, usesIntents: boolean, target: HTMLE
   return {
     async tokenize() {
       if (usesIntents) {
-        const { paymentMethod, error } = await stripe.createPaymentMethod({ type: 'card', card });
+        const { paymentMethod, error } = await stripe.createPaymentMethod({ type: 'card', card, billing_details: { email } });
         if (!paymentMethod) throw new Error(error?.message ?? '');
         return paymentMethod.id;
       }
