@@ -38,7 +38,7 @@ bench() {  # [SCENARIO] [its arguments]
     need_cluster
     case $scenario in
       headline | on_sale) need_peers ;&
-      scale_out | expiry | footprint | check_in | mail_backlog) targets=(--target usher usher-load) ;;
+      scale_out | expiry | footprint | check_in | show_totals | mail_backlog) targets=(--target usher usher-load) ;;
     esac
     build release "${targets[@]}"
   fi >&2
