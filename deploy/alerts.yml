@@ -182,7 +182,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Refunds and payouts have been stopped since a restore"
-          action: "Run `usher payments reconcile`, and resolve the differences that it lists."
+          action: "Stop the original shop, run `usher payments reconcile --original-stopped`, and resolve the differences that it lists."
       - alert: UsherPayoutsRefused
         expr: max by (job) (usher_payouts_refused) > 0
         for: 6h

@@ -4373,8 +4373,8 @@ components:
             One of confirm_address, reset_password, password_changed, confirmation, sale, refund,
             show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed,
             hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost,
-            payment_returned and voided. New kinds may come.
-        userId: {type: string, description: Empty if a restore has lost the recipient's account.}
+            payment_returned, voided, refund_returned and payout_reversed. New kinds may come.
+        userId: {type: string}
         queuedAt: {type: string, format: date-time}
         about: {type: string, description: "The id of the order, ticket or show, if the mail is about one."}
         title: {type: string, description: The title of that ticket or show.}
@@ -4540,6 +4540,7 @@ components:
         createdAt: {type: string, format: date-time}
         reason: {type: string, description: "Why it failed. `not_covered`: the seller's money did not cover it."}
         awaitsCover: {type: boolean, description: Present while it is not sent because the payee's money does not cover it.}
+        inAnotherWay: {type: boolean, description: Present if the operator paid it outside the gateway.}
     Sale:
       type: object
       required: [orderId, orderStatus, createdAt, holdUntil, currency, test, items, total, refunded,
@@ -4931,6 +4932,15 @@ components:
         mode: {$ref: '#/components/schemas/PaymentMode', description: The mode of new payments.}
         restoredAt: {type: string, format: date-time, description: Present from a restore until a reconciliation has finished. No money moves meanwhile.}
         hasUnopenedBooks: {type: boolean, description: "Payments of an earlier release are still being opened. The balances include them, but the lists do not."}
+        overpaid:
+          type: array
+          description: "Present if payees were paid more than is due, because a restore has lost the sales. It counts in `debts` and `advanced`."
+          items:
+            type: object
+            required: [payeeId, amount]
+            properties:
+              payeeId: {type: string}
+              amount: {type: number}
         truncated: {type: boolean, description: "There are more than 10,000 orders with debts, and `advanced` counts only the oldest."}
         books:
           type: array

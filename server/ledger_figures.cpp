@@ -32,7 +32,7 @@ Task<LedgerFigures> read_ledger_figures(Invocation call, http::HoldingLimit limi
   const Balances balances = overview->sums_in(mode).all;
   LedgerFigures figures;
   figures.owed.minor = -balances[LedgerAccount::owed];
-  figures.debts.minor = balances[LedgerAccount::receivable];
+  figures.debts.minor = balances[LedgerAccount::receivable] + overview->overpaid_in(mode).minor;
   figures.under_review = overview->orders_under_review;
   figures.unopened = overview->unopened_orders;
   figures.awaits_reconciliation = overview->restored_at.has_value();

@@ -192,6 +192,7 @@ void write_refund_facts(JsonWriter& json, const Refund& refund, const Currency& 
 void write_refund(JsonWriter& json, const Refund& refund, const Currency& currency) {
   write_refund_facts(json.begin_object(), refund, currency);
   json.field("createdAt", iso_time(refund.at));
+  if (refund.origin == Refund::Origin::manual) json.field("inAnotherWay", true);
   if (refund.awaits_cover) json.field("awaitsCover", true);
   if (!refund.failure.empty()) json.field("reason", refund.failure);
   json.end_object();

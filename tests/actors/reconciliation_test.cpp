@@ -256,7 +256,8 @@ TEST_CASE("a restore recovers only payments that it can have lost") {
   const RestoreTimes times{10'000'000, 20'000'000};
   std::vector<UnknownPayment> unknown;
   const auto add = [&](const char* id, TimeMs at) -> UnknownPayment& {
-    const GatewayRecord charge{.id = id, .is_paid = true, .at = at, .origin = PaymentOrigin{}};
+    const GatewayRecord charge{
+        .id = id, .is_paid = true, .at = at, .origin = PaymentOrigin{OrderId{}}};
     return unknown.emplace_back(UnknownPayment{charge, at, Money{100}});
   };
   const auto lost = [&] {
@@ -266,8 +267,7 @@ TEST_CASE("a restore recovers only payments that it can have lost") {
   };
   add("a", times.backup_at);
   add("b", times.restored_at).has_buyer = true;
-  add("c", times.backup_at).is_disputed = true;
-  add("d", times.backup_at).kept = {};
+  add("d", times.backup_at - ReconciliationScope::grace_ms - 1).kept = {};
   CHECK(lost() == "ab");
   unknown.back().has_order = true;
   CHECK(lost() == "abd");

@@ -173,7 +173,7 @@ TEST_CASE("a node that hears late of an upgrade keeps a field that another node 
 
 TEST_CASE("a command that a release adds waits until all nodes read it") {
   const Order::Command added = Order::EndHold{}, released = Order::CallOff{};
-  for (const std::uint16_t version : {12, 13}) {
+  for (const std::uint16_t version : {std::uint16_t{12}, std::uint16_t{13}}) {
     const NodeAt node{version};
     CHECK(all_nodes_read(added) == (version == 13));
     CHECK(all_nodes_read(released));

@@ -71,7 +71,6 @@ inline const PayoutStep sample_reversal{sample_step,       PayoutStep::Kind::rev
                                         {sample_debt},     sample_transfer,
                                         Money{1}};
 inline const Treasury::DayCosts sample_costs{PaymentMode::live, sample_time, Money{30}};
-inline const Treasury::LostPayment sample_lost{"ch_1", sample_buyer, "Fête", Money{11}};
 inline const OrderedShow sample_seats{*ShowId::parse("65a1b2c3beef000000000000"),
                                       sample_seller,
                                       {{sample_ticket, Money{9}, "Child", "Stalls", "A", "7", 300}},
@@ -150,8 +149,7 @@ inline Samples<Seller> samples(const Seller*) {
 
 inline Samples<Treasury> samples(const Treasury*) {
   return {{"treasury_restore_changed", Treasury::RestoreChanged{sample_time}},
-          {"treasury_costs_changed", Treasury::CostsChanged{sample_costs, sample_entry}},
-          {"treasury_payment_lost", Treasury::PaymentLost{sample_lost}}};
+          {"treasury_costs_changed", Treasury::CostsChanged{sample_costs, sample_entry}}};
 }
 
 inline Samples<RequestKey> samples(const RequestKey*) {
@@ -251,7 +249,7 @@ inline StateSamples<Seller> state_samples(const Seller*) {
 }
 
 inline StateSamples<Treasury> state_samples(const Treasury*) {
-  return {{"treasury", Treasury::State{sample_time, {sample_costs}, {"ch_1"}}}};
+  return {{"treasury", Treasury::State{sample_time, {sample_costs}}}};
 }
 
 inline StateSamples<RequestKey> state_samples(const RequestKey*) {
@@ -371,8 +369,7 @@ inline CommandSamples<Seller> command_samples(const Seller*) {
 inline CommandSamples<Treasury> command_samples(const Treasury*) {
   return {{"treasury_open", Treasury::Open{true}},
           {"treasury_finish_restore", Treasury::FinishRestore{}},
-          {"treasury_record_costs", Treasury::RecordCosts{sample_costs}},
-          {"treasury_note_lost_payment", Treasury::NoteLostPayment{sample_lost}}};
+          {"treasury_record_costs", Treasury::RecordCosts{sample_costs}}};
 }
 
 inline CommandSamples<RequestKey> command_samples(const RequestKey*) {

@@ -421,7 +421,7 @@ tests:
           - exp_labels: {severity: page, job: usher}
             exp_annotations:
               summary: "Refunds and payouts have been stopped since a restore"
-              action: "Run `usher payments reconcile`, and resolve the differences that it lists."
+              action: "Stop the original shop, run `usher payments reconcile --original-stopped`, and resolve the differences that it lists."
       - {eval_time: 364m, alertname: UsherPayoutsRefused, exp_alerts: []}
       - eval_time: 370m
         alertname: UsherPayoutsRefused

@@ -163,7 +163,7 @@ TEST_CASE("the resale of a show's ticket follows the show") {
   ticket.run(Ticket::HoldSeat{{seller, "Concert", Money{2'000}, ShowId{}}, {}, first, ann, 100});
   ticket.run(Ticket::Sell{first, 6});
   REQUIRE(ticket.run(Ticket::OfferResale{as_ann, Money{1'500}, false, {}, 900}) == "ok");
-  Ticket::FollowShow show{"Concert", 900};
+  Ticket::FollowShow show{"Concert", 900, {}};
   CHECK(ticket.run(show) == "unchanged");
   CHECK(ticket.run(Ticket::Reserve{second, ben, 100}) == "ticket_in_show");
   SUBCASE("a new title") {

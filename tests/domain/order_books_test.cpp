@@ -454,6 +454,24 @@ TEST_CASE("a payment that a restore lost completes its order, or else is refunde
   }
 }
 
+TEST_CASE("a payment whose order is lost too makes a cancelled order that owes it") {
+  Order::AdoptPayment adopt{payment(7), {PaymentMode::live, true}, {}, "pi", "ch_7"};
+  CHECK(Order::decide(nullptr, adopt, 5'000).error() == Rejection::not_found);
+  adopt.lost = LostOrder{seat(0), bob, "Gala", price, 1'000, price};
+  const auto decided = Order::decide(nullptr, adopt, 5'000);
+  std::optional<Order::State> order;
+  for (const Order::Event& event : decided.value().events)
+    order = Order::evolve(order ? &*order : nullptr, event);
+  const Order::State& lost = order.value();
+  CHECK(lost.status == Order::Status::cancelled);
+  CHECK(balances_of(lost, lost.payments.at(0))[owed] == -price.minor);
+  CHECK(std::get<Order::GatewayCall>(decided->effects.at(0)).endpoint == Endpoint::create_refund);
+  CHECK(Order::reminders(lost).size() == 1);  // of the refund, and none for a ticket
+  CHECK(Order::decide(&lost, adopt, 6'000).value().events.empty());
+  const Order::State other = order_created.state();
+  CHECK(Order::decide(&other, adopt, 5'000).error() == Rejection::payment_mismatch);
+}
+
 TEST_CASE("whatever happens to a sale, its postings add up to its position") {
   for (Seed seed = 1; seed <= 300; ++seed) {
     CAPTURE(seed);

@@ -27,7 +27,7 @@ class AmountsAndVoiding(Refunding):
         self.assertEqual([self.refund(first, amount=30, key="once") for _ in range(2)], ["201"] * 2)
         self.assert_results(-170, 0, 161.5, 8.5)
         self.assertEqual(self.amounts(first, "refunded", "refundable"), [30, 170])
-        self.assertIn("30.00", self.only_mail(self.ann, "Refund").text)
+        self.assertRegex(self.only_mail(self.ann, "Refund").text, r"(?s)30\.00.*tickets stay valid")
         self.assertEqual([self.seller.scan(each) for each in (first, second)], ["201"] * 2)
 
     def test_parts_that_add_up_to_the_payment_void_its_tickets(self):
@@ -61,7 +61,7 @@ class AmountsAndVoiding(Refunding):
                          [("void", "A tout"), ("valid", None)])
         self.assertEqual([self.seller.scan(voided), self.seller.scan(kept)],
                          ["410 ticket_void", "201"])
-        self.assertIn("without a refund", self.only_mail(self.ann, "Tickets voided").text)
+        self.assertIn("Reason: A tout", self.only_mail(self.ann, "Tickets voided").text)
         self.assert_results(-200, 0, 190, 10)
 
     def test_voiding_needs_a_reason_and_the_right_to_refund(self):
@@ -110,6 +110,15 @@ class Debts(Refunding):
         self.assertEqual(self.amounts(ticket, "owed", "refunded"), [0, 100])
         accounts = {each["account"]: each["amount"] for each in self.books()["accounts"]}
         self.assertEqual(accounts["other_refunds"], -100)
+        self.assertTrue(self.sale(ticket)["refunds"][-1]["inAnotherWay"])
+        self.settles_at(lambda: sum("in another way" in mail.text
+                                    for mail in self.mails(self.ann, "Refund")), 1)
+
+    def test_the_buyer_and_the_feed_are_told_that_a_refund_came_back(self):
+        self.bounced()
+        self.assertIn("100.00", self.only_mail(self.ann, "Your refund is delayed").text)
+        events = self.ann.does("GET", "events?after=0&subject=refund:updated")
+        self.assertEqual(events[-1]["data"]["status"], "failed")
 
     def test_a_disputed_ticket_admits_but_is_not_resold_or_refunded(self):
         for ticket in (self.book(self.ann, card="createDispute")[0],

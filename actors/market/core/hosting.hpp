@@ -1,6 +1,6 @@
-// How the runtime hosts tickets, orders and sellers (actors/runtime/hosting.hpp). Most features
-// send them commands, so they are declared here. The sales feature defines what their events set
-// off.
+// How the runtime hosts tickets, orders, sellers and the treasury (actors/runtime/hosting.hpp).
+// Most features send them commands, so they are declared here. Sales and the ledger define what
+// their events set off.
 #pragma once
 
 #include <optional>
@@ -8,6 +8,7 @@
 
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/sales/seller.hpp"
+#include "actors/market/domain/sales/treasury.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/runtime/hosting.hpp"
 
@@ -71,7 +72,13 @@ struct Hosted<Order> : HostedPlainly<Order> {
 void explain_decline(Refusal& refusal, const Order::Payment& payment);
 
 template <>
+struct Hosted<Treasury> : HostedPlainly<Treasury> {};
+
+template <>
 struct Hosted<Seller> : HostedPlainly<Seller> {
+  static void attach(const AttachContext& context, const SellerId& id, const Seller::State* before,
+                     const std::vector<Seller::Event>& events, const Seller::State& after,
+                     Derived& out);
   static bool is_repeatable(const Seller::Command& command) {
     return std::holds_alternative<Seller::RecordTransfers>(command) ||
            std::holds_alternative<Seller::FinishStep>(command);

@@ -7,7 +7,6 @@
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
-#include "actors/market/ledger/treasury_hosting.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/runtime/door.hpp"
 #include "persistence/journal/after_restore.hpp"

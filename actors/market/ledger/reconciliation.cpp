@@ -249,12 +249,6 @@ Money GatewayLedger::kept_of(const GatewayRecord& charge) const {
   return {std::max<std::int64_t>(kept, 0)};
 }
 
-bool GatewayLedger::was_returned_as_lost(const std::string& charge) const {
-  const Records related = of_charge(charge);
-  return std::any_of(related.begin(), related.end(),
-                     [](const GatewayRecord* each) { return each->returns_lost_payment; });
-}
-
 void GatewayLedger::note_payment(const Order::Payment& payment) {
   if (by_payment_.contains(payment.id)) compared_.insert(payment.id);
   if (!payment.has_charge()) return;
@@ -283,11 +277,6 @@ std::vector<UnknownPayment> GatewayLedger::unknown_records() const {
         found.emplace_back(UnknownPayment{record, record.at, kept_of(record)});
     for (const auto& related : by_payment_.at(*record.payment))
       unknown.started_at = std::min(unknown.started_at, records_.at(related).at);
-    for (const GatewayRecord* related : of_charge(id))
-      if (related->kind == GatewayRecord::Kind::dispute &&
-          (related->dispute_status == Dispute::Status::open ||
-           related->dispute_status == Dispute::Status::lost))
-        unknown.is_disputed = true;
   }
   std::sort(found.begin(), found.end(), [](const UnknownPayment& a, const UnknownPayment& b) {
     return std::tie(a.record.at, a.record.payment) < std::tie(b.record.at, b.record.payment);
@@ -309,25 +298,6 @@ PaymentDifferences GatewayLedger::unknown_payments() const {
   return found;
 }
 
-std::vector<GatewayPayout> GatewayLedger::lost_transfers() const {
-  std::vector<GatewayPayout> found;
-  for (const UnknownPayment& unknown : unknown_records()) {
-    const GatewayRecord& charge = unknown.record;
-    const GatewayRecord* transfer = transfer_of(charge.id);
-    if (!transfer || !transfer->anomaly.empty() || !was_returned_as_lost(charge.id)) continue;
-    const Money reversed = transfer->reversed_of(charge.amount);
-    if (reversed >= charge.amount) continue;
-    const std::int64_t fee = std::min(charge.fee, charge.amount).minor;
-    const std::int64_t fee_left = fee - share_of(fee, reversed.minor, charge.amount.minor);
-    found.push_back(
-        {charge.origin.value().books.payee,
-         transfer->destination,
-         {transfer->id, PayoutId{charge.payment.value().bytes()}, scope_.mode,
-          Money{charge.amount.minor - fee_left}, reversed, transfer->at, charge.amount}});
-  }
-  return found;
-}
-
 std::map<UserId, std::vector<ListedPayout>> GatewayLedger::payouts_by_payee() const {
   std::map<UserId, std::vector<ListedPayout>> all;
   for (const UserId& payee : payees_) all.try_emplace(payee);
@@ -345,8 +315,6 @@ std::vector<Treasury::DayCosts> GatewayLedger::costs_by_day(const std::set<UserI
   if (!history_) return {};
   for (const auto& [id, payout] : payouts_)
     if (payees.contains(payout.payee)) history_->claim(id);
-  for (const auto& [id, record] : records_)
-    if (record.returns_lost_payment) history_->claim(record.charge);
   return history_->costs_by_day(books_of(scope_.mode));
 }
 

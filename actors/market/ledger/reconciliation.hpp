@@ -20,7 +20,6 @@ struct UnknownPayment {
   GatewayRecord record;
   TimeMs started_at = 0;  // when its intent was created
   Money kept = {};        // of a charge: what is neither refunded nor charged back
-  bool is_disputed = false;
   // Set by whoever has looked them up in the journal.
   bool has_order = false;
   bool is_order_open = false;  // so adopting the payment refunds nothing
@@ -55,8 +54,9 @@ class GatewayLedger {
   [[nodiscard]] std::vector<UnknownPayment> unknown_records() const;  // oldest first
   // The differences that belong to no order.
   [[nodiscard]] PaymentDifferences unknown_payments() const;
-  // What payees still have of lost payments that were refunded. A payee may be unknown.
-  [[nodiscard]] std::vector<GatewayPayout> lost_transfers() const;
+  [[nodiscard]] bool is_payee_of_an_order(const UserId& user) const {
+    return payees_.contains(user);
+  }
   // Everybody who was paid at the gateway, or whom an order may pay.
   [[nodiscard]] std::map<UserId, std::vector<ListedPayout>> payouts_by_payee() const;
   // `payees` are those of this shop.
@@ -73,7 +73,6 @@ class GatewayLedger {
  private:
   void note_payout(const GatewayPayout& payout);
   void note_payment(const Order::Payment& payment);
-  [[nodiscard]] bool was_returned_as_lost(const std::string& charge) const;
 
   ReconciliationScope scope_;
   std::map<std::string, GatewayRecord> records_;

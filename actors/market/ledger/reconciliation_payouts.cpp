@@ -4,7 +4,6 @@
 
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/payouts.hpp"
-#include "actors/market/ledger/reconciliation_restore.hpp"
 #include "actors/market/sales/payment_service.hpp"
 
 namespace usher {
@@ -22,11 +21,7 @@ Task<Seen<Seller>> read_payee(Invocation call, UserId payee) {
   return task_of(call.market.ledger, &LedgerService::get_payee, std::move(payee), call.deadline());
 }
 
-// Rejected as not_found if the user is lost too, or is another shop's.
 Task<Seen<Seller>> recover_payee(Invocation call, UserId payee, std::string account) {
-  const auto exists = co_await has_account(call, payee);
-  if (!exists) co_return tl::unexpected{exists.error()};
-  if (!*exists) co_return rejected_as(Rejection::not_found);
   const auto recorded =
       co_await task_of(call.market.payments, &PaymentService::record_payout_account, payee, account,
                        true, call.deadline());
@@ -72,45 +67,11 @@ PaymentDifferences compare_payouts(const ReconciliationScope& scope, const UserI
     const auto is_same = [&](const ListedPayout& each) {
       return each.payout.transfer.reference == transfer.reference;
     };
-    if (!transfer.lost_charge && transfer.mode == books_of(scope.mode) &&
-        scope.contains(transfer.at) && !scope.is_recent(transfer.at) &&
-        std::none_of(listed.begin(), listed.end(), is_same))
+    if (transfer.mode == books_of(scope.mode) && scope.contains(transfer.at) &&
+        !scope.is_recent(transfer.at) && std::none_of(listed.begin(), listed.end(), is_same))
       report("transfer_mismatch", transfer, "is not at the gateway");
   }
   return found;
-}
-
-Task<PaymentDifferences> record_lost_transfer(Invocation call, ReconciliationScope scope,
-                                              GatewayPayout lost) {
-  Transfer& transfer = lost.transfer;
-  PaymentDifferences found(1);
-  PaymentDifference& difference = found.front();
-  difference.kind = "transfer_mismatch";
-  difference.payment = PaymentId{transfer.step.bytes()};
-  difference.gateway_id = transfer.reference;
-  difference.detail = "a lost payment of " + scope.text(transfer.lost_charge.value()) +
-                      " was refunded, but its transfer to " + lost.account +
-                      " is not fully reversed";
-  if (lost.payee.text.empty()) co_return found;
-  auto seller = co_await payout_comparison::read_payee(call, lost.payee);
-  if (!seller && is(seller.error(), Rejection::not_found))
-    seller = co_await payout_comparison::recover_payee(call, lost.payee, lost.account);
-  if (!seller && is(seller.error(), Rejection::not_found)) co_return found;
-  if (!seller) co_return tl::unexpected{seller.error()};
-
-  // Usher's own reversals return no fee, so the amount stays as it was first recorded.
-  const Payouts payouts = seller->state->payouts.value_or(Payouts{});
-  for (const Transfer& known : payouts.transfers)
-    if (known.reference == transfer.reference) transfer.amount = known.amount;
-  transfer.reversed = std::min(transfer.reversed, transfer.amount);
-  const Seller::Command record = Seller::RecordTransfers{lost.payee, std::vector(1, transfer)};
-  const auto recorded = co_await task_of(call.market.ledger, &LedgerService::ask_payee, lost.payee,
-                                         record, call.ask_options());
-  if (!recorded) co_return tl::unexpected{recorded.error()};
-  difference.detail += "; the rest is the payee's debt";
-  difference.repaired = true;
-  if (recorded->version == seller->version) found.clear();
-  co_return found;
 }
 
 Task<PayeeReport> reconcile_payee(Invocation call, ReconciliationScope scope, UserId payee,

@@ -29,9 +29,4 @@ struct PayeeReport {
 Task<PayeeReport> reconcile_payee(Invocation call, ReconciliationScope scope, UserId payee,
                                   std::vector<ListedPayout> listed, PayeeCheck check);
 
-// Posts one of GatewayLedger::lost_transfers as its payee's debt, which payout runs then collect.
-// It reports nothing if that was done before, and an unrepaired difference if the payee is unknown.
-Task<PaymentDifferences> record_lost_transfer(Invocation call, ReconciliationScope scope,
-                                              GatewayPayout lost);
-
 }  // namespace usher

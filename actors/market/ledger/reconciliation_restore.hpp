@@ -23,7 +23,7 @@ struct RecoveryPlan {
   // The charge of a later sale that shows that the original shop is still running. Then nothing
   // is recovered.
   std::string sold_elsewhere = {};
-  std::vector<UnknownPayment> lost = {};  // adopted if `has_order`, and otherwise undone
+  std::vector<UnknownPayment> lost = {};
 };
 
 // Pure. `unknown` has been through identify_payment.
@@ -32,10 +32,9 @@ struct RecoveryPlan {
 
 // Sets what the journal knows of the payment's order, buyer and payee.
 Task<UnknownPayment> identify_payment(Invocation call, UnknownPayment unknown);
-Task<bool> has_account(Invocation call, UserId user);
 
-// Adopts the payment, or tells its buyer and refunds it, or cancels its intent. The answer says
-// which, and is not `repaired` if that was refused. It can be repeated. Without
+// Gives the payment to its order, which is made again if it is lost too, or cancels its intent. The
+// answer says which, and is not `repaired` if that was refused. It can be repeated. Without
 // `may_refund`, the adoption fails if the order can no longer use the payment.
 Task<PaymentDifference> recover_payment(Invocation call, ReconciliationScope scope,
                                         UnknownPayment lost, bool may_refund);

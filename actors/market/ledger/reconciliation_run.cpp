@@ -276,23 +276,17 @@ class Run {
   // ---- payouts and the gateway's fees
 
   Step<void> reconcile_payouts_and_costs() {
-    PayeeCheck check = restore_ ? PayeeCheck::restored : PayeeCheck::routine;
-    if (may_recover_) check = PayeeCheck::recovering;
     std::set<UserId> known;
     for (const auto& each : ledger_->payouts_by_payee()) {
+      PayeeCheck check = restore_ ? PayeeCheck::restored : PayeeCheck::routine;
+      // Anybody else may be the payee of another shop on the same account.
+      if (may_recover_ && ledger_->is_payee_of_an_order(each.first)) check = PayeeCheck::recovering;
       const auto report = await<Answered<PayeeReport>>("record the transfers", [&](auto done) {
         reconcile_payee(call(), ledger_->scope(), each.first, each.second, check)(done);
       });
       if (!report) return tl::unexpected{report.error()};
       if (report->is_known) known.insert(each.first);
       append(status_.differences, report->differences);
-    }
-    for (const GatewayPayout& lost : ledger_->lost_transfers()) {
-      const auto found = await<Answered<PaymentDifferences>>("record a debt", [&](auto done) {
-        record_lost_transfer(call(), ledger_->scope(), lost)(done);
-      });
-      if (!found) return tl::unexpected{found.error()};
-      append(status_.differences, *found);
     }
     for (const Treasury::DayCosts& costs : ledger_->costs_by_day(known)) {
       if (std::count(posted_costs_.begin(), posted_costs_.end(), costs) > 0) continue;

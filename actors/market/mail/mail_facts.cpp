@@ -37,6 +37,17 @@ bool has_lapsed(const Order::State& order) {
          });
 }
 
+OrderNow order_now(const Order::State& order) {
+  OrderNow now;
+  if (order.status == Order::Status::complete && order.resold.empty()) {
+    now.places = order.places();
+    now.valid = order.is_called_off ? 0 : now.places - order.returns.size();
+  }
+  for (const TicketReturn& returned : order.returns)
+    if (returned.void_reason) now.void_reason = *returned.void_reason;
+  return now;
+}
+
 }  // namespace
 
 Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency) {
@@ -50,6 +61,7 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
     if (!read && !is(read.error(), Rejection::not_found)) co_return tl::unexpected{read.error()};
     if (read) order = read->state;
   }
+  if (order) facts.order = order_now(*order);
   const auto show_id = show_of_mail(request.kind, *about, order.get());
   if (show_id) {
     auto show = co_await show_summary(call, *show_id);

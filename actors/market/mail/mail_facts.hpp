@@ -15,6 +15,7 @@ struct MailFacts {
   std::optional<ShowSummary> show;
   std::vector<PrintedTicket> tickets;  // to attach
   Overtaken overtaken = Overtaken::no;
+  OrderNow order;
 };
 
 Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currency);

@@ -8,6 +8,7 @@ namespace usher {
 namespace {
 
 constexpr std::size_t title_characters_max = 200;
+constexpr std::size_t reason_characters_max = 500;
 
 std::string time_at_venue(TimeMs time, const Occasion& show) {
   return readable_time(time, show.time_zone);
@@ -40,6 +41,17 @@ std::string change_lines(const MailDetails& details) {
             single_line(details.former->title, title_characters_max) + '\n' +
             occasion_lines(*details.former);
   return text + '\n';
+}
+
+std::string validity_line(const OrderNow& order) {
+  if (order.places == 0) return {};
+  const bool is_one = order.places == 1;
+  if (order.valid == 0)
+    return is_one ? "The ticket is no longer valid.\n" : "The tickets are no longer valid.\n";
+  if (order.valid == order.places)
+    return is_one ? "The ticket stays valid.\n" : "The tickets stay valid.\n";
+  return "You still have " + std::to_string(order.valid) + " of the " +
+         std::to_string(order.places) + " tickets. The order shows which.\n";
 }
 
 MailText text_when_queued(const MailRequest& request, const MailDetails& details) {
@@ -90,10 +102,26 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
         return {"Ticket taken back: " + title,
                 "A free ticket for " + quoted + " was taken back, and its code no longer works.\n" +
                     order_link};
-      return {"Refund: " + title, details.amount + " for " + quoted +
-                                      " is being refunded to the card that you paid with.\nYour "
-                                      "bank may take several days to show it.\n" +
-                                      order_link};
+      return {"Refund: " + title,
+              details.amount + " for " + quoted +
+                  (request.by_operator
+                       ? " has been paid to you by the shop in another way, not to your card.\n"
+                       : " is being refunded to the card that you paid with.\nYour bank may take "
+                         "several days to show it.\n") +
+                  validity_line(details.order) + order_link};
+    case MailKind::refund_returned:
+      return {"Your refund is delayed: " + title,
+              "Your bank has sent the refund of " + details.amount + " for " + quoted +
+                  " back to the shop.\nYou are still owed this money, and the shop will try again. "
+                  "If your card is closed, contact the shop.\n" +
+                  order_link};
+    case MailKind::payout_reversed:
+      return {"Payout taken back",
+              details.amount +
+                  " of a payout has been taken back from your Stripe account.\nThis happens when a "
+                  "sale is refunded or charged back after it was paid out. Your sales and your "
+                  "balance are here:\n" +
+                  url("/sales")};
     case MailKind::show_cancelled:
       return {"Cancelled: " + title,
               quoted +
@@ -130,11 +158,11 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
                   " has cancelled your reservation of " + tickets + ".\nYou were not charged.\n" +
                   order_link};
     case MailKind::ticket_voided:
-      return {"Ticket no longer valid: " + title,
-              "The ticket for " + quoted +
-                  " that was transferred to you was refunded or given back.\nIts code no longer "
-                  "works.\n" +
-                  link("/wallet")};
+      return {"Ticket no longer valid: " + title, "The ticket for " + quoted +
+                                                      " that was transferred to you was refunded, "
+                                                      "given back or voided.\nIts code no longer "
+                                                      "works.\n" +
+                                                      link("/wallet")};
     case MailKind::resale_ended:
       return {"Resale ended: " + title,
               "The seller has lowered the highest resale price for " + quoted +
@@ -168,9 +196,13 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
                   " is being refunded to the card that you paid with. You can order again:\n" +
                   url("/")};
     case MailKind::voided:
-      return {"Tickets voided: " + title, "The seller or the shop has voided " + tickets +
-                                              " without a refund.\nThe order shows the reason.\n" +
-                                              order_link};
+      return {"Tickets voided: " + title,
+              "The seller or the shop has voided " + tickets + " without a refund.\n" +
+                  (details.order.void_reason.empty()
+                       ? ""
+                       : "Reason: " +
+                             single_line(details.order.void_reason, reason_characters_max) + '\n') +
+                  order_link};
     case MailKind::transfer_sent:
       break;
   }

@@ -18,6 +18,13 @@ struct MailText {
 // Whether the tickets or the offer that a mail announces were lost while it waited.
 enum class Overtaken : std::uint8_t { no, by_cancellation, otherwise };
 
+// The order's tickets when the mail is sent.
+struct OrderNow {
+  std::size_t places = 0;  // 0 if it is unpaid, or has resold a ticket
+  std::size_t valid = 0;
+  std::string void_reason = {};  // the latest
+};
+
 struct MailDetails {
   std::string public_url;
   std::string amount;  // with its currency
@@ -28,6 +35,7 @@ struct MailDetails {
   std::optional<Occasion> former = {};    // before its latest change
   bool is_taken_down = false;             // the show has no page any more
   Overtaken overtaken = Overtaken::no;
+  OrderNow order = {};
 };
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);

@@ -232,6 +232,7 @@ MailMessage Mailer::compose(const MailRow& mail, const Account::State& account, 
                       !facts.tickets.empty()};
   details.needs_confirmation = call_.market.rules.transfer_needs_confirmation && !account.confirmed;
   details.overtaken = facts.overtaken;
+  details.order = facts.order;
   if (facts.show) {
     details.occasion = facts.show->occasion;
     details.is_taken_down = facts.show->is_taken_down;

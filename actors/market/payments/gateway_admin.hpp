@@ -82,7 +82,6 @@ struct GatewayRecord {
   TimeMs at = 0;                             // when it was created, by the gateway's clock
   std::optional<PaymentOrigin> origin = {};  // of an intent or a charge with a `payment`
   bool is_unused = false;                    // an intent that was never confirmed
-  bool returns_lost_payment = false;         // a refund by undo_lost_payment
   std::optional<GatewayPayout> payout = {};
   std::optional<TransferUnits> converted = {};  // the transfer of a charge; then `amount` is zero
 
@@ -149,11 +148,10 @@ class GatewayAdmin {
                                                               const std::string& /*after*/) {
     return BalancePage{{}, {}, false};
   }
-  // For an intent or a charge whose order a restore has lost: cancels the first, and refunds what
-  // is left of the second. Gives the id of what it cancelled or made. Idempotent.
-  [[nodiscard]] virtual AdminResult<std::string> undo_lost_payment(const GatewayRecord& /*lost*/) {
+  // For an intent that a restore has lost. Gives its id.
+  [[nodiscard]] virtual AdminResult<std::string> cancel_lost_intent(const std::string& /*intent*/) {
     return tl::unexpected{
-        AdminFailure{"this gateway cannot undo a lost payment", AdminFailure::Kind::rejected}};
+        AdminFailure{"this gateway has no intents", AdminFailure::Kind::rejected}};
   }
   // The number of malformed replies to these calls so far. Does not block.
   [[nodiscard]] virtual std::uint64_t anomalies() const { return 0; }

@@ -156,9 +156,8 @@ class StripeAdmin final : public GatewayAdmin {
     auto units = parse_units(read.body);
     if (!units || !is_transfer(read.body, before))
       return anomaly("the gateway's reply is not the transfer " + before.reference);
-    const Money whole = before.lost_charge.value_or(before.amount);
     const Money wanted{std::min(before.amount.minor, before.reversed.minor + step.amount.minor)};
-    if (const std::int64_t missing = units->units_for(wanted, whole) - units->reversed;
+    if (const std::int64_t missing = units->units_for(wanted, before.amount) - units->reversed;
         missing > 0) {
       const Form form{{"amount", std::to_string(missing)}, {"metadata[payout]", step.id.hex()}};
       const Exchange reply{
@@ -172,7 +171,7 @@ class StripeAdmin final : public GatewayAdmin {
       units->reversed += missing;
     }
     Transfer transfer = before;
-    transfer.reversed = std::min(before.amount, units->reversed_of(whole));
+    transfer.reversed = units->reversed_of(before.amount);
     return transfer;
   }
 
@@ -230,24 +229,9 @@ class StripeAdmin final : public GatewayAdmin {
     return page;
   }
 
-  AdminResult<std::string> undo_lost_payment(const GatewayRecord& lost) override {
-    if (lost.kind == GatewayRecord::Kind::intent) {
-      const auto path = "/v1/payment_intents/" + percent_encoded(lost.id) + "/cancel";
-      return id_in(Exchange{client_.post(path, {}, {})});
-    }
-    const Form form{{"charge", lost.id},
-                    {"metadata[payment]", lost.payment.value().hex()},
-                    {"metadata[lost]", "true"}};
-    const auto key = "usher-lost-" + lost.id;
-    // If the seller no longer has the money, the buyer gets it from the shop.
-    if (!lost.origin.value().destination.empty()) {
-      Form reversing = form;
-      reversing.emplace_back("reverse_transfer", "true");
-      if (lost.fee != Money{}) reversing.emplace_back("refund_application_fee", "true");
-      const Exchange reply{client_.post("/v1/refunds", key + "-reversing", reversing)};
-      if (!reply.is_refusal()) return id_in(reply);
-    }
-    return id_in(Exchange{client_.post("/v1/refunds", key, form)});
+  AdminResult<std::string> cancel_lost_intent(const std::string& intent) override {
+    const auto path = "/v1/payment_intents/" + percent_encoded(intent) + "/cancel";
+    return id_in(Exchange{client_.post(path, {}, {})});
   }
 
  private:
@@ -305,11 +289,9 @@ class StripeAdmin final : public GatewayAdmin {
   }
 
   bool is_transfer(const Json& object, const Transfer& known) const {
-    if (id_at(object, "id") != known.reference) return false;
-    if (known.lost_charge) return true;
     const auto payout = parse_payout(object, client_.currency());
-    return payout && payout->transfer.amount == known.amount &&
-           payout->transfer.mode == client_.mode();
+    return payout && payout->transfer.reference == known.reference &&
+           payout->transfer.amount == known.amount && payout->transfer.mode == client_.mode();
   }
 
   Exchange post_account(const Json& account) {

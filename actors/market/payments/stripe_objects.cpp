@@ -60,7 +60,6 @@ Parsed<Money> fill_record(GatewayRecord& record, const Json& object, const Curre
       return parse_refund(object, currency).map([&](const RefundReport& refund) {
         record.refund = refund.id;
         record.refund_status = refund.status;
-        record.returns_lost_payment = metadata_at(object, "lost") == "true";
         return refund.amount;
       });
     case GatewayRecord::Kind::dispute:

@@ -130,6 +130,7 @@ Task<Seen<Order>> CafPayments::request_refund(OrderId order, RefundRequest reque
   if (!request.by_holder &&
       !sale->is_refundable_by(request.seller ? *request.seller : Principal::the_operator()))
     co_return rejected_as(Rejection::not_owner);
+  if (sale->order.state->is_lost) co_return rejected_as(Rejection::order_not_paid);
 
   const TimeMs next = kept.seen_at(market_.now());
   if (!all_nodes_read_release_0_4() && options_.payouts) {
@@ -165,7 +166,8 @@ void CafPayments::sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline
     if (!endpoint || seen->state->is_free()) return done(seen);
     // The books decide what a refund or a dispute means, and name the payee who is told.
     const bool lacks_books =
-        !found->books || (topic == SyncTopic::disputes && found->books->payee.text.empty());
+        !found->books ||
+        (topic == SyncTopic::disputes && found->books->payee.text.empty() && !seen->state->is_lost);
     if (found->has_charge() && lacks_books && all_nodes_read_release_0_4())
       return clear_order(market_, seen->state->clearer(), payment.order,
                          deadline)([=, this](const Answered<Seen<Order>>& opened) {

@@ -35,7 +35,7 @@ const UserId* payee_of(const Order::State& order, const PaymentId& id) {
 
 void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& before,
                      const UserId& payee, const Dispute& dispute) {
-  if (dispute.status == Dispute::Status::won) return;
+  if (dispute.status == Dispute::Status::won || before.is_lost) return;
   const bool is_lost = dispute.status == Dispute::Status::lost;
   mail.add({.kind = is_lost ? MailKind::dispute_lost : MailKind::dispute_opened,
             .to = payee,
@@ -45,22 +45,44 @@ void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& bef
             .answer_by = dispute.answer_by});
 }
 
-// A resale and a cancelled show have mails of their own, and a holder who gives a ticket back needs
-// none.
-std::optional<Money> newly_refunded(const Order::State& before, const Order::State& after) {
-  std::optional<Money> sum;
+// A resale, a cancelled show and a lost order have mails of their own, and a holder who gives a
+// ticket back needs none.
+bool is_announced(const Order::State& order, const Refund& refund) {
+  return refund.origin == Refund::Origin::resale || refund.origin == Refund::Origin::holder ||
+         (order.is_called_off && refund.amount == Money{}) || order.is_lost;
+}
+
+void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& before,
+                     const Order::State& after) {
+  const auto about = [&](MailKind kind, Money amount) {
+    return MailRequest{kind, after.buyer, id.hex(), after.ticket.title, amount};
+  };
+  std::optional<Money> sent;
   for (const Order::Payment& payment : after.payments) {
     const Order::Payment* earlier = before.find_payment(payment.id);
     for (const Refund& refund : payment.refunds) {
       const Refund* old = earlier ? same_refund_in(*earlier, refund) : nullptr;
-      const bool is_announced = refund.origin == Refund::Origin::resale ||
-                                refund.origin == Refund::Origin::holder ||
-                                (after.is_called_off && refund.amount == Money{});
-      if (is_on_its_way(&refund) && !is_on_its_way(old) && !is_announced)
-        sum = Money{sum.value_or(Money{}).minor + refund.amount.minor};
+      // Only a payment with books is refunded again.
+      if (payment.books && refund.has_bounced() && old && !old->has_bounced())
+        mail.add(about(MailKind::refund_returned, refund.amount));
+      if (!is_on_its_way(&refund) || is_on_its_way(old) || is_announced(after, refund)) continue;
+      if (refund.origin == Refund::Origin::manual) {
+        MailRequest request = about(MailKind::refund, refund.amount);
+        if (payment.books) request.by_operator = true;
+        mail.add(std::move(request));
+      } else {
+        sent = Money{sent.value_or(Money{}).minor + refund.amount.minor};
+      }
     }
   }
-  return sum;
+  if (sent) mail.add(about(MailKind::refund, *sent));
+}
+
+void tell_of_loss(MailBatch& mail, const LostOrder& lost) {
+  if (lost.unreturned == Money{} || (lost.buyer.text.empty() && lost.address.empty())) return;
+  MailRequest request{MailKind::payment_returned, lost.buyer, {}, lost.title, lost.unreturned};
+  if (!lost.address.empty()) request.address = lost.address;
+  mail.add(std::move(request));
 }
 
 bool keeps_a_ticket(const Order::State& order) {
@@ -85,6 +107,9 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
   MailBatch mail{context, out};
   const std::uint64_t quantity = order.places();
   const std::string& title = order.ticket.title;
+  for (const Order::Event& event : events)
+    if (const auto* adopted = std::get_if<Order::PaymentAdopted>(&event); adopted && adopted->lost)
+      tell_of_loss(mail, *adopted->lost);
   if (!before) {
     if (order.show && order.show->is_offer)
       mail.add({MailKind::waiting_list_offer, order.buyer, id.hex(), title, order.total(), quantity,
@@ -120,8 +145,7 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
       for (const Dispute& dispute : paid->disputes)
         tell_of_dispute(mail, id, *before, *payee, dispute);
   if (voided > 0) mail.add({MailKind::voided, order.buyer, id.hex(), title, {}, voided});
-  if (const auto amount = newly_refunded(*before, order))
-    mail.add({MailKind::refund, order.buyer, id.hex(), title, *amount});
+  tell_of_refunds(mail, id, *before, order);
 }
 
 std::vector<ViewRow> Hosted<Order>::rows(const OrderId& id, const Order::State& order) {
@@ -175,6 +199,5 @@ void explain_decline(Refusal& refusal, const Order::Payment& payment) {
 }
 
 template struct Compiled<Order>;
-template struct Compiled<Seller>;
 
 }  // namespace usher

@@ -5,7 +5,6 @@
 #include "actors/market/admission/admission_hosting.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/events/delivery/subscription_hosting.hpp"
-#include "actors/market/ledger/treasury_hosting.hpp"
 #include "actors/market/outbox/mail_hosting.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
 #include "actors/market/shows/show_hosting.hpp"

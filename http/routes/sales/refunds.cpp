@@ -32,7 +32,9 @@ Response refund_response(const Context& context, const Order::State& order, cons
   const Order::Payment* payment = order.captured_payment();
   const Refund* refund = payment ? payment->find_refund(id) : nullptr;
   if (!refund)
-    return error_response(400, code::already_refunded, "The tickets are already refunded");
+    return error_response(400, code::already_refunded,
+                          order.resold.empty() ? "The tickets are already refunded"
+                                               : "The tickets are resold or already refunded");
   return json_response(201, json_of([&](JsonWriter& json) {
                          write_refund(json, *refund, context.options.currency());
                        }));

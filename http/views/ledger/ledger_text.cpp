@@ -76,8 +76,22 @@ ExportedEntry exported_entry(const LedgerLine& line) {
 }
 
 std::string_view LedgerText::header() const {
-  // Without the directive, hledger could read 1.000 KWD as a thousand dinars.
-  if (format_ == Format::hledger) return "decimal-mark .\n";
+  // Without the first directive, hledger could read 1.000 KWD as a thousand dinars. Its reports
+  // need the types of the accounts.
+  if (format_ == Format::hledger)
+    return "decimal-mark .\n\n"
+           "account assets  ; type:A\n"
+           "account liabilities  ; type:L\n"
+           "account income  ; type:R\n"
+           "account expenses  ; type:X\n"
+           "account test:assets  ; type:A\n"
+           "account test:liabilities  ; type:L\n"
+           "account test:income  ; type:R\n"
+           "account test:expenses  ; type:X\n"
+           "account sandbox:assets  ; type:A\n"
+           "account sandbox:liabilities  ; type:L\n"
+           "account sandbox:income  ; type:R\n"
+           "account sandbox:expenses  ; type:X\n";
   return "entry,time,mode,cause,account,amount,currency,order,payment,show,buyer,payee,reference\n";
 }
 

@@ -48,10 +48,11 @@ void write_books(JsonWriter& json, const LedgerOverview& overview, PaymentMode m
   write_money(json, "gateway", {of.at_gateway()}, currency);
   write_money(json, "owed", {-of[owed]}, currency);
   write_money(json, "held", {-of[held]}, currency);
-  write_money(json, "due", {-of[payable]}, currency);
-  write_money(json, "debts", {of[receivable]}, currency);
-  write_money(json, "advanced", advanced == overview.advanced.end() ? Money{} : advanced->second,
-              currency);
+  const std::int64_t overpaid = overview.overpaid_in(mode).minor;
+  const Money for_orders = advanced == overview.advanced.end() ? Money{} : advanced->second;
+  write_money(json, "due", {overpaid - of[payable]}, currency);
+  write_money(json, "debts", {overpaid + of[receivable]}, currency);
+  write_money(json, "advanced", {overpaid + for_orders.minor}, currency);
   write_money(json, "disputed", {of[disputed]}, currency);
   write_result(json, of, currency);
   write_postings(json.key("accounts"), of.postings(), currency);
@@ -144,6 +145,13 @@ void LedgerOverview::add_debts(const Order::State& order) {
     ++orders_under_review;
 }
 
+Money LedgerOverview::overpaid_in(PaymentMode wanted) const {
+  Money sum;
+  if (wanted == mode)
+    for (const auto& [payee, amount] : overpaid) sum.minor += amount.minor;
+  return sum;
+}
+
 LedgerSums LedgerOverview::sums_in(PaymentMode wanted) const {
   LedgerSums sums;
   for (const MonthTotals& month : months)
@@ -169,6 +177,14 @@ std::string overview_json(const LedgerOverview& overview, const Currency& curren
     json.begin_object().field("currency", currency.code).field("mode", mode_name(overview.mode));
     if (overview.restored_at) json.field("restoredAt", iso_time(*overview.restored_at));
     json.field("hasUnopenedBooks", overview.unopened_orders > 0);
+    if (!overview.overpaid.empty()) {
+      json.key("overpaid").begin_array();
+      for (const auto& [payee, amount] : overview.overpaid) {
+        write_money(json.begin_object().field("payeeId", payee.text), "amount", amount, currency);
+        json.end_object();
+      }
+      json.end_array();
+    }
     json.field("truncated", overview.is_truncated).key("books").begin_array();
     for (const auto mode : {PaymentMode::live, PaymentMode::test, PaymentMode::sandbox})
       if (mode == overview.mode ||

@@ -24,7 +24,10 @@ struct LedgerOverview {
   std::map<PaymentMode, Money> advanced = {};
   std::size_t orders_under_review = 0;
   bool is_truncated = false;
+  // In `mode`: what payees were paid for sales that a restore has lost, which no order owes.
+  std::map<UserId, Money> overpaid = {};
 
+  [[nodiscard]] Money overpaid_in(PaymentMode wanted) const;
   void add_debts(const Order::State& order);
   [[nodiscard]] LedgerSums sums_in(PaymentMode wanted) const;
 };

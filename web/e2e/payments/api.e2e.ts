@@ -544,8 +544,8 @@ test('every kind of call has the pinned version and parameters that the official
   await held.runPayouts();
   await refund(held.seller.caller, { amount: 10 });
   await restore();
-  await shop.reconcile();
-  expect(await held.afterPayouts()).toEqual([0, 0, 0, 0]);
+  await shop.reconcile('--original-stopped');
+  await expect.poll(held.afterPayouts).toEqual([0, 0, 0, 0]);
   await shop.node().kill();
 
   const posts = calls.filter(({ endpoint }) => endpoint.startsWith('POST'));

@@ -2,8 +2,9 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { CurrentUser, Ledger, SellerBalance } from '../../src/lib/schema';
 import { find, type Intent } from '../stripe/objects';
+import { errorReply } from '../stripe/standIn';
 import { Inbox } from '../support/mail';
-import { expectBooksAgree, Parties, payoutSettings } from './parties';
+import { booksOf, expectBooksAgree, Parties, payoutSettings } from './parties';
 import { onboardedSeller, openShop, Purchase } from './scene';
 import type { Settings, Shop } from './shop';
 
@@ -83,7 +84,7 @@ test('a scheduled run ends a restore only if nothing was lost, and never moves m
   await hasRun();
   expect([await isWaiting(shop), writes(shop)]).toEqual([true, before]);
   await recover(shop);
-  expect([await isWaiting(shop), lost.kept(), challenged.intent.status]).toEqual([false, 0, 'canceled']);
+  await expect.poll(async () => [await isWaiting(shop), lost.kept(), challenged.intent.status]).toEqual([false, 0, 'canceled']);
 });
 
 test('the payments of another shop, or of a copy that is still selling, are not touched', async () => {
@@ -102,6 +103,7 @@ test('the payments of another shop, or of a copy that is still selling, are not 
 
   ledger.createRefund({ payment_intent: byCopy.id });
   await recover(shop);
+  await expect.poll(lost.kept).toBe(0);
   expect([await isWaiting(shop), lost.kept(), ledger.kept('1'.repeat(24)), ledger.kept('2'.repeat(24))]).toEqual([false, 0, 2000, 2000]);
 });
 
@@ -114,11 +116,11 @@ test('a lost payment is refunded although its seller has withdrawn it, and becom
   shop.stripe.ledger.payOut(account);
   await restore();
   expect((await recover(shop)).output).toContain('its buyer is unknown');
-  expect([await isWaiting(shop), lost.kept(), await debt()]).toEqual([false, 0, 19]);
+  await expect.poll(async () => [await isWaiting(shop), lost.kept(), await debt()]).toEqual([false, 0, 19]);
+  expect(await shop.operator.ok('GET', '/api/admin/ledger/debts')).toMatchObject([{ orderId: lost.id, payeeDebt: 19, advanced: 19 }]);
   await expectBooksAgree(shop);
   shop.stripe.ledger.topUp(account, 1900);
-  await shop.operator.ok('POST', '/api/admin/payouts');
-  expect([account.balance, await debt()]).toEqual([0, 0]);
+  await expect.poll(async () => [account.balance, await debt()]).toEqual([0, 0]);
   await expectBooksAgree(shop);
 });
 
@@ -134,14 +136,45 @@ test('real money is refunded only once the original shop is said to be stopped, 
   expect((await shop.reconcile()).output).toMatch(/it now pays for its order[^]*lost 1 payment [^]*--original-stopped/);
   expect([await isWaiting(shop), writes(shop)]).toEqual([true, before]);
   await recover(shop);
-  expect([await isWaiting(shop), adopted.kept(), lost.kept()]).toEqual([false, 2000, 0]);
+  await expect.poll(async () => [await isWaiting(shop), adopted.kept(), lost.kept()]).toEqual([false, 2000, 0]);
   expect((await inbox.take('lost@example.com', /Payment returned: Concert/)).text).toContain('20');
 });
 
-test('a payout to an account that the restore has lost is recorded, and taken back with its lost sale', async () => {
-  const shop = await openShop({ settings: payoutSettings('held') });
-  const seller = await shop.person();
+test('the refund of a lost payment is owed and tried again like any other, and waits for a dispute', async () => {
+  const shop = await openShop();
+  const { ledger } = shop.stripe;
   const restore = await shop.backUp();
+  const [refused, disputed] = [await Purchase.paid(shop), await Purchase.paid(shop)];
+  const dispute = ledger.openDispute(disputed.intent);
+  await restore();
+  shop.stripe.failOnce('POST /v1/refunds', () => errorReply(400, 'invalid_request_error'));
+  await recover(shop);
+  await expect.poll(refused.kept).toBe(0);
+  await expect.poll(() => shop.operator.ok('GET', '/api/admin/ledger/disputes')).toMatchObject([{ orderId: disputed.id }]);
+  await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 20 });
+  ledger.closeDispute(dispute, 'won');
+  await expect.poll(disputed.kept).toBe(0);
+  await expectBooksAgree(shop);
+});
+
+test('a seller’s debt for a lost payment that was charged back is recorded again', async () => {
+  const shop = await openShop({ settings: payoutSettings('direct') });
+  const { ledger } = shop.stripe;
+  const restore = await shop.backUp();
+  const { seller, account } = await onboardedSeller(shop);
+  const lost = await Purchase.paid(shop, { seller });
+  ledger.payOut(account);
+  ledger.closeDispute(ledger.openDispute(lost.intent), 'lost');
+  await restore();
+  expect((await recover(shop)).output).toContain('the buyer already has it back');
+  await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 0, debts: 19 });
+  await expectBooksAgree(shop);
+});
+
+test('a payout to a seller whom the restore has lost is recorded, and taken back with its lost sale', async () => {
+  const shop = await openShop({ settings: payoutSettings('held') });
+  const restore = await shop.backUp();
+  const seller = await shop.person();
   const { url } = await seller.ok<{ url: string }>('POST', '/api/seller/onboarding', { returnUrl: `${shop.node().url}/sales` });
   const { account } = shop.stripe.ledger.onboard(url);
   const lost = await Purchase.paid(shop, { seller });
@@ -149,7 +182,8 @@ test('a payout to an account that the restore has lost is recorded, and taken ba
   await shop.operator.ok('POST', '/api/admin/payouts');
   await restore();
   await recover(shop);
-  expect([lost.kept(), account.balance]).toEqual([0, 1900]);
+  await expect.poll(() => [lost.kept(), account.balance]).toEqual([0, 1900]);
+  expect(await shop.operator.ok('GET', '/api/admin/ledger')).toMatchObject({ overpaid: [{ amount: 19 }], books: [{ due: 0, debts: 19 }] });
   await shop.operator.ok('POST', '/api/admin/payouts');
   expect(account.balance).toBe(0);
   await expectBooksAgree(shop);

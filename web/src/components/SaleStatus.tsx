@@ -22,10 +22,10 @@ export function SaleStatus({ sale, isBuyer = false }: { sale: Sale; isBuyer?: bo
   return (
     <ul className={css.states} aria-live="polite">
       {sale.test && <li>{saleTexts.test}</li>}
-      {refunds.map(({ id, status, amount, source, createdAt, reason }) => (
+      {refunds.map(({ id, status, amount, source, createdAt, reason, inAnotherWay }) => (
         <li key={id + createdAt} data-status={status}>
           <strong>{amount === 0 ? saleTexts.returned : `${saleTexts.refund[status]}: ${money(amount, currency)}`}</strong>
-          <p>{`${formatDateTime(new Date(createdAt))}, ${saleTexts.source[source]}`}</p>
+          <p>{`${formatDateTime(new Date(createdAt))}, ${inAnotherWay ? saleTexts.inAnotherWay : saleTexts.source[source]}`}</p>
           {reason && <p>{reason === 'not_covered' ? saleTexts.notCovered : reason.replaceAll('_', ' ')}</p>}
         </li>
       ))}

@@ -40,7 +40,7 @@ export const passTexts = {
   price: 'Resale price',
   limit: (price: string): string => `At most ${price}.`,
   paidBy: {
-    payout: 'You are paid through your payout account, less the shop’s fee.',
+    payout: 'You are paid through your payout account, less the shop’s fee. The money may be held until after the show.',
     refund: 'The price is refunded to the card that you paid with.',
     giver: 'The price is refunded to the card that bought this ticket, which may not be yours.',
   },

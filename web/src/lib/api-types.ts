@@ -2768,9 +2768,8 @@ export interface components {
         };
         Mail: {
             id: string;
-            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned and voided. New kinds may come. */
+            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned and payout_reversed. New kinds may come. */
             kind: string;
-            /** @description Empty if a restore has lost the recipient's account. */
             userId: string;
             /** Format: date-time */
             queuedAt: string;
@@ -2966,6 +2965,8 @@ export interface components {
             reason?: string;
             /** @description Present while it is not sent because the payee's money does not cover it. */
             awaitsCover?: boolean;
+            /** @description Present if the operator paid it outside the gateway. */
+            inAnotherWay?: boolean;
         };
         Sale: {
             orderId: components["schemas"]["Id"];
@@ -3399,6 +3400,11 @@ export interface components {
             restoredAt?: string;
             /** @description Payments of an earlier release are still being opened. The balances include them, but the lists do not. */
             hasUnopenedBooks: boolean;
+            /** @description Present if payees were paid more than is due, because a restore has lost the sales. It counts in `debts` and `advanced`. */
+            overpaid?: {
+                payeeId: string;
+                amount: number;
+            }[];
             /** @description There are more than 10,000 orders with debts, and `advanced` counts only the oldest. */
             truncated: boolean;
             /** @description Those of `mode`, and all others that have entries. Live money comes first. */

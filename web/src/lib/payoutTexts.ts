@@ -9,6 +9,7 @@ export const payoutTexts = {
   test: 'Test totals (no real money)',
   amounts: { sales: 'Sales', fees: 'Fees', refunds: 'Refunds', disputes: 'Chargebacks', owed: 'Owed to buyers', covered: 'Resale cover', net: 'Net' },
   order: (id: string): string => `Order ${id}`,
+  number: (serial: string): string => `No. ${serial}`,
   unpaid: 'This order has not been paid.',
   ticket: { void: 'Ticket voided', relisted: 'Ticket back on sale', resold: 'Ticket resold' },
 
@@ -17,6 +18,7 @@ export const payoutTexts = {
     again: 'Refund again…',
     relist: 'Put the ticket back on sale',
     warning: 'The buyer’s ticket stops being valid. A refund cannot be undone.',
+    endsAll: 'Nothing of the payment is left then, so all of the order’s tickets stop being valid, also those that are not chosen. A refund cannot be undone.',
     undoesResale: 'This undoes the resale: the ticket returns to the reseller, who is not paid for it. A refund cannot be undone.',
     confirm: (amount: string): string => `Refund ${amount}`,
     confirmFree: 'Take back, with nothing to refund',
@@ -66,6 +68,7 @@ export const payoutTexts = {
     heldUntil: (amount: string, time: string): string => `${amount} is held until ${time}.`,
     held: (amount: string): string => `${amount} is held.`,
     frozen: 'A dispute holds money back until the bank has decided.',
+    atRisk: 'If the dispute is lost, its amount has to be given back.',
     released: (amount: string): string => `${amount} has been released.`,
     covered: (amount: string): string => `${amount} of the chargeback is covered by the ticket’s resale.`,
     withheld: (amount: string): string => `${amount} was kept to cover a chargeback of the sale before this one.`,

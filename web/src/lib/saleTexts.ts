@@ -4,6 +4,7 @@ export const saleTexts = {
   refund: { requested: 'Refund requested', pending: 'Refund pending', succeeded: 'Refunded', failed: 'Refund failed' },
   returned: 'Returned, with nothing to refund',
   source: { seller: 'by the seller', operator: 'by the operator', holder: 'given back by its holder', gateway: 'at the payment provider', automatic: 'automatically' },
+  inAnotherWay: 'paid by the shop in another way, not to the card',
   dispute: {
     inquiry: 'Bank inquiry open',
     open: 'Dispute open',
@@ -17,7 +18,7 @@ export const saleTexts = {
   owedBecause: {
     underWay: 'The refund is under way, and has not been sent yet.',
     awaitsCover: 'It is sent as soon as the seller’s money covers it, or when the operator pays it.',
-    unsent: 'It could not be sent yet. The debt is recorded, and the operator can see it.',
+    unsent: 'It could not be sent yet. The debt is recorded, and the operator can see it. The shop will try again.',
   },
   voided: 'Voided without a refund: ',
   reason: 'Reason: ',

@@ -26,7 +26,9 @@ std::string_view name_of(MailKind kind) {
                                 "dispute_opened",
                                 "dispute_lost",
                                 "payment_returned",
-                                "voided"};
+                                "voided",
+                                "refund_returned",
+                                "payout_reversed"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }

@@ -27,7 +27,7 @@ enum class MailKind : std::uint8_t {
   password_changed,
   confirmation,        // to the buyer, with the PDF: order id, title, amount, quantity
   sale,                // to the seller or reseller: order id, title, amount, quantity
-  refund,              // to the buyer: order id, title, amount
+  refund,              // to the buyer: order id, title, amount, by_operator (in another way)
   show_cancelled,      // to a holder: show id, title
   waiting_list_offer,  // id of the order that holds the tickets, title, quantity, until
   transfer_received,   // with the PDF: ticket id, title
@@ -42,8 +42,10 @@ enum class MailKind : std::uint8_t {
   dispute_lost,      // to the payee: order id, title, amount
   payment_returned,  // to the buyer of an order that a restore has lost: title, amount
   voided,            // to the buyer, without a refund: order id, title, quantity
+  refund_returned,   // to the buyer, whose bank sent a refund back: order id, title, amount
+  payout_reversed,   // to the payee: amount
 };
-constexpr MailKind last_of(MailKind) { return MailKind::voided; }
+constexpr MailKind last_of(MailKind) { return MailKind::payout_reversed; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
@@ -71,8 +73,7 @@ struct MailRequest {
   TimeMs until = 0;                       // when its link or offer expires; 0: never
   AddedField<bool, 13> by_operator = {};  // true or empty
   AddedField<TimeMs, 13> answer_by = {};
-  AddedField<std::string, 13> address =
-      {};  // only if a restore has lost the account; `to` is empty
+  AddedField<std::string, 13> address = {};  // only if a restore has lost the account
   bool operator==(const MailRequest&) const = default;
 };
 

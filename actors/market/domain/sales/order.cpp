@@ -494,7 +494,18 @@ void apply(Order::State& order, const Order::PaymentStarted& e) {
   order.payments.back().books = e.books;
 }
 
+Order::State state_of_lost(const LostOrder& lost) {
+  Order::State order;
+  order.ticket = {lost.ticket, lost.title, lost.total, /*version=*/1};
+  order.buyer = lost.buyer;
+  order.status = Status::cancelled;
+  order.placed_at = order.deadline = order.ended_at = lost.paid_at;
+  order.is_lost = true;
+  return order;
+}
+
 void apply(Order::State& order, const Order::PaymentAdopted& e) {
+  if (e.lost && order.payments.empty()) order = state_of_lost(*e.lost);
   Order::Payment adopted{e.payment, PaymentStatus::declined, {}, {}, e.at, {}, e.terms};
   adopted.intent = {Intent::Phase::closed, e.intent};
   adopted.books = e.books;
@@ -647,6 +658,11 @@ void apply_and_post(Order::State& order, Event& event, TimeMs now) {
     const Order::Payment* payment = order.captured_payment();
     if constexpr (requires { event.payment; }) payment = order.find_payment(event.payment);
     event.entry = payment ? entry_for(order, *payment, tickets, now) : std::nullopt;
+    // A refund that fails may leave the same amount owed. Only events with an entry are published.
+    if constexpr (std::is_same_v<Event, Order::RefundChanged>)
+      if (!event.entry && payment && payment->balances &&
+          event.refund.status == Refund::Status::failed)
+        event.entry = empty_entry(order, *payment, now);
     if (event.entry) post(order, *event.entry);
   } else {
     apply(order, event);
@@ -716,6 +732,10 @@ const Order::Payment* Order::State::find_payment(const PaymentId& id) const {
 Order::Decision Order::decide(const State* state, const Command& command, TimeMs now) {
   if (const auto* place = std::get_if<Place>(&command); place && !state)
     return place_order(*place, now);
+  if (const auto* adopt = std::get_if<AdoptPayment>(&command); adopt && adopt->lost && !state) {
+    const State lost = state_of_lost(*adopt->lost);
+    return decide(&lost, command, now);
+  }
   if (!state) return reject(Rejection::not_found);
   auto decided = std::visit([&](const auto& c) { return handle(*state, c, now); }, command);
   if (!decided) return decided;

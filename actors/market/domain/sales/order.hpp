@@ -246,7 +246,8 @@ struct Order {
     Instruction instruction = Instruction::pay;
     bool operator==(const Instruct&) const = default;
   };
-  // A successful intent that a restore has lost. It completes the order, or else is refunded.
+  // A successful intent that a restore has lost. It completes the order, or else is refunded. With
+  // `lost`, it makes the order again as a cancelled one, so that the usual rules return its money.
   struct AdoptPayment {
     static constexpr std::uint16_t since = 13;
     PaymentId payment;
@@ -254,6 +255,7 @@ struct Order {
     Books books;
     std::string intent;
     std::string charge;
+    AddedField<LostOrder, 13> lost = {};
     bool operator==(const AdoptPayment&) const = default;
   };
   using Command =
@@ -413,6 +415,7 @@ struct Order {
     Books books;
     std::string intent;
     TimeMs at = 0;
+    AddedField<LostOrder, 13> lost = {};  // then it may be the order's first event
     bool operator==(const PaymentAdopted&) const = default;
   };
   using Event =
@@ -478,6 +481,7 @@ struct Order {
     std::vector<TicketResale> resold = {};
     bool is_called_off = false;
     AddedField<ToldOfChange, 13> told = {};  // of the show's latest change
+    AddedField<bool, 13> is_lost = {};       // true or empty: see AdoptPayment
     bool operator==(const State&) const = default;
     [[nodiscard]] bool has_ended() const {
       return status == Status::complete || status == Status::cancelled;
@@ -561,7 +565,8 @@ struct Order {
       std::variant<ChargeCard, LookUp, GiveBack, TellTicket, GatewayCall, TellSeats, AskClearing>;
   using Decision = Decided<Event, Effect>;
 
-  // `state` is null before the first event. Then all commands but Place get not_found.
+  // `state` is null before the first event. Then all commands that do not make an order get
+  // not_found.
   // StartPayment of a known payment: started -> accepted, no events (the caller waits for the
   // outcome); captured -> accepted; declined -> payment_declined.
   static Decision decide(const State* state, const Command& command, TimeMs now);

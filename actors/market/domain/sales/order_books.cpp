@@ -326,16 +326,21 @@ Order::Decision decide_books(const Order::State& order, const Order::Instruct& t
   });
 }
 
-Order::Decision decide_books(const Order::State& order, const Order::AdoptPayment& lost,
+Order::Decision decide_books(const Order::State& order, const Order::AdoptPayment& adopt,
                              TimeMs now) {
-  if (order.find_payment(lost.payment)) return book_rules::unchanged();
-  if (!lost.terms.uses_intent) return reject(Rejection::payment_mismatch);
-  OrderChange change{order, lost.payment, now};
-  change.record<Order::PaymentAdopted>(lost.terms, lost.books, lost.intent, now);
+  if (order.find_payment(adopt.payment)) return book_rules::unchanged();
+  if (!adopt.terms.uses_intent ||
+      (adopt.lost && (!order.is_lost || adopt.lost->total != order.total())))
+    return reject(Rejection::payment_mismatch);
+  OrderChange change{order, adopt.payment, now};
+  // The shop is at fault, so the buyer does not wait for the payee's money.
+  Books books = adopt.books;
+  books.is_advanced = order.status != Order::Status::created;
+  change.record<Order::PaymentAdopted>(adopt.terms, books, adopt.intent, now, adopt.lost);
   if (order.status == Order::Status::created)
-    change.record<Order::Paid>(lost.charge, now);
+    change.record<Order::Paid>(adopt.charge, now);
   else
-    change.record<Order::RefundDue>(lost.charge, now);
+    change.record<Order::RefundDue>(adopt.charge, now);
   return change.finish();
 }
 

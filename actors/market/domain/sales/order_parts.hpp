@@ -41,6 +41,18 @@ struct OrderedResale {
   bool operator==(const OrderedResale&) const = default;
 };
 
+// What the gateway knows of an order that a restore has lost.
+struct LostOrder {
+  TicketId ticket;  // stands in for its tickets, and does not exist
+  UserId buyer;
+  std::string title;
+  Money total;
+  TimeMs paid_at = 0;
+  Money unreturned = {};     // of the payment, when it was found
+  std::string address = {};  // to tell the buyer at, if the account is lost too
+  bool operator==(const LostOrder&) const = default;
+};
+
 // One of the order's tickets was sold on.
 struct TicketResale {
   TicketId ticket;

@@ -44,6 +44,7 @@ const TicketResale* Order::State::find_resale(const TicketId& id) const {
 }
 
 const UserId* Order::State::payee() const {
+  if (is_lost && !payments.empty()) return &payments.front().books.value().payee;
   if (resale) return resale->by_payout ? &resale->reseller : &resale->seller;
   return show ? &show->seller : nullptr;
 }
@@ -63,6 +64,7 @@ Order::TellSeats Order::outcome_for_seats(const State& state) {
 
 // Each is cleared by the ticket event with its time. A resold ticket records no more such events.
 void add_ticket_reminders(const Order::State& order, std::vector<Reminder>& out) {
+  if (order.is_lost) return;
   if (!order.show) {
     const TicketReturn* returned = order.find_return(order.ticket.id);
     if (returned && returned->to_reseller) return;  // clearing tells the ticket

@@ -199,6 +199,10 @@ std::optional<Entry> entry_for(const Order::State& order, const Order::Payment& 
   return entry;
 }
 
+Entry empty_entry(const Order::State& order, const Order::Payment& payment, TimeMs now) {
+  return position_rules::entry_head(order, payment, now);
+}
+
 Entry opening_entry(const Order::State& order, const Order::Payment& payment) {
   Entry entry = position_rules::entry_head(order, payment, 0);
   entry.postings = position_of(order, payment).postings();

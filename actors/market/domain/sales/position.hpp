@@ -21,6 +21,8 @@ namespace usher {
                                              std::int64_t tickets_before, TimeMs now);
 // The first entry that a payment without books will get.
 [[nodiscard]] Entry opening_entry(const Order::State& order, const Order::Payment& payment);
+[[nodiscard]] Entry empty_entry(const Order::State& order, const Order::Payment& payment,
+                                TimeMs now);
 [[nodiscard]] std::int64_t tickets_sold(const Order::State& order);
 
 // ---- the buyer

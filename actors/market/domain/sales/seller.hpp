@@ -30,7 +30,7 @@ struct PayoutAccount {
 
 using PayoutId = Id<struct PayoutTag>;
 
-// A transfer to a payee that belongs to no order, as the gateway reports it.
+// A transfer that Usher made to a payee, as the gateway reports it.
 struct Transfer {
   std::string reference;
   PayoutId step;  // that made it
@@ -38,9 +38,6 @@ struct Transfer {
   Money amount;
   Money reversed = {};
   TimeMs at = 0;  // by the gateway's clock
-  // Set if the gateway made it for a charge of this size whose order a restore has lost. `amount`
-  // then leaves out the fee that the shop has kept.
-  AddedField<Money, 13> lost_charge = {};
   bool operator==(const Transfer&) const = default;
 };
 

@@ -39,9 +39,6 @@ Treasury::Decision Treasury::decide(const State* state, const Command& command, 
     return reject(Rejection::not_found);
   } else if (const auto* record = std::get_if<RecordCosts>(&command)) {
     event = treasury_rules::change_costs(*state, record->costs);
-  } else if (const auto* lost = std::get_if<NoteLostPayment>(&command)) {
-    if (std::count(state->returned.begin(), state->returned.end(), lost->payment.charge) == 0)
-      event = PaymentLost{lost->payment};
   } else if (state->restored_at) {
     event = RestoreChanged{};
   }
@@ -54,16 +51,12 @@ Treasury::State Treasury::evolve(const State* state, const Event& event) {
   State next = state ? *state : State{};
   if (const auto* restore = std::get_if<RestoreChanged>(&event)) {
     next.restored_at = restore->restored_at;
-    next.returned.clear();
   } else if (const auto* changed = std::get_if<CostsChanged>(&event)) {
     const auto known = treasury_rules::find_day(next.costs, changed->costs);
     (known == next.costs.end() ? next.costs.emplace_back() : *known) = changed->costs;
     std::stable_sort(next.costs.begin(), next.costs.end(),
                      [](const DayCosts& a, const DayCosts& b) { return a.day < b.day; });
     if (next.costs.size() > days_max) next.costs.erase(next.costs.begin());
-  } else {
-    if (next.returned.size() >= returned_max) next.returned.erase(next.returned.begin());
-    next.returned.push_back(std::get<PaymentLost>(event).payment.charge);
   }
   return next;
 }

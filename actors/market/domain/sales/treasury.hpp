@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <variant>
 #include <vector>
 
@@ -21,22 +20,12 @@ struct Treasury {
   using Key = TreasuryId;
 
   static constexpr std::size_t days_max = 400;  // the costs of earlier days can no longer change
-  static constexpr std::size_t returned_max = 10'000;
 
   struct DayCosts {
     PaymentMode mode = PaymentMode::live;
     TimeMs day = 0;  // its start in UTC
     Money total;
     bool operator==(const DayCosts&) const = default;
-  };
-  // A charge whose order a restore has lost.
-  struct LostPayment {
-    std::string charge;
-    UserId buyer;
-    std::string title;
-    Money amount;
-    AddedField<std::string, 13> address = {};  // instead of a buyer whose account is lost too
-    bool operator==(const LostPayment&) const = default;
   };
 
   struct Open {  // changes nothing if it exists
@@ -53,12 +42,7 @@ struct Treasury {
     DayCosts costs;
     bool operator==(const RecordCosts&) const = default;
   };
-  struct NoteLostPayment {  // before its refund; tells the buyer once
-    static constexpr std::uint16_t since = 13;
-    LostPayment payment;
-    bool operator==(const NoteLostPayment&) const = default;
-  };
-  using Command = std::variant<Open, FinishRestore, RecordCosts, NoteLostPayment>;
+  using Command = std::variant<Open, FinishRestore, RecordCosts>;
 
   struct RestoreChanged {
     std::optional<TimeMs> restored_at;
@@ -69,16 +53,11 @@ struct Treasury {
     Entry entry;
     bool operator==(const CostsChanged&) const = default;
   };
-  struct PaymentLost {
-    LostPayment payment;
-    bool operator==(const PaymentLost&) const = default;
-  };
-  using Event = std::variant<RestoreChanged, CostsChanged, PaymentLost>;
+  using Event = std::variant<RestoreChanged, CostsChanged>;
 
   struct State {
     std::optional<TimeMs> restored_at = {};  // until it is reconciled, nothing is paid out
     std::vector<DayCosts> costs = {};        // oldest first
-    std::vector<std::string> returned = {};  // the charges of lost payments since the restore
     bool operator==(const State&) const = default;
   };
 

@@ -58,7 +58,8 @@ bool name_payee(const Journal& journal, ShardNumber shard, Entry& entry) {
   if (!entry.payee.text.empty()) return true;
   const auto ticket = stored_aggregate<Ticket>(journal, shard, entry.source.value().ticket);
   if (ticket && ticket->state) entry.payee = ticket->state->listing.owner;
-  return ticket && ticket->state;
+  // An order that a restore has lost has no ticket, and its money is no sale.
+  return ticket && (ticket->state || !entry.source.value().is_sale);
 }
 
 template <class A, class Kind>

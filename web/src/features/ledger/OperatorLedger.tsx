@@ -43,6 +43,7 @@ export function LedgerNotices({ token }: { token: string }): ReactNode {
 
 export function OperatorLedger({ token }: { token: string }): ReactNode {
   const { connect } = useConfig();
+  const currency = useCurrency();
   const { data: ledger, failureReason } = usePolled<Ledger>(ledger_path, token);
   return (
     <>
@@ -50,6 +51,11 @@ export function OperatorLedger({ token }: { token: string }): ReactNode {
         <Unavailable error={failureReason} />
         {ledger?.hasUnopenedBooks && <Notice tone="wait">{words.books.unopened}</Notice>}
         {ledger?.truncated && <Notice>{words.books.truncated}</Notice>}
+        {ledger?.overpaid?.map(({ payeeId, amount }) => (
+          <Notice key={payeeId} tone="wait" title={words.payee(payeeId)}>
+            {words.books.overpaid(money(amount, currency))}
+          </Notice>
+        ))}
         {ledger?.books.map((books) => <Books key={books.mode} books={books} />)}
         {ledger && <p className={css.small}>{words.books.about}</p>}
       </Section>

@@ -59,7 +59,7 @@ export function HeldMoney({ token }: { token: string }): ReactNode {
   const currency = useCurrency();
   const describe = ({ paymentId, held, releaseAt, frozen, nearsLimit, limitAt }: HeldProceeds): Description => ({
     key: paymentId,
-    sentences: [releaseAt ? words.held.until(money(held, currency), when(releaseAt)) : words.held.open(money(held, currency)), frozen && words.held.frozen],
+    sentences: [releaseAt ? words.held.until(money(held, currency), when(releaseAt)) : words.held.open(money(held, currency)), frozen && words.held.frozen, !nearsLimit && releaseAt !== undefined && releaseAt > limitAt && words.held.limit(when(limitAt))],
     warning: nearsLimit && words.held.limit(when(limitAt)),
     decisions: releaseAt ? ['release'] : [],
     amount: held,

@@ -42,6 +42,7 @@ export const words = {
     title: 'The shop’s books',
     unopened: 'Payments from before the upgrade are still being entered. The balances include them, but the lists below do not yet.',
     truncated: 'There are so many debts that the advanced amount counts only the oldest.',
+    overpaid: (amount: string): string => `This payee owes ${amount} of a payout for sales that the restored backup does not have. Payout runs collect it.`,
     balances: { gateway: 'At Stripe', held: 'Held for payees', due: 'Due to payees', owed: 'Owed to buyers', debts: 'Owed by payees', advanced: 'Of that, advanced', disputed: 'In open disputes' },
     result: { commission: 'Commission', gatewayCosts: 'Stripe’s fees', result: 'Result' },
     about: 'Stripe’s fees are as of the last reconciliation. The amount at Stripe includes what Stripe has paid to the shop’s bank account.',
@@ -50,7 +51,7 @@ export const words = {
 
   restore: {
     title: 'No money moves until the shop is reconciled',
-    body: (time: string): string => `A backup was restored on ${time}. Refunds and payouts wait until “usher payments reconcile” has compared the shop with Stripe.`,
+    body: (time: string): string => `A backup was restored on ${time}. Refunds and payouts wait until “usher payments reconcile --original-stopped” has compared the shop with Stripe.`,
   },
 
   order: (id: string): string => `Order\u00a0${id}`,
@@ -138,7 +139,7 @@ export const words = {
 
   payouts: {
     title: 'Payouts',
-    about: 'Payouts run by themselves. A run collects the payees’ debts and transfers what is due. It releases no held money.',
+    about: 'Payouts run at the interval payments.payout_every, unless that is 0s. A run collects the payees’ debts and transfers what is due. It releases no held money.',
     action: 'Run payouts now',
     confirm: { question: 'Run payouts now?', consequence: 'Money is transferred to every payee who has a due balance.', yes: 'Yes, run them', no: 'Not now' },
     done: 'The payout run has finished.',

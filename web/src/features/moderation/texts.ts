@@ -47,9 +47,9 @@ export const words = {
       cancel_show: 'Cancelled show',
       take_down_show: 'Took down show',
       end_hold: 'Ended hold',
-      pay_debt: 'Paid debt',
-      release_payout: 'Released held money',
-      accept_opening: 'Ended review',
+      pay_debt: 'Instructed to pay debts',
+      release_payout: 'Instructed to release held money',
+      accept_opening: 'Instructed to end a review',
     },
   },
   mail: {

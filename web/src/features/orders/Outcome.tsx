@@ -18,9 +18,9 @@ export interface OutcomeProps {
 /** An order does not record transfers, and learns of a resale later than its ticket. */
 function handoverOf(passes: Pass[]): { title: string; body: string } | null {
   const gone = passes.filter(({ status }) => status === 'transferred' || status === 'resold');
-  if (gone.length === 0) return null;
   const kept = passes.filter(({ status }) => status !== 'void').length - gone.length;
-  if (kept > 0) return { title: words.kept(kept, passes.length), body: words.paidBody };
+  if (kept > 0 && kept < passes.length) return { title: words.kept(kept, passes.length), body: words.paidBody };
+  if (gone.length === 0) return null;
   return gone.every(({ status }) => status === 'resold') ? orderTexts.seats.resold : words.passedOn;
 }
 
@@ -36,6 +36,7 @@ export function Outcome({ order, expired, history, passes }: OutcomeProps): Reac
       </Notice>
     );
   }
+  if (history[0]?.event === 'payment_adopted') return <Notice outcome title={words.lost}>{words.lostBody}</Notice>;
   const end = history.find(({ event }) => event === 'cancelled');
   const endedBy = words.endedBy[end?.reason ?? ''];
   const unclear = history.some((entry) => entry.reason === 'payment_unclear');

@@ -13,6 +13,8 @@ export const words = {
   endedBy: { by_seller: 'The seller ended the hold', by_operator: 'The operator ended the hold' } as Record<string, string>,
   endedBody: 'Nothing is held for you any more.',
   unclear: 'No word from the bank',
+  lost: 'The shop lost this order',
+  lostBody: 'After a technical fault, its tickets are not valid. Your payment is refunded.',
   notCharged: 'You were not charged.',
   refund: 'If you were charged, you will be refunded.',
   lookAgain: 'Look at the ticket again',

@@ -3,16 +3,16 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/Button';
 import { CommandForm } from '@/components/CommandForm';
-import { ErrorNotice } from '@/components/Notice';
+import { ErrorNotice, Notice } from '@/components/Notice';
 import { announce } from '@/lib/announce';
-import { money } from '@/lib/format';
+import { money, serial } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import { payoutTexts } from '@/lib/payoutTexts';
 import { readPrice, signOf } from '@/lib/price';
 import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import { type RefundRequest, refundSale, voidTickets } from './api';
-import { isDisputed, isNotCovered, isValid, type Item, refundOf, unrefundedTickets } from './refundable';
+import { endsAllTickets, isDisputed, isNotCovered, isValid, type Item, refundOf, unrefundedTickets } from './refundable';
 import css from './sales.module.css';
 
 interface Props {
@@ -77,7 +77,7 @@ function useTicketChoice(tickets: Item[]): { chosen: Item[]; choice: ReactNode }
       {tickets.map(({ ticketId, title, price, voidReason }) => (
         <label key={ticketId} className={css.choice}>
           <input type="checkbox" checked={ids.includes(ticketId)} onChange={({ target }) => setIds(target.checked ? [...ids, ticketId] : ids.filter((id) => id !== ticketId))} />
-          <span dir="auto">{[title, money(price, currency), voidReason && payoutTexts.refund.voided].filter(Boolean).join(' · ')}</span>
+          <span dir="auto">{[title, money(price, currency), payoutTexts.number(serial(ticketId)), voidReason && payoutTexts.refund.voided].filter(Boolean).join(' · ')}</span>
         </label>
       ))}
     </div>
@@ -96,6 +96,7 @@ function TicketRefund(props: Props): ReactNode {
   const isPartial = chosen.length < tickets.length;
   const amount = refundOf(sale, chosen, currency.decimals);
   const takesTicket = tickets.some(isValid);
+  const endsOthers = tickets.some((item) => isValid(item) && !chosen.includes(item)) && endsAllTickets(sale, amount, currency.decimals);
   const submit = (): void => refund.mutate({ relist, ticketIds: isPartial ? chosen.map(({ ticketId }) => ticketId) : undefined });
   return (
     <>
@@ -111,7 +112,8 @@ function TicketRefund(props: Props): ReactNode {
           {amount === 0 && chosen.length > 0 ? words.confirmFree : words.confirm(money(amount, currency))}
         </Button>
       </div>
-      {takesTicket && <p className={css.meta}>{sale.operatorRefunds ? words.undoesResale : words.warning}</p>}
+      {endsOthers && <Notice tone="wait">{words.endsAll}</Notice>}
+      {takesTicket && !endsOthers && <p className={css.meta}>{sale.operatorRefunds ? words.undoesResale : words.warning}</p>}
       <ErrorNotice outcome error={refund.error} />
     </>
   );

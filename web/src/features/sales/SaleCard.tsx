@@ -56,7 +56,7 @@ function Proceeds({ sale: { payout, needsReview } }: { sale: Sale }): ReactNode 
   const about = (amount: number | undefined, sentence: (amount: string) => string): string => (amount ? sentence(money(amount, currency)) : '');
   const sentences = [
     about(payout?.held, (held) => (payout?.releaseAt ? words.heldUntil(held, formatDateTime(new Date(payout.releaseAt))) : words.held(held))),
-    payout?.frozen && words.frozen,
+    payout?.frozen && (payout.held > 0 ? words.frozen : words.atRisk),
     ...(['released', 'covered', 'withheld', 'debt'] as const).map((name) => about(payout?.[name], words[name])),
     needsReview && words.needsReview,
   ].filter(Boolean);

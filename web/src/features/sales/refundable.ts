@@ -25,3 +25,9 @@ export function refundOf(sale: Sale, tickets: Item[], decimals: number): number 
   const wanted = tickets.reduce((sum, { price }) => sum + price, unsent);
   return Number(Math.min(wanted, sale.total - sumOf(standing)).toFixed(decimals));
 }
+
+/** Once an amount without tickets has gone back, the refund that returns the rest ends every ticket. */
+export function endsAllTickets(sale: Sale, amount: number, decimals: number): boolean {
+  const standing = standingRefunds(sale);
+  return standing.some(({ ticketIds }) => ticketIds.length === 0) && Number((sumOf(standing) + amount).toFixed(decimals)) >= sale.total;
+}

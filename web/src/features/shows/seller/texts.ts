@@ -106,7 +106,7 @@ export const sellerTexts = {
     cancel: 'Cancel the show',
     discard: 'Discard the draft',
     sure: 'Cancel this show for good?',
-    consequence: 'Every ticket becomes void, and every buyer is refunded and notified. This cannot be undone.',
+    consequence: 'Every ticket becomes void, and every buyer is refunded and notified. Whatever was already paid out to you is taken back, and buyers may have to wait for it. This cannot be undone.',
     confirm: 'Yes, cancel the show',
     keep: 'Keep the show',
     refunding: 'Refunds are being issued.',

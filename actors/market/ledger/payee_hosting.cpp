@@ -1,0 +1,28 @@
+// The mail that follows from a payee's events, and the treasury's actor.
+#include "actors/market/core/codec.hpp"
+#include "actors/market/core/hosting.hpp"
+#include "actors/market/outbox/mail_batch.hpp"
+#include "actors/runtime/entities/typed_kind.hpp"
+
+namespace usher {
+
+void Hosted<Seller>::attach(const AttachContext& context, const SellerId& id,
+                            const Seller::State* before, const std::vector<Seller::Event>& events,
+                            const Seller::State&, Derived& out) {
+  if (!before || !before->payouts) return;
+  MailBatch mail{context, out};
+  for (const Seller::Event& event : events) {
+    const auto* changed = std::get_if<Seller::TransferChanged>(&event);
+    if (!changed) continue;
+    for (const Transfer& known : before->payouts->transfers)
+      if (known.reference == changed->transfer.reference)
+        mail.add({.kind = MailKind::payout_reversed,
+                  .to = {id.text},
+                  .amount = {changed->transfer.reversed.minor - known.reversed.minor}});
+  }
+}
+
+template struct Compiled<Seller>;
+template struct Compiled<Treasury>;
+
+}  // namespace usher
