@@ -92,6 +92,7 @@ export const endpoints = {
   'POST /v1/transfers/:id/reversals': endpoint<Stripe.TransferCreateReversalParams>('TransferCreateReversalParams', (ledger, params, id) =>
     ledger.reverse(find(ledger.transfers, id), params),
   ),
+  'GET /v1/balance': endpoint('BalanceRetrieveParams', ({ balance }) => ({ object: 'balance', available: [{ amount: balance.available, currency: balance.currency }], pending: [] })),
   'GET /v1/balance_transactions': endpoint<Stripe.BalanceTransactionListParams>('BalanceTransactionListParams', (ledger, params) => list(ledger.balance.transactions, params)),
   'POST /v1/accounts/:id/login_links': endpoint('AccountCreateLoginLinkParams', (ledger, _, id) => ledger.createLoginLink(find(ledger.accounts, id))),
   'POST /v2/core/accounts': endpoint('V2.Core.AccountCreateParams', createAccount),
