@@ -6,6 +6,7 @@
 
 #include "actors/market/domain/permission.hpp"
 #include "actors/market/domain/sales/decline.hpp"
+#include "actors/market/domain/sales/order_calls.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "base/invariant.hpp"
@@ -268,88 +269,7 @@ Order::Decision handle(const Order::State& order, const Command& command, TimeMs
   return decide_books(order, command, now);
 }
 
-// ---- gateway calls: they follow from the state
-
 using Effects = std::vector<Order::Effect>;
-
-std::vector<Order::GatewayCall> writes_due(const Order::State& order, TimeMs now) {
-  std::vector<Order::GatewayCall> calls;
-  for (const auto& payment : order.payments) {
-    if (const auto endpoint = next_intent_write(payment, now))
-      calls.push_back(gateway_call(*endpoint, order, payment));
-    for (auto& call : refund_writes(order, payment)) calls.push_back(std::move(call));
-  }
-  return calls;
-}
-
-// These come about again by themselves after a restore, when their keys may have expired.
-bool may_have_been_sent(const Order::State& before, const Order::GatewayCall& call) {
-  const Order::Payment* earlier = before.find_payment(call.payment.id);
-  return call.payment.books &&
-         ((earlier && earlier->find_refund(call.refund)) ||
-          call.payment.find_refund(call.refund)->origin == Refund::Origin::resale);
-}
-
-// The first try of each write that the events make due.
-void add_new_writes(const Order::State& before, const Order::State& after, TimeMs now,
-                    Effects& out) {
-  const auto known = writes_due(before, now);
-  for (auto& call : writes_due(after, now)) {
-    const bool is_new = std::none_of(known.begin(), known.end(), [&](const auto& old) {
-      return old.endpoint == call.endpoint && old.payment.id == call.payment.id &&
-             old.refund == call.refund && old.amount == call.amount;
-    });
-    if (!is_new) continue;
-    if (call.endpoint == GatewayEndpoint::create_refund && may_have_been_sent(before, call))
-      call = gateway_call(GatewayEndpoint::list_refunds, after, call.payment);
-    out.emplace_back(std::move(call));
-  }
-  for (const Order::Payment& payment : after.payments)
-    if (is_retry_due(after, payment, now))
-      out.emplace_back(gateway_call(GatewayEndpoint::list_refunds, after, payment));
-}
-
-// A reversal may be executed without an answer, and then cease to be due, as after an appeal.
-std::vector<Order::Event> doubt_dropped_reversals(const Order::State& before,
-                                                  const Order::State& after, TimeMs now) {
-  const auto reverses = [](const Order::State& order, const Order::Payment& payment) {
-    const auto calls = refund_writes(order, payment);
-    return !calls.empty() && calls.back().endpoint == GatewayEndpoint::reverse_transfer;
-  };
-  std::vector<Order::Event> events;
-  for (const Order::Payment& old : before.payments) {
-    if (!old.books || !old.has_charge() || old.terms.destination.empty()) continue;
-    const Order::Payment& payment = *after.find_payment(old.id);
-    if (payment.books->reverse_again_at || !reverses(before, old) || reverses(after, payment))
-      continue;
-    Books books = *payment.books;
-    books.reverse_again_at = now;
-    events.emplace_back(Order::BooksChanged{after.buyer, payment.id, std::move(books)});
-  }
-  return events;
-}
-
-// A write that moves money may have been executed, so its retry starts with a read.
-void add_retries(const Order::State& order, TimeMs now, Effects& out) {
-  for (auto& call : writes_due(order, now)) {
-    if (call.endpoint == GatewayEndpoint::reverse_transfer && call.payment.books &&
-        now < call.payment.books->reverse_again_at.value_or(0))
-      continue;
-    if (call.endpoint == GatewayEndpoint::confirm_intent)
-      call.endpoint = GatewayEndpoint::retrieve_intent;
-    if (call.endpoint == GatewayEndpoint::create_refund)
-      call = gateway_call(GatewayEndpoint::list_refunds, order, call.payment);
-    out.emplace_back(std::move(call));
-  }
-  for (const auto& payment : order.payments) {
-    if (payment.is_challenged() && now < payment.intent.hold_until)
-      out.emplace_back(gateway_call(GatewayEndpoint::retrieve_intent, order, payment));
-    if (has_refund_in(payment, Refund::Status::pending))
-      out.emplace_back(gateway_call(GatewayEndpoint::list_refunds, order, payment));
-    if (payment.recheck_at != 0 && now >= payment.recheck_at)
-      out.emplace_back(gateway_call(GatewayEndpoint::charges, order, payment));
-  }
-}
 
 // ---- Remind: a reminder may be late or come twice, so each asks whether it still matters
 
