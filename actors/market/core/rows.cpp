@@ -65,7 +65,9 @@ std::string reference_prefix(const std::string& reference) {
 }
 
 std::vector<std::string> references_of(const Order::Payment& payment) {
-  if (payment.terms == PaymentTerms{}) return {};
+  // No webhook is about a plain sandbox charge.
+  if (payment.terms == PaymentTerms{} || payment.terms == PaymentTerms{PaymentMode::sandbox})
+    return {};
   std::vector<std::string> references{payment.id.hex()};
   if (!payment.intent.id.empty()) references.push_back(payment.intent.id);
   if (payment.has_charge()) references.push_back(payment.detail);

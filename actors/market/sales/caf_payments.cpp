@@ -57,8 +57,9 @@ void CafPayments::add_terms(OrderId order, Order::StartPayment start, TimeMs dea
       return done(failed_with(Failure::unavailable));
     return done(std::move(start));
   }
-  // A plain sandbox charge is recognised by its id.
-  if (uses_intent || pays_seller || mode != PaymentMode::sandbox)
+  // Before the ledger, a plain sandbox charge is recognised by its id. That fails if the operator
+  // settles it under another one.
+  if (uses_intent || pays_seller || mode != PaymentMode::sandbox || all_nodes_read_release_0_4())
     start.terms = {mode, uses_intent, uses_intent ? options_.challenge_ms : 0};
   if (all_nodes_read_release_0_4()) start.books = Books{};
   if (!pays_seller) return done(std::move(start));
