@@ -44,6 +44,14 @@ def with_date_and_venue(mail):
     return mail | {"Subject": mail["Subject"] + ", Fri 14 Jun 2047, 19:30, Town Hall", "text": text}
 
 
+def with_valid_tickets(mail):
+    """Release 0.3.0 did not say which tickets a refund leaves."""
+    if not mail["Subject"].startswith("Refund: general"):
+        return mail
+    left = "You still have 1 of the 2 tickets. The order shows which.\r\n"
+    return mail | {"text": mail["text"].replace("to show it.\r\n", f"to show it.\r\n{left}")}
+
+
 def with_resale_and_test(sales, is_upgrading):
     """The two new columns of sales.csv. Nothing is resold, and all money is the sandbox's."""
     header, *rows = sales.splitlines()
@@ -119,7 +127,7 @@ class Replaying(unittest.TestCase):
             wait_until_opened(nodes[0])
         sent = self.client(nodes[0]).sent_mail(self.program.folder)
         expected = [old if self.has_former_nodes and new["Subject"] == old["Subject"]
-                    else with_date_and_venue(old)
+                    else with_valid_tickets(with_date_and_venue(old))
                     for old, new in zip(self.recorded["mail"], sent, strict=True)]
         self.assertEqual(without_tokens(sent), without_tokens(expected), self.label)
         found = [line for turn, old in enumerate(self.recorded["reads"])
