@@ -71,3 +71,16 @@ endif()
 
 # Concurrency strategies side by side.
 add_subdirectory(lab)
+
+# Only the long tests run these, so the default test run does not spend minutes on building them.
+add_custom_target(benchmarks)
+foreach(program IN ITEMS bare-httplib journal_bench market_bench usher-fill usher-events usher_lab
+                         usher-lab usher-lab-glibc)
+  if(NOT TARGET ${program})
+    continue()
+  endif()
+  add_dependencies(benchmarks ${program})
+  if(CMAKE_BUILD_TYPE STREQUAL "Release")
+    set_target_properties(${program} PROPERTIES EXCLUDE_FROM_ALL ON)
+  endif()
+endforeach()

@@ -26,7 +26,7 @@ need_peers() {
 }
 
 bench() {  # [SCENARIO] [its arguments]
-  local scenario=run targets=()
+  local scenario=run targets=(--target all benchmarks)
   if [[ -n ${1:-} && $1 != -* ]]; then
     scenario=${1//-/_}
     grep -qxF -- "$scenario" <(bench_scenarios) ||

@@ -68,7 +68,7 @@ step_upgrade() {
 step_long() {
   need lint  # tests/tooling runs the linters
   need_test_programs
-  build release
+  build release --target all benchmarks
   # Fewer at once than in the default run, because the long simulations keep the processors busy.
   USHER_TEST_LONG=1 resume_ctest build/release -j $((jobs + 1)) -E "^deploy_|$upgrade_tests"
 }

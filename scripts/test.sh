@@ -95,7 +95,10 @@ test_all() {
     in_chromium=1
   fi
   say "building ($preset)"
-  (renice -n 10 -p "$BASHPID" >/dev/null && build "$preset")  # Chromium must not wait for it
+  local targets=(all)
+  if [ -n "${USHER_TEST_LONG:-}" ] && [ $preset = release ]; then targets+=(benchmarks); fi
+  # Chromium must not wait for the build.
+  (renice -n 10 -p "$BASHPID" >/dev/null && build "$preset" --target "${targets[@]}")
   [ -z "$in_chromium" ] || end_beside || web_failed=1
   if [ -n "$with_lint" ] && [ -z "$web_failed" ]; then
     need lint

@@ -61,7 +61,10 @@ e2e_web() {  # [vitest arguments]: against the release binary
 
 test_page() { need_node && test_web && build_listener; }
 
-test_page_in_chromium() { need e2e && need_node && e2e_web --reporter=dot; }
+test_page_in_chromium() {
+  [ -n "${USHER_TEST_LONG:-}" ] || export USHER_E2E_QUICK=1
+  need e2e && need_node && e2e_web --reporter=dot
+}
 
 e2e() {
   need build e2e

@@ -29,7 +29,7 @@ if(NOT USHER_ASAN AND NOT USHER_TSAN)
   add_dependencies(usher-lab usher-lab-glibc)
 endif()
 add_test(NAME lab_self_test COMMAND usher-lab self-test)
-set_tests_properties(lab_self_test PROPERTIES TIMEOUT 240 ENVIRONMENT
+set_tests_properties(lab_self_test PROPERTIES TIMEOUT 240 LABELS long ENVIRONMENT
                      "TSAN_OPTIONS=halt_on_error=1 suppressions=${here}/tsan_suppressions.txt")
 
 if(PYTHON3)

@@ -32,7 +32,7 @@ integration(crash TIMEOUT 300 SOURCES crash_test.cpp)
 integration(operator TIMEOUT 300 SOURCES operator_test.cpp operator_backup_test.cpp
             operator_command_test.cpp operator_folders_test.cpp operator_log_test.cpp
             operator_shards_test.cpp operator_stop_test.cpp
-            COST 60 ARGS "--source-file-exclude=*operator_folders*")
+            COST 60 SPLIT_AT 40 ARGS "--source-file-exclude=*operator_folders*")
 # Cases that may be skipped have their own entry, so that the others are still reported as passed.
 usher_add_test(integration_operator_folders integration_operator TIMEOUT 300
                ARGS "--source-file=*operator_folders*")

@@ -2,9 +2,13 @@
 // have been built (npm run build).
 import { defineConfig } from 'vitest/config';
 
+// Typography, many tabs and the example application take minutes, and run with the long tests.
+const long = ['e2e/reading.e2e.ts', 'e2e/tabs.e2e.ts', 'e2e/blog.e2e.ts'];
+
 export default defineConfig({
   test: {
     include: ['e2e/**/*.e2e.ts'],
+    exclude: process.env.USHER_E2E_QUICK ? long : [],
     setupFiles: ['e2e/support/checkResponses.ts'],
     environment: 'node',
     fileParallelism: false, // each file has a node and a browser of its own: two would be slow twice
