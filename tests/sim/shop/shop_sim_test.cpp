@@ -90,7 +90,7 @@ bool mentions(const std::string& text, const char* part) {
 
 TEST_CASE("every party has its money to the cent, and every ticket is with its holder") {
   Seed first = 1;
-  Seed last = testing::quick_or_long<Seed>(10, 400);
+  Seed last = testing::quick_or_long<Seed>(13, 400);
   const char* range = std::getenv("USHER_SHOP_SEEDS");
   if (range != nullptr) {
     const std::string text = range;
