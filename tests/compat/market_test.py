@@ -46,9 +46,9 @@ def with_date_and_venue(mail):
 
 def with_valid_tickets(mail):
     """Release 0.3.0 did not say which tickets a refund leaves."""
-    if not mail["Subject"].startswith("Refund: full"):
-        return mail
-    left = "You still have 1 of the 2 tickets. The order shows which.\r\n"
+    left = {"Refund: full": "You still have 1 of the 2 tickets. The order shows which.\r\n",
+            "Refund: cancelled": "The ticket is no longer valid.\r\n"
+            }.get(mail["Subject"].split(",")[0], "")
     return mail | {"text": mail["text"].replace("to show it.\r\n", f"to show it.\r\n{left}")}
 
 
