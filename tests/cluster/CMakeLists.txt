@@ -34,7 +34,8 @@ if(Python3_FOUND AND TARGET usher AND TARGET usher_raft)
                                   --buffer ${suite})
     set_tests_properties(${name} PROPERTIES TIMEOUT 400 ENVIRONMENT USHER_BUILD=${CMAKE_BINARY_DIR})
   endforeach()
-  set_tests_properties(cluster_grown_largetransfer cluster_grown_slowtransfer PROPERTIES LABELS long)
+  set_tests_properties(cluster_grown_restore cluster_grown_commands cluster_grown_largetransfer
+                       cluster_grown_slowtransfer PROPERTIES LABELS long)
 
   function(loopback_suites subject)
     foreach(suite IN LISTS ARGN)

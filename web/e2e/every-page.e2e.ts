@@ -17,6 +17,9 @@ interface AxeResults {
 
 const house = withNode();
 
+/** The quick run alternates between the themes, and the long run checks each page in both. */
+const themesOf = (index: number) => (['light', 'dark'] as const).filter((_, theme) => !process.env.USHER_E2E_QUICK || theme === index % 2);
+
 async function violations(page: Page): Promise<string[]> {
   await page.evaluate(axe);
   const results = await page.evaluate(() => (window as unknown as { axe: { run: () => Promise<AxeResults> } }).axe.run());
@@ -28,9 +31,9 @@ async function violations(page: Page): Promise<string[]> {
 test('every page: no rule of accessibility is broken in either theme, and none is wider than a small phone', { timeout: 300_000 }, async () => {
   const { places, visit } = await everyPage(house);
   const found: string[] = [];
-  for (const place of places) {
+  for (const [index, place] of places.entries()) {
     const { page } = await visit(place);
-    for (const colorScheme of ['light', 'dark'] as const) {
+    for (const colorScheme of themesOf(index)) {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
       await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
       found.push(...(await violations(page)).map((violation) => `${place.name} ${colorScheme} ${violation}`));
