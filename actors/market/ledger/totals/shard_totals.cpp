@@ -18,6 +18,14 @@ DurationMs bucket_width(DurationMs span) {
   return (least + totals_day_ms - 1) / totals_day_ms * totals_day_ms;
 }
 
+// Unlike adding the postings, this allocates nothing.
+void add_balances(Balances& sum, const Balances& more) {
+  for (int number = 1; number <= static_cast<int>(last_of(LedgerAccount{})); ++number) {
+    const auto account = static_cast<LedgerAccount>(number);
+    if (const std::int64_t amount = more[account]; amount != 0) sum.add(account, amount);
+  }
+}
+
 }  // namespace
 
 std::int64_t month_of(TimeMs time) {
@@ -29,7 +37,7 @@ std::int64_t month_of(TimeMs time) {
 void ShardTotals::Takings::add(TimeMs at, const Bucket& more) {
   Bucket& bucket = buckets[at - at % bucket_ms];
   bucket.tickets += more.tickets;
-  bucket.money.add(more.money.postings());
+  add_balances(bucket.money, more.money);
   const DurationMs width =
       std::min(bucket_width(buckets.rbegin()->first - buckets.begin()->first), totals_day_ms);
   if (width <= bucket_ms) return;
@@ -37,7 +45,7 @@ void ShardTotals::Takings::add(TimeMs at, const Bucket& more) {
   for (const auto& [from, narrow] : std::exchange(buckets, {})) {
     Bucket& wide = buckets[from - from % width];
     wide.tickets += narrow.tickets;
-    wide.money.add(narrow.money.postings());
+    add_balances(wide.money, narrow.money);
   }
 }
 
@@ -113,8 +121,8 @@ ShowSales ShardTotals::sales_of(const ShowId& show, bool counts_tests) const {
   for (const auto& [from, narrow] : all.buckets) {
     Bucket& bucket = buckets[static_cast<std::size_t>((from - start) / sales.bucket_ms)];
     bucket.tickets += narrow.tickets;
-    bucket.money.add(narrow.money.postings());
-    total.add(narrow.money.postings());
+    add_balances(bucket.money, narrow.money);
+    add_balances(total, narrow.money);
   }
   const auto kept = [](const Balances& money) {
     const SaleAmounts amounts = money.sale_amounts();
