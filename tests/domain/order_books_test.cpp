@@ -295,6 +295,21 @@ TEST_CASE("only the operator can start a refund that the seller's money does not
   }
 }
 
+TEST_CASE("after a refused reversal, the order learns what an unanswered one took") {
+  Sale sale{Payouts::direct};
+  for (const std::int64_t amount : {4'000, 2'000}) {
+    auto request = sale.request({}, /*by_operator=*/true);
+    request.amount = Money{amount};
+    sale.run(request);
+    sale.refund_is(Refund::Status::succeeded);
+  }
+  CHECK(is_only(sale.gateway_refuses(Endpoint::reverse_transfer), Endpoint::reverse_transfer, 0));
+  CHECK(sale.run(Order::Observe{payment(1), Endpoint::reverse_transfer, ReversalReport{{4'000}}})
+            .empty());
+  CHECK(sale.posted[receivable] == 1'900);
+  CHECK(sale.paid().books.value().reverse_again_at > sale.now);
+}
+
 TEST_CASE("a refund by amount voids nothing until all of the payment has gone back") {
   Sale sale{Payouts::held, {6'000, 4'000}};
   auto request = sale.request();

@@ -223,7 +223,11 @@ void observe_refused_reversal(OrderChange& change) {
   });
   fail_uncovered_requests(change);
   if (!reversal_due(change.order(), change.payment()))
-    book_rules::edit_books(change, [](Books& books) { books.reverse_again_at.reset(); });
+    return book_rules::edit_books(change, [](Books& books) { books.reverse_again_at.reset(); });
+  // A refusal does not say what an earlier, unanswered reversal took. This call only reads that.
+  auto read = gateway_call(GatewayEndpoint::reverse_transfer, change.order(), change.payment());
+  read.amount = reversed_of(change.payment());
+  change.call(std::move(read));
 }
 
 Order::Decision decide_books(const Order::State& order, const Order::OpenBooks& open, TimeMs now) {

@@ -411,7 +411,8 @@ void observe_returns(OrderChange& change, const Order::Observe& observed) {
   if (const auto* reversal = std::get_if<ReversalReport>(&report)) {
     if (reversal->reversed > change.payment().reversed)
       change.record<Order::TransferReversed>(reversal->reversed);
-    if (auto books = change.payment().books; books && books->reverse_again_at) {
+    if (auto books = change.payment().books;
+        books && books->reverse_again_at && !reversal_due(change.order(), change.payment())) {
       books->reverse_again_at.reset();
       change.record<Order::BooksChanged>(*books);
     }
