@@ -9,7 +9,7 @@ export const payoutTexts = {
   test: 'Test totals (no real money)',
   amounts: { sales: 'Sales', fees: 'Fees', refunds: 'Refunds', disputes: 'Chargebacks', owed: 'Owed to buyers', covered: 'Resale cover', net: 'Net' },
   order: (id: string): string => `Order ${id}`,
-  number: (serial: string): string => `No. ${serial}`,
+  number: (serial: string): string => `No. ${serial}`.replaceAll(' ', '\u00a0'),
   unpaid: 'This order has not been paid.',
   ticket: { void: 'Ticket voided', relisted: 'Ticket back on sale', resold: 'Ticket resold' },
 

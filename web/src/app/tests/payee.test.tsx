@@ -157,6 +157,16 @@ test('voiding needs a reason and a confirmation, and names the chosen tickets', 
   expect(posted()).toEqual([{ ticketIds: [items[1]?.ticketId], reason: 'A bot' }]);
 });
 
+test('the form warns if the refund of one ticket would end the others', async () => {
+  const earlier: Refund = { id: newId(), status: 'succeeded', amount: 15, ticketIds: [], source: 'seller', createdAt: at };
+  sold({ items: [itemOf('Seat 1'), itemOf('Seat 2')], total: 20, refunds: [earlier] });
+  const user = open();
+  await user.click(await button('Refund…'));
+  expect(screen.queryByText(/also those that are not chosen/)).toBeNull();
+  await user.click(screen.getByLabelText(/^Seat 1/));
+  screen.getByText(/also those that are not chosen/);
+});
+
 test('a refund of the valid tickets leaves out a voided one', async () => {
   const { items } = sold({ items: [itemOf('Seat 1'), itemOf('Seat 2', { status: 'void', voidReason: 'A bot' })] });
   const user = open();
