@@ -310,6 +310,16 @@ TEST_CASE("after a refused reversal, the order learns what an unanswered one too
   CHECK(sale.paid().books.value().reverse_again_at > sale.now);
 }
 
+TEST_CASE("a refund that is sent again after a bounce does not void a free ticket") {
+  Sale sale{Payouts::held, {10'000, 0}};
+  sale.run(sale.request({seat(0)}));
+  sale.refund_is(Refund::Status::failed);
+  sale.run(Order::Instruct{Order::Instruction::pay});
+  sale.refund_is(Refund::Status::succeeded);
+  CHECK(sale.credit(refunds) == 10'000);
+  CHECK(sale.order.find_return(seat(1)) == nullptr);
+}
+
 TEST_CASE("a refund by amount voids nothing until all of the payment has gone back") {
   Sale sale{Payouts::held, {6'000, 4'000}};
   auto request = sale.request();

@@ -166,6 +166,27 @@ bool was_unsettled(const Order::State& order, const Order::Payment& payment) {
   return taken_back > returned;
 }
 
+// Whether an amount that names no ticket has gone back, and nothing of the payment is left. A
+// refund that the bank returned still counts, so the later attempts to pay it are no such amount.
+bool ends_all_tickets(const Order::State& order, const Order::Payment& payment) {
+  const bool follows_debts = payment.books && !order.is_called_off;
+  const auto is_unnamed = [&](const Refund& each) {
+    if (!each.tickets.empty()) return false;
+    if (!follows_debts) return each.is_accepted();
+    const bool pays_debt = each.attempt || each.origin == Refund::Origin::manual;
+    const bool stays_owed = each.has_bounced() && each.origin != Refund::Origin::dashboard;
+    return !pays_debt && (each.is_accepted() || stays_owed);
+  };
+  if (sum_in(payment.disputes, Dispute::Status::lost) + sum_of(payment.refunds, is_unnamed) == 0)
+    return false;
+  std::int64_t returned = returned_of(payment);
+  if (follows_debts)
+    returned += unsent_debt(order, payment).minor + sum_of(payment.refunds, [](const Refund& each) {
+                  return each.attempt && each.status == Refund::Status::requested;
+                });
+  return returned >= order.total().minor;
+}
+
 bool is_wanted(const Order::RequestRefund& request, const TicketId& ticket) {
   return request.tickets.empty() || names_ticket(request.tickets, ticket);
 }
@@ -238,12 +259,7 @@ void record_refund(OrderChange& change, Refund refund) {
 
 void take_back_tickets(OrderChange& change, bool relists) {
   const Order::Payment payment = change.payment();
-  // Money that went back outside the shop names no tickets.
-  const std::int64_t unnamed = sum_in(payment.disputes, Dispute::Status::lost) +
-                               sum_of(payment.refunds, [](const Refund& each) {
-                                 return is_accepted(each) && each.tickets.empty();
-                               });
-  const bool all_returned = unnamed > 0 && returned_of(payment) >= change.order().total().minor;
+  const bool all_returned = ends_all_tickets(change.order(), payment);
   const auto& resale = change.order().resale;
   const bool to_reseller =
       payment.books && resale && resale->by_payout && !change.order().is_called_off;
