@@ -59,21 +59,17 @@ Task<LedgerFigures> read_ledger_figures(Invocation call, http::HoldingLimit limi
 }
 
 Task<std::size_t> count_refused_payees(Invocation call) {
-  constexpr std::size_t page_payees = 200;
   const LedgerService& ledger = call.market.ledger;
+  const auto payees = co_await task_of(ledger, &LedgerService::unpaid_payees);
+  if (!payees) co_return tl::unexpected{payees.error()};
   std::size_t refused = 0;
-  for (UserId after;;) {
-    const auto payees = co_await task_of(ledger, &LedgerService::unpaid_payees, after, page_payees);
-    if (!payees) co_return tl::unexpected{payees.error()};
-    if (payees->empty()) co_return refused;
-    for (const UserId& id : *payees) {
-      const auto payee = co_await task_of(ledger, &LedgerService::get_payee, id, call.deadline());
-      if (!payee && !is(payee.error(), Rejection::not_found))
-        co_return tl::unexpected{payee.error()};
-      if (payee && payee->state->payouts && payee->state->payouts->refusals > 0) ++refused;
-    }
-    after = payees->back();
+  for (const PayeeBalance& each : *payees) {
+    const auto payee =
+        co_await task_of(ledger, &LedgerService::get_payee, each.payee, call.deadline());
+    if (!payee && !is(payee.error(), Rejection::not_found)) co_return tl::unexpected{payee.error()};
+    if (payee && payee->state->payouts && payee->state->payouts->refusals > 0) ++refused;
   }
+  co_return refused;
 }
 
 void add_ledger_figures(std::vector<http::Figure>& figures, const LedgerFigures& ledger,

@@ -126,6 +126,7 @@ void write_for_payee(JsonWriter& json, const Order::State& order, const Currency
   if (!payment) return;
   const std::int64_t left = refundable(order, *payment).minor - unsent_debt(order, *payment).minor;
   write_money(json, "refundable", {std::max<std::int64_t>(0, left)}, currency);
+  if (has_returned_an_amount(order, *payment)) json.field("endsWithLastRefund", true);
   if (payment->books && payment->books->needs_review) json.field("needsReview", true);
   if (pays_out(*payment)) write_payout(json.key("payout"), order, *payment, currency);
 }

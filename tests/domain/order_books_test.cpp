@@ -170,6 +170,37 @@ TEST_CASE("a cancelled show owes what a chargeback has left") {
   CHECK(sale.credit(other_refunds) == 30'000);
 }
 
+TEST_CASE("a refund that was paid in another way is noted at the gateway until that has it") {
+  Sale sale{Payouts::none};
+  sale.run(Order::CallOff{});
+  sale.gateway_refuses();
+  const Order::SettleByOperator verdict{payment(1), Order::Verdict::refunded, {}, "by bank"};
+  CHECK(is_only(sale.run(verdict), Endpoint::note_other_refunds, 10'000));
+  CHECK(is_only(sale.remind(hour_ms), Endpoint::note_other_refunds, 10'000));
+  sale.run(
+      Order::Observe{payment(1), Endpoint::note_other_refunds, RefundsReport{{}, Money{10'000}}});
+  CHECK_FALSE(sale.order.is_unsettled(sale.paid(), ReminderName::refund));
+  CHECK(sale.credit(other_refunds) == 10'000);
+}
+
+TEST_CASE("an order that a restore has set back learns of that refund before it sends money") {
+  Sale sale{Payouts::none};
+  const Order::Observe listed{payment(1), Endpoint::list_refunds, RefundsReport{{}, Money{10'000}}};
+  SUBCASE("its own refund is still requested") { sale.run(Order::CallOff{}); }
+  SUBCASE("its own refund was refused") {
+    sale.run(Order::CallOff{});
+    sale.gateway_refuses();
+  }
+  SUBCASE("it does not know of the debt") {}
+  sale.now += hour_ms;
+  CHECK(sale.run(listed).empty());
+  CHECK(sale.run(listed).empty());
+  CHECK(sale.run(Order::CallOff{}).empty());
+  CHECK(sale.credit(owed) == 0);
+  CHECK(sale.credit(other_refunds) == 10'000);
+  CHECK_FALSE(sale.order.is_unsettled(sale.paid(), ReminderName::refund));
+}
+
 TEST_CASE("a refused debt is tried again under new keys, less and less often") {
   Sale sale{Payouts::none};
   sale.run(Order::CallOff{});

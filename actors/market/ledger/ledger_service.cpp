@@ -199,27 +199,33 @@ void LedgerService::months_of(std::optional<UserId> payee,
 }
 
 // Sales and transfers are posted in different shards, so only the sum shows who is settled.
-void LedgerService::unpaid_payees(UserId after, std::size_t limit,
-                                  Callback<std::vector<UserId>> done) const {
-  Callback<Page<PayeeBalance>> add_up = [this, limit,
-                                         done](const Answered<Page<PayeeBalance>>& page) {
+void LedgerService::unpaid_payees(Callback<std::vector<PayeeBalance>> done) const {
+  read_unpaid_payees({}, {}, std::move(done));
+}
+
+void LedgerService::read_unpaid_payees(UserId after, std::vector<PayeeBalance> found,
+                                       Callback<std::vector<PayeeBalance>> done) const {
+  constexpr std::size_t page_payees = 200;
+  Callback<Page<PayeeBalance>> add_up = [this, found = std::move(found),
+                                         done](const Answered<Page<PayeeBalance>>& page) mutable {
     if (!page) return done(tl::unexpected{page.error()});
+    if (page->rows.empty()) return done(std::move(found));
     std::map<UserId, Balances> sums;
     for (const PayeeBalance& row : page->rows) {
       sums[row.payee].add(LedgerAccount::payable, row.payable.minor);
       sums[row.payee].add(LedgerAccount::receivable, row.receivable.minor);
     }
-    while (sums.size() > limit)
+    while (sums.size() > page_payees)
       sums.erase(std::prev(sums.end()));  // a shard may have left them out
-    std::vector<UserId> unpaid;
     for (const auto& [payee, sum] : sums)
-      if (sum != Balances{}) unpaid.push_back(payee);
-    if (unpaid.empty() && !sums.empty()) return unpaid_payees(sums.rbegin()->first, limit, done);
-    done(std::move(unpaid));
+      if (sum != Balances{})
+        found.push_back({payee, {sum[LedgerAccount::payable]}, {sum[LedgerAccount::receivable]}});
+    read_unpaid_payees(sums.rbegin()->first, std::move(found), done);
   };
-  ledger_query::run(queries_, *readers_,
-                    ledger_query::UnpaidPayees{books_of(gateway_.mode()), std::move(after), limit},
-                    std::move(add_up), std::identity{});
+  ledger_query::run(
+      queries_, *readers_,
+      ledger_query::UnpaidPayees{books_of(gateway_.mode()), std::move(after), page_payees},
+      std::move(add_up), std::identity{});
 }
 
 void LedgerService::unopened_orders(std::size_t limit, Callback<std::vector<OrderId>> done) const {

@@ -25,8 +25,8 @@ class LedgerService {
 
   // Of the whole shop without a payee. One row for each month and mode, oldest first.
   void months_of(std::optional<UserId> payee, Callback<std::vector<MonthTotals>> done) const;
-  // The payees who may have a payable or a receivable balance, in the order of their ids.
-  void unpaid_payees(UserId after, std::size_t limit, Callback<std::vector<UserId>> done) const;
+  // The payees who have a payable or a receivable balance, in the order of their ids.
+  void unpaid_payees(Callback<std::vector<PayeeBalance>> done) const;
   // Some of the orders whose books are not opened yet.
   void unopened_orders(std::size_t limit, Callback<std::vector<OrderId>> done) const;
   // `payee` is for MoneyList::of_payee.
@@ -49,6 +49,9 @@ class LedgerService {
   struct Readers;  // what the queries read
 
  private:
+  void read_unpaid_payees(UserId after, std::vector<PayeeBalance> found,
+                          Callback<std::vector<PayeeBalance>> done) const;
+
   RemoteQueries& queries_;
   PaymentGateway& gateway_;
   std::shared_ptr<const Readers> readers_;

@@ -14,21 +14,7 @@ namespace payouts {
 namespace {
 
 constexpr std::size_t debts_per_step_max = 100;
-constexpr std::size_t payees_per_page = 200;
 constexpr int conflicts_max = 5;
-
-// The gateway's definite refusal is a result. Anything else that fails is Failure::unknown.
-template <class T>
-Task<AdminResult<T>> at_gateway(Invocation call, std::function<AdminResult<T>()> work) {
-  return Task<AdminResult<T>>{[call, work = std::move(work)](const Callback<AdminResult<T>>& done) {
-    call_paced<T>(call.market.payments, GatewayEndpoint::reverse_transfer, work, call.deadline(),
-                  [done](AdminResult<T> result) {
-                    if (!result && result.error().kind != AdminFailure::Kind::rejected)
-                      return done(failed_with(Failure::unknown));
-                    done(Answered<AdminResult<T>>{tl::in_place, std::move(result)});
-                  });
-  }};
-}
 
 Task<Seen<Seller>> tell_payee(Invocation call, UserId payee, Seller::Command command,
                               std::optional<Version> if_version = {}) {
@@ -109,7 +95,7 @@ Task<Seen<Seller>> move_money(Invocation call, UserId payee, std::string account
     return step.reverses ? admin->reverse_transfer(step)
                          : admin->create_transfer(payee, account, step);
   };
-  const auto moved = co_await at_gateway<Transfer>(call, work);
+  const auto moved = co_await at_gateway<Transfer>(call, GatewayEndpoint::reverse_transfer, work);
   if (!moved) co_return tl::unexpected{moved.error()};
   Seller::Command outcome = Seller::FinishStep{step.id, *moved ? "" : moved->error().why};
   if (*moved) outcome = Seller::RecordTransfers{payee, {**moved}};
@@ -249,7 +235,8 @@ Task<Seen<Seller>> record_transfers(Invocation call, UserId payee) {
       [admin = call.market.ledger.gateway().admin(), payee, since] {
         return admin->transfers_to(payee, since);
       };
-  const auto listed = co_await payouts::at_gateway<std::vector<Transfer>>(call, work);
+  const auto listed =
+      co_await at_gateway<std::vector<Transfer>>(call, GatewayEndpoint::reverse_transfer, work);
   if (!listed || !*listed) co_return failed_with(Failure::unavailable);
   const Seller::Command record = Seller::RecordTransfers{payee, **listed};
   co_return co_await payouts::tell_payee(call, payee, record);
@@ -264,19 +251,15 @@ Task<std::monostate> settle_with(Invocation call, UserId payee, bool is_asked) {
 }
 
 Task<std::monostate> settle_with_all(Invocation call) {
+  const auto payees = co_await task_of(call.market.ledger, &LedgerService::unpaid_payees);
+  if (!payees) co_return tl::unexpected{payees.error()};
   Answered<std::monostate> outcome;
-  for (UserId after;;) {
-    const auto payees = co_await task_of(call.market.ledger, &LedgerService::unpaid_payees, after,
-                                         payouts::payees_per_page);
-    if (!payees) co_return tl::unexpected{payees.error()};
-    if (payees->empty()) co_return outcome;
-    for (const UserId& payee : *payees) {
-      auto settled = co_await settle_with(call, payee, /*is_asked=*/false);
-      if (!settled && is(settled.error(), Rejection::awaits_reconciliation)) co_return settled;
-      if (!settled) outcome = std::move(settled);
-    }
-    after = payees->back();
+  for (const PayeeBalance& each : *payees) {
+    auto settled = co_await settle_with(call, each.payee, /*is_asked=*/false);
+    if (!settled && is(settled.error(), Rejection::awaits_reconciliation)) co_return settled;
+    if (!settled) outcome = std::move(settled);
   }
+  co_return outcome;
 }
 
 }  // namespace usher

@@ -59,6 +59,11 @@ struct PaymentComparison {
   }
 
   void check_paid_charge(const GatewayRecord& charge) const {
+    const Money noted = charge.origin ? charge.origin->other_refunds : Money{};
+    const Money recorded = other_refunds_of(order, payment);
+    if (noted > recorded)
+      report("refund_mismatch", charge.id,
+             "the refunds that were paid in another way are " + scope.both(noted, recorded));
     if (payment.status == Status::captured && charge.id == payment.detail) {
       const Money fee = payment.terms.destination.empty() ? Money{} : payment.terms.fee;
       if (charge.fee != fee)
@@ -241,6 +246,7 @@ const GatewayRecord* GatewayLedger::transfer_of(const std::string& charge) const
 
 Money GatewayLedger::kept_of(const GatewayRecord& charge) const {
   std::int64_t kept = charge.is_paid ? charge.amount.minor : 0;
+  if (charge.origin) kept -= charge.origin->other_refunds.minor;
   for (const GatewayRecord* record : of_charge(charge.id)) {
     const bool is_refund = record->kind == GatewayRecord::Kind::refund &&
                            record->refund_status != Refund::Status::failed;

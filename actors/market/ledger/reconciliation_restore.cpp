@@ -17,20 +17,11 @@ bool names_this_shop(const UnknownPayment& unknown) {
   return unknown.has_order || unknown.has_buyer || unknown.has_payee;
 }
 
-// Answers with the gateway's definite refusal, or with an empty text.
-Task<std::string> cancel_intent(Invocation call, const std::string& intent) {
-  const std::function<AdminResult<std::string>()> work =
-      [admin = call.market.ledger.gateway().admin(), intent] {
-        return admin->cancel_lost_intent(intent);
-      };
-  return Task<std::string>{[call, work](const Callback<std::string>& done) {
-    call_paced<std::string>(call.market.payments, GatewayEndpoint::cancel_intent, work,
-                            call.deadline(), [done](const AdminResult<std::string>& result) {
-                              if (!result && result.error().kind != AdminFailure::Kind::rejected)
-                                return done(failed_with(Failure::unknown));
-                              done(result ? std::string{} : result.error().why);
-                            });
-  }};
+Task<AdminResult<std::string>> cancel_intent(Invocation call, const std::string& intent) {
+  return at_gateway<std::string>(call, GatewayEndpoint::cancel_intent,
+                                 [admin = call.market.ledger.gateway().admin(), intent] {
+                                   return admin->cancel_lost_intent(intent);
+                                 });
 }
 
 Order::Command adoption_of(const UnknownPayment& lost, PaymentMode mode) {
@@ -153,11 +144,11 @@ Task<PaymentDifference> recover_payment(Invocation call, ReconciliationScope sco
   outcome.detail = "the restore lost this payment of " + scope.text(record.amount);
   if (record.is_paid || lost.has_order) outcome.order = record.origin.value().order;
   if (!record.is_paid) {
-    const auto refusal = co_await recovery::cancel_intent(call, record.id);
-    if (!refusal) co_return tl::unexpected{refusal.error()};
-    outcome.repaired = refusal->empty();
-    outcome.detail +=
-        outcome.repaired ? "; its intent is cancelled" : ", and could not cancel it: " + *refusal;
+    const auto cancelled = co_await recovery::cancel_intent(call, record.id);
+    if (!cancelled) co_return tl::unexpected{cancelled.error()};
+    outcome.repaired = cancelled->has_value();
+    outcome.detail += outcome.repaired ? "; its intent is cancelled"
+                                       : ", and could not cancel it: " + cancelled->error().why;
     co_return outcome;
   }
   const auto order = co_await recovery::adopt(call, scope.mode, lost, may_refund);

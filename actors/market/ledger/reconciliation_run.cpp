@@ -50,6 +50,23 @@ bool can_catch_up(const GatewayLedger& ledger, const PaymentDifferences& left) {
          std::any_of(left.begin(), left.end(), is_news);
 }
 
+// An order reads its charge only when it owes something, and its transfer only to reverse it.
+std::vector<Order::Observe> unread_news(const GatewayLedger& ledger, const Order::State& order,
+                                        const Order::Payment& payment) {
+  std::vector<Order::Observe> news;
+  const GatewayRecord* charge = ledger.find(payment.detail);
+  const Money noted = charge && charge->origin ? charge->origin->other_refunds : Money{};
+  if (noted > other_refunds_of(order, payment) && noted <= order.total())
+    news.push_back({payment.id, GatewayEndpoint::note_other_refunds, RefundsReport{{}, noted}});
+  const GatewayRecord* transfer = ledger.transfer_of(payment.detail);
+  if (!transfer || !transfer->anomaly.empty() || transfer->destination != payment.terms.destination)
+    return news;
+  const Money reversed = transfer->reversed_of(order.total());
+  if (reversed > reversed_of(payment) && reversed <= order.total())
+    news.push_back({payment.id, GatewayEndpoint::reverse_transfer, ReversalReport{reversed}});
+  return news;
+}
+
 class Run {
  public:
   explicit Run(const ReconciliationRun& run) : run_(run), market_(run.market) {
@@ -257,20 +274,15 @@ class Run {
       is_read = is_read && order;
     }
     if (!is_read) return false;
-    // An order reads its transfer only when it wants to reverse it.
     const Order::Payment* payment = order->state->find_payment(where.payment);
-    const GatewayRecord* transfer = payment ? ledger.transfer_of(payment->detail) : nullptr;
-    if (!transfer || !payment->books || !transfer->anomaly.empty() ||
-        transfer->destination != payment->terms.destination)
-      return true;
-    const Money reversed = transfer->reversed_of(order->state->total());
-    if (reversed <= reversed_of(*payment) || reversed > order->state->total()) return true;
-    const Order::Observe reversal{where.payment, GatewayEndpoint::reverse_transfer,
-                                  ReversalReport{reversed}};
-    const auto observe = [&](auto done) {
-      market_.orders.ask(where.order, reversal, call().ask_options(), done);
-    };
-    return await<Answered<Seen<Order>>>("record a reversal", observe).has_value();
+    if (!payment || !payment->books) return true;
+    for (const Order::Observe& news : unread_news(ledger, *order->state, *payment)) {
+      const auto observe = [&](auto done) {
+        market_.orders.ask(where.order, news, call().ask_options(), done);
+      };
+      if (!await<Answered<Seen<Order>>>("record what the gateway reports", observe)) return false;
+    }
+    return true;
   }
 
   // ---- payouts and the gateway's fees

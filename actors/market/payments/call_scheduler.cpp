@@ -2,6 +2,7 @@
 
 #include <caf/actor_system.hpp>
 #include <caf/event_based_actor.hpp>
+#include <caf/send.hpp>
 #include <caf/stateful_actor.hpp>
 #include <map>
 #include <memory>
@@ -67,7 +68,8 @@ class CallScheduler {
   using Self = caf::stateful_actor<CallScheduler>;
 
   static caf::behavior make(Self* self, const Runtime* runtime, const MarketOptions* options,
-                            MarketGauges* gauges, PaymentGateway* gateway, GatewayPacer* pacer) {
+                            MarketGauges* gauges, PaymentGateway* gateway, GatewayPacer* pacer,
+                            FindAddress find_address) {
     auto& here = self->state;
     here.self_ = self;
     here.runtime_ = runtime;
@@ -75,6 +77,7 @@ class CallScheduler {
     here.gauges_ = gauges;
     here.gateway_ = gateway;
     here.pacer_ = pacer;
+    here.find_address_ = std::move(find_address);
     needs_a_restart(self, *runtime, "the gateway call scheduler");
     here.workers_ = spawn_worker_pool(self->system(), *options, *gauges,
                                       {.name = "gateway call workers",
@@ -146,6 +149,7 @@ class CallScheduler {
       if (failing_since && is_old) let_go_if_late(call, *failing_since);
       return;
     }
+    if (lacks_address(call)) return add_address(std::move(call), trace);
     const bool keeps_place =
         call.payment.status == Order::PaymentStatus::started && !call.payment.is_challenged();
     const Rank rank{keeps_place ? call.payment.at : runtime_->clock.now_ms(), ++sequence_};
@@ -153,6 +157,22 @@ class CallScheduler {
     queue.emplace(
         rank, std::make_shared<Task>(Task{{endpoint, {}, 0, {}, trace}, std::move(call), rank}));
     start_calls();
+  }
+
+  // The gateway keeps it, so that a buyer whose account a restore has lost can still be mailed.
+  static bool lacks_address(const Order::GatewayCall& call) {
+    const PaymentMode mode = call.payment.terms.mode;
+    return call.endpoint == GatewayEndpoint::create_intent && !call.buyer_address &&
+           call.payment.books && (mode == PaymentMode::live || mode == PaymentMode::test);
+  }
+
+  void add_address(Order::GatewayCall call, const Trace& trace) const {
+    const UserId buyer = call.buyer;
+    find_address_(buyer, [scheduler = caf::actor{self_}, call = std::move(call),
+                          trace](std::string address) mutable {
+      call.buyer_address = std::move(address);
+      caf::anon_send(scheduler, AskGateway{call.order, call, trace});
+    });
   }
 
   // The queued or running call that makes this one unnecessary.
@@ -328,6 +348,7 @@ class CallScheduler {
   MarketGauges* gauges_ = nullptr;
   PaymentGateway* gateway_ = nullptr;
   GatewayPacer* pacer_ = nullptr;
+  FindAddress find_address_;
   caf::actor workers_;
   std::array<Queue, 2 * gateway_endpoint_count> queues_;
   std::array<std::uint64_t, 2 * gateway_endpoint_count> last_turns_{};
@@ -347,8 +368,10 @@ class CallScheduler {
 
 caf::actor spawn_call_scheduler(caf::actor_system& system, const Runtime& runtime,
                                 const MarketOptions& options, MarketGauges& gauges,
-                                PaymentGateway& gateway, GatewayPacer& pacer) {
-  return system.spawn(CallScheduler::make, &runtime, &options, &gauges, &gateway, &pacer);
+                                PaymentGateway& gateway, GatewayPacer& pacer,
+                                FindAddress find_address) {
+  return system.spawn(CallScheduler::make, &runtime, &options, &gauges, &gateway, &pacer,
+                      std::move(find_address));
 }
 
 }  // namespace usher

@@ -12,6 +12,7 @@
 #include <caf/fwd.hpp>
 #include <functional>
 #include <memory>
+#include <string>
 #include <variant>
 
 #include "actors/market/core/options.hpp"
@@ -34,10 +35,14 @@ struct PacedWork {
   PaymentId payment = {};
 };
 
+// Answers with the user's address, or with an empty text if it cannot be read. Must not block.
+using FindAddress = std::function<void(const UserId&, std::function<void(std::string)>)>;
+
 // Takes AskGateway with a GatewayCall, PacedWork, and Stop.
 caf::actor spawn_call_scheduler(caf::actor_system& system, const Runtime& runtime,
                                 const MarketOptions& options, MarketGauges& gauges,
-                                PaymentGateway& gateway, GatewayPacer& pacer);
+                                PaymentGateway& gateway, GatewayPacer& pacer,
+                                FindAddress find_address);
 
 }  // namespace usher
 

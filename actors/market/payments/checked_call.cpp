@@ -39,6 +39,8 @@ GatewayReply reply_for_other_mode(const Order::GatewayCall& call) {
                Refund::Status::succeeded, refund.amount});
       return report;
     }
+    case GatewayEndpoint::note_other_refunds:
+      return RefundsReport{{}, call.amount};
     case GatewayEndpoint::list_disputes:
       return DisputesReport{};
     case GatewayEndpoint::reverse_transfer:
@@ -79,6 +81,8 @@ std::optional<Anomaly> anomaly_in(const Order::GatewayCall& call, const IntentRe
 }
 
 std::optional<Anomaly> anomaly_in(const Order::GatewayCall& call, const RefundsReport& report) {
+  if (report.other_refunds && *report.other_refunds > call.amount)
+    return Anomaly{"the charge notes more other refunds than were paid"};
   for (const RefundReport& refund : report.refunds) {
     if (refund.reference.empty() || refund.amount <= Money{} || refund.amount > call.amount)
       return Anomaly{"a refund has no id or an impossible amount"};

@@ -30,12 +30,13 @@ struct NewSeller {
 struct PaymentOrigin {
   std::optional<OrderId> order = {};
   UserId buyer = {};
-  std::string address = {};  // from the card's billing details; empty if they have none
+  std::string address = {};  // the buyer's; empty if the gateway has none
   std::string title = {};
   std::string intent = {};  // of a charge
   std::string destination = {};
   Money fee = {};
   Books books = {};
+  Money other_refunds = {};  // of a charge: see RefundsReport
 };
 
 // A transfer that create_transfer made.

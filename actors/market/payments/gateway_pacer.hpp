@@ -19,7 +19,7 @@
 namespace usher {
 
 inline constexpr std::size_t gateway_endpoint_count =
-    static_cast<std::size_t>(GatewayEndpoint::reports);
+    static_cast<std::size_t>(last_of(GatewayEndpoint{}));
 [[nodiscard]] constexpr std::size_t endpoint_index(GatewayEndpoint endpoint) {
   return static_cast<std::size_t>(endpoint) - 1;
 }

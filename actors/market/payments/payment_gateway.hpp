@@ -110,7 +110,9 @@ class PaymentGateway {
   //   retrieve_intent   IntentReport
   //   cancel_intent     IntentReport, also if the intent turns out to have succeeded
   //   create_refund     RefundsReport with that refund, or RefusalReport
-  //   list_refunds      RefundsReport with all refunds of the charge (`payment.detail`)
+  //   list_refunds      RefundsReport with all refunds of the charge (`payment.detail`), and with
+  //                     its other refunds if the order could go on to send money
+  //   note_other_refunds  RefundsReport with `amount` as its other refunds, after noting that
   //   list_disputes     DisputesReport, likewise
   //   reverse_transfer  ReversalReport, after reversing what is missing to reach `amount`;
   //                     RefusalReport if the payee lacks the money

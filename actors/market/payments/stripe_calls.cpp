@@ -41,11 +41,13 @@ class PaymentCalls {
     // A payment without books may have used its key already, with the parameters above.
     if (payment_.books) add_origin(form, request_);
     // An intent takes no money until it is confirmed, and only the recorded one ever is. So a key
-    // that is stuck on an error can be replaced.
+    // that is stuck on an error, or was first used with another address, can be replaced.
     for (const char* suffix : {"", "-2"}) {
       const Exchange reply{client_.post("/v1/payment_intents", key("intent") + suffix, form)};
       if (reply.succeeded()) return report_intent(reply.body);
-      if (!reply.is_stored_error()) return payment_failure(reply);
+      const bool has_other_parameters =
+          reply.status() == 400 && reply.error.type == "idempotency_error";
+      if (!reply.is_stored_error() && !has_other_parameters) return payment_failure(reply);
       log::warn("the gateway failed to create an intent",
                 {{"payment", payment_.id.hex()}, {"why", describe(*reply.http, reply.body)}});
     }
@@ -103,6 +105,31 @@ class PaymentCalls {
     return RefundsReport{{*made}};
   }
 
+  GatewayReply list_refunds() {
+    GatewayReply reply = list<RefundsReport>("/v1/refunds", parse_refund);
+    auto* listed = std::get_if<RefundsReport>(std::get_if<GatewayReport>(&reply));
+    if (!listed || !could_send_again(*listed)) return reply;
+    const Exchange charge{client_.get(charge_path())};
+    if (!charge.succeeded()) return charge.failure();
+    if (id_at(charge.body, "id") != payment_.detail)
+      return Anomaly{"the gateway's reply is not the charge " + payment_.detail};
+    if (const Money noted = read_other_refunds(charge.body); noted != Money{})
+      listed->other_refunds = noted;
+    return reply;
+  }
+
+  // It sets a total, so it needs no idempotency key.
+  GatewayReply note_other_refunds() {
+    Form form;
+    add_other_refunds(form, request_.amount);
+    const Exchange reply{client_.post(charge_path(), {}, form)};
+    if (!reply.succeeded()) return reply.failure();
+    if (id_at(reply.body, "id") != payment_.detail ||
+        read_other_refunds(reply.body) != request_.amount)
+      return Anomaly{"the gateway did not note the other refunds of " + payment_.detail};
+    return RefundsReport{{}, request_.amount};
+  }
+
   template <class Report, class Item>
   GatewayReply list(const char* path, Parsed<Item> (*parse)(const Json&, const Currency&)) {
     std::vector<Item> items;
@@ -128,7 +155,7 @@ class PaymentCalls {
   }
 
   GatewayReply reverse_transfer() {
-    const Exchange charge{client_.get("/v1/charges/" + percent_encoded(payment_.detail))};
+    const Exchange charge{client_.get(charge_path())};
     if (!charge.succeeded()) return charge.failure();
     const auto id = id_at(charge.body, "transfer");
     if (id.empty() || id_at(charge.body, "id") != payment_.detail)
@@ -154,6 +181,19 @@ class PaymentCalls {
   }
 
  private:
+  // False if all that is owed is on its way, which saves a request for most refunds.
+  bool could_send_again(const RefundsReport& listed) const {
+    if (!payment_.books) return false;
+    std::int64_t unsent =
+        -Balances{payment_.balances.value_or(std::vector<Posting>{})}[LedgerAccount::owed];
+    for (const RefundReport& refund : listed.refunds) {
+      if (refund.status == Refund::Status::failed) return true;
+      const Refund* known = refund.id == RefundId{} ? nullptr : payment_.find_refund(refund.id);
+      if (known && known->status <= Refund::Status::pending) unsent -= known->amount.minor;
+    }
+    return unsent > 0;
+  }
+
   // The refund may have been sent without its purpose, before the payment's books were opened.
   Exchange post_refund(const Form& form) {
     const auto refund_key = key("refund") + "-" + request_.refund.hex();
@@ -202,6 +242,7 @@ class PaymentCalls {
   std::string key(const std::string& operation) const {
     return "usher-" + operation + "-" + payment_.id.hex();
   }
+  std::string charge_path() const { return "/v1/charges/" + percent_encoded(payment_.detail); }
   std::string intent_path() const {
     return "/v1/payment_intents/" + percent_encoded(payment_.intent.id);
   }
@@ -281,7 +322,9 @@ GatewayReply perform_call(Client& client, const Order::GatewayCall& request) {
     case GatewayEndpoint::create_refund:
       return calls.create_refund();
     case GatewayEndpoint::list_refunds:
-      return calls.list<RefundsReport>("/v1/refunds", parse_refund);
+      return calls.list_refunds();
+    case GatewayEndpoint::note_other_refunds:
+      return calls.note_other_refunds();
     case GatewayEndpoint::list_disputes:
       return calls.list<DisputesReport>("/v1/disputes", parse_dispute);
     case GatewayEndpoint::reverse_transfer:

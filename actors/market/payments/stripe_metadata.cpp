@@ -36,6 +36,8 @@ std::string metadata_value(const std::string& text) {
 void add_origin(Form& form, const Order::GatewayCall& call) {
   const Books& books = call.payment.books.value();
   form.emplace_back("metadata[buyer]", call.buyer.text);
+  if (call.buyer_address && !call.buyer_address->empty())
+    form.emplace_back("metadata[buyer_email]", metadata_value(*call.buyer_address));
   if (!books.payee.text.empty()) form.emplace_back("metadata[payee]", books.payee.text);
   if (!books.hold) return;
   // The charge itself shows the fee of a payment that is not held.
@@ -47,7 +49,9 @@ PaymentOrigin read_origin(const Json& object, const Currency& currency) {
   PaymentOrigin origin;
   origin.order = OrderId::parse(metadata_at(object, "order"));
   origin.buyer = metadata_user(object, "buyer");
-  origin.address = id_at(at_path(object, {"billing_details"}), "email");
+  origin.other_refunds = read_other_refunds(object);
+  origin.address = metadata_at(object, "buyer_email");
+  if (origin.address.empty()) origin.address = id_at(at_path(object, {"billing_details"}), "email");
   if (origin.address.empty()) origin.address = id_at(object, "receipt_email");
   origin.title = words(metadata_at(object, "ticket"), "your tickets");
   origin.intent = id_at(object, "payment_intent");
@@ -59,6 +63,14 @@ PaymentOrigin read_origin(const Json& object, const Currency& currency) {
     origin.fee.minor = metadata_number(metadata_at(object, "fee_minor")).value_or(0);
   }
   return origin;
+}
+
+void add_other_refunds(Form& form, Money total) {
+  form.emplace_back("metadata[other_refunds_minor]", std::to_string(total.minor));
+}
+
+Money read_other_refunds(const Json& charge) {
+  return {metadata_number(metadata_at(charge, "other_refunds_minor")).value_or(0)};
 }
 
 void add_converted_payout(Form& form, Money amount, const Currency& currency) {

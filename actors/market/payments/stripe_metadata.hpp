@@ -18,6 +18,10 @@ void add_origin(Form& form, const Order::GatewayCall& call);
 // Of an intent or a charge. What is missing or malformed stays empty.
 [[nodiscard]] PaymentOrigin read_origin(const Json& object, const Currency& currency);
 
+// For a charge: the total that the operator has paid back in another way.
+void add_other_refunds(Form& form, Money total);
+[[nodiscard]] Money read_other_refunds(const Json& charge);
+
 void add_purpose(Form& form, const RefundPurpose& purpose);
 // nullopt if the refund has none, or a malformed one.
 [[nodiscard]] std::optional<RefundPurpose> read_purpose(const Json& refund);

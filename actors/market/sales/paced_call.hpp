@@ -5,6 +5,8 @@
 #include <memory>
 #include <utility>
 
+#include "actors/market/core/task.hpp"
+#include "actors/market/market.hpp"
 #include "actors/market/payments/gateway_admin.hpp"
 #include "actors/market/sales/payment_service.hpp"
 
@@ -27,6 +29,21 @@ void call_paced(PaymentService& service, GatewayEndpoint endpoint,
         if (ran) return done(std::move(*result));
         done(tl::unexpected{AdminFailure{"the gateway call did not finish in time"}});
       });
+}
+
+// The gateway's definite refusal is a result. Anything else that fails is Failure::unknown.
+template <class T>
+Task<AdminResult<T>> at_gateway(Invocation call, GatewayEndpoint endpoint,
+                                std::function<AdminResult<T>()> work) {
+  return Task<AdminResult<T>>{
+      [call, endpoint, work = std::move(work)](const Callback<AdminResult<T>>& done) {
+        call_paced<T>(call.market.payments, endpoint, work, call.deadline(),
+                      [done](AdminResult<T> result) {
+                        if (!result && result.error().kind != AdminFailure::Kind::rejected)
+                          return done(failed_with(Failure::unknown));
+                        done(Answered<AdminResult<T>>{tl::in_place, std::move(result)});
+                      });
+      }};
 }
 
 }  // namespace usher

@@ -4,31 +4,9 @@
 #include <utility>
 
 #include "actors/market/ledger/ledger_service.hpp"
-#include "actors/market/ledger/payouts.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 
 namespace usher::http {
-namespace {
-
-Task<std::map<UserId, Money>> overpaid_payees(Invocation call, PaymentMode mode) {
-  constexpr std::size_t page_payees = 200;
-  std::map<UserId, Money> overpaid;
-  for (UserId after;;) {
-    const auto payees =
-        co_await task_of(call.market.ledger, &LedgerService::unpaid_payees, after, page_payees);
-    if (!payees) co_return tl::unexpected{payees.error()};
-    if (payees->empty()) co_return overpaid;
-    for (const UserId& payee : *payees) {
-      const auto sums = co_await sums_of(call, payee, mode);
-      if (!sums) co_return tl::unexpected{sums.error()};
-      const Money too_much{sums->all[LedgerAccount::payable]};
-      if (too_much > Money{}) overpaid[payee] = too_much;
-    }
-    after = payees->back();
-  }
-}
-
-}  // namespace
 
 Task<bool> visit_money_list(Invocation call, MoneyList list,
                             std::function<bool(const Order::State&)> visit,
@@ -59,9 +37,10 @@ Task<LedgerOverview> read_overview(Invocation call, bool was_restored) {
     const auto treasury = co_await task_of(ledger, &LedgerService::treasury, call.deadline());
     if (!treasury) co_return tl::unexpected{treasury.error()};
     overview.restored_at = treasury->state->restored_at;
-    auto overpaid = co_await overpaid_payees(call, overview.mode);
-    if (!overpaid) co_return tl::unexpected{overpaid.error()};
-    overview.overpaid = *std::move(overpaid);
+    const auto payees = co_await task_of(ledger, &LedgerService::unpaid_payees);
+    if (!payees) co_return tl::unexpected{payees.error()};
+    for (const PayeeBalance& each : *payees)
+      if (each.payable > Money{}) overview.overpaid[each.payee] = each.payable;
   }
 
   const std::optional<UserId> whole_shop;

@@ -81,6 +81,8 @@ GatewayReport ModelGateway::execute(const Order::GatewayCall& call) {
       return create_refund(entry, call);
     case GatewayEndpoint::list_refunds:
       return RefundsReport{entry.refunds};
+    case GatewayEndpoint::note_other_refunds:
+      return RefundsReport{{}, call.amount};
     case GatewayEndpoint::list_disputes:
       return DisputesReport{entry.disputes};
     case GatewayEndpoint::reverse_transfer:

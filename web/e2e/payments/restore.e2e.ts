@@ -115,7 +115,7 @@ test('a lost payment is refunded although its seller has withdrawn it, and becom
   const lost = await Purchase.paid(shop, { seller });
   shop.stripe.ledger.payOut(account);
   await restore();
-  expect((await recover(shop)).output).toContain('its buyer is unknown');
+  expect((await recover(shop)).output).toMatch(/it is being refunded \(repaired\)/);
   await expect.poll(async () => [await isWaiting(shop), lost.kept(), await debt()]).toEqual([false, 0, 19]);
   expect(await shop.operator.ok('GET', '/api/admin/ledger/debts')).toMatchObject([{ orderId: lost.id, payeeDebt: 19, advanced: 19 }]);
   await expectBooksAgree(shop);
@@ -130,14 +130,15 @@ test('real money is refunded only once the original shop is said to be stopped, 
   const adopted = await Purchase.ordered(shop);
   const restore = await shop.backUp();
   await adopted.pay();
-  const lost = await Purchase.paid(shop, { card: shop.stripe.ledger.createPaymentMethod('tok_visa', 'lost@example.com').id });
+  const lost = await Purchase.paid(shop);
+  const { currentUser } = await lost.buyer.ok<{ currentUser: CurrentUser }>('GET', '/api/users/currentuser');
   await restore();
   const before = writes(shop);
   expect((await shop.reconcile()).output).toMatch(/it now pays for its order[^]*lost 1 payment [^]*--original-stopped/);
   expect([await isWaiting(shop), writes(shop)]).toEqual([true, before]);
   await recover(shop);
   await expect.poll(async () => [await isWaiting(shop), adopted.kept(), lost.kept()]).toEqual([false, 2000, 0]);
-  expect((await inbox.take('lost@example.com', /Payment returned: Concert/)).text).toContain('20');
+  expect((await inbox.take(currentUser.email ?? '', /Payment returned: Concert/)).text).toContain('20');
 });
 
 test('the refund of a lost payment is owed and tried again like any other, and waits for a dispute', async () => {
@@ -187,4 +188,26 @@ test('a payout to a seller whom the restore has lost is recorded, and taken back
   await shop.operator.ok('POST', '/api/admin/payouts');
   expect(account.balance).toBe(0);
   await expectBooksAgree(shop);
+});
+
+test.each(['the refund', 'the bounce'])('a buyer who was paid in another way is not paid again from a backup of before %s', async (moment) => {
+  const shop = await openShop();
+  const { ledger } = shop.stripe;
+  const bought = await Purchase.paid(shop);
+  let restore = await shop.backUp();
+  await bought.refund(bought.seller);
+  if (moment === 'the bounce') restore = await shop.backUp();
+  for (const refund of ledger.refunds.values()) ledger.failRefund(refund);
+  await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 20 });
+  const verdict = { orderId: bought.id, verdict: 'refunded', note: 'By bank transfer' };
+  await shop.operator.ok('POST', `/api/admin/payments/${bought.intent.metadata.payment}/settle`, verdict);
+  await expect.poll(() => find(ledger.charges, bought.intent.latest_charge).metadata.other_refunds_minor).toBe('2000');
+
+  await restore();
+  await recover(shop);
+  expect(await isWaiting(shop)).toBe(false);
+  expect(await bought.sale()).toMatchObject({ refunded: 20, owed: 0, items: [{ status: 'void' }] });
+  await shop.operator.ok('POST', `/api/admin/orders/${bought.id}/instructions`, { instruction: 'pay', reason: 'Check' });
+  expect([ledger.refunds.size, bought.kept()]).toEqual([1, 2000]);
+  expect((await shop.reconcile()).output).not.toContain('gateway=');
 });

@@ -81,6 +81,10 @@ export const endpoints = {
   'POST /v1/charges': endpoint<Stripe.ChargeCreateParams>('ChargeCreateParams', (ledger, params) => ledger.createCharge(params)),
   'GET /v1/charges/search': endpoint('ChargeSearchParams', searchCharges),
   'GET /v1/charges/:id': endpoint('ChargeRetrieveParams', (ledger, _, id) => find(ledger.charges, id)),
+  'POST /v1/charges/:id': endpoint<Stripe.ChargeUpdateParams>('ChargeUpdateParams', (ledger, { metadata }, id) => {
+    const charge = find(ledger.charges, id);
+    return Object.assign(charge, { metadata: { ...charge.metadata, ...metadata } });
+  }),
   'GET /v1/charges': endpoint<Stripe.ChargeListParams>('ChargeListParams', (ledger, params) => list(ledger.charges, params)),
   'POST /v1/refunds': endpoint<Stripe.RefundCreateParams>('RefundCreateParams', (ledger, params) => ledger.createRefund(params)),
   'GET /v1/refunds/:id': endpoint('RefundRetrieveParams', (ledger, _, id) => find(ledger.refunds, id)),

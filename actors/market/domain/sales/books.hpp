@@ -8,6 +8,7 @@
 
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/money.hpp"
+#include "actors/runtime/model/added_field.hpp"
 
 namespace usher {
 
@@ -46,6 +47,9 @@ struct Books {
   bool needs_review = false;  // it had gone wrong when the books were opened, so no money moves
   std::uint64_t refused_reversals = 0;
   std::optional<TimeMs> reverse_again_at = {};
+  // So much of the refunds that were paid in another way is noted at the gateway, where a restore
+  // cannot lose it.
+  AddedField<Money, 13> noted_other_refunds = {};
   bool operator==(const Books&) const = default;
 };
 

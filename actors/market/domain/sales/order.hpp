@@ -549,12 +549,14 @@ struct Order {
   struct GatewayCall {  // see PaymentGateway::perform; answered by Observe
     GatewayEndpoint endpoint = GatewayEndpoint::retrieve_intent;
     Payment payment;
-    Money amount;  // the order's total; the refund's amount; the total to have reversed
+    Money amount;  // the order's total; the refund's amount; the total to reverse or to note
     std::string title = {};
     RefundId refund = {};        // of create_refund
     OrderId order = {};          // set by the host
     RefundPurpose purpose = {};  // of create_refund
     UserId buyer = {};           // of create_intent
+    // Of create_intent. No order stores it: the scheduler reads it from the buyer's account.
+    std::optional<std::string> buyer_address = {};
     bool operator==(const GatewayCall&) const = default;
   };
   struct AskClearing {  // the allocator answers with FinishClearing

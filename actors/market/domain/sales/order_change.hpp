@@ -76,20 +76,28 @@ void record_refund(OrderChange& change, Refund refund);
 // Those whose money has gone back. `relists` applies to tickets that no refund names.
 void take_back_tickets(OrderChange& change, bool relists = false);
 [[nodiscard]] bool has_refund_in(const Order::Payment& payment, Refund::Status status);
-// The refunds to create and the transfer to reverse.
+// The other refunds to note, the refunds to create and the transfer to reverse, in this order.
 [[nodiscard]] std::vector<Order::GatewayCall> refund_writes(const Order::State& order,
                                                             const Order::Payment& payment);
 [[nodiscard]] Order::Decision request_refund(const Order::State& order,
                                              const Order::RequestRefund& request, TimeMs now);
-// The operator has returned what a failed refund left owed.
-[[nodiscard]] Order::Decision settle_owed_refund(const Order::State& order,
-                                                 const Order::OperatorSettled& verdict);
 // Refunds, disputes and reversals.
 void observe_returns(OrderChange& change, const Order::Observe& observed);
 [[nodiscard]] Order::Decision note_resale(const Order::State& order, const TicketResale& resale,
                                           TimeMs now);
 // Requests the refund of all that is left, once. Nothing while the order cannot be refunded.
 [[nodiscard]] std::vector<Order::Event> refund_called_off(const Order::State& order, TimeMs now);
+
+// ---- order_other_refunds.cpp
+
+// The operator has returned what a failed refund left owed.
+[[nodiscard]] Order::Decision settle_owed_refund(const Order::State& order,
+                                                 const Order::OperatorSettled& verdict);
+// Their total, if the gateway does not have it yet.
+[[nodiscard]] std::optional<Money> other_refunds_to_note(const Order::State& order,
+                                                         const Order::Payment& payment);
+// `noted` is the total at the gateway. Whatever the order lacks of it is recorded again.
+void observe_other_refunds(OrderChange& change, Money noted, bool are_refunds_listed);
 
 // ---- order_books.cpp
 

@@ -166,19 +166,9 @@ bool was_unsettled(const Order::State& order, const Order::Payment& payment) {
   return taken_back > returned;
 }
 
-// Whether an amount that names no ticket has gone back, and nothing of the payment is left. A
-// refund that the bank returned still counts, so the later attempts to pay it are no such amount.
 bool ends_all_tickets(const Order::State& order, const Order::Payment& payment) {
+  if (!has_returned_an_amount(order, payment)) return false;
   const bool follows_debts = payment.books && !order.is_called_off;
-  const auto is_unnamed = [&](const Refund& each) {
-    if (!each.tickets.empty()) return false;
-    if (!follows_debts) return each.is_accepted();
-    const bool pays_debt = each.attempt || each.origin == Refund::Origin::manual;
-    const bool stays_owed = each.has_bounced() && each.origin != Refund::Origin::dashboard;
-    return !pays_debt && (each.is_accepted() || stays_owed);
-  };
-  if (sum_in(payment.disputes, Dispute::Status::lost) + sum_of(payment.refunds, is_unnamed) == 0)
-    return false;
   std::int64_t returned = returned_of(payment);
   if (follows_debts)
     returned += unsent_debt(order, payment).minor + sum_of(payment.refunds, [](const Refund& each) {
@@ -312,6 +302,8 @@ std::vector<Order::GatewayCall> refund_writes(const Order::State& order,
   if (!target && payment.books && payment.books->reverse_again_at) target = reversed_of(payment);
   if (target && calls.empty())
     calls.push_back({GatewayEndpoint::reverse_transfer, payment, *target, order.ticket.title});
+  if (const auto paid = other_refunds_to_note(order, payment))
+    calls.insert(calls.begin(), {GatewayEndpoint::note_other_refunds, payment, *paid});
   return calls;
 }
 
@@ -403,24 +395,6 @@ std::vector<Order::Event> refund_called_off(const Order::State& order, TimeMs no
   return change.finish()->events;
 }
 
-Order::Decision settle_owed_refund(const Order::State& order,
-                                   const Order::OperatorSettled& verdict) {
-  OrderChange change{order, verdict.payment, verdict.at};
-  withdraw_waiting_refunds(change);
-  const auto& refunds = change.payment().refunds;
-  const Money owed = unsent_debt(change.order(), change.payment());
-  if (owed == Money{} && !refunds.empty() && refunds.back().origin == Refund::Origin::manual)
-    return change.finish();  // a retry
-  if (owed == Money{} || has_refund_in(change.payment(), Refund::Status::requested))
-    return reject(Rejection::payment_settled);
-  change.record(Order::Event{verdict});
-  change.record<Order::RefundChanged>(Refund{.origin = Refund::Origin::manual,
-                                             .status = Refund::Status::succeeded,
-                                             .amount = owed,
-                                             .at = verdict.at});
-  return change.finish();
-}
-
 void observe_returns(OrderChange& change, const Order::Observe& observed) {
   if (!change.payment().has_charge()) return;
   const GatewayReport& report = observed.report;
@@ -436,8 +410,12 @@ void observe_returns(OrderChange& change, const Order::Observe& observed) {
   }
   if (observed.endpoint == GatewayEndpoint::reverse_transfer)
     return observe_refused_reversal(change);
-  if (const auto* listed = std::get_if<RefundsReport>(&report))
+  if (const auto* listed = std::get_if<RefundsReport>(&report)) {
     for (const RefundReport& refund : listed->refunds) observe_refund(change, refund);
+    if (listed->other_refunds)
+      observe_other_refunds(change, *listed->other_refunds,
+                            observed.endpoint == GatewayEndpoint::list_refunds);
+  }
   if (const auto* listed = std::get_if<DisputesReport>(&report))
     for (const Dispute& dispute : listed->disputes) observe_dispute(change, dispute);
   if (const auto* refusal = std::get_if<RefusalReport>(&report))

@@ -134,6 +134,7 @@ enum class GatewayEndpoint : std::uint8_t {
   charges = 9,    // the charges API
   accounts = 10,  // seller onboarding
   reports = 11,   // reconciliation
+  note_other_refunds = 12,
 };
 
 // ---- what a gateway reports
@@ -174,6 +175,8 @@ struct RefundReport {
 };
 struct RefundsReport {
   std::vector<RefundReport> refunds;
+  // What the operator has paid back in another way, in total, as noted on the charge.
+  AddedField<Money, 13> other_refunds = {};
   bool operator==(const RefundsReport&) const = default;
 };
 struct DisputesReport {
@@ -215,7 +218,7 @@ constexpr Intent::Phase last_of(Intent::Phase) { return Intent::Phase::closed; }
 constexpr Refund::Origin last_of(Refund::Origin) { return Refund::Origin::holder; }
 constexpr Refund::Status last_of(Refund::Status) { return Refund::Status::failed; }
 constexpr Dispute::Status last_of(Dispute::Status) { return Dispute::Status::won; }
-constexpr GatewayEndpoint last_of(GatewayEndpoint) { return GatewayEndpoint::reports; }
+constexpr GatewayEndpoint last_of(GatewayEndpoint) { return GatewayEndpoint::note_other_refunds; }
 constexpr IntentReport::Status last_of(IntentReport::Status) {
   return IntentReport::Status::cancelled;
 }

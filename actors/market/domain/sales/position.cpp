@@ -239,6 +239,24 @@ Money refundable(const Order::State& order, const Order::Payment& payment) {
   return {std::max<std::int64_t>(0, order.total().minor - used)};
 }
 
+// A refund that the bank returned still counts, so the later attempts to pay it are no such amount.
+bool has_returned_an_amount(const Order::State& order, const Order::Payment& payment) {
+  const bool follows_debts = payment.books && !order.is_called_off;
+  const auto is_unnamed = [&](const Refund& each) {
+    if (!each.tickets.empty() || each.amount == Money{}) return false;
+    if (!follows_debts) return each.is_accepted();
+    const bool pays_debt = each.attempt || each.origin == Refund::Origin::manual;
+    const bool stays_owed = each.has_bounced() && each.origin != Refund::Origin::dashboard;
+    return !pays_debt && (each.is_accepted() || stays_owed);
+  };
+  return position_rules::returns_of(order, payment).lost != 0 ||
+         std::any_of(payment.refunds.begin(), payment.refunds.end(), is_unnamed);
+}
+
+Money other_refunds_of(const Order::State& order, const Order::Payment& payment) {
+  return {position_rules::returns_of(order, payment).manual};
+}
+
 bool pays_out(const Order::Payment& payment) {
   return !payment.terms.destination.empty() || (payment.books && payment.books->hold);
 }

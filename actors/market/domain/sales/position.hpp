@@ -33,6 +33,11 @@ namespace usher {
 [[nodiscard]] Money unsent_debt(const Order::State& order, const Order::Payment& payment);
 // What is neither returned nor in a refund that is under way.
 [[nodiscard]] Money refundable(const Order::State& order, const Order::Payment& payment);
+// What the operator has paid back outside the gateway.
+[[nodiscard]] Money other_refunds_of(const Order::State& order, const Order::Payment& payment);
+// Whether an amount that names no ticket has gone back. All tickets are then void as soon as
+// nothing of the payment is left.
+[[nodiscard]] bool has_returned_an_amount(const Order::State& order, const Order::Payment& payment);
 
 // ---- the payee
 

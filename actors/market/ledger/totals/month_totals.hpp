@@ -19,7 +19,7 @@ struct MonthTotals {
   std::vector<Posting> other = {};  // late money, payouts and the gateway's costs
 };
 
-// What one shard has posted for a payee.
+// What is posted for a payee, in one shard or in all.
 struct PayeeBalance {
   UserId payee;
   Money payable;

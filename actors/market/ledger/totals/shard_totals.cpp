@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <chrono>
+#include <limits>
+#include <span>
 
 #include "actors/market/domain/shows/show_ids.hpp"
 
@@ -18,12 +20,9 @@ DurationMs bucket_width(DurationMs span) {
   return (least + totals_day_ms - 1) / totals_day_ms * totals_day_ms;
 }
 
-// Unlike adding the postings, this allocates nothing.
-void add_balances(Balances& sum, const Balances& more) {
-  for (int number = 1; number <= static_cast<int>(last_of(LedgerAccount{})); ++number) {
-    const auto account = static_cast<LedgerAccount>(number);
-    if (const std::int64_t amount = more[account]; amount != 0) sum.add(account, amount);
-  }
+std::int64_t takings_in(const Balances& money) {
+  const SaleAmounts amounts = money.sale_amounts();
+  return amounts.net.minor + amounts.fee.minor;
 }
 
 }  // namespace
@@ -34,19 +33,21 @@ std::int64_t month_of(TimeMs time) {
   return std::int64_t{int{date.year()}} * 100 + unsigned{date.month()};
 }
 
+// It stops where Balances does.
+void ShardTotals::Bucket::add(const Bucket& more) {
+  constexpr std::int64_t most = std::numeric_limits<std::int64_t>::max() / 8;
+  tickets += more.tickets;
+  takings = std::clamp(takings + more.takings, -most, most);
+}
+
 void ShardTotals::Takings::add(TimeMs at, const Bucket& more) {
-  Bucket& bucket = buckets[at - at % bucket_ms];
-  bucket.tickets += more.tickets;
-  add_balances(bucket.money, more.money);
+  buckets[at - at % bucket_ms].add(more);
   const DurationMs width =
       std::min(bucket_width(buckets.rbegin()->first - buckets.begin()->first), totals_day_ms);
   if (width <= bucket_ms) return;
   bucket_ms = width;
-  for (const auto& [from, narrow] : std::exchange(buckets, {})) {
-    Bucket& wide = buckets[from - from % width];
-    wide.tickets += narrow.tickets;
-    add_balances(wide.money, narrow.money);
-  }
+  for (const auto& [from, narrow] : std::exchange(buckets, {}))
+    buckets[from - from % width].add(narrow);
 }
 
 void ShardTotals::add(const Entry& entry, std::int64_t sign) {
@@ -69,9 +70,9 @@ void ShardTotals::add(const Entry& entry, std::int64_t sign) {
   Takings& takings =
       shows_[show_of(source->ticket)].takings[entry.mode == PaymentMode::live ? 0 : 1];
   takings.orders += orders;
-  Bucket more{sign * source->tickets, {}};
-  more.money.add(entry.postings, sign);
-  takings.add(source->paid_at, more);
+  takings.money.add(entry.postings, sign);
+  takings.add(source->paid_at,
+              {sign * source->tickets, sign * takings_in(Balances{entry.postings})});
 }
 
 std::vector<MonthTotals> ShardTotals::months_of(const UserId* payee) const {
@@ -105,33 +106,29 @@ ShowSales ShardTotals::sales_of(const ShowId& show, bool counts_tests) const {
   const auto found = shows_.find(show);
   if (found == shows_.end()) return sales;
   sales.checked_in = static_cast<std::uint64_t>(found->second.admitted);
-  Takings all = found->second.takings[0];
-  if (const Takings& tests = found->second.takings[1]; counts_tests) {
-    all.orders += tests.orders;
-    for (const auto& [from, bucket] : tests.buckets) all.add(from, bucket);
+  const auto counted = std::span{found->second.takings}.first(counts_tests ? 2 : 1);
+  TimeMs first = std::numeric_limits<TimeMs>::max();
+  TimeMs last = std::numeric_limits<TimeMs>::min();
+  Balances total;
+  for (const Takings& each : counted) {
+    if (each.buckets.empty()) continue;
+    first = std::min(first, each.buckets.begin()->first);
+    last = std::max(last, each.buckets.rbegin()->first);
+    sales.bucket_ms = std::max({sales.bucket_ms, each.bucket_ms, bucket_width(last - first)});
+    sales.orders += static_cast<std::uint64_t>(each.orders);
+    total.add(each.money.postings());
   }
-  if (all.buckets.empty()) return sales;
-  sales.orders = static_cast<std::uint64_t>(all.orders);
-  const TimeMs first = all.buckets.begin()->first;
-  const TimeMs last = all.buckets.rbegin()->first;
-  sales.bucket_ms = std::max(bucket_width(last - first), all.bucket_ms);
+  if (first > last) return sales;
   const TimeMs start = first - first % sales.bucket_ms;
   std::vector<Bucket> buckets(static_cast<std::size_t>((last - start) / sales.bucket_ms) + 1);
-  Balances total;
-  for (const auto& [from, narrow] : all.buckets) {
-    Bucket& bucket = buckets[static_cast<std::size_t>((from - start) / sales.bucket_ms)];
-    bucket.tickets += narrow.tickets;
-    add_balances(bucket.money, narrow.money);
-    add_balances(total, narrow.money);
-  }
-  const auto kept = [](const Balances& money) {
-    const SaleAmounts amounts = money.sale_amounts();
-    return Money{amounts.net.minor + amounts.fee.minor};
-  };
+  for (const Takings& each : counted)
+    for (const auto& [from, narrow] : each.buckets)
+      buckets[static_cast<std::size_t>((from - start) / sales.bucket_ms)].add(narrow);
+  sales.buckets.reserve(buckets.size());
   for (const Bucket& bucket : buckets)
     sales.buckets.push_back({start + std::ssize(sales.buckets) * sales.bucket_ms,
-                             static_cast<std::uint64_t>(bucket.tickets), kept(bucket.money)});
-  sales.takings = kept(total);
+                             static_cast<std::uint64_t>(bucket.tickets), Money{bucket.takings}});
+  sales.takings = {takings_in(total)};
   sales.refunded = total.sale_amounts().refunded;
   return sales;
 }

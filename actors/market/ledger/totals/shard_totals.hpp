@@ -38,11 +38,13 @@ class ShardTotals {
 
   struct Bucket {
     std::int64_t tickets = 0;
-    Balances money;
+    std::int64_t takings = 0;
+    void add(const Bucket& more);
   };
   // The buckets widen as the sale goes on, so their number is bounded.
   struct Takings {
     std::int64_t orders = 0;
+    Balances money;
     DurationMs bucket_ms = 1'000;
     std::map<TimeMs, Bucket> buckets;
     void add(TimeMs at, const Bucket& more);

@@ -28,6 +28,5 @@ export function refundOf(sale: Sale, tickets: Item[], decimals: number): number 
 
 /** Once an amount without tickets has gone back, the refund that returns the rest ends every ticket. */
 export function endsAllTickets(sale: Sale, amount: number, decimals: number): boolean {
-  const standing = standingRefunds(sale);
-  return standing.some(({ ticketIds }) => ticketIds.length === 0) && Number((sumOf(standing) + amount).toFixed(decimals)) >= sale.total;
+  return sale.endsWithLastRefund === true && Number((sumOf(standingRefunds(sale)) + amount).toFixed(decimals)) >= sale.total;
 }
