@@ -33,6 +33,7 @@ struct Bookkeeper::Work {
   std::atomic<bool> is_running{false};
   std::atomic<bool> is_stopped{false};
   std::atomic<bool> is_payout_due{false};  // until a round gets as far as the payouts
+  std::atomic<std::uint64_t> rounds{0};    // that have ended
   std::atomic<std::uint64_t> failures{0};
   std::atomic<std::uint64_t> failures_in_row{0};
   std::atomic<std::size_t> refused_payees{0};
@@ -95,6 +96,7 @@ struct Bookkeeper::Work {
       if (++failures_in_row == warned_in_row)
         log::warn("the ledger's periodic work keeps failing, so payouts may be late");
     }
+    ++rounds;
     is_running = false;
   }
 };
@@ -135,6 +137,8 @@ void Bookkeeper::add_figures(std::vector<http::Figure>& figures) const {
   figures.push_back({"usher_payouts_refused",
                      "Payees whose last transfer or reversal the gateway refused",
                      static_cast<double>(work_->refused_payees.load())});
+  figures.push_back({"usher_ledger_rounds_total", "Rounds of the ledger's periodic work that ended",
+                     static_cast<double>(work_->rounds.load()), http::Figure::Kind::counter});
   figures.push_back({"usher_ledger_round_failures_total",
                      "Rounds of the ledger's periodic work in which a step failed",
                      static_cast<double>(work_->failures.load()), http::Figure::Kind::counter});

@@ -207,6 +207,8 @@ def check_failures(binary, folder):
     (folder / "narrow").mkdir()
     with node(binary, folder / "narrow", "--set", "actors.asks_in_flight_max=1") as address:
         overloaded = 'usher_asks_failed_total{reason="overloaded"}'
+        wait_for("the ledger's first round has freed the only place",
+                 lambda: value_of(address, "usher_ledger_rounds_total") == 1)
         shopper = Shopper(address)
         ticket = shopper.post("/api/tickets", {"title": "Concert", "price": 20}, 201)
         order = shopper.post("/api/orders", {"ticketId": ticket["id"]}, 201)
