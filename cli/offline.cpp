@@ -58,7 +58,8 @@ Json to_json(const Finding& finding) {
   return json;
 }
 
-std::string as_json(const VerifyReport& report, const Replay::Tally& counts) {
+std::string as_json(const VerifyReport& report, const Replay::Tally& counts,
+                    std::size_t unknown_buyers) {
   Json findings = Json::array();
   for (const auto& finding : report.findings) findings.push_back(to_json(finding));
   Json json{{"clean", report.is_clean()},
@@ -75,6 +76,7 @@ std::string as_json(const VerifyReport& report, const Replay::Tally& counts) {
             {"reminders", counts.reminders},
             {"snapshots", counts.snapshots},
             {"findings", findings}};
+  if (unknown_buyers > 0) json["buyersWithoutAccount"] = unknown_buyers;
   if (report.held.size() < report.shard_count) json["heldShards"] = report.held;
   if (const auto& replicas = report.replicas)
     json["against"] = {{"alike", replicas->alike},
@@ -84,13 +86,16 @@ std::string as_json(const VerifyReport& report, const Replay::Tally& counts) {
   return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
-std::string as_text(const VerifyReport& report, const Replay::Tally& counts) {
+std::string as_text(const VerifyReport& report, const Replay::Tally& counts,
+                    std::size_t unknown_buyers) {
+  const std::string orphans =
+      unknown_buyers == 0 ? "" : ", " + std::to_string(unknown_buyers) + " buyers without one";
   return text_of(report, counts,
                  std::to_string(counts.tickets) + " tickets, " + std::to_string(counts.orders) +
                      " orders (" + std::to_string(counts.live_orders) + " live, " +
                      std::to_string(counts.complete_orders) + " complete, " +
                      std::to_string(counts.cancelled_orders) + " cancelled), " +
-                     std::to_string(counts.accounts) + " accounts");
+                     std::to_string(counts.accounts) + " accounts" + orphans);
 }
 
 // About what a copy of the store takes; what is in its log is little beside it.
@@ -126,7 +131,22 @@ tl::expected<void, std::string> make_in_shards(const Journal& from, ShardNumber 
 }  // namespace
 
 int verify(const std::filesystem::path& data, const std::filesystem::path& against, bool json) {
-  return verify_directory<TicketShop>(data, against, json ? as_json : as_text);
+  bool has_orphans = false;
+  const auto text = [&](VerifyReport report, const Replay::Tally& counts) {
+    std::size_t unknown_buyers = 0;
+    for (const auto& orphan : counts.orphans.found(report.shard_count, report.held)) {
+      ++unknown_buyers;
+      if (!orphan.is_recent) continue;
+      has_orphans = true;
+      report.findings.push_back({{},
+                                 {},
+                                 "order " + orphan.order.hex() + " is paid, but the account " +
+                                     orphan.buyer.text + " of its buyer is missing"});
+    }
+    return json ? as_json(report, counts, unknown_buyers) : as_text(report, counts, unknown_buyers);
+  };
+  const int status = verify_directory<TicketShop>(data, against, text);
+  return has_orphans ? 1 : status;
 }
 
 int rebuild(const std::filesystem::path& data) { return rebuild_directory<TicketShop>(data); }
@@ -198,7 +218,7 @@ int backup(const std::filesystem::path& data, const std::filesystem::path& backu
         table +
         " of the earlier backups was damaged and has been copied again: check the backup disk\n";
   if (std::error_code ignored; std::filesystem::exists(data / "jwt_key", ignored))
-    text += "backups contain no secrets: save " + (data / "jwt_key").string() +
+    text += "backups do not contain the session key: save " + (data / "jwt_key").string() +
             " separately, or a restore invalidates all sessions\n";
   for (const auto number : done->removed)
     text += "removed backup " + std::to_string(number) + ": " + std::to_string(kept_max) +

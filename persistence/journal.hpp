@@ -354,6 +354,10 @@ class Journal {
                                                             Reach reach) const;
   // The latest time in any record, also of one that waits: the clock may have been set back since.
   [[nodiscard]] CommitStamp newest_stamp() const { return newest_stamp_.load(); }
+  // Nodes pass this on with each request and answer, and later records get higher stamps than any
+  // that was observed. So an effect is stamped after its cause, whatever the clocks say.
+  [[nodiscard]] CommitStamp known_stamp() const;
+  void observe_stamp(CommitStamp stamp) const;
   [[nodiscard]] Offset shard_end(ShardNumber shard) const;  // next offset; 0 if not held
   [[nodiscard]] ShardNumber shard_count() const { return options_.shard_count; }
   [[nodiscard]] const Store& store() const { return store_; }
@@ -429,6 +433,7 @@ class Journal {
   std::atomic<bool> has_feed_{true};
   std::unique_ptr<Waiting> waiting_;  // what is durable behind what is applied
   std::atomic<CommitStamp> newest_stamp_{0};
+  mutable std::atomic<CommitStamp> observed_stamp_{0};
   std::unique_ptr<VersionCache> versions_;
   // What the appends of this write() that were checked already make of the versions.
   std::unordered_map<StreamPlace, StreamVersion, StreamPlace::Hash> raised_;

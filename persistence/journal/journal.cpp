@@ -69,6 +69,15 @@ std::vector<tl::expected<Appended, StorageError>> Journal::give_up(Turn&& turn) 
   return std::move(turn.outcomes_);
 }
 
+CommitStamp Journal::known_stamp() const {
+  return std::max(newest_stamp_.load(), observed_stamp_.load());
+}
+
+void Journal::observe_stamp(CommitStamp stamp) const {
+  CommitStamp known = observed_stamp_.load();
+  while (known < stamp && !observed_stamp_.compare_exchange_weak(known, stamp)) continue;
+}
+
 Journal::Turn Journal::prepare(std::span<const Append> appends) {
   Turn turn;
   auto& results = turn.outcomes_;
@@ -96,7 +105,7 @@ Journal::Turn Journal::prepare(std::span<const Append> appends) {
 
   turn.batch_.puts.reserve(puts);
   turn.next_seq_ = feed_end_.load() + 1;
-  turn.stamp_ = std::max(newest_stamp_ + 1, options_.clock_us());
+  turn.stamp_ = std::max(known_stamp() + 1, options_.clock_us());
   for (auto next = accepted.begin(); next != accepted.end();) {
     const ShardNumber shard = appends[*next].shard;
     const std::size_t before = turn.batch_.puts.size();

@@ -120,6 +120,34 @@ void keep_most_advanced(std::optional<ShardSource>& best, ShardSource candidate)
   if (!best || rank(candidate.end) > rank(best->end)) best = std::move(candidate);
 }
 
+tl::expected<ShardSource, std::string> cut_after(CommitStamp last, ShardNumber shard,
+                                                 ShardSource source,
+                                                 const keys::ShardTail& earlier) {
+  if (source.end.stamp <= last) return source;
+  keys::ShardTail end{earlier.next, source.end.epoch, earlier.stamp, earlier.last_hash,
+                      source.end.index};
+  for (bool is_found = false; !is_found;) {
+    const auto records = source.read(end.next);
+    if (!records) return tl::unexpected(records.error());
+    if (records->empty()) return shard_fault(shard, "records are missing");
+    for (const std::string& bytes : *records) {
+      const auto record = decode_record(bytes, shard, end.next);
+      if (!record || record->previous_hash != end.last_hash)
+        return shard_fault(shard, "a record is damaged at offset " + std::to_string(end.next));
+      is_found = record->time > last;
+      if (is_found) break;
+      end = {end.next + 1, end.epoch, record->time, hash_of(bytes), end.index};
+    }
+  }
+  source.end = end;
+  source.read = [read = std::move(source.read), until = end.next](Offset from) {
+    auto records = read(from);
+    if (records && from + records->size() > until) records->resize(until - std::min(from, until));
+    return records;
+  };
+  return source;
+}
+
 ShardSet missing_shards(const ShardSources& sources) {
   ShardSet missing;
   for (std::size_t shard = 0; shard < sources.size(); ++shard)

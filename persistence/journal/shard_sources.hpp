@@ -31,6 +31,11 @@ using ShardSources = std::vector<std::optional<ShardSource>>;  // by shard
 [[nodiscard]] ShardSource local_source(const Journal& journal, ShardNumber shard);
 // Keeps the replica whose log is more up to date, as Raft defines it.
 void keep_most_advanced(std::optional<ShardSource>& best, ShardSource candidate);
+// The source without its records that are stamped after `last`. `earlier` is an end of the same
+// shard before which there are none. The result keeps the source's place in the Raft log.
+[[nodiscard]] tl::expected<ShardSource, std::string> cut_after(CommitStamp last, ShardNumber shard,
+                                                               ShardSource source,
+                                                               const keys::ShardTail& earlier);
 [[nodiscard]] ShardSet missing_shards(const ShardSources& sources);
 
 // The records of all shards by time, shard and offset. Checks each hash chain up to its end.

@@ -62,15 +62,16 @@ tl::expected<BackupMade, std::string> back_up_cluster(const Runtime& runtime,
                                                       unsigned kept_max) {
   if (std::string fault = fault_of_disk(backups); !fault.empty()) return tl::unexpected(fault);
   const auto deadline = std::chrono::steady_clock::now() + backup_quorum_wait;
-  ShardSources sources = cluster_sources(runtime, ExportScope::acknowledged);
-  while (!missing_shards(sources).empty()) {
+  auto sources = consistent_cut(runtime);
+  while (sources && !missing_shards(*sources).empty()) {
     if (std::chrono::steady_clock::now() > deadline || runtime.gauges.is_stopping)
-      return tl::unexpected("no quorum confirms shards " + shard_ranges(missing_shards(sources)) +
+      return tl::unexpected("no quorum confirms shards " + shard_ranges(missing_shards(*sources)) +
                             ", so the backup would be incomplete: see `usher cluster status`");
     std::this_thread::sleep_for(backup_quorum_pause);
-    sources = cluster_sources(runtime, ExportScope::acknowledged);
+    sources = consistent_cut(runtime);
   }
-  const auto store = collect_store(runtime, sources, backups / "collected");
+  if (!sources) return tl::unexpected("the backup failed: " + sources.error());
+  const auto store = collect_store(runtime, *sources, backups / "collected");
   if (!store) return tl::unexpected("the backup failed: " + store.error());
   return (*store)->backup(backups, kept_max);
 }

@@ -21,8 +21,8 @@ struct Runtime;
 [[nodiscard]] tl::expected<std::unique_ptr<RocksdbStore>, std::string> collect_store(
     const Runtime& runtime, const ShardSources& sources, const std::filesystem::path& folder);
 
-// Adds an ordinary backup with every acknowledged write. The collected store stays in the backup
-// folder, so the next backup transfers and stores only what is new.
+// Adds an ordinary backup with every acknowledged write, as one consistent cut. The collected store
+// stays in the backup folder, so the next backup transfers and stores only what is new.
 [[nodiscard]] tl::expected<BackupMade, std::string> back_up_cluster(
     const Runtime& runtime, const std::filesystem::path& backups, unsigned kept_max);
 

@@ -199,6 +199,22 @@ TEST_CASE("dropping three of four shards frees their disk space") {
   CHECK_FALSE(journal.place.rocksdb().backup(journal.place.dir / "backups").has_value());
 }
 
+TEST_CASE("a source is cut after the last record of a given stamp") {
+  JournalOn<MemoryPlace> journal;
+  log_stream(*journal, 0, "a", true, "first");
+  const keys::ShardTail earlier = local_source(*journal, 0).end;
+  log_stream(*journal, 0, "b", true, "second");
+  const keys::ShardTail wanted = local_source(*journal, 0).end;
+  log_stream(*journal, 0, "c", true, "third");
+  const ShardSources cut{cut_after(wanted.stamp, 0, local_source(*journal, 0), earlier).value()};
+  CHECK(cut[0].value().end.stamp == wanted.stamp);
+  MergedRecords merged{cut};
+  const auto page = merged.next_page().value();
+  REQUIRE(page.size() == 2);
+  CHECK(page.back().record.stream == "b");
+  CHECK(merged.next_page().value().empty());
+}
+
 TEST_CASE("partial stores are collected into a complete one, piece by piece") {
   JournalOn<MemoryPlace> left, right;
   fill_shards(*left);

@@ -36,6 +36,7 @@ void TicketShop::check(const ReplayedShard<TicketShop>& shard, Tally& tally,
   for (const auto& [stream, order] : orders) {
     const auto id = key_of<Order>(stream)->hex();
     const auto& state = order.state;
+    tally.orphans.see(key_of<Order>(stream).value(), state);
     std::size_t kept = 0;
     for (const auto& payment : state.payments)
       if (payment.status == Order::PaymentStatus::captured) ++kept;
@@ -74,6 +75,7 @@ void TicketShop::check(const ReplayedShard<TicketShop>& shard, Tally& tally,
         !order.awaits_clearing())
       report("P4: ticket " + id + " is held by an ended order and nothing frees it");
   }
+  for (const auto& [stream, account] : shard.of<Account>()) tally.orphans.see(account.state);
   check_admission(shard, report);
   check_allocations(shard.of<Show>(), tickets, orders, report);
   check_ledger(tickets, orders, report);

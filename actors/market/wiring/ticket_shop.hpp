@@ -7,6 +7,7 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/options.hpp"
+#include "actors/market/customers/orphans.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/runtime/application.hpp"
 #include "actors/runtime/projections/replay.hpp"
@@ -24,6 +25,7 @@ struct TicketShop {
   struct Tally : ReplayCounts {
     std::uint64_t tickets = 0, orders = 0, accounts = 0, request_keys = 0;
     std::uint64_t live_orders = 0, complete_orders = 0, cancelled_orders = 0;
+    Orphans orphans;
   };
   // The promises that the records can show: P1, P3, and that every ended order's ticket has been
   // told or a reminder says so.

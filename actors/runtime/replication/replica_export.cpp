@@ -1,5 +1,6 @@
 #include "actors/runtime/replication/replica_export.hpp"
 
+#include <algorithm>
 #include <caf/send.hpp>
 #include <chrono>
 #include <future>
@@ -130,6 +131,26 @@ ShardSources cluster_sources(const Runtime& runtime, ExportScope scope) {
     for (ShardNumber shard = 0; shard < runtime.journal.shard_count(); ++shard)
       if (const auto end = keys::read_tail_value((*ends)[shard]))
         keep_most_advanced(sources[shard], remote_source(runtime, node, shard, *end));
+  }
+  return sources;
+}
+
+// The cut is at the highest stamp that is acknowledged now. Each question carries that stamp, so
+// after the second round every node stamps later records above it. The ends of the third round
+// therefore include the causes of all records up to the cut.
+tl::expected<ShardSources, std::string> consistent_cut(const Runtime& runtime) {
+  const ShardSources first = cluster_sources(runtime, ExportScope::acknowledged);
+  if (!missing_shards(first).empty()) return first;
+  CommitStamp last = 0;
+  for (const auto& source : first) last = std::max(last, source.value().end.stamp);
+  runtime.journal.observe_stamp(last);
+  static_cast<void>(cluster_sources(runtime, ExportScope::surviving));
+  ShardSources sources = cluster_sources(runtime, ExportScope::acknowledged);
+  if (!missing_shards(sources).empty()) return sources;
+  for (ShardNumber shard = 0; shard < runtime.journal.shard_count(); ++shard) {
+    auto cut = cut_after(last, shard, std::move(sources[shard].value()), first[shard].value().end);
+    if (!cut) return tl::unexpected(std::move(cut.error()));
+    sources[shard] = *std::move(cut);
   }
   return sources;
 }

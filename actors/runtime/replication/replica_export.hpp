@@ -19,6 +19,10 @@ enum class ExportScope : std::uint8_t {
 // block, so no actor or I/O thread may use them.
 [[nodiscard]] ShardSources cluster_sources(const Runtime& runtime, ExportScope scope);
 
+// Every acknowledged write, and no record without the records that led to it in other shards. A
+// shard without a quorum is missing, and the others are then not cut.
+[[nodiscard]] tl::expected<ShardSources, std::string> consistent_cut(const Runtime& runtime);
+
 void answer_replica_export(const Runtime& runtime, const std::string& question,
                            Callback<Told> done);
 

@@ -11,6 +11,7 @@ namespace usher {
 // Behind the number, and raised when the fields change: whoever does not know it says so.
 static constexpr std::uint8_t form = 1;
 static constexpr std::uint8_t form_with_trace = 2;  // of an ask; the trace is behind the rest
+static constexpr std::uint8_t stamp_flag = 0x80;    // added to a form: a stamp follows it
 
 struct RefusedForm {  // not in a nameless namespace: fields() is found by its own
   bool is_failure = false;
@@ -40,6 +41,20 @@ void read(ByteReader& in, Trace& trace) {
   const auto id = in.text(), parent = in.text();
   if (!is_request_id(id) || !(parent.empty() || is_traceparent(parent))) return in.fail();
   trace = {RequestId{id}, Traceparent{parent}};
+}
+
+void put_form(ByteWriter& out, std::uint8_t its_form, std::int64_t stamp) {
+  out.u8(stamp == 0 ? its_form : static_cast<std::uint8_t>(its_form | stamp_flag));
+  if (stamp != 0) out.i64(stamp);
+}
+
+std::uint8_t get_form(ByteReader& in, std::int64_t& stamp) {
+  constexpr std::int64_t stamp_max = std::int64_t{1} << 62;
+  const std::uint8_t flagged = in.u8();
+  if ((flagged & stamp_flag) == 0) return flagged;
+  stamp = in.i64();
+  if (stamp <= 0 || stamp > stamp_max) in.fail();
+  return static_cast<std::uint8_t>(flagged ^ stamp_flag);
 }
 
 bool is_sound(const AskFrame& frame) {
@@ -73,7 +88,7 @@ std::optional<Refusal> refusal_of(RefusedForm form) {
 std::string encode(const AskFrame& frame) {
   const auto& [id, parent] = frame.trace;
   ByteWriter out;
-  out.u64(frame.number).u8(id.empty() ? form : form_with_trace);
+  put_form(out.u64(frame.number), id.empty() ? form : form_with_trace, frame.stamp);
   put(out, frame);
   if (!id.empty()) out.text(id.view()).text(parent.view());
   return out.take();
@@ -83,7 +98,7 @@ std::optional<AskFrame> parse_ask(std::string_view bytes) {
   ByteReader in{bytes};
   AskFrame frame;
   frame.number = in.u64();
-  const std::uint8_t its_form = in.u8();
+  const std::uint8_t its_form = get_form(in, frame.stamp);
   if (its_form != form && its_form != form_with_trace) return std::nullopt;
   get(in, frame);
   if (its_form == form_with_trace) read(in, frame.trace);
@@ -96,7 +111,7 @@ std::uint64_t number_of_ask(std::string_view bytes) { return ByteReader{bytes}.u
 std::string encode(const AnswerFrame& frame) {
   const auto& answer = frame.answer;
   ByteWriter out;
-  out.u64(frame.number).u8(form);
+  put_form(out.u64(frame.number), form, frame.stamp);
   put(out, answer ? AnswerForm{*answer} : AnswerForm{form_of(answer.error())});
   return out.take();
 }
@@ -104,14 +119,15 @@ std::string encode(const AnswerFrame& frame) {
 std::optional<AnswerFrame> parse_answer(std::string_view bytes) {
   ByteReader in{bytes};
   const std::uint64_t number = in.u64();
-  if (number == 0 || in.u8() != form) return std::nullopt;
+  std::int64_t stamp = 0;
+  if (number == 0 || get_form(in, stamp) != form) return std::nullopt;
   AnswerForm found;
   get(in, found);
   if (!in.done()) return std::nullopt;
-  if (auto* told = std::get_if<Told>(&found)) return AnswerFrame{number, std::move(*told)};
+  if (auto* told = std::get_if<Told>(&found)) return AnswerFrame{number, std::move(*told), stamp};
   auto refusal = refusal_of(std::get<RefusedForm>(std::move(found)));
   if (!refusal) return std::nullopt;
-  return AnswerFrame{number, tl::unexpected(*std::move(refusal))};
+  return AnswerFrame{number, tl::unexpected(*std::move(refusal)), stamp};
 }
 
 std::string name_of_slot(Slot slot) { return ByteWriter{}.u16(slot).take(); }

@@ -22,6 +22,8 @@ inline constexpr std::uint16_t link_version_of_comparisons = 5;
 inline constexpr std::uint16_t link_version_of_news = 8;
 // The first version with remote queries.
 inline constexpr std::uint16_t link_version_of_queries = 12;
+// The first version whose asks and answers carry the sender's Journal::known_stamp().
+inline constexpr std::uint16_t link_version_of_stamps = 13;
 
 struct AskFrame {
   enum class What : std::uint8_t {
@@ -43,6 +45,7 @@ struct AskFrame {
   bool is_duty = false;
   std::optional<std::string> until = {};  // Hosted<A>::Wait
   Trace trace = {};                       // of whoever asks; only for who can read it (peers.hpp)
+  std::int64_t stamp = 0;                 // 0: none
   bool operator==(const AskFrame&) const = default;
 };
 
@@ -56,6 +59,7 @@ struct Told {
 struct AnswerFrame {
   std::uint64_t number = 0;
   Answered<Told> answer = {};
+  std::int64_t stamp = 0;  // 0: none
 };
 
 [[nodiscard]] std::string encode(const AskFrame& frame);
