@@ -76,8 +76,11 @@ class Changer {
       if (store == 0 && is_at(node, address)) store = knocking;
     if (const auto why = refusal_at(address_of(node)); store == 0 && why) return no(*why);
     if (store == 0)
-      return no(name_of(node) +
-                " has not asked to rejoin: start it with an empty data directory, then retry");
+      return no(
+          name_of(node) +
+          " has not asked to rejoin: start it with an empty data directory, then retry. If it "
+          "runs already and has cluster.join, add a running node to that setting, such as " +
+          address_of(seen_.self));
     if (store_at(own_, node) == store) return once_more(node);
     return said(with_new_disk(node, store));
   }
