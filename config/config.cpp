@@ -360,9 +360,15 @@ tl::expected<Secrets, Errors> secrets_from(const std::function<const char*(const
   };
   Secrets secrets{find("JWT_KEY"), find_word("STRIPE_KEY"), find_word("USHER_OPERATOR_TOKEN")};
   secrets.smtp_password = find("SMTP_PASSWORD");
-  std::istringstream webhook_secrets{find_word("STRIPE_WEBHOOK_SECRET").value_or("")};
-  for (std::string secret; std::getline(webhook_secrets, secret, ',');)
-    secrets.stripe_webhook_secrets.emplace_back(trimmed(secret, blanks_and_line_ends));
+  const auto find_words = [&](const char* variable) {
+    std::vector<std::string> words;
+    std::istringstream list{find_word(variable).value_or("")};
+    for (std::string word; std::getline(list, word, ',');)
+      words.emplace_back(trimmed(word, blanks_and_line_ends));
+    return words;
+  };
+  secrets.stripe_webhook_secrets = find_words("STRIPE_WEBHOOK_SECRET");
+  secrets.data_keys = find_words("USHER_DATA_KEY");
   if (secrets.jwt_key && trimmed(without_bom(*secrets.jwt_key), blanks_and_line_ends).empty())
     errors.push_back(
         {"environment", "JWT_KEY", "", "must not be blank: anyone could forge a session"});
@@ -426,6 +432,11 @@ Errors check_secrets(const Config& config, const Secrets& secrets, bool producti
     variable(!config.payments.uses_stripe() || (secret.starts_with("whsec_") && secret != "whsec_"),
              "STRIPE_WEBHOOK_SECRET",
              "must be the endpoint's signing secret, whsec_..., or several separated by commas");
+  constexpr std::size_t data_key_bytes_min = 32;
+  for (const std::string& key : secrets.data_keys)
+    variable(key.size() >= data_key_bytes_min, "USHER_DATA_KEY",
+             "must have 32 bytes or more, such as the output of `openssl rand -hex 32`, or be "
+             "several such keys separated by commas");
   if (!production) return errors;
 
   if (!secrets.jwt_key)

@@ -350,6 +350,7 @@ struct Secrets {
   std::optional<std::string> operator_token;
   std::vector<std::string> stripe_webhook_secrets = {};  // STRIPE_WEBHOOK_SECRET, split at commas
   std::optional<std::string> smtp_password = {};         // SMTP_PASSWORD
+  std::vector<std::string> data_keys = {};  // USHER_DATA_KEY, split at commas; the first encrypts
 };
 [[nodiscard]] tl::expected<Secrets, std::vector<ConfigError>> secrets_from_environment();
 // For tests: `lookup` answers as getenv does.

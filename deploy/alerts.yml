@@ -203,6 +203,13 @@ groups:
         annotations:
           summary: "The ledger's running totals take more than 1 GiB on {{ $labels.instance }}"
           action: "They grow with the number of payees and shows. Make sure that the node has this much memory to spare."
+      - alert: UsherSigningKeysUnreadable
+        expr: usher_signing_keys_unreadable > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} cannot decrypt a signing key, so it cannot show or mail tickets"
+          action: "Give it the USHER_DATA_KEY of the other nodes, or of the shop that was backed up."
       - alert: UsherMailFails
         expr: increase(usher_mail_failures_total[20m]) > 0 and increase(usher_mail_sent_total[20m]) == 0
         for: 5m
@@ -272,7 +279,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $value }} shards have no leader, as {{ $labels.instance }} sees it: their tickets can't be sold"
-          action: "Quorum may be lost: /readyz on each node lists the missing peers. If all are connected, check their disks."
+          action: "Quorum may be lost: `usher cluster status` names the shards and the missing nodes. If all are connected, check their disks."
       - alert: UsherVotesMissing
         expr: usher_shards_without_own_vote > 0
         for: 30m

@@ -762,6 +762,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
+        - {$ref: '#/components/parameters/PreferPartial'}
         - name: q
           in: query
           description: Only titles that contain every word of this text, in any order, without regard to case and accents.
@@ -811,6 +812,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
+        - {$ref: '#/components/parameters/PreferPartial'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
       responses:
         '200': {$ref: '#/components/responses/TicketList'}
@@ -931,6 +933,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
+        - {$ref: '#/components/parameters/PreferPartial'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
       responses:
         '200':
@@ -1466,6 +1469,7 @@ paths:
         - {name: id, in: path, required: true, description: "How the caller got them.", schema: {type: string, enum: [bought, received]}}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
+        - {$ref: '#/components/parameters/PreferPartial'}
       responses:
         '200':
           description: "Newest first. A page may be empty and still have a `Link` header."
@@ -1905,6 +1909,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
+        - {$ref: '#/components/parameters/PreferPartial'}
         - {name: q, in: query, description: 'Words of the title, venue, address or description.', schema: {type: string}}
         - {name: from, in: query, description: 'First date at the venue, such as 2027-06-14, or an instant. By default 24 hours ago.', schema: {type: string}}
         - {name: to, in: query, description: 'Last date at the venue, or an instant.', schema: {type: string}}
@@ -1957,6 +1962,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
+        - {$ref: '#/components/parameters/PreferPartial'}
       responses:
         '200':
           description: One page, without `available`. It also ends once it has about 4 MiB.
@@ -3711,7 +3717,9 @@ paths:
               schema:
                 type: object
                 required: [status]
-                properties: {status: {const: ready}}
+                properties:
+                  status: {const: ready}
+                  shardsDown: {type: integer, description: Present while the node serves only the other shards.}
         '503':
           description: Not ready; the errors say why.
           headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}
@@ -3805,8 +3813,17 @@ components:
       description: >-
         A unique key of visible ASCII characters, chosen by the client for each operation. Keys are
         scoped to the caller and the route, but all callers without a session share one namespace,
-        so use random values.
+        so use random values. For an order or a payment, a key that begins with `scoped:` is stored
+        with the show or ticket, so that the request works while other shards are down.
       schema: {type: string, minLength: 1, maxLength: 255}
+    PreferPartial:
+      name: Prefer
+      in: header
+      description: >-
+        With `partial`, the list leaves out shards that are down instead of answering 503. Such an
+        answer has the header `Preference-Applied: partial`, and no ETag.
+      schema: {type: string}
+      example: partial
     IfMatch:
       name: If-Match
       in: header
@@ -4576,6 +4593,7 @@ components:
         fee: {type: number, description: The platform's share. Not shown to the buyer.}
         net: {type: number, description: The seller's share. Not shown to the buyer.}
         refundable: {type: number, description: The largest `amount` of a further refund. Not shown to the buyer.}
+        endsWithLastRefund: {type: boolean, description: 'Present once an amount that names no ticket has gone back. The refund that returns the rest then voids every ticket. Not shown to the buyer.'}
         needsReview: {type: boolean, description: Present while no money moves until the operator has reviewed it. Not shown to the buyer.}
         payout:
           type: object

@@ -104,7 +104,9 @@ void Customers::start_mail(const std::string& key, const std::string& address) {
               {{"folder", config.mail.folder}});
   MailerOptions options = mailer_options(config, impl_->secrets, address);
   options.link_key = key;
-  options.is_leader = [&runtime = impl_->runtime] { return runtime.epochs.front().load() != 0; };
+  options.is_leader = [&runtime = impl_->runtime] {
+    return runtime.epochs[runtime.live_shards().front()].load() != 0;
+  };
   impl_->mailer.emplace(impl_->market, std::move(options), impl_->gauges);
 }
 
@@ -118,8 +120,10 @@ void Customers::add_figures(std::vector<http::Figure>& figures) const {
     figures.push_back({name, help, static_cast<double>(value), http::Figure::Kind::counter});
   };
   const MailGauges& mail = impl_->gauges;
-  figures.push_back({"usher_mail_waiting", "Mails in the outbox; 0 on nodes that do not send",
-                     static_cast<double>(mail.waiting.load())});
+  figures.push_back(
+      {"usher_mail_waiting",
+       "Mails in the outbox of the shards that are not down; 0 on nodes that do not send",
+       static_cast<double>(mail.waiting.load())});
   counter("usher_mail_sent_total", "Mails delivered to the server or folder", mail.sent);
   counter("usher_mail_failures_total", "Attempts that failed and will be retried", mail.failures);
   counter("usher_mail_dropped_total",

@@ -39,6 +39,8 @@ void add_placement_figures(std::vector<http::Figure>& figures, const Runtime& ru
   constexpr auto gauge = http::Figure::Kind::gauge;
   add(gauge, "usher_shards_held", "Shards with a replica on this node",
       journal.held_shards().size());
+  add(gauge, "usher_shards_down", "Shards that this node does without while it serves the others",
+      runtime.shards.count() - runtime.live_shards().size());
   add(gauge, "usher_records_held", "Records in this node's replicas", records);
   add(gauge, "usher_shards_purging", "Dropped shards whose data this node is still deleting",
       purging);

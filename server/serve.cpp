@@ -260,6 +260,8 @@ int serve(const ServeArguments& arguments) {
   log_start(arguments, checked->sized);
   for (const auto& warning : config.warnings) log::warn(warning);
   if (const auto warning = jwt_key_warning(checked->secrets)) log::warn(*warning);
+  if (arguments.production && checked->secrets.data_keys.empty())
+    log::warn("USHER_DATA_KEY is not set: whoever gets a backup can forge tickets");
   if (const auto usable = check_directory(arguments); !usable) return fail(usable.error());
 
   const bool is_alone = !config.cluster.is_on();

@@ -30,6 +30,7 @@ namespace {
 
 // Five looks are a second (wait_until_over).
 constexpr int looks_per_subscriptions = 5, looks_per_sign_ins = 50, looks_per_takedowns = 50;
+constexpr int looks_per_key_refresh = 5;
 // Of the time to stop: for the front to answer what is in flight. The rest is for the actors and
 // the store, which then close in order.
 constexpr double front_share = 0.7;
@@ -110,7 +111,8 @@ NodeParts Shop::node_parts() {
           .cluster = parts_.place.members(),
           .declines = {config.payments.declines_per_buyer_max,
                        config.payments.declines_per_address_max, config.payments.decline_window_ms},
-          .waiting_rooms = {parts_.key, room_rules_of(config, parts_.gateway.rates())}};
+          .waiting_rooms = {parts_.key, room_rules_of(config, parts_.gateway.rates())},
+          .data_keys = parts_.secrets.data_keys};
 }
 
 void Shop::take_committed(const std::vector<FeedRecord>& records) {
@@ -153,8 +155,12 @@ http::RouteServices Shop::route_services() {
     if (!was_restored(node_.runtime())) return http::History{0};
     return cluster_ ? cluster_->history() : own;  // alike on all nodes
   };
-  if (cluster_)
-    services.tell_of_guess = [this](const std::string& news) { node_.tell_others(news); };
+  if (!cluster_) return services;
+  services.tell_of_guess = [this](const std::string& news) { node_.tell_others(news); };
+  services.partial_reads = [this] { return node_.gauges().partial_reads.load(); };
+  services.shards_down = [&runtime = node_.runtime()] {
+    return runtime.shards.count() - runtime.live_shards().size();
+  };
   return services;
 }
 
@@ -170,6 +176,13 @@ std::vector<http::Figure> Shop::figures() const {
   bookkeeper_.add_figures(all);
   all.push_back({"usher_ledger_totals_bytes", "Estimated memory of this node's running totals",
                  static_cast<double>(node_.gauges().totals->bytes())});
+  const KeyRing::Counts keys = context_->market.admission.keys().counts();
+  all.push_back({"usher_signing_keys_unencrypted",
+                 "Signing keys in use that are stored without encryption",
+                 static_cast<double>(keys.unencrypted)});
+  all.push_back({"usher_signing_keys_unreadable",
+                 "Signing keys in use that this node's USHER_DATA_KEY does not decrypt",
+                 static_cast<double>(keys.unreadable)});
   customers_.add_figures(all);
   return all;
 }
@@ -228,6 +241,7 @@ void Shop::look_around() {
   if (looks_ % looks_per_subscriptions == 0)
     subscriptions_seen_.look(node_.runtime(), node_.market());
   if (looks_ % looks_per_subscriptions == 0) relay_.flush(node_.runtime());
+  if (looks_ % looks_per_key_refresh == 0) node_.market().admission.keys().refresh();
   if (looks_ % looks_per_sign_ins == 0) keep_sign_ins();
   // One node reconciles and keeps the books for the whole cluster: the leader of the first shard.
   const Runtime& runtime = node_.runtime();

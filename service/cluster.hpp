@@ -21,6 +21,7 @@
 #include "actors/cluster/membership/metadata_log.hpp"
 #include "actors/cluster/transport/links.hpp"
 #include "actors/runtime/common_clock.hpp"
+#include "actors/runtime/placement/outage_watch.hpp"
 #include "actors/runtime/placement/witnesses.hpp"
 #include "actors/runtime/replication/comparison.hpp"
 #include "actors/runtime/runtime.hpp"
@@ -124,6 +125,7 @@ class ClusterPart {
       node.start();
       links_->listen(node.listener());
     }
+    if (has_started_) watch_outages(node.runtime());
     if (has_started_ && told_ != links_->cuts() + 1) tell_when_joined(node.runtime());
     if (has_started_) know_lag(node.runtime());
     if (has_started_) tend_metadata(node.runtime());
@@ -138,7 +140,7 @@ class ClusterPart {
   [[nodiscard]] bool is_forced() const { return is_forced_.load(); }
   // It was removed from the cluster, and ends for good.
   [[nodiscard]] bool is_removed() const { return links_->is_removed(); }
-  // In words; nullopt: this node takes part. Any thread.
+  // In words; nullopt: this node can serve every shard that is not down. Any thread.
   [[nodiscard]] std::optional<std::string> not_ready_because(const Runtime& runtime) const;
   // Tells the history of this cluster from any other's, also from one that the same nodes had
   // before a backup was restored on them. 0: it is not founded yet. Any thread.
@@ -160,6 +162,8 @@ class ClusterPart {
 
  private:
   ClusterPart() = default;
+  void watch_outages(const Runtime& runtime);
+  void catch_up(const Runtime& runtime, std::uint64_t cuts) const;
   void tell_when_joined(const Runtime& runtime);
   static void know_lag(const Runtime& runtime);
   void speak_for_itself(const Runtime& runtime);
@@ -205,6 +209,8 @@ class ClusterPart {
   std::array<std::vector<Offset>, 4> most_records_;  // likewise, records by shard
   bool supports_partial_ = false;
   // These belong to the thread that calls look_after().
+  OutageWatch outages_;
+  std::size_t shards_down_ = 0;  // as last logged
   MetadataLog metadata_;
   NodeReport report_;
   std::int64_t report_due_us_ = 0;
@@ -213,9 +219,9 @@ class ClusterPart {
   std::optional<Comparison> comparison_;
   std::atomic<std::uint32_t> history_{0};
   std::atomic<bool> has_failed_{false};
-  // Every shard had a leader once since this node was without a majority, and what anybody had been
-  // answered by then was here. Before that lists are late here, or refused. Shared with who finds
-  // out.
+  // Every live shard had a leader once since this node was without a majority, and what anybody had
+  // been answered by then was here. Before that lists are late here, or refused. Shared with who
+  // finds out.
   struct Joined {
     std::atomic<bool> is_asked{false};
     std::atomic<std::uint64_t> whole{0};  // Links::cuts() + 1, as it was then; 0: never

@@ -61,6 +61,7 @@ struct PageRequest {
   std::size_t limit = 20;            // rows
   std::optional<std::string> after;  // opaque cursor from Page::next
   std::string client = {};           // who asks, as below
+  bool may_be_partial = false;       // see ListPlan
 };
 
 // A piece of a history, or of the feed.

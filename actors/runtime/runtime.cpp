@@ -34,4 +34,12 @@ Runtime::Runtime(const Clock& time, const RuntimeOptions& settings, Journal& fac
 
 Runtime::~Runtime() = default;
 
+ShardSet Runtime::live_shards() const {
+  ShardSet live;
+  for (ShardNumber shard = 0; shard < shards.count(); ++shard)
+    if (!is_down(shard)) live.push_back(shard);
+  if (live.empty()) live.push_back(0);  // a read of nothing must fail, not look like an empty list
+  return live;
+}
+
 }  // namespace usher

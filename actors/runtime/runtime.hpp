@@ -111,6 +111,7 @@ struct Gauges {
   std::atomic<std::int64_t> reminders_near{0};     // held in memory
   std::atomic<std::int64_t> reminders_overdue{0};  // of these: fired, and not yet done
   std::atomic<std::int64_t> reader_queue{0};
+  std::atomic<std::uint64_t> partial_reads{0};  // lists that left out shards that were down
   std::atomic<std::uint64_t> jobs_failed{0};    // of all worker pools, by an exception
   std::atomic<std::uint64_t> jobs_given_up{0};  // likewise, as they did not come back
   std::atomic<std::uint64_t> failures{0};       // exceptions that left an actor or a callback
@@ -160,6 +161,10 @@ struct Runtime {
   // node only from when its shard is open until it is deposed. Written by the journal actor.
   mutable std::vector<std::atomic<NodeNumber>> leaders =
       std::vector<std::atomic<NodeNumber>>(options.shard_count);
+  // By shard: it has had no leader for leader_wait_ms, although other shards have one. Written by
+  // OutageWatch; read it through is_down().
+  mutable std::vector<std::atomic<bool>> lacks_leader =
+      std::vector<std::atomic<bool>>(options.shard_count);
   // By shard: the epoch under which it is open here; 0: it is not. Written by the shard's actor.
   mutable std::vector<std::atomic<Epoch>> epochs =
       std::vector<std::atomic<Epoch>>(options.shard_count);
@@ -203,6 +208,12 @@ struct Runtime {
   [[nodiscard]] const caf::actor& shard_actor(Slot slot) const {
     return shard_actors[shards.shard_of(slot)];
   }
+  // Requests for such a shard fail at once, and partial reads leave it out.
+  [[nodiscard]] bool is_down(ShardNumber shard) const {
+    return lacks_leader[shard].load(std::memory_order_relaxed) && leaders[shard] == 0;
+  }
+  [[nodiscard]] bool is_slot_down(Slot slot) const { return is_down(shards.shard_of(slot)); }
+  [[nodiscard]] ShardSet live_shards() const;  // those that are not down; never empty
 };
 
 }  // namespace usher

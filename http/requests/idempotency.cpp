@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "actors/market/core/codec.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/errors.hpp"
 #include "http/requests/error_codes.hpp"
@@ -71,6 +72,15 @@ MadeOnce once_of(const std::optional<std::string>& key, const Request& request,
   return {
       OnceKey{request_key_id(user, route, *key), fingerprint_of(parts), cut(sha256(request.body))},
       deadline};
+}
+
+MadeOnce scoped_to(Slot slot, const std::optional<std::string>& key, MadeOnce once) {
+  // A node of an earlier release would look for the repeat elsewhere.
+  if (!key || !once.key || !key->starts_with("scoped:") || !all_nodes_read_release_0_4())
+    return once;
+  once.key->id.bytes[0] = static_cast<std::uint8_t>(slot >> 8);
+  once.key->id.bytes[1] = static_cast<std::uint8_t>(slot);
+  return once;
 }
 
 }  // namespace usher::http

@@ -39,4 +39,8 @@ using Parts = std::vector<std::string>;
                                std::string_view user, std::string_view route, const Parts& parts,
                                TimeMs deadline);
 
+// A key that begins with "scoped:" is stored in the slot of what the request is about, so that the
+// request needs no other shard. Its use for something in another slot is then not noticed.
+[[nodiscard]] MadeOnce scoped_to(Slot slot, const std::optional<std::string>& key, MadeOnce once);
+
 }  // namespace usher::http

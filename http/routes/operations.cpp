@@ -29,7 +29,10 @@ asio::awaitable<Response> get_health(Context&, const Request&) {
 // GET /readyz  ->  200 | 503
 asio::awaitable<Response> get_readiness(Context& context, const Request&) {
   const auto reason = context.not_ready_because();
-  auto response = reason ? not_ready(*reason) : json_response(200, R"({"status":"ready"})");
+  const std::size_t down = context.services.shards_down ? context.services.shards_down() : 0;
+  const std::string degraded = down == 0 ? "" : R"(,"shardsDown":)" + std::to_string(down);
+  auto response =
+      reason ? not_ready(*reason) : json_response(200, R"({"status":"ready")" + degraded + "}");
   response.header("Cache-Control", "no-store");
   co_return response;
 }

@@ -18,6 +18,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/events/services.hpp"
+#include "http/routes/partial_lists.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sessions.hpp"
 
@@ -53,7 +54,8 @@ void name_history(History history, Response& response) {
 void finish(const Request& request, History history, Response& response) {
   add_common_headers(request, response, is_read(request) ? "no-cache" : "no-store");
   if (history != 0) name_history(history, response);
-  if (!is_read(request) || response.status != 200 || response.stream) return;
+  if (!is_read(request) || response.status != 200 || response.stream || is_partial(response))
+    return;
   if (!response.headers.find("ETag")) response.header("ETag", content_etag(response.body));
   apply_preconditions(request, response);
 }

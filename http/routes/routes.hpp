@@ -54,6 +54,9 @@ struct RouteServices {
   Reconciler* reconciler = nullptr;  // null: this node cannot reconcile
   // Makes a PDF for a user on a worker. Null: this node cannot print.
   std::function<void(const UserId&, std::vector<PrintedTicket>, Callback<std::string>)> print = {};
+  // Gauges::partial_reads, and the number of shards that are down. Null: this node is alone.
+  std::function<std::uint64_t()> partial_reads = {};
+  std::function<std::size_t()> shards_down = {};
 };
 
 // Of a request: the user whom the client acts for, percent-encoded. 401 when the session is

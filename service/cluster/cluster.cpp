@@ -573,31 +573,6 @@ std::vector<std::size_t> ClusterPart::votes_in_all() const {
   return usher::votes_in_all(shown_, are_there);
 }
 
-std::optional<std::string> ClusterPart::not_ready_because(const Runtime& runtime) const {
-  const std::uint64_t now = links_->cuts() + 1;
-  if (auto why = links_->not_joined_because()) return why;
-  const auto missing = shards_without_leader(runtime);
-  if (const NodeNumber missed = runtime.gauges.missed_node; missed != 0 && missing > 0)
-    return "This node can't reach " + name_of(missed) +
-           ", although its peers can, and has no leader for " + std::to_string(missing) + " shards";
-  if (runtime.gauges.is_disk_in_the_way) return "The disk of this node is slow or unresponsive";
-  if (std::cmp_equal(missing, runtime.leaders.size()))
-    if (const NodeNumber needed = missing_second(links_->standing(), links_->are_connected()))
-      return "No shard has a leader because " + name_of(needed) +
-             " is a voter and is down: restart it, or run `usher cluster force`";
-  // Else, from then on, a shard without a leader is without one for all nodes: to take this one
-  // from a balancer would help nobody.
-  if (joined_->whole.load() == now) return std::nullopt;
-  if (missing > 0) return std::to_string(missing) + " shards have no leader yet";
-  if (!joined_->is_asked.exchange(true))
-    runtime.freshness.make_round(runtime.forwarding->steady_ms(), runtime.fence,
-                                 [joined = joined_, now](bool has_all) {
-                                   if (has_all) joined->whole.store(now);
-                                   joined->is_asked.store(false);
-                                 });
-  return "This node is still catching up with its peers";
-}
-
 tl::expected<NodePlace, std::string> take_place(const ClusterOptions& options,
                                                 std::size_t scheduler_threads, const fs::path& data,
                                                 const Journal& journal,

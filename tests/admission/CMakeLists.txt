@@ -3,7 +3,7 @@
 if(TARGET usher)
   add_custom_target(admission_tests DEPENDS usher)
   set(helpers ${CMAKE_SOURCE_DIR}/tests/compat:${CMAKE_SOURCE_DIR}/tests/customers)
-  foreach(name admission give_back reference resale unconfirmed_transfer)
+  foreach(name admission data_key give_back reference resale unconfirmed_transfer)
     set(test admission_${name})
     if(name STREQUAL admission)
       set(test admission)

@@ -47,6 +47,8 @@ if(Python3_FOUND AND TARGET usher AND TARGET usher_raft)
   endfunction()
   loopback_suites(placement Upgrade Removals Moves Repairs)
   loopback_suites(recovery Backup Force ForceFromBackup)
+  loopback_suites(outage Outage Cut)
+  loopback_suites(orphans Orphans)
   loopback_suites(partial_reads Shop Blog)
 
   function(resize_test name)

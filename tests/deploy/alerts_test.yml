@@ -66,7 +66,7 @@ tests:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
               summary: "64 shards have no leader, as a sees it: their tickets can't be sold"
-              action: "Quorum may be lost: /readyz on each node lists the missing peers. If all are connected, check their disks."
+              action: "Quorum may be lost: `usher cluster status` names the shards and the missing nodes. If all are connected, check their disks."
       - eval_time: 20m
         alertname: UsherDiskFills
         exp_alerts:
@@ -446,3 +446,15 @@ tests:
             exp_annotations:
               summary: "The ledger's running totals take more than 1 GiB on a"
               action: "They grow with the number of payees and shows. Make sure that the node has this much memory to spare."
+  - interval: 1m
+    input_series:
+      - {series: 'usher_signing_keys_unreadable{instance="a"}', values: '1x10'}
+      - {series: 'usher_signing_keys_unreadable{instance="b"}', values: '0x10'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: UsherSigningKeysUnreadable
+        exp_alerts:
+          - exp_labels: {severity: page, instance: a}
+            exp_annotations:
+              summary: "a cannot decrypt a signing key, so it cannot show or mail tickets"
+              action: "Give it the USHER_DATA_KEY of the other nodes, or of the shop that was backed up."

@@ -78,6 +78,27 @@ TEST_CASE("an ask waits for a leader, and no longer than it is worth") {
   CHECK(spec.at(1).gauges.asks_held == 0);
 }
 
+TEST_CASE("an ask does not wait for a shard that is down") {
+  ForwardingSpec spec;
+  spec.led_by(0);
+  for (auto& shard : spec.at(1).node->runtime().lacks_leader) shard = true;
+  CHECK(is_failure(spec.ask(1, spec.add(1)), Failure::unavailable));
+  spec.led_by(3);
+  CHECK(is_total(spec.ask(1, spec.add(1)), 1));
+}
+
+TEST_CASE("an effect is stamped after its cause, although its node's clock is hours behind") {
+  ForwardingSpec spec;
+  for (const auto& each : spec.nodes)
+    for (const auto& other : spec.nodes)
+      if (each != other) each->node->listener().on_session(other->number, link_version_of_stamps);
+  spec.led_by(3);
+  REQUIRE(is_total(spec.ask(2, spec.add(1)), 1));
+  spec.led_by(1);
+  REQUIRE(is_total(spec.ask(2, spec.add(1)), 1));
+  CHECK(spec.at(1).journal->newest_stamp() > spec.at(3).journal->newest_stamp());
+}
+
 TEST_CASE("a node that has lost its majority does not wait long for a leader") {
   ForwardingSpec spec;
   spec.led_by(0);

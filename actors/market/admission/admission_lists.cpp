@@ -27,7 +27,7 @@ struct SoldTickets {
   PageRequest page;
 
   [[nodiscard]] ListPlan plan(const ListReaders& node) const {
-    ListPlan result{node.runtime().lists, page.client, page.limit, keys_descending};
+    ListPlan result = paged(node.runtime().lists, page, keys_descending);
     if (wanted.show) result.shard = node.runtime().shards.shard_of(wanted.show->slot());
     return result;
   }

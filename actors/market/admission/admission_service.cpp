@@ -75,8 +75,8 @@ struct OrderPasses {
 
 class Service final : public AdmissionService {
  public:
-  Service(Market& market, RemoteQueries& queries, const ListReaders& readers)
-      : market_(market), queries_(queries), lists_(queries, readers) {}
+  Service(Market& market, RemoteQueries& queries, const ListReaders& readers, KeyRing& keys)
+      : market_(market), queries_(queries), lists_(queries, readers), keys_(keys) {}
 
   void passes_of(OrderId id, UserId user, TimeMs deadline,
                  Callback<std::vector<Pass>> done) override {
@@ -92,11 +92,11 @@ class Service final : public AdmissionService {
       reading->order = order;
       reading->done = on_success<std::vector<Pass>>(
           done, [=, this](const std::vector<Pass>& passes) { withhold_codes(user, passes, done); });
-      keys(/*may_be_cached=*/true, deadline,
-           on_success<Seen<TicketKeys>>(done, [=, this](const Seen<TicketKeys>& ring) {
-             reading->keys = ring;
-             read_tickets(reading, deadline);
-           }));
+      keys_.get_for_signing(
+          deadline, on_success<Seen<TicketKeys>>(done, [=, this](const Seen<TicketKeys>& ring) {
+            reading->keys = ring;
+            read_tickets(reading, deadline);
+          }));
     };
     market_.orders.get(id, deadline, on_success<Seen<Order>>(done, with_order));
   }
@@ -111,12 +111,12 @@ class Service final : public AdmissionService {
                        on_success<std::vector<Pass>>(
                            done, [done](const std::vector<Pass>& one) { done(one.front()); }));
       });
-      if (sale->holder) return keys(/*may_be_cached=*/true, deadline, sign);
+      if (sale->holder) return keys_.get_for_signing(deadline, sign);
       market_.orders.get(sale->order, deadline,
                          on_success<Seen<Order>>(done, [=, this](const Seen<Order>& order) {
                            if (!may(user, Action::view_order, order.state->buyer))
                              return done(rejected_as(Rejection::not_owner));
-                           keys(/*may_be_cached=*/true, deadline, sign);
+                           keys_.get_for_signing(deadline, sign);
                          }));
     };
     market_.tickets.get(id, deadline, on_success<Seen<Ticket>>(done, with_ticket));
@@ -148,33 +148,7 @@ class Service final : public AdmissionService {
     lists_.tickets(std::move(selection), std::move(page), std::move(done));
   }
 
-  void keys(bool may_be_cached, TimeMs deadline, Callback<Seen<TicketKeys>> done) override {
-    if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
-    const auto asked_at = Steady::now();
-    std::unique_lock lock{mutex_};
-    Seen<TicketKeys> cached = asked_at < keys_expire_ ? keys_ : Seen<TicketKeys>{};
-    lock.unlock();
-    if (may_be_cached && cached.state) return done(std::move(cached));
-    auto then = [this, asked_at, deadline,
-                 done = std::move(done)](Answered<Seen<TicketKeys>> ring) {
-      if (!ring && std::holds_alternative<Rejection>(ring.error().why))
-        return change_keys(TicketKeys::Add{new_signing_key(market_.now()), /*only_as_first=*/true},
-                           deadline, done);
-      if (ring) {
-        const std::lock_guard guard{mutex_};
-        keys_ = *ring;
-        keys_expire_ = asked_at + cache_life;
-      }
-      done(std::move(ring));
-    };
-    queries_.door().get<TicketKeys>({}, deadline, std::move(then));
-  }
-
-  void change_keys(TicketKeys::Command command, TimeMs deadline,
-                   Callback<Seen<TicketKeys>> done) override {
-    if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
-    queries_.door().ask<TicketKeys>({}, command, {deadline, {}}, std::move(done));
-  }
+  KeyRing& keys() override { return keys_; }
 
   void staff_link(std::string token, TimeMs deadline, Callback<StaffLink> done) override {
     const auto id = door_staff_in(token);
@@ -200,11 +174,10 @@ class Service final : public AdmissionService {
     queries_.door().get<DoorStaff>(door_staff_of(seller), deadline, std::move(done));
   }
 
-  void change_staff(UserId seller, DoorStaff::Command command, TimeMs deadline,
+  void change_staff(DoorStaffId record, DoorStaff::Command command, TimeMs deadline,
                     Callback<Seen<DoorStaff>> done) override {
     if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
-    queries_.door().ask<DoorStaff>(door_staff_of(seller), std::move(command), {deadline, {}},
-                                   std::move(done));
+    queries_.door().ask<DoorStaff>(record, std::move(command), {deadline, {}}, std::move(done));
   }
 
   void take_down(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) override {
@@ -280,9 +253,8 @@ class Service final : public AdmissionService {
   Market& market_;
   RemoteQueries& queries_;
   const AdmissionLists lists_;
+  KeyRing& keys_;
   std::mutex mutex_;  // guards the members below
-  Seen<TicketKeys> keys_;
-  Steady::time_point keys_expire_;
   Steady::time_point takedowns_expire_;
   std::vector<Callback<std::monostate>> refreshing_;
 };
@@ -303,11 +275,11 @@ Pass holders_pass(const TicketId& id, Ticket::State ticket, const TicketKeys::St
 }
 
 std::unique_ptr<AdmissionService> make_admission_service(Market& market, RemoteQueries& queries,
-                                                         const ListReaders& readers) {
-  return std::make_unique<admission_detail::Service>(market, queries, readers);
+                                                         const ListReaders& readers,
+                                                         KeyRing& keys) {
+  return std::make_unique<admission_detail::Service>(market, queries, readers, keys);
 }
 
-template struct Compiled<TicketKeys>;
 template struct Compiled<DoorStaff>;
 
 }  // namespace usher

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "actors/market/admission/key_ring.hpp"
 #include "actors/market/domain/tickets/door_staff.hpp"
-#include "actors/market/domain/tickets/ticket_keys.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {
@@ -41,7 +41,7 @@ constexpr TicketSelection::Kind last_of(TicketSelection::Kind) {
 class AdmissionService {
  public:
   // How old a node's copy of the keys or of a staff link may be.
-  static constexpr DurationMs lag_ms_max = 1'000;
+  static constexpr DurationMs lag_ms_max = KeyRing::lag_ms_max;
 
   virtual ~AdmissionService() = default;
 
@@ -58,15 +58,13 @@ class AdmissionService {
   virtual void tickets(TicketSelection selection, PageRequest page,
                        Callback<Page<TicketRow>> done) = 0;
 
-  // Creates the first key if there is none.
-  virtual void keys(bool may_be_cached, TimeMs deadline, Callback<Seen<TicketKeys>> done) = 0;
-  virtual void change_keys(TicketKeys::Command command, TimeMs deadline,
-                           Callback<Seen<TicketKeys>> done) = 0;
+  [[nodiscard]] virtual KeyRing& keys() = 0;
 
   // The link of this token, or not_found.
   virtual void staff_link(std::string token, TimeMs deadline, Callback<StaffLink> done) = 0;
   virtual void staff(UserId seller, TimeMs deadline, Callback<Seen<DoorStaff>> done) = 0;
-  virtual void change_staff(UserId seller, DoorStaff::Command command, TimeMs deadline,
+  // One record. Use staff_links.hpp, which keeps a link and its copy together.
+  virtual void change_staff(DoorStaffId record, DoorStaff::Command command, TimeMs deadline,
                             Callback<Seen<DoorStaff>> done) = 0;
 
   // Also cancels the ticket's unpaid order, unless a payment is in flight.
@@ -75,13 +73,14 @@ class AdmissionService {
   virtual void refresh_takedowns(Callback<std::monostate> done) = 0;
 };
 
-// The pass of the ticket's holder.
+// The pass of the ticket's holder. `keys` are from KeyRing::get_for_signing.
 [[nodiscard]] Pass holders_pass(const TicketId& id, Ticket::State ticket,
                                 const TicketKeys::State& keys);
 
 // Defines its queries. The arguments must outlive the service.
 [[nodiscard]] std::unique_ptr<AdmissionService> make_admission_service(Market& market,
                                                                        RemoteQueries& queries,
-                                                                       const ListReaders& readers);
+                                                                       const ListReaders& readers,
+                                                                       KeyRing& keys);
 
 }  // namespace usher

@@ -99,6 +99,7 @@ std::optional<TicketCode> TicketCode::parse(std::string_view text) {
 
 TicketCode TicketCode::sign(const SigningKey& signer, const TicketId& ticket_id,
                             const CodeId& code_id) {
+  INVARIANT(signer.has_seed());
   TicketCode code{signer.number(), ticket_id, code_id};
   const std::string message = code_format::payload_after(code_format::signing_context, code).take();
   const code_format::Key secret = code_format::private_key(signer.seed);
@@ -134,7 +135,7 @@ std::string door_reference(const TicketKeys::State& keys, const TicketId& id,
   constexpr std::string_view digits = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";  // without 0, 1, I and O
   constexpr std::size_t length = 8;
   const auto code = ticket.valid_code();
-  if (!code) return {};
+  if (!code || !keys.signer_of(*code).has_seed()) return {};
   const auto& seed = keys.signer_of(*code).seed;
   const std::string digest =
       hmac_of(std::string{seed.begin(), seed.end()}, "door reference " + id.hex() + code->hex());

@@ -29,7 +29,7 @@ struct TicketCode {
 };
 
 // What a guest without a scannable code tells the door, such as "K7Q2-M9XD". It is as private as
-// the code, and changes with it. Empty if the ticket has no valid code.
+// the code, and changes with it. Empty if the ticket has no valid code, or its key no seed.
 [[nodiscard]] std::string door_reference(const TicketKeys::State& keys, const TicketId& id,
                                          const Ticket::State& ticket);
 

@@ -60,7 +60,7 @@ void get(ByteReader& in, HistoryEntry<A>& entry) {
 
 inline ListPlan paged(const caf::actor& queue, const PageRequest& page,
                       KeyOrder order = keys_ascending) {
-  return {queue, page.client, page.limit, order};
+  return ListPlan{queue, page.client, page.limit, order}.partial_if(page.may_be_partial);
 }
 
 inline ListPlan history_plan(const Runtime& runtime, Slot slot, const Piece& piece) {

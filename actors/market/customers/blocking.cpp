@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/admission/staff_links.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/customers/activity.hpp"
 #include "actors/market/listings/ticket_service.hpp"
@@ -79,9 +80,7 @@ Step revoke_staff_links(Invocation call, UserId seller) {
   const auto staff = co_await task_of(admission, &AdmissionService::staff, seller, call.deadline());
   if (!staff) co_return unless_rejected(staff);
   for (const StaffLink& link : staff->state->links) {
-    const DoorStaff::Command revoke = DoorStaff::Revoke{link.id};
-    const auto revoked = co_await task_of(admission, &AdmissionService::change_staff, seller,
-                                          revoke, call.deadline());
+    const auto revoked = co_await revoke_staff_link(call, seller, link.id);
     if (auto done = unless_rejected(revoked); !done) co_return done;
   }
   co_return std::monostate{};

@@ -81,9 +81,9 @@ void find_live_orders(RemoteQueries& queries, const std::vector<UserId>& buyers,
     }
     done(std::move(orders));
   };
-  queries.gather(
-      {LiveOrders::id, queries.all_shards(), query_bytes(LiveOrders{buyers, lag_ms_max})},
-      concatenating<LiveOrder>(std::move(by_buyer)));
+  queries.gather({LiveOrders::id, queries.runtime().live_shards(),
+                  query_bytes(LiveOrders{buyers, lag_ms_max})},
+                 concatenating<LiveOrder>(std::move(by_buyer)));
 }
 
 void find_ended_orders(RemoteQueries& queries, const UserId& buyer,
@@ -91,7 +91,8 @@ void find_ended_orders(RemoteQueries& queries, const UserId& buyer,
   using buyer_query::EndedOrders;
   ShardSet shards;
   for (const OrderId& order : orders)
-    add_shard(shards, queries.runtime().shards.shard_of(order.slot()));
+    if (!queries.runtime().is_slot_down(order.slot()))
+      add_shard(shards, queries.runtime().shards.shard_of(order.slot()));
   queries.gather({EndedOrders::id, std::move(shards), query_bytes(EndedOrders{buyer, orders})},
                  concatenating(std::move(done)));
 }

@@ -36,6 +36,9 @@ void LimitedReservations::reserve(TicketId id, Ticket::Reserve reservation, AskO
   if (!door_.runtime().forwarding)
     return count_and_reserve(id, std::move(reservation), options, std::move(done));
   const Slot slot = slot_of_buyer(reservation.buyer);
+  // Nobody can count for this buyer now. The next leader of that shard reads the orders again.
+  if (door_.runtime().is_slot_down(slot))
+    return door_.ask<Ticket>(id, std::move(reservation), options, std::move(done));
   door_.question(slot, encode_question(ReserveFor{id, std::move(reservation), options.if_version}),
                  options.deadline, [done = std::move(done)](Answered<Told> answer) {
                    done(seen_in<Ticket>(std::move(answer)));

@@ -33,10 +33,20 @@ Mail::Command limited(MailKind kind) {
   return finished(MailOutcome::suppressed);
 }
 
-// Reaching a limit says nothing about the server, so it must not slow down other mail.
+constexpr std::string_view awaits_shard = "The account or the tickets are unavailable";
+
+Mail::Command unread(const Refusal& refusal) {
+  if (refusal.why == decltype(Refusal::why){Failure::unavailable})
+    return Mail::Defer{std::string{awaits_shard}};
+  return Mail::Defer{"The account or the tickets could not be read"};
+}
+
+// Reaching a limit, or waiting for one shard, says nothing about the server. It must not slow down
+// other mail.
 bool is_failed_attempt(const Mail::Command& result) {
   const auto* deferred = std::get_if<Mail::Defer>(&result);
-  return deferred != nullptr && deferred->error != Mail::over_limit;
+  return deferred != nullptr && deferred->error != Mail::over_limit &&
+         deferred->error != awaits_shard;
 }
 
 // A recipient without an account is treated like an unconfirmed one.
@@ -156,7 +166,7 @@ Mailer::Step Mailer::drain() {
     if (auto earlier = unrecorded_.extract(mail.id)) result = std::move(earlier.mapped());
     if (!result) {
       const auto attempted = co_await attempt(mail);
-      result = attempted.value_or(Mail::Defer{"The account or the tickets could not be read"});
+      result = attempted ? *attempted : unread(attempted.error());
       count(mail, *result);
     }
     const auto recorded = co_await on_loop(

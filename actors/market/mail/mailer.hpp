@@ -1,5 +1,5 @@
-// Sends the outbox. In a cluster only the leader of the first shard does, so the back-off and the
-// limits per address need no coordination. A crash between sending a mail and recording that
+// Sends the outbox. In a cluster only the leader of the first live shard does, so the back-off and
+// the limits per address need no coordination. A crash between sending a mail and recording that
 // repeats it, with the same Message-ID.
 #pragma once
 

@@ -20,7 +20,9 @@ struct OutboxLane {
   bool urgent = false;
   std::uint64_t limit = 0;
 
-  ListPlan plan(const Runtime& runtime) const { return {runtime.lists, "mail", limit}; }
+  ListPlan plan(const Runtime& runtime) const {
+    return ListPlan{runtime.lists, "mail", limit}.partial_if(true);
+  }
   Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
     const RowQuery query{static_cast<std::uint8_t>(View::outbox), outbox_lane(urgent), {}};
     return read_view_page<Mail, Item>(runtime.journal, query, {limit, {}}, scan);
@@ -47,7 +49,9 @@ struct OutboxSizes {
   static constexpr QueryId id = QueryNumber::outbox_sizes;
   using Item = std::uint64_t;
 
-  ListPlan plan(const Runtime& runtime) const { return {runtime.lists, "mail"}; }
+  ListPlan plan(const Runtime& runtime) const {
+    return ListPlan{runtime.lists, "mail"}.partial_if(true);
+  }
   Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
     const RowQuery query{static_cast<std::uint8_t>(View::outbox), {}, {}};
     const auto rows = runtime.journal.read_rows(query, MailOutbox::counted_mails_max);

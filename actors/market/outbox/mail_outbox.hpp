@@ -1,4 +1,5 @@
 // The mail that waits to be sent. Calls fail as unavailable until every node can read mail records.
+// next() and size() leave out the shards that are down.
 #pragma once
 
 #include <cstdint>

@@ -79,9 +79,14 @@ Task<Order::StartPayment> CafPayments::add_payout_terms(OrderId order, Order::St
     co_return rejected_as(decided.error());
   const auto account = co_await task_of(*this, &CafPayments::payout_account, sale->seller,
                                         kept.seen_at(market_.now()));
-  if (!account && std::holds_alternative<Failure>(account.error().why))
-    co_return tl::unexpected{account.error()};
-  if (!account || !account->ready) co_return rejected_as(Rejection::seller_not_ready);
+  const bool is_held = start.books && options_.holds_payouts;
+  const bool has_failed = !account && std::holds_alternative<Failure>(account.error().why);
+  // The shop keeps held proceeds until it can pay them out, so the sale can do without the account.
+  const bool is_excused =
+      is_held && queries_.runtime().is_slot_down(slot_of(Seller::Key{sale->seller.text}));
+  if (has_failed && !is_excused) co_return tl::unexpected{account.error()};
+  if (!has_failed && (!account || !account->ready))
+    co_return rejected_as(Rejection::seller_not_ready);
   // A resale that was reserved before the upgrade had no transaction to keep it from a refund.
   const auto checked =
       co_await require_not_being_refunded(market_, sale->order, kept.seen_at(market_.now()));
@@ -90,7 +95,7 @@ Task<Order::StartPayment> CafPayments::add_payout_terms(OrderId order, Order::St
   start.terms.fee =
       platform_fee(state.total(), options_.fee_basis_points, parts_.gateway.limits().step);
   if (start.books) start.books->payee = sale->seller;
-  if (!start.books || !options_.holds_payouts) {
+  if (!is_held) {
     start.terms.destination = account->id;
     co_return start;
   }

@@ -15,6 +15,12 @@ namespace usher {
 namespace hold_query {
 namespace {
 
+// What the buyer holds in a shard that is down does not count, so that other shows keep selling.
+ListPlan plan_for(const Runtime& runtime, const UserId& buyer) {
+  return ListPlan{runtime.lists, "buyer " + buyer.text, list_limit_max, keys_descending}.partial_if(
+      true);
+}
+
 struct UnpaidOrder {
   TimeMs placed_at = 0;
   std::uint64_t places = 0;
@@ -38,9 +44,7 @@ struct RecentHolds {
   UserId buyer;
   TimeMs since = 0;
 
-  [[nodiscard]] ListPlan plan(const Runtime& runtime) const {
-    return {runtime.lists, "buyer " + buyer.text, list_limit_max, keys_descending};
-  }
+  [[nodiscard]] ListPlan plan(const Runtime& runtime) const { return plan_for(runtime, buyer); }
   [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
     const RowQuery query{static_cast<std::uint8_t>(View::orders_by_buyer),
                          owner_prefix(buyer),
@@ -70,9 +74,7 @@ struct OpenWishes {
   ShowId except;
   TimeMs now = 0;
 
-  [[nodiscard]] ListPlan plan(const Runtime& runtime) const {
-    return {runtime.lists, "buyer " + buyer.text, list_limit_max, keys_descending};
-  }
+  [[nodiscard]] ListPlan plan(const Runtime& runtime) const { return plan_for(runtime, buyer); }
   [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
     const RowQuery query{static_cast<std::uint8_t>(View::waiters_by_buyer),
                          owner_prefix(buyer),

@@ -44,8 +44,7 @@ struct Search {
                        wanted.page.limit, wanted.page.after);
   }
   ListPlan plan(const ListReaders& node) const {
-    return {node.queue_for(TicketSearch{{}, wanted.text, wanted.page}), wanted.page.client,
-            wanted.page.limit};
+    return paged(node.queue_for(TicketSearch{{}, wanted.text, wanted.page}), wanted.page);
   }
   Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
     const search::Query words{wanted.text};
@@ -120,7 +119,7 @@ struct OfSeller {
   PageRequest page;
 
   ListPlan plan(const ListReaders& node) const {
-    return {node.queue_for(page), page.client, page.limit, keys_descending};
+    return paged(node.queue_for(page), page, keys_descending);
   }
   Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
     const auto rows = rows_in(View::shows_by_seller, owner_prefix(seller), Direction::descending);

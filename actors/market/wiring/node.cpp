@@ -81,13 +81,13 @@ struct Node::Impl {
                   },
               .on_news =
                   [this, &system, others = std::move(parts.on_news)](const std::string& news) {
-                    if (pacer.hear(news, system.clock().now())) return;
+                    if (pacer.hear(news, system.clock().now()) || keys.hear(news)) return;
                     declines.hear(news);
                     if (others) others(news);
                   }},
              hosting_of<TicketShop>()),
-        scheduler(
-            spawn_call_scheduler(system, node.runtime(), options, gauges, parts.gateway, pacer)),
+        scheduler(spawn_call_scheduler(system, node.runtime(), options, gauges, parts.gateway,
+                                       pacer, std::bind_front(&Impl::find_address, this))),
         gateway(spawn_gateway_actor(system, node.runtime(), options, gauges, parts.gateway,
                                     parts.log, &pacer, scheduler)),
         password_workers(spawn_worker_pool(system, options, gauges,
@@ -113,6 +113,7 @@ struct Node::Impl {
         orders(market, queries, readers, reservations, options, {parts.gateway, gauges, scheduler}),
         declines(system, node.runtime(), gauges, parts.declines,
                  [this](const std::string& news) { tell_others(news); }),
+        keys(queries, std::move(parts.data_keys)),
         ledger(queries, totals, parts.gateway) {
     gauges.stocks = &stocks;
     gauges.totals = &totals;
@@ -130,6 +131,12 @@ struct Node::Impl {
 
   void tell_others(const std::string& news) const {
     if (const auto& forwarding = node.runtime().forwarding) forwarding->tell_others(news);
+  }
+
+  void find_address(const UserId& user, std::function<void(std::string)> done) const {
+    accounts->account_of(user, [done = std::move(done)](const Answered<AccountRow>& account) {
+      done(account ? account->state.email : std::string{});
+    });
   }
 
   using Listener = std::function<void(std::vector<FeedRecord>)>;
@@ -173,8 +180,9 @@ struct Node::Impl {
   WaitingRooms rooms;
   CafOrders orders;
   DeclineLimit declines;
+  KeyRing keys;
   const std::unique_ptr<AdmissionService> admission =
-      make_admission_service(market, queries, readers);
+      make_admission_service(market, queries, readers, keys);
   const std::unique_ptr<FeedService> feed = make_feed_service(queries.door());
   SubscriptionDoor subscriptions{queries};
   HoldLimits holds{queries};

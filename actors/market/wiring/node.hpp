@@ -49,6 +49,7 @@ struct NodeParts {
   Cluster cluster = {};  // with a core that has the same members
   DeclineLimits declines = {};
   WaitingRoomOptions waiting_rooms = {};
+  std::vector<std::string> data_keys = {};  // see KeyRing
 };
 
 class Node {

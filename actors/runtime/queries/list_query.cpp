@@ -7,9 +7,20 @@ bool is_local(const RemoteQueries& queries, const ListPlan& plan) {
   return plan.shard ? queries.holds(*plan.shard) : queries.holds_all();
 }
 
-void gather_list(RemoteQueries& queries, const ListPlan& plan,
+ShardSet shards_of(const RemoteQueries& queries, const ListPlan& plan) {
+  return plan.shard ? ShardSet{*plan.shard} : queries.all_shards();
+}
+
+bool needs_a_down_shard(const Runtime& runtime, const ListPlan& plan) {
+  if (plan.shard) return runtime.is_down(*plan.shard);
+  return runtime.forwarding && runtime.live_shards().size() < runtime.shards.count();
+}
+
+void gather_list(RemoteQueries& queries, const ListPlan& plan, ShardSet shards,
                  const std::shared_ptr<ListCall>& call) {
-  QueryRequest request = call->request(plan.shard ? ShardSet{*plan.shard} : queries.all_shards());
+  const bool is_partial = !plan.shard && shards.size() < queries.runtime().shards.count();
+  if (is_partial) ++queries.runtime().gauges.partial_reads;
+  QueryRequest request = call->request(std::move(shards));
   auto merge = [order = plan.order, limit = plan.limit,
                 call](const Answered<RemoteQueries::Results>& pages) {
     if (!pages) return call->refuse(pages.error());
@@ -17,7 +28,8 @@ void gather_list(RemoteQueries& queries, const ListPlan& plan,
     merged ? call->answer_merged(*merged) : call->refuse({Failure::unavailable, 0, {}});
   };
   if (auto key = call->share_key())
-    return queries.gather_shared(*std::move(key), std::move(request), std::move(merge));
+    return queries.gather_shared((is_partial ? "part:" : "all:") + *key, std::move(request),
+                                 std::move(merge));
   queries.gather(std::move(request), std::move(merge));
 }
 
@@ -26,7 +38,12 @@ void gather_list(RemoteQueries& queries, const ListPlan& plan,
 void start_list(RemoteQueries& queries, const ListPlan& plan, std::unique_ptr<ListCall> owned) {
   using Outcome = Answered<std::monostate>;
   const std::shared_ptr<ListCall> call = std::move(owned);
-  if (!is_local(queries, plan)) return gather_list(queries, plan, call);
+  const bool is_here = is_local(queries, plan);
+  if (needs_a_down_shard(queries.runtime(), plan) && !(is_here && plan.may_be_stale)) {
+    if (plan.shard || !plan.may_be_partial) return call->refuse({Failure::unavailable, 0, {}});
+    return gather_list(queries, plan, queries.runtime().live_shards(), call);
+  }
+  if (!is_here) return gather_list(queries, plan, shards_of(queries, plan), call);
   Door& door = queries.door();
   Callback<std::monostate> done = [call](const Outcome& outcome) {
     outcome ? call->answer_local() : call->refuse(outcome.error());
@@ -36,7 +53,8 @@ void start_list(RemoteQueries& queries, const ListPlan& plan, std::unique_ptr<Li
             call, plan, then = std::move(done)](Outcome outcome) {
       if (is_local(queries, plan) && journal.holdings_version() == holdings)
         return then(std::move(outcome));
-      gather_list(queries, plan, call);  // a replica moved during the read
+      gather_list(queries, plan, shards_of(queries, plan),
+                  call);  // a replica moved during the read
     };
   auto read = [&clock = door.runtime().clock, start_by = plan.start_by, call]() -> Outcome {
     if (start_by && clock.now_ms() > *start_by) return failed_with(Failure::timed_out);

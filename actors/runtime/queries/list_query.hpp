@@ -23,6 +23,7 @@
 namespace usher {
 
 auto fields(As<PageRequest> auto& x) { return std::tie(x.limit, x.after, x.client); }
+auto unlisted(As<PageRequest> auto& x) { return std::tie(x.may_be_partial); }
 auto fields(As<Piece> auto& x) { return std::tie(x.after, x.limit, x.client); }
 
 inline constexpr std::size_t list_limit_max = 1 << 24;  // that a peer may request
@@ -36,6 +37,14 @@ struct ListPlan {
   // These two apply to local reads. A remote read is always fenced, and has its own deadline.
   bool may_be_stale = false;
   std::optional<TimeMs> start_by = {};
+  // Shards that are down are left out instead of failing the list. Gauges::partial_reads counts it.
+  bool may_be_partial = false;
+
+  [[nodiscard]] ListPlan partial_if(bool is_allowed) const {
+    ListPlan plan = *this;
+    plan.may_be_partial = is_allowed;
+    return plan;
+  }
 };
 
 namespace detail {

@@ -38,6 +38,10 @@ constexpr DurationMs farewell_ms = 1'000;
 
 tl::unexpected<Refusal> refused(Failure why) { return tl::unexpected(Refusal{why, 0, {}}); }
 
+CommitStamp stamp_for(const Runtime& runtime, std::uint16_t peer_version) {
+  return peer_version >= link_version_of_stamps ? runtime.journal.known_stamp() : 0;
+}
+
 // For a node itself, and for no aggregate.
 class Question final : public Errand {
  public:
@@ -285,6 +289,7 @@ void Forwarding::send(ErrandPtr errand, NodeNumber to, DurationMs now) {
   frame.number = number;
   frame.left_ms = errand->ends_ms_ - now;
   if (versions_[to] >= link_version_of_traces) frame.trace = errand->trace_;
+  frame.stamp = stamp_for(runtime_, versions_[to]);
   if (runtime_.cluster.peers->send(to, FrameKind::ask, encode(frame))) {
     runtime_.gauges.asks_forwarded.fetch_add(1, std::memory_order_relaxed);
   } else if (auto unsent = take(number, to)) {  // else its session has ended meanwhile
@@ -297,7 +302,8 @@ void Forwarding::hold(ErrandPtr errand, DurationMs now) {
   const RuntimeOptions& options = runtime_.options;
   const DurationMs wait_ms =
       runtime_.cluster.peers->is_cut_off() ? options.cut_off_wait_ms : options.leader_wait_ms;
-  if (!errand->manner_.is_single_attempt && now - errand->since_ms_ < wait_ms) {
+  const bool is_hopeless = errand->to_ == 0 && runtime_.is_down(errand->shard_);
+  if (!errand->manner_.is_single_attempt && !is_hopeless && now - errand->since_ms_ < wait_ms) {
     errand->pause_ms_ = std::clamp(2 * errand->pause_ms_, pause_ms_min, pause_ms_max);
     const std::lock_guard lock{mutex_};
     if (held_.size() >= options.asks_in_flight_max) {
@@ -357,8 +363,8 @@ void Forwarding::on_ask(NodeNumber from, const std::string& bytes) {
     return note("a request with an invalid sender or ID");
   // Whoever waits for one that no link takes asks again, or hears that nobody knows.
   const auto send_back = [this, from, number](Answered<Told> told) {
-    static_cast<void>(runtime_.cluster.peers->send(from, FrameKind::answer,
-                                                   encode(AnswerFrame{number, std::move(told)})));
+    const AnswerFrame frame{number, std::move(told), stamp_for(runtime_, versions_[from])};
+    static_cast<void>(runtime_.cluster.peers->send(from, FrameKind::answer, encode(frame)));
   };
   if (is_closed_)
     return send_back(refused(Failure::unavailable));  // the links are there: they call
@@ -370,6 +376,7 @@ void Forwarding::on_ask(NodeNumber from, const std::string& bytes) {
     note("a malformed request");
     return answer(refused(Failure::unavailable));
   }
+  runtime_.journal.observe_stamp(frame->stamp);
   auto& waiting = (frame->until ? waits_by_ : asked_by_)[from];
   if (waiting.fetch_add(1, std::memory_order_relaxed) >= runtime_.options.peer_asks_max) {
     waiting.fetch_sub(1, std::memory_order_relaxed);
@@ -419,6 +426,7 @@ void Forwarding::answer_here(const AskFrame& frame, TimeMs deadline, Callback<To
 void Forwarding::on_answer(NodeNumber from, const std::string& bytes) {
   auto frame = parse_answer(bytes);
   if (!frame) return note("a malformed response");
+  runtime_.journal.observe_stamp(frame->stamp);
   if (const auto errand = take(frame->number, from)) errand->hear(*this, std::move(frame->answer));
 }
 

@@ -44,8 +44,12 @@ asio::awaitable<tl::expected<Seen<Ticket>, Response>> amend_as_asked(Context& co
 }
 
 asio::awaitable<Answered<Seen<TicketKeys>>> ticket_keys(Context& context, bool may_be_cached) {
-  return result_of(context.market.admission, &AdmissionService::keys, may_be_cached,
+  return result_of(context.market.admission.keys(), &KeyRing::get, may_be_cached,
                    context.deadline());
+}
+
+asio::awaitable<Answered<Seen<TicketKeys>>> signing_keys(Context& context) {
+  return result_of(context.market.admission.keys(), &KeyRing::get_for_signing, context.deadline());
 }
 
 asio::awaitable<Answered<Page<TicketRow>>> sold_tickets(Context& context, TicketSelection selection,

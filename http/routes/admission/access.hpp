@@ -22,6 +22,7 @@ namespace usher::http {
     Context& context, const Request& request, TicketId id, Ticket::Command command);
 [[nodiscard]] asio::awaitable<Answered<Seen<TicketKeys>>> ticket_keys(Context& context,
                                                                       bool may_be_cached = true);
+[[nodiscard]] asio::awaitable<Answered<Seen<TicketKeys>>> signing_keys(Context& context);
 [[nodiscard]] asio::awaitable<Answered<Page<TicketRow>>> sold_tickets(Context& context,
                                                                       TicketSelection selection,
                                                                       PageRequest page);

@@ -3,6 +3,7 @@
 #include <array>
 #include <utility>
 
+#include "actors/market/admission/staff_links.hpp"
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/shows/show_summary.hpp"
 #include "base/hex.hpp"
@@ -42,8 +43,8 @@ asio::awaitable<Response> list_keys(Context& context, const Request&) {
 }
 
 asio::awaitable<Response> change_keys(Context& context, TicketKeys::Command command, int status) {
-  auto asking = result_of(context.market.admission, &AdmissionService::change_keys, command,
-                          context.deadline());
+  auto asking =
+      result_of(context.market.admission.keys(), &KeyRing::change, command, context.deadline());
   const auto keys = co_await std::move(asking);
   if (!keys) co_return problem(keys.error());
   co_await outlast_admission_caches();
@@ -87,12 +88,6 @@ void write_link(JsonWriter& json, const StaffLink& link, const std::string& toke
   json.end_object();
 }
 
-asio::awaitable<Answered<Seen<DoorStaff>>> change_staff(Context& context, const UserId& seller,
-                                                        DoorStaff::Command command) {
-  return result_of(context.market.admission, &AdmissionService::change_staff, seller,
-                   std::move(command), context.deadline());
-}
-
 // GET /api/staff-links  ->  200 | 401 | 503
 asio::awaitable<Response> list_links(Context& context, const Request& request) {
   auto asking_who = signed_in(context, request);
@@ -129,21 +124,27 @@ asio::awaitable<Response> add_link(bool is_replay, Context& context, const Reque
   auto claiming = attempt_of(context, request);
   const auto attempt = co_await std::move(claiming);
   if (!attempt) co_return attempt.error();
-  const std::string token = staff_token(door_staff_of(session->user), attempt->secret);
-  const DoorStaff::Grant grant{{.id = StaffLinkId{attempt->id},
-                                .label = *label,
-                                .staff = {session->user, *show_id},
-                                .digest = staff_token_digest(token),
-                                .created_at = context.market.now()}};
-  auto asking = is_replay ? result_of(context.market.admission, &AdmissionService::staff,
-                                      session->user, context.deadline())
-                          : change_staff(context, session->user, grant);
+  const Ticket::Staff wanted{session->user, *show_id};
+  const DoorStaffId record = record_for(wanted);
+  std::string token = staff_token(record, attempt->secret);
+  const StaffLink granted{.id = StaffLinkId{attempt->id},
+                          .label = *label,
+                          .staff = wanted,
+                          .digest = staff_token_digest(token),
+                          .created_at = context.market.now()};
+  auto asking = is_replay
+                    ? result_of(context.market.admission, &AdmissionService::staff, session->user,
+                                context.deadline())
+                    : result_of(grant_staff_link(context.call_by(session->user), record, granted));
   const auto staff = co_await std::move(asking);
   if (!staff) co_return problem(staff.error());
-  for (const StaffLink& link : staff->state->links)
-    if (link.id == grant.link.id)
-      co_return private_json(201,
-                             json_of([&](JsonWriter& json) { write_link(json, link, token); }));
+  for (const StaffLink& link : staff->state->links) {
+    if (link.id != granted.id) continue;
+    // The first request came before the cluster's upgrade.
+    if (link.digest != granted.digest)
+      token = staff_token(door_staff_of(session->user), attempt->secret);
+    co_return private_json(201, json_of([&](JsonWriter& json) { write_link(json, link, token); }));
+  }
   co_return error_response(404, "The link that this request created has been revoked");
 }
 
@@ -154,7 +155,7 @@ asio::awaitable<Response> revoke_link(Context& context, const Request& request) 
   if (!session) co_return session.error();
   const auto id = StaffLinkId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto asking = change_staff(context, session->user, DoorStaff::Revoke{*id});
+  auto asking = result_of(revoke_staff_link(context.call_by(session->user), session->user, *id));
   const auto staff = co_await std::move(asking);
   if (!staff) co_return problem(staff.error());
   co_await outlast_admission_caches();

@@ -9,6 +9,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/routes/admission/access.hpp"
 #include "http/routes/listing.hpp"
+#include "http/routes/partial_lists.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sales/seller_account.hpp"
 #include "http/routes/sessions.hpp"
@@ -72,12 +73,13 @@ asio::awaitable<Response> list_wallet(Context& context, const Request& request) 
   auto wanted = read_page(request, context.options.pages, scope);
   if (!wanted) co_return list_problem(wanted.error());
   wanted->limit = std::min(wanted->limit, wallet_page_max);
+  wanted->may_be_partial = prefers_partial(request);
   TicketSelection selection{TicketSelection::Kind::bought_by, session->user};
   if (source == "received") selection.kind = TicketSelection::Kind::received_by;
   auto listing = sold_tickets(context, selection, *wanted);
   const auto page = co_await std::move(listing);
   if (!page) co_return list_problem(page.error());
-  auto reading = ticket_keys(context);
+  auto reading = signing_keys(context);
   const auto keys = co_await std::move(reading);
   if (!keys) co_return problem(keys.error());
   std::vector<Pass> passes;
@@ -133,7 +135,7 @@ Pass passed_on(const TicketId& id, const Ticket::State& ticket) {
 // Runs the command, and answers with what its sender holds afterwards.
 asio::awaitable<Response> change(Context& context, const Request& request, const Holding& holding,
                                  Ticket::Command command) {
-  auto reading = ticket_keys(context);
+  auto reading = signing_keys(context);
   const auto keys = co_await std::move(reading);
   if (!keys) co_return problem(keys.error());
   auto asking = amend_as_asked(context, request, holding.pass.id, std::move(command));
@@ -319,7 +321,7 @@ asio::awaitable<Response> put_cap(Context& context, const Request& request) {
 void add_pass_routes(Routes& routes) {
   const Repeats as_held_now = replayed_by(std::bind_front(pass_routes::replay_pass, std::nullopt));
   routes.on("GET", "/api/orders/:id/tickets", pass_routes::list_of_order)
-      .on("GET", "/api/wallet/:id", pass_routes::list_wallet)
+      .on("GET", "/api/wallet/:id", marking_partial_answers(pass_routes::list_wallet))
       .on("GET", "/api/tickets/:id/code", pass_routes::get_code)
       .on("POST", "/api/tickets/:id/code", pass_routes::replace_code, Conditions::judged,
           as_held_now)

@@ -18,6 +18,7 @@
 #include "http/routes/admission/access.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/listing.hpp"
+#include "http/routes/partial_lists.hpp"
 #include "http/routes/preconditions.hpp"
 #include "http/routes/sales/seller_account.hpp"
 #include "http/routes/sessions.hpp"
@@ -89,6 +90,7 @@ asio::awaitable<Answered<RenderedPage>> page_for_sale(Context& context, FirstPag
   if (search.text.empty() && !search.page.after && !search.may_be_stale &&
       search.page.limit <= shared_rows_max) {
     key = std::to_string(static_cast<int>(search.sort)) + ':' + std::to_string(search.page.limit);
+    if (search.page.may_be_partial) key += ":partial";
     search.page.client = "first pages";
   }
   auto read = [&market = context.market, currency = context.options.currency(),
@@ -116,6 +118,7 @@ asio::awaitable<Response> list_tickets(FirstPages& first_pages, Context& context
   const auto age = age_for(context, request);
   if (!age) co_return age.error();
   search->may_be_stale = age->has_value();
+  search->page.may_be_partial = prefers_partial(request);
   auto reading = page_for_sale(context, first_pages, std::move(*search));
   auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
@@ -133,6 +136,7 @@ asio::awaitable<Response> list_my_tickets(Context& context, const Request& reque
   const auto scope = scope_of(context.history(), request, "/api/tickets/mine", session->user.text);
   auto page_request = read_page(request, limits, scope);
   if (!page_request) co_return list_problem(page_request.error());
+  page_request->may_be_partial = prefers_partial(request);
   auto reading = result_of(context.market.tickets, &TicketService::tickets_of, session->user,
                            std::move(*page_request));
   const auto page = co_await std::move(reading);
@@ -363,9 +367,11 @@ asio::awaitable<Response> delete_ticket(Context& context, const Request& request
 }  // namespace
 
 void add_ticket_routes(Routes& routes) {
-  routes.on("GET", "/api/tickets", std::bind_front(list_tickets, FirstPages{}))
+  routes
+      .on("GET", "/api/tickets",
+          marking_partial_answers(std::bind_front(list_tickets, FirstPages{})))
       .on("POST", "/api/tickets", post_ticket, claims_key)
-      .on("GET", "/api/tickets/mine", list_my_tickets)
+      .on("GET", "/api/tickets/mine", marking_partial_answers(list_my_tickets))
       .on("GET", "/api/tickets/:id", get_ticket)
       .on("PUT", "/api/tickets/:id", put_ticket, Conditions::judged, claims_key)
       .on("DELETE", "/api/tickets/:id", delete_ticket, Conditions::judged)

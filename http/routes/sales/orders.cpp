@@ -13,6 +13,7 @@
 #include "http/routes/context.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/occasions.hpp"
+#include "http/routes/partial_lists.hpp"
 #include "http/routes/preconditions.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/routes/shows/waiting_room.hpp"
@@ -53,6 +54,7 @@ asio::awaitable<Response> list_orders(Context& context, const Request& request) 
   const auto scope = scope_of(context.history(), request, "/api/orders", session->user.text);
   auto page_request = read_page(request, limits, scope);
   if (!page_request) co_return list_problem(page_request.error());
+  page_request->may_be_partial = prefers_partial(request);
   auto reading = result_of(context.market.orders, &OrderService::orders_of, session->user,
                            std::move(*page_request));
   const auto page = co_await std::move(reading);
@@ -105,8 +107,9 @@ asio::awaitable<Response> post_order(Context& context, const Request& request) {
   auto key = key_of(request, context.options.idempotency_key_length_max);
   if (!key) co_return problem(Complaints{key.error()});
 
-  const auto once = once_of(*key, request, session->user.text, "POST /api/orders",
-                            order_fingerprint(*wanted), context.deadline());
+  const auto once = scoped_to(wanted->show_id().slot(), *key,
+                              once_of(*key, request, session->user.text, "POST /api/orders",
+                                      order_fingerprint(*wanted), context.deadline()));
   Checkout checkout{*std::move(wanted), context.options.order_lifetime_ms, once};
   checkout.queue_token = queue_token(request, checkout.wanted.show_id());
   checkout.wants_whole_order = !body->find("ticketId");  // the answer must have `tickets`
@@ -221,7 +224,7 @@ asio::awaitable<Response> delete_order(Context& context, const Request& request)
 }  // namespace
 
 void add_order_routes(Routes& routes) {
-  routes.on("GET", "/api/orders", list_orders)
+  routes.on("GET", "/api/orders", marking_partial_answers(list_orders))
       .on("POST", "/api/orders", post_order, claims_key)
       .on("GET", "/api/orders/:id", get_order)
       .on("DELETE", "/api/orders/:id", delete_order, Conditions::judged)

@@ -51,8 +51,9 @@ asio::awaitable<Response> post_payment(Context& context, const Request& request)
   auto key = key_of(request, context.options.idempotency_key_length_max);
   if (!key) co_return problem(Complaints{key.error()});
 
-  const auto once = once_of(*key, request, session->user.text, "POST /api/payments",
-                            {payment->order.hex(), payment->token}, context.deadline());
+  const auto once = scoped_to(payment->order.slot(), *key,
+                              once_of(*key, request, session->user.text, "POST /api/payments",
+                                      {payment->order.hex(), payment->token}, context.deadline()));
   // What an earlier request under the key has claimed, or a new one.
   auto claiming = result_of(
       usher::claim(market, once, market.ids.new_payment_id(payment->order.slot()).bytes()));

@@ -8,6 +8,7 @@
 #include "http/front/text.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/listing.hpp"
+#include "http/routes/partial_lists.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/routes/shows/show_access.hpp"
 
@@ -43,6 +44,7 @@ Validated<ShowSearch> read_show_search(const Context& context, const Request& re
   ShowSearch search;
   search.text = std::move(common->text);
   search.page = std::move(common->page);
+  search.page.may_be_partial = prefers_partial(request);
   // In whole seconds, so that concurrent visitors can share a read.
   search.from = context.market.now() / 1000 * 1000 - show_day_ms;
   if (!read_start_bound(request.query_param("from").value_or(""), -show_day_ms, search.from,
@@ -102,8 +104,9 @@ asio::awaitable<Response> list_my_shows(Context& context, const Request& request
   const auto session = co_await std::move(asking_who);
   if (!session) co_return session.error();
   const auto scope = scope_of(context.history(), request, path, session->user.text);
-  const auto wanted = read_page(request, show_page_limits(context), scope);
+  auto wanted = read_page(request, show_page_limits(context), scope);
   if (!wanted) co_return list_problem(wanted.error());
+  wanted->may_be_partial = prefers_partial(request);
   auto reading = result_of(context.market.shows, &ShowService::shows_of, session->user, *wanted);
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
@@ -116,7 +119,8 @@ asio::awaitable<Response> list_my_shows(Context& context, const Request& request
 }  // namespace
 
 void add_show_list_routes(Routes& routes) {
-  routes.on("GET", "/api/shows", list_shows).on("GET", "/api/shows/mine", list_my_shows);
+  routes.on("GET", "/api/shows", marking_partial_answers(list_shows))
+      .on("GET", "/api/shows/mine", marking_partial_answers(list_my_shows));
 }
 
 }  // namespace usher::http

@@ -1,12 +1,13 @@
 // Which page an address shows.
 import { type QueryClient, QueryClientProvider } from '@tanstack/react-query';
-import { type ComponentType, lazy, type ReactNode, Suspense } from 'react';
+import { type ComponentType, lazy, type ReactNode, Suspense, useSyncExternalStore } from 'react';
 import { TicketSkeletons } from '@/components/Page';
 import { LiveContext } from '@/lib/liveState';
 import { match, useLocation } from '@/lib/router';
 import { CrashBoundary } from './CrashBoundary';
 import { ListPage } from './pages/ListPage';
 import { NotFoundPage } from './pages/NotFoundPage';
+import { areListsIncomplete, watchLists } from '@/lib/incomplete';
 import { patiently } from '@/lib/patiently';
 import { Shell } from './Shell';
 import './translated';
@@ -49,6 +50,7 @@ const ResetPage = later(account, (script) => script.ResetPage);
 const ConfirmPage = later(account, (script) => script.ConfirmPage);
 const SettingsPage = later(account, (script) => script.SettingsPage);
 const OrderPage = later(ordering, (script) => script.OrderPage);
+const IncompleteNotice = later(() => import('./IncompleteNotice'), (script) => script.IncompleteNotice);
 const SessionNotice = later(notice, (script) => script.SessionNotice);
 const WalletPage = later(() => import('./pages/WalletPage'), (script) => script.WalletPage);
 const DoorPage = later(() => import('./pages/DoorPage'), (script) => script.DoorPage);
@@ -112,9 +114,11 @@ function Frame() {
   const { turn, elsewhere } = useWhoIsHere();
   const live = useLiveFeed();
   const { path } = useLocation();
-  const news = elsewhere !== undefined && (
+  const isIncomplete = useSyncExternalStore(watchLists, areListsIncomplete);
+  const news = (elsewhere !== undefined || isIncomplete) && (
     <Suspense fallback={null}>
-      <SessionNotice key={`${turn} ${elsewhere?.id}`} who={elsewhere} />
+      {elsewhere !== undefined && <SessionNotice key={`${turn} ${elsewhere?.id}`} who={elsewhere} />}
+      {isIncomplete && <IncompleteNotice />}
     </Suspense>
   );
   return (

@@ -3,6 +3,7 @@
 import { actsFor } from './actsFor';
 import { durationText } from './format';
 import type { ErrorEntry } from './schema';
+import { noteCompleteness } from './incomplete';
 import { texts } from './texts';
 
 export class ApiError extends Error {
@@ -99,6 +100,7 @@ export async function send<T>(method: Method, path: string, options: Options = {
   const isPrivate = options.own ?? method !== 'GET';
   const headers = new Headers({
     Accept: 'application/json',
+    Prefer: 'partial',
     ...(isPrivate ? actsFor(options.actsFor === undefined ? shown : options.actsFor) : {}),
   });
   if (options.body !== undefined) headers.set('Content-Type', 'application/json');
@@ -129,6 +131,7 @@ export async function send<T>(method: Method, path: string, options: Options = {
   }
 
   noteHistory(response);
+  noteCompleteness(response);
   const body = parse(text);
   if (response.ok && text && body === undefined) throw new Unreachable(); // it was something else that answered
   if (response.status === 401 && isPrivate && !options.bearer) doubt();

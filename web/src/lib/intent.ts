@@ -16,7 +16,7 @@ export function keyFor(name: string, body: unknown): string {
   const text = JSON.stringify(body);
   const known = readStored<Intent>('session', prefix + name);
   if (known?.body === text) return known.key;
-  const key = newKey();
+  const key = `scoped:${newKey()}`; // so that a purchase needs only its show's shard
   writeStored('session', prefix + name, { key, body: text } satisfies Intent);
   return key;
 }

@@ -32,7 +32,7 @@ TicketKeys::Decision TicketKeys::decide(const State* state, const Command& comma
     if (!state) return Done{{Added{add->key}}, {}};
     if (add->only_as_first) return Done{};
     if (const SigningKey* known = state->find(add->key.number())) {
-      if (known->seed == add->key.seed) return Done{};  // a retry
+      if (known->public_key == add->key.public_key) return Done{};  // a retry
       return reject(Rejection::already_exists);
     }
     if (state->keys.size() >= keys_max && !state->keys.front().revoked)

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstdint>
+#include <string>
 #include <variant>
 #include <vector>
 
@@ -20,8 +21,11 @@ struct SigningKey {
   std::array<std::uint8_t, 32> public_key{};
   TimeMs signs_from = 0;
   bool revoked = false;
+  // The seed, encrypted under the shop's data key. `seed` is then stored as zeros.
+  AddedField<std::string, 13> sealed_seed = {};
   bool operator==(const SigningKey&) const = default;
   [[nodiscard]] Number number() const { return {public_key[0], public_key[1]}; }
+  [[nodiscard]] bool has_seed() const { return !sealed_seed || seed != decltype(seed){}; }
 };
 
 struct TicketKeys {

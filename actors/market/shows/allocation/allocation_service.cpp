@@ -18,7 +18,7 @@ struct SoldOutShows {
   std::vector<ShowId> shows;  // ascending
 
   [[nodiscard]] ListPlan plan(const Runtime& runtime) const {
-    return {runtime.lists, "sold out shows"};
+    return ListPlan{runtime.lists, "sold out shows"}.partial_if(true);
   }
   [[nodiscard]] std::string share_key() const { return query_bytes(shows); }
   [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {

@@ -6,6 +6,7 @@ import { Empty, Section, TicketSkeletons } from '@/components/Page';
 import { useMore } from '@/components/useMore';
 import { passTexts } from '@/lib/admissionTexts';
 import { sendForAll } from '@/lib/api';
+import { areListsIncomplete } from '@/lib/incomplete';
 import { keys } from '@/lib/keys';
 import type { Pass } from '@/lib/schema';
 import { useCurrentUser } from '@/lib/session';
@@ -26,6 +27,8 @@ function usePasses(orderId?: string, version?: number): UseQueryResult<Pass[]> {
     refetchInterval: ({ state }) => (state.data?.some((pass) => pass.status === 'on_resale' || pass.beingRefunded) ? poll_ms : false),
     queryFn: async ({ signal }) => {
       const passes = (await Promise.all(paths.map((path) => sendForAll<Pass>(path, { signal, own: true })))).flat();
+      // The saved passes stand in for those that an outage hides.
+      if (!orderId && areListsIncomplete()) passes.push(...savedPasses(user).filter((saved) => !passes.some(({ id }) => id === saved.id)));
       savePasses(user ?? '', passes, orderId);
       return passes;
     },

@@ -1,0 +1,157 @@
+#include "actors/market/admission/key_ring.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "actors/market/admission/admission_hosting.hpp"
+#include "actors/market/admission/ticket_code.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/core/sealing.hpp"
+#include "actors/runtime/entities/typed_kind.hpp"
+#include "actors/runtime/queries/remote_queries.hpp"
+#include "base/bytes.hpp"
+
+namespace usher {
+namespace key_ring {
+namespace {
+
+constexpr std::string_view news_prefix = "ticket-keys:";
+
+// Other data may be encrypted under the same data key.
+std::string secret_from(const std::string& data_key) {
+  return hmac_of(data_key, "usher: seeds of signing keys");
+}
+
+KeyRing::Counts counts_of(const TicketKeys::State& ring) {
+  KeyRing::Counts counts;
+  for (const SigningKey& key : ring.keys) {
+    if (key.revoked) continue;
+    if (!key.sealed_seed) ++counts.unencrypted;
+    if (!key.has_seed()) ++counts.unreadable;
+  }
+  return counts;
+}
+
+}  // namespace
+}  // namespace key_ring
+
+KeyRing::KeyRing(RemoteQueries& queries, std::vector<std::string> data_keys)
+    : queries_(queries),
+      data_keys_(std::move(data_keys)),
+      shard_(queries.runtime().shards.shard_of(slot_of(TicketKeysId{}))) {}
+
+TicketKeys::State KeyRing::decrypted(TicketKeys::State keys) const {
+  for (SigningKey& key : keys.keys) {
+    if (!key.sealed_seed) continue;
+    for (const std::string& data_key : data_keys_) {
+      const auto seed = unseal(key_ring::secret_from(data_key), *key.sealed_seed);
+      if (seed && seed->size() == key.seed.size())
+        std::copy(seed->begin(), seed->end(), key.seed.begin());
+    }
+  }
+  return keys;
+}
+
+Seen<TicketKeys> KeyRing::learn(const Seen<TicketKeys>& stored, Steady::time_point expires) {
+  const std::lock_guard lock{mutex_};
+  expires_ = std::max(expires_, expires);
+  if (stored.version <= stored_.version) return copy_;
+  stored_ = stored;
+  copy_ = {stored.version, std::make_shared<const TicketKeys::State>(decrypted(*stored.state))};
+  if (const auto& log = queries_.runtime().log;
+      log && key_ring::counts_of(*copy_.state).unreadable > 0)
+    log("USHER_DATA_KEY does not decrypt the signing keys, so this node can scan tickets but not "
+        "show or mail them: set the data key that they were created with");
+  return copy_;
+}
+
+void KeyRing::get(bool may_be_cached, TimeMs deadline, Callback<Seen<TicketKeys>> done) {
+  if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+  const auto asked_at = Steady::now();
+  std::unique_lock lock{mutex_};
+  const Seen<TicketKeys> last = copy_;
+  const bool is_recent = asked_at < expires_;
+  lock.unlock();
+  if (may_be_cached && is_recent && last.state) return done(last);
+  auto then = [this, asked_at, deadline, last,
+               done = std::move(done)](const Answered<Seen<TicketKeys>>& ring) {
+    const Runtime& runtime = queries_.runtime();
+    if (ring) return done(learn(*ring, asked_at + std::chrono::milliseconds{lag_ms_max}));
+    if (std::holds_alternative<Rejection>(ring.error().why))
+      return change(
+          TicketKeys::Add{new_signing_key(runtime.clock.now_ms()), /*only_as_first=*/true},
+          deadline, done);
+    // No key can be revoked without that shard either.
+    const bool is_silent = runtime.directory.is_placed() && runtime.leaders[shard_] == 0;
+    done(is_silent && last.state ? last : ring);
+  };
+  queries_.door().get<TicketKeys>({}, deadline, std::move(then));
+}
+
+void KeyRing::get_for_signing(TimeMs deadline, Callback<Seen<TicketKeys>> done) {
+  get(/*may_be_cached=*/true, deadline, [done = std::move(done)](Answered<Seen<TicketKeys>> ring) {
+    if (ring && key_ring::counts_of(*ring->state).unreadable > 0)
+      return done(failed_with(Failure::unavailable));
+    done(std::move(ring));
+  });
+}
+
+void KeyRing::change(TicketKeys::Command command, TimeMs deadline,
+                     Callback<Seen<TicketKeys>> done) {
+  if (!all_nodes_read_payment_terms()) return done(failed_with(Failure::unavailable));
+  auto* add = std::get_if<TicketKeys::Add>(&command);
+  if (add && !data_keys_.empty() && all_nodes_read_release_0_4()) {
+    auto& seed = add->key.seed;
+    std::string sealed =
+        seal(key_ring::secret_from(data_keys_.front()), std::string{seed.begin(), seed.end()});
+    if (sealed.empty()) return done(failed_with(Failure::unavailable));
+    add->key.sealed_seed = std::move(sealed);
+    seed = {};
+  }
+  queries_.door().ask<TicketKeys>(
+      {}, std::move(command), {deadline, {}},
+      [this, done = std::move(done)](const Answered<Seen<TicketKeys>>& ring) {
+        done(ring ? learn(*ring) : ring);
+      });
+}
+
+void KeyRing::refresh() {
+  const Runtime& runtime = queries_.runtime();
+  if (runtime.journal.holds(shard_))
+    if (const auto here = stored_aggregate<TicketKeys>(runtime.journal, shard_, {});
+        here && here->state)
+      learn(*here);
+  if (!runtime.directory.is_placed()) return;
+  if (runtime.leaders[shard_] != 0) {
+    // This also creates the first key, before an outage could prevent that.
+    if (!runtime.journal.holds(shard_))
+      get(/*may_be_cached=*/false, runtime.clock.now_ms() + lag_ms_max, [](const auto&) {});
+    return;
+  }
+  std::unique_lock lock{mutex_};
+  const Seen<TicketKeys> stored = stored_;
+  lock.unlock();
+  if (!stored.state || !all_nodes_read_release_0_4()) return;
+  ByteWriter news;
+  news.raw(key_ring::news_prefix).varint(stored.version).text(encode_state(*stored.state));
+  runtime.forwarding->tell_others(news.take());
+}
+
+bool KeyRing::hear(std::string_view news) {
+  if (!news.starts_with(key_ring::news_prefix)) return false;
+  ByteReader in{news.substr(key_ring::news_prefix.size())};
+  const Version version = in.varint();
+  auto keys = decode_state<TicketKeys>(in.text());
+  if (in.done() && keys && !keys->keys.empty())
+    learn({version, std::make_shared<const TicketKeys::State>(*std::move(keys))});
+  return true;
+}
+
+KeyRing::Counts KeyRing::counts() const {
+  const std::lock_guard lock{mutex_};
+  return copy_.state ? key_ring::counts_of(*copy_.state) : Counts{};
+}
+
+template struct Compiled<TicketKeys>;
+
+}  // namespace usher

@@ -1,0 +1,64 @@
+// This node's copy of the signing keys. It encrypts new seeds and decrypts stored ones, and keeps
+// the door and the wallet working while the keys' shard is down. Any thread may call.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <mutex>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "actors/market/core/answers.hpp"
+#include "actors/market/domain/tickets/ticket_keys.hpp"
+#include "persistence/journal.hpp"
+
+namespace usher {
+
+class RemoteQueries;
+
+class KeyRing {
+ public:
+  // How old the copy may be while its shard is up.
+  static constexpr DurationMs lag_ms_max = 1'000;
+
+  // Of the keys that are not revoked.
+  struct Counts {
+    std::size_t unencrypted = 0;  // whoever has a backup can sign with them
+    std::size_t unreadable = 0;   // encrypted under a data key that this node lacks
+  };
+
+  // The first of `data_keys` encrypts, and all decrypt. With none, new seeds are stored as they
+  // are. `queries` must outlive this object.
+  KeyRing(RemoteQueries& queries, std::vector<std::string> data_keys);
+
+  // Creates the first key if there is none. An unreadable key has no seed.
+  void get(bool may_be_cached, TimeMs deadline, Callback<Seen<TicketKeys>> done);
+  // The same, but it fails unless every code can be signed.
+  void get_for_signing(TimeMs deadline, Callback<Seen<TicketKeys>> done);
+  void change(TicketKeys::Command command, TimeMs deadline, Callback<Seen<TicketKeys>> done);
+
+  // Call about once a second. It keeps the copy recent and, while the keys' shard has no leader,
+  // sends it to the other nodes, which may have restarted. It may read from the disk.
+  void refresh();
+  // False if the news is about something else.
+  bool hear(std::string_view news);
+  [[nodiscard]] Counts counts() const;
+
+ private:
+  using Steady = std::chrono::steady_clock;
+
+  // Takes the stored keys if they are newer than the copy, and returns the copy.
+  Seen<TicketKeys> learn(const Seen<TicketKeys>& stored, Steady::time_point expires = {});
+  [[nodiscard]] TicketKeys::State decrypted(TicketKeys::State keys) const;
+
+  RemoteQueries& queries_;
+  const std::vector<std::string> data_keys_;
+  const ShardNumber shard_;
+  mutable std::mutex mutex_;  // guards the members below
+  Seen<TicketKeys> stored_;   // as in the journal
+  Seen<TicketKeys> copy_;     // decrypted
+  Steady::time_point expires_;
+};
+
+}  // namespace usher

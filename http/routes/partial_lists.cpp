@@ -1,0 +1,52 @@
+#include "http/routes/partial_lists.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.hpp"
+#include "http/front/ascii.hpp"
+
+namespace usher::http {
+namespace {
+
+// Another request's partial read may mark this answer too, but then shards were down meanwhile.
+asio::awaitable<Response> serve_and_mark(const Route& list, Context& context,
+                                         const Request& request) {
+  const std::uint64_t before = context.services.partial_reads();
+  auto listing = list(context, request);
+  Response response = co_await std::move(listing);
+  if (response.status != 200) co_return response;
+  response.header("Vary", "Prefer");
+  if (context.services.partial_reads() == before || !prefers_partial(request)) co_return response;
+  std::erase_if(response.headers.entries, [](const auto& header) {
+    return header.first == "ETag" || header.first == "Cache-Control";
+  });
+  response.header("Preference-Applied", "partial").header("Cache-Control", "no-store");
+  co_return response;
+}
+
+}  // namespace
+
+bool prefers_partial(const Request& request) {
+  const auto header = request.headers.joined("Prefer");
+  if (!header) return false;
+  for (std::string_view rest = *header; !rest.empty();) {
+    const std::size_t end = std::min(rest.find(','), rest.size());
+    if (equal_without_case(trimmed(rest.substr(0, end), " \t"), "partial")) return true;
+    rest.remove_prefix(std::min(end + 1, rest.size()));
+  }
+  return false;
+}
+
+Route marking_partial_answers(Route list) {
+  return [list = std::move(list)](Context& context, const Request& request) {
+    return context.services.partial_reads ? serve_and_mark(list, context, request)
+                                          : list(context, request);
+  };
+}
+
+bool is_partial(const Response& response) {
+  return response.headers.find("Preference-Applied").has_value();
+}
+
+}  // namespace usher::http
