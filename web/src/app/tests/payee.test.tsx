@@ -159,7 +159,7 @@ test('voiding needs a reason and a confirmation, and names the chosen tickets', 
 
 test('the form warns if the refund of one ticket would end the others', async () => {
   const earlier: Refund = { id: newId(), status: 'succeeded', amount: 15, ticketIds: [], source: 'seller', createdAt: at };
-  sold({ items: [itemOf('Seat 1'), itemOf('Seat 2')], total: 20, refunds: [earlier] });
+  sold({ items: [itemOf('Seat 1'), itemOf('Seat 2')], total: 20, refunds: [earlier], endsWithLastRefund: true });
   const user = open();
   await user.click(await button('Refund…'));
   expect(screen.queryByText(/also those that are not chosen/)).toBeNull();
