@@ -102,7 +102,7 @@ usher_units(usher_config "sizes=sizing|units" "settings=.")
 usher_units(usher_domain "apart=/show.cpp|/subscription.cpp" "orders=/sales/" "tickets=/tickets/"
             "others=.")
 usher_units(usher_actors "shows=/shows/|/show_entry" "events=/events/" "payments=/(payments|outbound)/"
-            "wiring=/wiring/" "ledger=/ledger/" "sales=.")
+            "wiring=/wiring/" "ledger=/ledger/" "archive=/archive/" "sales=.")
 usher_units(usher_http "shows=/shows/" "routes=/routes/" "views=.")
 usher_cold(usher_config usher_service usher_mailer)
 # The node serves its own description.
@@ -116,7 +116,7 @@ file(GLOB cli_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/cli/*.cpp
 if(EXISTS ${PROJECT_SOURCE_DIR}/main.cpp)
   add_executable(usher main.cpp ${cli_sources})
   target_link_libraries(usher PRIVATE usher_http usher_actors usher_links usher_config usher_log dep_cli
-                                      dep_httplib usher_mailer)
+                                      dep_httplib dep_cctz usher_mailer)
   usher_units(usher "server=^server/" "cli=.")
   usher_cold(usher)
   target_compile_definitions(usher PRIVATE USHER_VERSION="${PROJECT_VERSION}")

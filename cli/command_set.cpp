@@ -312,19 +312,63 @@ void add_remove_backup(CommandSet& all, CLI::App* backup) {
       ->transform(as_decimal);
 }
 
+struct ToldRestore {
+  std::string backups, data, until;
+  std::optional<std::uint32_t> number;
+  ArchiveChoice from;
+};
+
+int execute_restore(const ToldRestore& told) {
+  if (told.from.url.empty()) {
+    if (told.data.empty())
+      return wrong_usage(told.backups.empty() ? "backups is required" : "data is required");
+    return cli::restore(told.backups, told.data, told.number);
+  }
+  if (told.backups.empty() || !told.data.empty())
+    return wrong_usage("with --from, name only the data directory to create");
+  const auto until = parse_instant(told.until);
+  if (!told.until.empty() && !until)
+    return wrong_usage("--until " + told.until +
+                       ": must be a time with its zone, such as 2027-06-14T19:30:00Z or "
+                       "2027-06-14T21:30+02:00");
+  return restore_archive(told.from, until, told.backups);  // the only directory that is named
+}
+
+CLI::Option* take_chain(CLI::App* command, std::string& chain) {
+  return command->add_option("--chain", chain, "Chain of the archive, from `usher archive check`")
+      ->option_text("NAME [the newest]")
+      ->check(is_named);
+}
+
+void add_archive(CommandSet& all) {
+  auto* const group = all.app().add_subcommand("archive", "Work with the continuous archive");
+  group->require_subcommand(1);
+  auto [check, told] = all.add<ArchiveChoice>(
+      group, "check", "List the chains of an archive, and verify the newest", check_archive);
+  take_path(check, "url", told.url, "The archive, as in archive.url");
+  take_chain(check, told.chain);
+}
+
 void add_restore(CommandSet& all) {
-  struct Told {
-    std::string backups, data;
-    std::optional<std::uint32_t> number;
-  };
-  auto [restore, told] =
-      all.add<Told>(&all.app(), "restore", "Restore a backup into a new data directory",
-                    [](const Told& it) { return cli::restore(it.backups, it.data, it.number); });
-  take_path(restore, "backups", told.backups, "Backup directory");
-  take_path(restore, "data", told.data, "Data directory to create; must be missing or empty");
+  auto [restore, told] = all.add<ToldRestore>(
+      &all.app(), "restore", "Restore a backup or an archive into a new data directory",
+      execute_restore);
+  restore->add_option("backups", told.backups, "Backup directory; leave it out with --from")
+      ->check(is_named);
+  restore->add_option("data", told.data, "Data directory to create; must be missing or empty")
+      ->check(is_named);
+  auto* const from = restore->add_option("--from", told.from.url, "The archive, as in archive.url")
+                         ->option_text("URL")
+                         ->check(is_named);
+  restore->add_option("--until", told.until, "Leave out later events, such as 2027-06-14T19:30:00Z")
+      ->option_text("TIME")
+      ->check(is_named)
+      ->needs(from);
+  take_chain(restore, told.from.chain)->needs(from);
   restore->add_option("--backup", told.number, "Backup number, from `usher backup list`")
       ->option_text("NUMBER [the newest]")
-      ->transform(as_decimal);
+      ->transform(as_decimal)
+      ->excludes(from);
 }
 
 // ---- payments in doubt
@@ -650,6 +694,7 @@ CommandSet::CommandSet()
   add_list_backups(*this, backup);
   add_remove_backup(*this, backup);
   add_restore(*this);
+  add_archive(*this);
   add_payments(*this);
   add_settle(*this);
   add_tokens(*this);

@@ -125,4 +125,16 @@ int remove_backup(const std::filesystem::path& backups, std::uint32_t number);
 int restore(const std::filesystem::path& backups, const std::filesystem::path& data,
             std::optional<std::uint32_t> number);
 
+struct ArchiveChoice {
+  std::string url;
+  std::string chain;  // empty: the one that was written last
+};
+// An ISO 8601 time with its zone, in milliseconds since 1970.
+std::optional<std::int64_t> parse_instant(const std::string& text);
+// Makes `data` from an archive. `until` is in milliseconds since 1970; nullopt: all that it has.
+int restore_archive(const ArchiveChoice& choice, std::optional<std::int64_t> until,
+                    const std::filesystem::path& data);
+// Lists the chains, and reads all of the chosen one.
+int check_archive(const ArchiveChoice& choice);
+
 }  // namespace usher::cli

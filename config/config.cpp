@@ -369,6 +369,10 @@ tl::expected<Secrets, Errors> secrets_from(const std::function<const char*(const
   };
   secrets.stripe_webhook_secrets = find_words("STRIPE_WEBHOOK_SECRET");
   secrets.data_keys = find_words("USHER_DATA_KEY");
+  secrets.s3_key_id = find_word("AWS_ACCESS_KEY_ID").value_or("");
+  secrets.s3_secret = find_word("AWS_SECRET_ACCESS_KEY").value_or("");
+  secrets.s3_region = find_word("AWS_REGION").value_or("");
+  secrets.s3_endpoint = find_word("AWS_ENDPOINT_URL").value_or("");
   if (secrets.jwt_key && trimmed(without_bom(*secrets.jwt_key), blanks_and_line_ends).empty())
     errors.push_back(
         {"environment", "JWT_KEY", "", "must not be blank: anyone could forge a session"});

@@ -243,6 +243,13 @@ struct BackupSettings {
   std::size_t kept_max = 7;
 };
 
+struct ArchiveSettings {
+  std::string url;  // empty: no archive
+  std::int64_t every_ms = 2'000;
+  std::int64_t renew_every_ms = 86'400'000;
+  std::int64_t keep_ms = 604'800'000;
+};
+
 struct RateSettings {  // 0: no such limit
   std::size_t requests_per_second_per_client = 0;
   std::size_t signins_per_minute_per_client = 600;
@@ -299,6 +306,7 @@ struct Config {
   WebSettings web;
   LogSettings log;
   BackupSettings backup;
+  ArchiveSettings archive;
   RateSettings rate;
   ClusterSettings cluster;
   std::vector<std::string> warnings;  // about deprecated keys; logged at start-up
@@ -351,6 +359,9 @@ struct Secrets {
   std::vector<std::string> stripe_webhook_secrets = {};  // STRIPE_WEBHOOK_SECRET, split at commas
   std::optional<std::string> smtp_password = {};         // SMTP_PASSWORD
   std::vector<std::string> data_keys = {};  // USHER_DATA_KEY, split at commas; the first encrypts
+  // For the archive's bucket: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and
+  // AWS_ENDPOINT_URL. Empty if not set.
+  std::string s3_key_id = {}, s3_secret = {}, s3_region = {}, s3_endpoint = {};
 };
 [[nodiscard]] tl::expected<Secrets, std::vector<ConfigError>> secrets_from_environment();
 // For tests: `lookup` answers as getenv does.

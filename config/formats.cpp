@@ -112,4 +112,12 @@ bool is_publishable_key(std::string_view text) {
          });
 }
 
+bool is_archive_url(std::string_view text) {
+  // Credentials belong in the environment, because settings are logged.
+  const bool is_bucket =
+      text.starts_with("s3://") || text.starts_with("https://") || text.starts_with("http://");
+  return text.empty() || (is_bucket && text.find('@') == std::string_view::npos) ||
+         (text.starts_with("file:///") && is_one_line(text));
+}
+
 }  // namespace usher

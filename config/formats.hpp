@@ -35,5 +35,7 @@ namespace usher {
 [[nodiscard]] bool is_cluster_name(std::string_view text);
 // Stripe's pk_..., or empty.
 [[nodiscard]] bool is_publishable_key(std::string_view text);
+// Only its scheme. The server checks the rest, together with the credentials.
+[[nodiscard]] bool is_archive_url(std::string_view text);
 
 }  // namespace usher

@@ -478,6 +478,19 @@ std::vector<Setting> all_settings() {
             "Backups to retain per shop in the backup directory. The oldest are deleted first, "
             "unless they hold more data than every newer backup."),
 
+      text(SETTING(archive, url), is_archive_url,
+           "file:///FOLDER, s3://BUCKET/PREFIX, https://HOST/BUCKET/PREFIX, or empty",
+           "Where events are archived continuously. A bucket needs AWS_ACCESS_KEY_ID and "
+           "AWS_SECRET_ACCESS_KEY. Empty: no archive."),
+      duration(SETTING(archive, every_ms), 100, hour,
+               "How often new events are archived. A disaster loses about this much."),
+      duration(SETTING(archive, renew_every_ms), second, 365 * day,
+               "How often the whole history is written as a new chain of large segments, which "
+               "keeps a restore fast."),
+      duration(SETTING(archive, keep_ms), second, 3'650 * day,
+               "Delete a chain that has not been written for this long, unless it holds more "
+               "events than the current one."),
+
       count(
           SETTING(rate, requests_per_second_per_client), 0, 1'000'000,
           "Request rate limit per client address; static files are exempt. Over the limit, the API "

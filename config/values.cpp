@@ -208,6 +208,7 @@ std::string render_toml(const Config& config) {
       {"web", "Web client."},
       {"log", "Logging, to standard error."},
       {"backup", "Backups of the running node (`usher backup --node`)."},
+      {"archive", "The continuous archive (docs/archive.md). Use the same on every node."},
       {"rate", "Rate limits."},
       {"cluster", "Replication. JWT_KEY must be the same on all nodes."},
   };

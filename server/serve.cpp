@@ -25,6 +25,7 @@
 #include "http/routes/page.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "persistence/rocksdb/unfinished_directory.hpp"
+#include "server/archive_options.hpp"
 #include "server/data_directory.hpp"
 #include "server/label.hpp"
 #include "server/page_folder.hpp"
@@ -129,6 +130,10 @@ tl::expected<Checked, Fault> check(const ServeArguments& arguments, const Machin
   auto wrong = check_secrets(config, *secrets, arguments.production);
   if (wrong.empty()) wrong = check_here(config, arguments.data, arguments.backups);
   if (!wrong.empty()) return tl::unexpected{Fault{to_text(wrong), exit_usage}};
+  if (!config.archive.url.empty())
+    if (const auto bucket = archive::open_bucket(bucket_options(config.archive.url, *secrets));
+        !bucket)
+      return tl::unexpected{Fault{"archive.url: " + bucket.error(), exit_usage}};
   const bool has_card_form =
       config.payments.uses_stripe() && !config.payments.stripe_publishable_key.empty();
   auto page = http::load_page(page_folder(config.web.folder), has_card_form);
@@ -260,8 +265,8 @@ int serve(const ServeArguments& arguments) {
   log_start(arguments, checked->sized);
   for (const auto& warning : config.warnings) log::warn(warning);
   if (const auto warning = jwt_key_warning(checked->secrets)) log::warn(*warning);
-  if (arguments.production && checked->secrets.data_keys.empty())
-    log::warn("USHER_DATA_KEY is not set: whoever gets a backup can forge tickets");
+  if ((arguments.production || !config.archive.url.empty()) && checked->secrets.data_keys.empty())
+    log::warn("USHER_DATA_KEY is not set: whoever gets a backup or the archive can forge tickets");
   if (const auto usable = check_directory(arguments); !usable) return fail(usable.error());
 
   const bool is_alone = !config.cluster.is_on();

@@ -16,6 +16,7 @@
 #include "http/routes/events/services.hpp"
 #include "http/routes/page.hpp"
 #include "http/views/delivery_view.hpp"
+#include "server/archive_options.hpp"
 #include "server/certificate.hpp"
 #include "server/cluster_routes.hpp"
 #include "server/live_feed.hpp"
@@ -183,6 +184,14 @@ std::vector<http::Figure> Shop::figures() const {
   all.push_back({"usher_signing_keys_unreadable",
                  "Signing keys in use that this node's USHER_DATA_KEY does not decrypt",
                  static_cast<double>(keys.unreadable)});
+  constexpr double ms_per_second = 1e3;
+  all.push_back(
+      {"usher_archive_age_seconds",
+       "Time until which the archive is complete, as an age; 0 on nodes that do not archive",
+       archiver_ ? static_cast<double>(archiver_->age_ms()) / ms_per_second : 0});
+  all.push_back({"usher_archive_failures_total", "Rounds in which the archive could not be written",
+                 archiver_ ? static_cast<double>(archiver_->failures()) : 0,
+                 http::Figure::Kind::counter});
   customers_.add_figures(all);
   return all;
 }
@@ -219,9 +228,24 @@ tl::expected<void, std::string> Shop::start() {
   if (!load_takedowns(parts_.journal))
     log::error("cannot read the takedowns, so event replays may show removed titles");
   start_if_it_can(parts_.place, node_);  // everything that it may call is there
+  start_archiver();
   auto started = front_->start();
   if (started) customers_.start_mail(parts_.key, address());
   return started;
+}
+
+void Shop::start_archiver() {
+  const ArchiveSettings& settings = parts_.config.archive;
+  if (settings.url.empty()) return;
+  const auto history = [this, own = parts_.store.identity()]() -> std::uint32_t {
+    if (!cluster_) return own;
+    const Runtime& runtime = node_.runtime();
+    return runtime.epochs[runtime.live_shards().front()] != 0 ? cluster_->history() : 0;
+  };
+  archiver_ = std::make_unique<archive::Archiver>(
+      node_.runtime(), archive::ArchiverOptions{
+                           bucket_options(settings.url, parts_.secrets), parts_.secrets.data_keys,
+                           settings.every_ms, settings.renew_every_ms, settings.keep_ms, history});
 }
 
 std::string Shop::address() const {
@@ -282,6 +306,7 @@ bool Shop::stop() {
   front_->stop();
   reconciler_.stop();
   customers_.stop();
+  if (archiver_) archiver_->stop();
   keep_sign_ins();
   bool finished = node_.stop(parts_.signals.left_ms());
   finished = webhooks_.stop(parts_.signals.left_ms()) && finished;

@@ -12,6 +12,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
+#include "actors/market/archive/archiver.hpp"
 #include "actors/market/events/delivery/webhooks.hpp"
 #include "actors/market/ledger/reconciler.hpp"
 #include "actors/market/wiring/node.hpp"
@@ -77,6 +78,7 @@ class Shop {
   void take_committed(const std::vector<FeedRecord>& records);
   void tell_routes(const std::vector<FeedRecord>& records);
   void hear(const std::string& news);
+  void start_archiver();
   void reload_certificate();
   void look_around();  // now and then, by the thread that waits
   void remember_sign_ins();
@@ -102,6 +104,7 @@ class Shop {
   Reconciler reconciler_;
   Bookkeeper bookkeeper_{node_.market(), parts_.config};
   Customers customers_{parts_.config, parts_.secrets, node_};
+  std::unique_ptr<archive::Archiver> archiver_;  // null without archive.url
   int looks_ = 0;
   std::unique_ptr<http::Front> front_;
 };

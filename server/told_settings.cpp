@@ -30,9 +30,9 @@ std::vector<Agreement> agreements_of(const Config& config, const Secrets& secret
 }
 
 Settings settings_of(const Config& config) {
-  constexpr std::array<std::string_view, 11> sections = {
-      "waiting_room", "api",  "auth",    "accounts", "tickets",      "orders",
-      "payments",     "rate", "readers", "webhooks", "subscriptions"};
+  constexpr std::array<std::string_view, 12> sections = {
+      "archive", "waiting_room", "api",  "auth",    "accounts", "tickets",
+      "orders",  "payments",     "rate", "readers", "webhooks", "subscriptions"};
   // Of sections that are about the machine.
   constexpr std::array<std::string_view, 12> others = {"server.public_url",
                                                        "shows.per_account_max",

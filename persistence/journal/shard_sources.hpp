@@ -24,6 +24,8 @@ struct ShardSource {
 };
 using ShardSources = std::vector<std::optional<ShardSource>>;  // by shard
 
+[[nodiscard]] tl::unexpected<std::string> shard_fault(ShardNumber shard, std::string_view what);
+
 // A bounded piece of a shard's records, which may include those of uncommitted entries.
 [[nodiscard]] ShardSource::Strings read_logged(const Journal& journal, ShardNumber shard,
                                                Offset from, Offset until);

@@ -95,6 +95,7 @@ inline const std::vector<ModularLayer>& modular_layers() {
         {"accounts", {"accounts/"}, {"outbox"}},
         {"outbox", {"outbox/"}, {}},
         {"payments", {"payments/"}, {"outbound"}},
+        {"archive", {"archive/"}, {"outbound"}},
         {"search", {"search/"}, {}},
         {"outbound", {"outbound/"}, {}},
         {"core", {"core/", "domain/", "market.hpp"}, {}}}},

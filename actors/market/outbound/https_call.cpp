@@ -55,6 +55,11 @@ std::size_t take(const char* data, std::size_t, std::size_t bytes, void* into) n
   return bytes;
 }
 
+int abort_if_cancelled(void* is_cancelled, curl_off_t, curl_off_t, curl_off_t,
+                       curl_off_t) noexcept {
+  return (*static_cast<const std::function<bool()>*>(is_cancelled))() ? 1 : 0;
+}
+
 struct AddressCounts {
   int allowed = 0, blocked = 0;
 };
@@ -156,6 +161,16 @@ tl::expected<HttpsAnswer, NoAnswer> call(const HttpsCall& request) {
   if (request.body) {
     set(CURLOPT_POSTFIELDSIZE, static_cast<long>(request.body->size()));
     set(CURLOPT_POSTFIELDS, request.body->c_str());
+  }
+  if (request.method) set(CURLOPT_CUSTOMREQUEST, request.method);
+  if (!request.signed_for.empty()) {
+    set(CURLOPT_AWS_SIGV4, request.signed_for.c_str());
+    set(CURLOPT_USERPWD, request.credentials.c_str());
+  }
+  if (request.is_cancelled) {
+    set(CURLOPT_NOPROGRESS, 0L);
+    set(CURLOPT_XFERINFOFUNCTION, &abort_if_cancelled);
+    set(CURLOPT_XFERINFODATA, static_cast<const void*>(request.is_cancelled));
   }
   AddressCounts addresses;
   if (request.public_only) {

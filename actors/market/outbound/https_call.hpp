@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -49,6 +50,10 @@ struct HttpsCall {
   const char* retry_header = nullptr;  // the response header that fills should_retry
   // Only for idempotent requests: libcurl sends one again if a kept connection turns out closed.
   HttpsConnections* connections = nullptr;
+  const char* method = nullptr;  // instead of GET or POST
+  // For AWS Signature Version 4: "aws:amz:REGION:SERVICE", and "KEY_ID:SECRET".
+  std::string signed_for = {}, credentials = {};
+  const std::function<bool()>* is_cancelled = nullptr;  // asked at least once a second
 };
 struct HttpsAnswer {
   int status = 0;

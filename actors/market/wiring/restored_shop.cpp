@@ -8,6 +8,7 @@
 #include "actors/market/events/subscription_log.hpp"
 #include "actors/market/events/subscription_rows.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"
+#include "actors/runtime/projections/copied.hpp"
 #include "actors/runtime/projections/offline.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
 #include "actors/runtime/shard_map.hpp"
@@ -119,6 +120,12 @@ tl::expected<void, std::string> begin_new_history(Store& store, bool needs_recon
 
 tl::expected<void, std::string> begin_restored_shop(Store& store) {
   return begin_new_history(store, /*needs_reconciliation=*/true);
+}
+
+std::optional<WriteBatch> derive_shop_records(const Journal& journal, ShardNumber shard,
+                                              Offset first,
+                                              const std::vector<std::string>& records) {
+  return derive_copied<TicketShop>(journal, shard, first, records);
 }
 
 // A treasury was copied with its mark. Without one, the mark is in the old epochs.

@@ -1,8 +1,10 @@
 // What a restored backup of the shop needs before a node serves it. Offline.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <tl/expected.hpp>
+#include <vector>
 
 #include "actors/market/events/subscriptions/position.hpp"
 #include "persistence/journal.hpp"
@@ -22,5 +24,10 @@ namespace usher {
 // reconciliation only if `from` did.
 [[nodiscard]] tl::expected<void, std::string> begin_resharded_shop(const Journal& from,
                                                                    Store& store);
+
+// For StoreFiller: what follows from these records of the shop.
+[[nodiscard]] std::optional<WriteBatch> derive_shop_records(
+    const Journal& journal, ShardNumber shard, Offset first,
+    const std::vector<std::string>& records);
 
 }  // namespace usher

@@ -6,12 +6,15 @@
 #include <future>
 #include <memory>
 #include <optional>
+#include <thread>
 #include <utility>
 #include <vector>
 
 #include "actors/runtime/codec/forms.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/routing/forwarding.hpp"
+#include "persistence/journal/kept_copies.hpp"
+#include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
 
 namespace usher {
@@ -46,9 +49,10 @@ Told export_reply(const std::vector<std::string>& strings) {
   return {0, out.take()};
 }
 
-Told exported_ends(const Runtime& runtime, ExportScope scope) {
+Told exported_ends(const Runtime& runtime, ExportScope scope, const ShardSet& shards) {
   std::vector<std::string> ends(runtime.journal.shard_count());
-  for (const ShardNumber shard : runtime.journal.held_shards()) {
+  for (const ShardNumber shard : shards) {
+    if (!runtime.journal.holds(shard)) continue;
     const auto image = runtime.journal.log_image(shard);
     if (image.logged.index == 0) continue;  // a new replica that has received nothing
     if (scope == ExportScope::surviving)
@@ -113,6 +117,51 @@ ShardSource remote_source(const Runtime& runtime, NodeNumber holder, ShardNumber
           [fetch] { return fetch(ExportKind::kept_rows, 0); }};
 }
 
+// A standalone node does not lock its tails, so they are read from the last records. The number of
+// records stands in for the log index. A shard that cannot be read is missing.
+ShardSources standalone_sources(const Journal& journal) {
+  constexpr std::size_t piece_bytes = 128 << 10;
+  while (journal.is_applying()) std::this_thread::yield();  // that turn may be half counted
+  ShardSources sources(journal.shard_count());
+  for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
+    ShardSource source;
+    const Offset end = journal.shard_end(shard);
+    source.read = [&journal, shard, end](Offset from) -> ShardSource::Strings {
+      auto records = journal.read_bytes(shard, from, end, piece_bytes);
+      if (!records) return shard_fault(shard, name_of(records.error()));
+      return *std::move(records);
+    };
+    source.kept_rows = [&journal, shard]() -> ShardSource::Strings {
+      auto rows = read_kept_rows(journal.store(), shard);
+      if (!rows) return shard_fault(shard, name_of(rows.error()));
+      return *std::move(rows);
+    };
+    if (end > 0) {
+      const auto bytes = source.read(end - 1);
+      if (!bytes || bytes->empty()) continue;
+      const auto record = decode_record(bytes->front(), shard, end - 1);
+      if (!record) continue;
+      source.end = {end, record->epoch, record->time, hash_of(bytes->front()), end};
+    }
+    sources[shard] = std::move(source);
+  }
+  return sources;
+}
+
+void answer_acknowledged_ends(const Runtime& runtime, Callback<Told> done) {
+  ShardSet shards = runtime.live_shards();
+  const bool is_degraded = shards.size() < runtime.shards.count();
+  if (is_degraded)
+    std::erase_if(shards, [&](ShardNumber shard) { return !runtime.directory.is_readable(shard); });
+  auto answer = [&runtime, shards, done = std::move(done)](bool is_fresh) {
+    if (!is_fresh) return done(failed_with(Failure::unavailable));
+    done(exported_ends(runtime, ExportScope::acknowledged, shards));
+  };
+  if (!is_degraded) return runtime.fence(std::move(answer));
+  if (shards.empty()) return answer(true);
+  runtime.fence_shards(std::move(shards), std::move(answer));
+}
+
 }  // namespace
 
 ShardSources cluster_sources(const Runtime& runtime, ExportScope scope) {
@@ -139,16 +188,22 @@ ShardSources cluster_sources(const Runtime& runtime, ExportScope scope) {
 // after the second round every node stamps later records above it. The ends of the third round
 // therefore include the causes of all records up to the cut.
 tl::expected<ShardSources, std::string> consistent_cut(const Runtime& runtime) {
-  const ShardSources first = cluster_sources(runtime, ExportScope::acknowledged);
-  if (!missing_shards(first).empty()) return first;
+  const auto acknowledged = [&runtime] {
+    return runtime.forwarding ? cluster_sources(runtime, ExportScope::acknowledged)
+                              : standalone_sources(runtime.journal);
+  };
+  const ShardSources first = acknowledged();
   CommitStamp last = 0;
-  for (const auto& source : first) last = std::max(last, source.value().end.stamp);
+  for (const auto& source : first)
+    if (source) last = std::max(last, source->end.stamp);
   runtime.journal.observe_stamp(last);
-  static_cast<void>(cluster_sources(runtime, ExportScope::surviving));
-  ShardSources sources = cluster_sources(runtime, ExportScope::acknowledged);
-  if (!missing_shards(sources).empty()) return sources;
+  if (runtime.forwarding) static_cast<void>(cluster_sources(runtime, ExportScope::surviving));
+  ShardSources sources = acknowledged();
   for (ShardNumber shard = 0; shard < runtime.journal.shard_count(); ++shard) {
-    auto cut = cut_after(last, shard, std::move(sources[shard].value()), first[shard].value().end);
+    const auto& earlier = first[shard];
+    auto later = std::exchange(sources[shard], std::nullopt);
+    if (!earlier || !later) continue;
+    auto cut = cut_after(last, shard, *std::move(later), earlier->end);
     if (!cut) return tl::unexpected(std::move(cut.error()));
     sources[shard] = *std::move(cut);
   }
@@ -161,12 +216,9 @@ void answer_replica_export(const Runtime& runtime, const std::string& question,
   if (!asked || asked->shard >= runtime.journal.shard_count() || !runtime.fence)
     return done(failed_with(Failure::unavailable));
   if (asked->kind == ExportKind::surviving_ends)
-    return done(exported_ends(runtime, ExportScope::surviving));
+    return done(exported_ends(runtime, ExportScope::surviving, runtime.journal.held_shards()));
   if (asked->kind == ExportKind::acknowledged_ends)
-    return runtime.fence([&runtime, done = std::move(done)](bool is_fresh) {
-      if (!is_fresh) return done(failed_with(Failure::unavailable));
-      done(exported_ends(runtime, ExportScope::acknowledged));
-    });
+    return answer_acknowledged_ends(runtime, std::move(done));
   Job job;
   job.client = "replica export";  // takes turns with clients
   job.run = [&runtime, asked = *asked, done = std::move(done)] {
