@@ -210,6 +210,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot decrypt a signing key, so it cannot show or mail tickets"
           action: "Give it the USHER_DATA_KEY of the other nodes, or of the shop that was backed up."
+      - alert: UsherArchiveBehind
+        expr: usher_archive_age_seconds > 300
+        labels: {severity: page}
+        annotations:
+          summary: "The archive lacks more than five minutes of writes, which a disaster would lose"
+          action: "Read the cause in the log of {{ $labels.instance }}. The archive catches up by itself."
       - alert: UsherMailFails
         expr: increase(usher_mail_failures_total[20m]) > 0 and increase(usher_mail_sent_total[20m]) == 0
         for: 5m

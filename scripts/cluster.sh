@@ -32,7 +32,7 @@ cluster() {  # [N] [--port P] [--data DIR] [--order-ttl T], or: add [--data DIR]
   for ((k = 1; k <= nodes; k++)); do
     write_command "$folder/node-$k" --config "$PWD/config/usher.toml" \
       --listen "127.0.0.1:$((port + k - 1))" --set "cluster.first_nodes=$(links_from "$port" "$nodes")" \
-      --set "mail.folder=$folder/mail" \
+      --set "mail.folder=$folder/mail" --set "archive.url=file://$folder/archive" \
       --set "cluster.node=$k" --set server.trusted_proxies=127.0.0.1 "${page[@]}"
   done
   mapfile -t all < <(nodes_in "$folder")
@@ -105,7 +105,7 @@ add_node() {  # [--data DIR]
   at=127.0.0.1:$((port + 100 + k - 1))
   write_command "$folder/node-$k" --config "$PWD/config/usher.toml" \
     --listen "127.0.0.1:$((port + k - 1))" --set "cluster.join=$(links_from "$port" $((k > asked ? k - 1 : asked)))" \
-    --set "mail.folder=$folder/mail" \
+    --set "mail.folder=$folder/mail" --set "archive.url=file://$folder/archive" \
     --set "cluster.listen=$at" --set server.trusted_proxies=127.0.0.1 "${page[@]}"
   sh "$folder/node-$k/command"
   until grep -q 'usher cluster add' "$folder/node-$k/log" 2>/dev/null ||

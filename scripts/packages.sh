@@ -99,6 +99,14 @@ need_kubernetes() {
       typescript@5.9.3 yaml@2 >&2 || say "cannot install the Kubernetes type definitions"
 }
 
+# An S3-compatible server, which Debian does not have.
+need_seaweedfs() {
+  [ ! -x build/seaweedfs/bin/weed ] && command -v micromamba >/dev/null || return 0
+  say "installing SeaweedFS to build/seaweedfs"
+  micromamba create --yes --quiet --prefix "$PWD/build/seaweedfs" --override-channels --channel conda-forge \
+    seaweedfs=4.18 >&2 || say "installation failed; the tests with a bucket will be skipped"
+}
+
 unpack() {  # GROUP FOLDER
   local packages folder package
   mapfile -t packages < <(packages_of "$1")

@@ -78,6 +78,7 @@ test_all() {
   need build test
   need_cluster
   need_nats
+  need_seaweedfs
   find_nginx >/dev/null || say "nginx is unavailable; its tests will be skipped"
   local with_page=
   if has_web && [ $preset = release ] && [ $# = 0 ]; then with_page=1; fi

@@ -93,6 +93,7 @@ endforeach()
 add_subdirectory(docs)
 add_subdirectory(compat)
 add_subdirectory(admission)
+add_subdirectory(archive)
 add_subdirectory(ledger)
 add_subdirectory(routes)
 

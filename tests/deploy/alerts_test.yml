@@ -458,3 +458,16 @@ tests:
             exp_annotations:
               summary: "a cannot decrypt a signing key, so it cannot show or mail tickets"
               action: "Give it the USHER_DATA_KEY of the other nodes, or of the shop that was backed up."
+  - interval: 1m
+    input_series:
+      - {series: 'usher_archive_age_seconds{instance="a"}', values: '2+60x10'}
+      - {series: 'usher_archive_age_seconds{instance="b"}', values: '0x10'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: UsherArchiveBehind, exp_alerts: []}
+      - eval_time: 6m
+        alertname: UsherArchiveBehind
+        exp_alerts:
+          - exp_labels: {severity: page, instance: a}
+            exp_annotations:
+              summary: "The archive lacks more than five minutes of writes, which a disaster would lose"
+              action: "Read the cause in the log of a. The archive catches up by itself."

@@ -17,6 +17,7 @@ export interface ShopOptions {
   /** 'sent' (the default): Stripe delivers events. 'manual': the test does. 'off': the nodes have no secret. */
   webhooks?: 'sent' | 'manual' | 'off';
   settings?: Settings;
+  secrets?: NodeJS.ProcessEnv;
   stripe?: StandInOptions;
 }
 
@@ -107,7 +108,7 @@ export class Shop {
   }
 
   resume(node: Node): Promise<void> {
-    const { production, webhooks, settings } = this.options;
+    const { production, webhooks, settings, secrets } = this.options;
     const all: Settings = {
       ...(production ? {} : { 'payments.gateway': 'stripe_intents', 'accounts.scrypt_n': 1024, 'rate.signups_per_minute_per_client': 0, 'log.access': false }),
       'payments.stripe_publishable_key': this.stripe.publishableKey,
@@ -116,7 +117,7 @@ export class Shop {
       'payments.stripe_ca_file': join(this.folder, 'cert.pem'),
     };
     const profile = production ? ['--production', '--config', join(repository, 'config/production.toml')] : [];
-    const env = { STRIPE_KEY: this.stripe.secretKey, STRIPE_WEBHOOK_SECRET: webhooks === 'off' ? undefined : webhook_secret };
+    const env = { STRIPE_KEY: this.stripe.secretKey, STRIPE_WEBHOOK_SECRET: webhooks === 'off' ? undefined : webhook_secret, ...secrets };
     return node.resume([...profile, ...Object.entries(all).flatMap(([key, value]) => ['--set', `${key}=${value}`])], env);
   }
 

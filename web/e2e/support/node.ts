@@ -80,6 +80,10 @@ export class Node {
     return new Node(`http://${address}`, folder, program, all, readyAt);
   }
 
+  get data(): string {
+    return join(this.folder, 'data');
+  }
+
   /** Starts the process, again after `kill`, over the same data and port. */
   async resume(args: string[] = [], env: NodeJS.ProcessEnv = {}): Promise<void> {
     this.process = spawn(this.program, [...this.args, ...args], {
