@@ -235,12 +235,19 @@ TEST_CASE("a debt that was paid before a restore is not paid again") {
 TEST_CASE("late money whose refund comes back is owed again") {
   Sale sale{Payouts::none};
   sale.run(Order::AdoptPayment{payment(2), {PaymentMode::live, true}, {}, "pi", "ch_2"});
+  sale.run(Order::Observe{payment(2), Endpoint::list_refunds, RefundsReport{}});
   for (const auto status : {Refund::Status::succeeded, Refund::Status::failed}) {
     const RefundReport report{"re", sale.order.payments[1].refunds.at(0).id, status, {10'000}};
     sale.run(Order::Observe{payment(2), Endpoint::list_refunds, RefundsReport{{report}}});
   }
   CHECK(sale.credit(owed) == 10'000);
   CHECK(sale.credit(other_refunds) == 0);
+
+  sale.run(Order::SettleByOperator{.payment = payment(2), .verdict = Order::Verdict::refunded});
+  sale.run(
+      Order::Observe{payment(2), Endpoint::note_other_refunds, RefundsReport{{}, Money{10'000}}});
+  CHECK(sale.credit(owed) == 0);
+  CHECK(sale.credit(other_refunds) == 10'000);
 }
 
 TEST_CASE("the operator's advance for one debt does not pay for the seller's next refund") {
@@ -506,7 +513,7 @@ TEST_CASE("a payment that a restore lost completes its order, or else is refunde
   for (const auto& given : {order_paid, order_cancelled, order_awaiting}) {
     const Order::State order = adopted(given.state());
     CHECK(order.status == given.state().status);
-    CHECK(order.find_payment(payment(7))->refunds.at(0).amount == price);
+    CHECK(unsent_debt(order, *order.find_payment(payment(7))) == price);
   }
 }
 
@@ -521,7 +528,18 @@ TEST_CASE("a payment whose order is lost too makes a cancelled order that owes i
   const Order::State& lost = order.value();
   CHECK(lost.status == Order::Status::cancelled);
   CHECK(balances_of(lost, lost.payments.at(0))[owed] == -price.minor);
-  CHECK(std::get<Order::GatewayCall>(decided->effects.at(0)).endpoint == Endpoint::create_refund);
+  REQUIRE(decided->effects.size() == 1);
+  CHECK(std::get<Order::GatewayCall>(decided->effects.at(0)).endpoint == Endpoint::list_refunds);
+  for (const Money paid : {Money{}, Money{1}, price}) {  // in another way, before the restore
+    const Order::Observe listed{payment(7), Endpoint::list_refunds, RefundsReport{{}, paid}};
+    const auto read = Order::decide(&lost, listed, 6'000);
+    Money sent;
+    for (const Order::Effect& effect : read.value().effects)
+      if (const auto& call = std::get<Order::GatewayCall>(effect);
+          call.endpoint == Endpoint::create_refund)
+        sent = call.amount;
+    CHECK(sent.minor == price.minor - paid.minor);
+  }
   CHECK(Order::reminders(lost).size() == 1);  // of the refund, and none for a ticket
   CHECK(Order::decide(&lost, adopt, 6'000).value().events.empty());
   const Order::State other = order_created.state();

@@ -76,7 +76,8 @@ struct PaymentComparison {
     if (ledger.kept_of(charge) > Money{})
       report("charge_without_sale", charge.id,
              "a charge of " + scope.text(charge.amount) +
-                 " bought no ticket and is not fully refunded");
+                 " bought no ticket and is not fully refunded" +
+                 (payment.books && payment.has_charge() ? "; it is a recorded debt" : ""));
   }
 
   void check_refund(const GatewayRecord& record) const {

@@ -61,7 +61,7 @@ std::string outcome_of_adoption(const UnknownPayment& lost, const Order::State& 
   const Order::Payment* sale = order.captured_payment();
   if (sale && sale->id == lost.record.payment) return "; it now pays for its order";
   const std::string text = lost.has_order ? "; its order cannot use it any more" : " and its order";
-  if (lost.kept == Money{}) return text + "; the buyer already has it back";
+  if (lost.kept == Money{}) return text + "; it was already refunded or charged back";
   const bool is_told =
       lost.has_order || lost.has_buyer || !lost.record.origin.value().address.empty();
   return text + "; it is being refunded" +
@@ -107,6 +107,12 @@ RecoveryPlan plan_recovery(const RestoreTimes& times, const std::vector<UnknownP
     const bool is_ours = record.at >= earliest && (!is_shared || recovery::names_this_shop(each));
     if ((record.is_paid && each.has_order) || is_ours) plan.lost.push_back(each);
   }
+  // Of two payments for one order, the one that was not refunded is to pay for it.
+  const auto returned = [](const UnknownPayment& each) {
+    return each.record.amount.minor - each.kept.minor;
+  };
+  std::stable_sort(plan.lost.begin(), plan.lost.end(),
+                   [&](const auto& a, const auto& b) { return returned(a) < returned(b); });
   return plan;
 }
 

@@ -193,7 +193,8 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
       return {"Payment returned: " + title,
               "The shop had a technical fault and lost your order for " + quoted +
                   ". Its tickets are not valid.\n" + details.amount +
-                  " is being refunded to the card that you paid with. You can order again:\n" +
+                  " will be refunded to the card that you paid with. If you have disputed the "
+                  "payment, your bank decides first.\nYou can order again:\n" +
                   url("/")};
     case MailKind::voided:
       return {"Tickets voided: " + title,

@@ -167,7 +167,7 @@ test('a seller’s debt for a lost payment that was charged back is recorded aga
   ledger.payOut(account);
   ledger.closeDispute(ledger.openDispute(lost.intent), 'lost');
   await restore();
-  expect((await recover(shop)).output).toContain('the buyer already has it back');
+  expect((await recover(shop)).output).toContain('it was already refunded or charged back');
   await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 0, debts: 19 });
   await expectBooksAgree(shop);
 });
@@ -190,18 +190,24 @@ test('a payout to a seller whom the restore has lost is recorded, and taken back
   await expectBooksAgree(shop);
 });
 
+/** The bank returns the purchase's refunds, and the operator pays the buyer in another way. */
+async function settleReturned(shop: Shop, { id, intent }: Purchase): Promise<void> {
+  const { ledger } = shop.stripe;
+  for (const refund of ledger.refundsOf(intent)) ledger.failRefund(refund);
+  await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 20 });
+  await shop.operator.ok('POST', `/api/admin/payments/${intent.metadata.payment}/settle`, { orderId: id, verdict: 'refunded', note: 'By bank transfer' });
+  await expect.poll(() => find(ledger.charges, intent.latest_charge).metadata.other_refunds_minor).toBe('2000');
+}
+
 test.each(['the refund', 'the bounce'])('a buyer who was paid in another way is not paid again from a backup of before %s', async (moment) => {
   const shop = await openShop();
   const { ledger } = shop.stripe;
   const bought = await Purchase.paid(shop);
   let restore = await shop.backUp();
-  await bought.refund(bought.seller);
+  await bought.refund();
+  await expect.poll(bought.refunds).toEqual(['succeeded']);
   if (moment === 'the bounce') restore = await shop.backUp();
-  for (const refund of ledger.refunds.values()) ledger.failRefund(refund);
-  await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 20 });
-  const verdict = { orderId: bought.id, verdict: 'refunded', note: 'By bank transfer' };
-  await shop.operator.ok('POST', `/api/admin/payments/${bought.intent.metadata.payment}/settle`, verdict);
-  await expect.poll(() => find(ledger.charges, bought.intent.latest_charge).metadata.other_refunds_minor).toBe('2000');
+  await settleReturned(shop, bought);
 
   await restore();
   await recover(shop);
@@ -210,4 +216,45 @@ test.each(['the refund', 'the bounce'])('a buyer who was paid in another way is 
   await shop.operator.ok('POST', `/api/admin/orders/${bought.id}/instructions`, { instruction: 'pay', reason: 'Check' });
   expect([ledger.refunds.size, bought.kept()]).toEqual([1, 2000]);
   expect((await shop.reconcile()).output).not.toContain('gateway=');
+});
+
+test.each(['before', 'after'])('the buyer of a lost order who is paid in another way %s a restore is never paid again', async (moment) => {
+  const shop = await openShop();
+  const restore = await shop.backUp();
+  const lost = await Purchase.paid(shop);
+  if (moment === 'before') {
+    await lost.refund();
+  } else {
+    await restore();
+    await recover(shop);
+  }
+  await expect.poll(lost.kept).toBe(0);
+  await settleReturned(shop, lost);
+  const expectSettled = async () => {
+    await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 0 });
+    await shop.operator.ok('POST', `/api/admin/orders/${lost.id}/instructions`, { instruction: 'pay', reason: 'Check' });
+    expect((await shop.reconcile()).output).not.toContain('gateway=');
+    expect([shop.stripe.ledger.refunds.size, lost.kept()]).toEqual([1, 2000]);
+  };
+  await expectSettled();
+  shop.stripe.forgetIdempotencyKeys();
+  await restore();
+  await recover(shop);
+  await expectSettled();
+});
+
+test('of two lost payments for one order, the one that was not refunded buys the ticket', async () => {
+  const shop = await openShop();
+  const purchase = await Purchase.ordered(shop);
+  const restore = await shop.backUp();
+  await purchase.pay();
+  await restore();
+  await purchase.pay();
+  for (let round = 0; round < 2; ++round) {
+    if (round > 0) await restore();
+    await recover(shop);
+    await expect.poll(purchase.kept).toBe(2000);
+    expect(await purchase.sale()).toMatchObject({ orderStatus: 'complete', refunded: 0, items: [{ status: 'valid' }] });
+  }
+  await expectBooksAgree(shop);
 });

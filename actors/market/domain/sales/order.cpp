@@ -481,7 +481,9 @@ void apply(Order::State& order, const Order::RefundDue& e) {
   payment.status = PaymentStatus::refund_due;
   note_charge(payment, e.charge);
   payment.at = e.at;
-  if (payment.terms.uses_intent)
+  // An adopted payment may have gone back already. As a debt, it first reads what is left.
+  const bool is_adopted = payment.books && payment.books->is_advanced;
+  if (payment.terms.uses_intent && !is_adopted)
     payment.refunds.push_back({.id = RefundId{payment.id.bytes()},
                                .origin = Refund::Origin::automatic,
                                .amount = order.total(),

@@ -100,8 +100,11 @@ void observe_dispute(OrderChange& change, Dispute report) {
 }
 
 // Of a payment that bought nothing.
-void settle_late_money(OrderChange& change) {
+void settle_late_money(OrderChange& change, std::int64_t returned_before) {
   const Order::Payment payment = change.payment();
+  const bool is_refunded = payment.status == Order::PaymentStatus::refunded;
+  // The operator's verdict has no refund record, and stands unless money has come back.
+  if (is_refunded && returned_of(payment) >= returned_before) return;
   if (has_refund_in(payment, Refund::Status::requested) ||
       has_refund_in(payment, Refund::Status::pending))
     return;
@@ -111,6 +114,7 @@ void settle_late_money(OrderChange& change) {
   for (const Refund& refund : payment.refunds)
     if (refund.status == Refund::Status::failed)
       return change.record<Order::RefundRefused>(refund.failure, change.now());
+  if (is_refunded) change.record<Order::RefundRefused>("dispute_won", change.now());
 }
 
 bool is_covered(const Order::Payment& payment, const TicketId& ticket) {
@@ -410,6 +414,7 @@ void observe_returns(OrderChange& change, const Order::Observe& observed) {
   }
   if (observed.endpoint == GatewayEndpoint::reverse_transfer)
     return observe_refused_reversal(change);
+  const std::int64_t returned_before = returned_of(change.payment());
   if (const auto* listed = std::get_if<RefundsReport>(&report)) {
     for (const RefundReport& refund : listed->refunds) observe_refund(change, refund);
     if (listed->other_refunds)
@@ -424,7 +429,7 @@ void observe_returns(OrderChange& change, const Order::Observe& observed) {
   if (change.payment().status == Order::PaymentStatus::captured)
     take_back_tickets(change);
   else if (change.has_events())
-    settle_late_money(change);
+    settle_late_money(change, returned_before);
   // A request is repeated only when the list lacks it, because idempotency keys expire.
   if (observed.endpoint == GatewayEndpoint::list_refunds)
     for (auto& call : refund_writes(change.order(), change.payment()))

@@ -14,7 +14,7 @@ export const words = {
   endedBody: 'Nothing is held for you any more.',
   unclear: 'No word from the bank',
   lost: 'The shop lost this order',
-  lostBody: 'After a technical fault, its tickets are not valid. Your payment is refunded.',
+  lostBody: 'After a technical fault, its tickets are not valid. The shop owes you the payment, and returns it to your card.',
   notCharged: 'You were not charged.',
   refund: 'If you were charged, you will be refunded.',
   lookAgain: 'Look at the ticket again',
