@@ -64,6 +64,15 @@ class DataKey(unittest.TestCase):
         with self.serving(OLD, data="stolen"):
             self.assertEqual(self.ann.pass_of(ticket)["code"], ticket["code"])
 
+    def test_a_signing_key_that_cannot_be_read_holds_up_only_its_own_tickets(self):
+        with self.serving(OLD):
+            earlier = self.sell_one()
+        with self.serving(NEW, OLD):
+            self.operator.does("POST", "admin/ticket-keys")
+        with self.serving(NEW):
+            self.assertEqual(self.seller.scan(self.sell_one()), "201")
+            self.assertEqual(self.ann.call("GET", f"tickets/{earlier['id']}/code").status, 503)
+
     def test_the_key_is_rotated_without_changing_a_code_until_its_signer_is_revoked(self):
         with self.serving(OLD):
             ticket = self.sell_one()

@@ -58,7 +58,9 @@ struct OrderPasses {
       const TicketReturn* returned = order.state->find_return(items[i].ticket);
       if (returned) status = Pass::Status::refunded;
       if (status == Pass::Status::transferred && ticket.belongs_to(claimant)) {
-        passes.push_back(holders_pass(items[i].ticket, ticket, *keys.state));
+        auto pass = holders_pass(items[i].ticket, ticket, *keys.state);
+        if (!pass) return tl::unexpected(pass.error());
+        passes.push_back(*std::move(pass));
       } else if (is_buyer) {
         Ticket::State as_bought;
         as_bought.listing = {ticket.listing.owner, items[i].title, items[i].price,
@@ -92,11 +94,11 @@ class Service final : public AdmissionService {
       reading->order = order;
       reading->done = on_success<std::vector<Pass>>(
           done, [=, this](const std::vector<Pass>& passes) { withhold_codes(user, passes, done); });
-      keys_.get_for_signing(
-          deadline, on_success<Seen<TicketKeys>>(done, [=, this](const Seen<TicketKeys>& ring) {
-            reading->keys = ring;
-            read_tickets(reading, deadline);
-          }));
+      keys_.get(/*may_be_cached=*/true, deadline,
+                on_success<Seen<TicketKeys>>(done, [=, this](const Seen<TicketKeys>& ring) {
+                  reading->keys = ring;
+                  read_tickets(reading, deadline);
+                }));
     };
     market_.orders.get(id, deadline, on_success<Seen<Order>>(done, with_order));
   }
@@ -107,16 +109,18 @@ class Service final : public AdmissionService {
       if (!sale || (sale->holder && !may(user, Action::use_ticket, *sale->holder)))
         return done(rejected_as(Rejection::not_owner));
       const auto sign = on_success<Seen<TicketKeys>>(done, [=, this](const Seen<TicketKeys>& ring) {
-        withhold_codes(user, {holders_pass(id, *ticket.state, *ring.state)},
+        const auto pass = holders_pass(id, *ticket.state, *ring.state);
+        if (!pass) return done(pass);
+        withhold_codes(user, {*pass},
                        on_success<std::vector<Pass>>(
                            done, [done](const std::vector<Pass>& one) { done(one.front()); }));
       });
-      if (sale->holder) return keys_.get_for_signing(deadline, sign);
+      if (sale->holder) return keys_.get(/*may_be_cached=*/true, deadline, sign);
       market_.orders.get(sale->order, deadline,
                          on_success<Seen<Order>>(done, [=, this](const Seen<Order>& order) {
                            if (!may(user, Action::view_order, order.state->buyer))
                              return done(rejected_as(Rejection::not_owner));
-                           keys_.get_for_signing(deadline, sign);
+                           keys_.get(/*may_be_cached=*/true, deadline, sign);
                          }));
     };
     market_.tickets.get(id, deadline, on_success<Seen<Ticket>>(done, with_ticket));
@@ -262,10 +266,12 @@ class Service final : public AdmissionService {
 }  // namespace
 }  // namespace admission_detail
 
-Pass holders_pass(const TicketId& id, Ticket::State ticket, const TicketKeys::State& keys) {
+Answered<Pass> holders_pass(const TicketId& id, Ticket::State ticket,
+                            const TicketKeys::State& keys) {
   Pass pass{id, std::move(ticket), {}, Pass::Status::refunded};
   if (const Ticket::Hold* sale = pass.ticket.sale()) pass.order = sale->order;
   if (const auto code = pass.ticket.valid_code()) {
+    if (!keys.signer_of(*code).has_seed()) return failed_with(Failure::unavailable);
     pass.code = TicketCode::sign(keys.signer_of(*code), id, *code).text();
     pass.reference = door_reference(keys, id, pass.ticket);
     pass.status = pass.ticket.resale ? Pass::Status::on_resale : Pass::Status::valid;

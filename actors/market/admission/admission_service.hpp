@@ -73,9 +73,10 @@ class AdmissionService {
   virtual void refresh_takedowns(Callback<std::monostate> done) = 0;
 };
 
-// The pass of the ticket's holder. `keys` are from KeyRing::get_for_signing.
-[[nodiscard]] Pass holders_pass(const TicketId& id, Ticket::State ticket,
-                                const TicketKeys::State& keys);
+// The pass of the ticket's holder. It fails if this node cannot decrypt the key that signs its
+// code.
+[[nodiscard]] Answered<Pass> holders_pass(const TicketId& id, Ticket::State ticket,
+                                          const TicketKeys::State& keys);
 
 // Defines its queries. The arguments must outlive the service.
 [[nodiscard]] std::unique_ptr<AdmissionService> make_admission_service(Market& market,

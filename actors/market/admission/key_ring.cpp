@@ -60,8 +60,8 @@ Seen<TicketKeys> KeyRing::learn(const Seen<TicketKeys>& stored, Steady::time_poi
   copy_ = {stored.version, std::make_shared<const TicketKeys::State>(decrypted(*stored.state))};
   if (const auto& log = queries_.runtime().log;
       log && key_ring::counts_of(*copy_.state).unreadable > 0)
-    log("USHER_DATA_KEY does not decrypt the signing keys, so this node can scan tickets but not "
-        "show or mail them: set the data key that they were created with");
+    log("USHER_DATA_KEY does not decrypt a signing key, so this node can scan its tickets but not "
+        "show or mail them: add the data key that it was created with");
   return copy_;
 }
 
@@ -86,14 +86,6 @@ void KeyRing::get(bool may_be_cached, TimeMs deadline, Callback<Seen<TicketKeys>
     done(is_silent && last.state ? last : ring);
   };
   queries_.door().get<TicketKeys>({}, deadline, std::move(then));
-}
-
-void KeyRing::get_for_signing(TimeMs deadline, Callback<Seen<TicketKeys>> done) {
-  get(/*may_be_cached=*/true, deadline, [done = std::move(done)](Answered<Seen<TicketKeys>> ring) {
-    if (ring && key_ring::counts_of(*ring->state).unreadable > 0)
-      return done(failed_with(Failure::unavailable));
-    done(std::move(ring));
-  });
 }
 
 void KeyRing::change(TicketKeys::Command command, TimeMs deadline,

@@ -34,8 +34,6 @@ class KeyRing {
 
   // Creates the first key if there is none. An unreadable key has no seed.
   void get(bool may_be_cached, TimeMs deadline, Callback<Seen<TicketKeys>> done);
-  // The same, but it fails unless every code can be signed.
-  void get_for_signing(TimeMs deadline, Callback<Seen<TicketKeys>> done);
   void change(TicketKeys::Command command, TimeMs deadline, Callback<Seen<TicketKeys>> done);
 
   // Call about once a second. It keeps the copy recent and, while the keys' shard has no leader,

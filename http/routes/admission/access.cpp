@@ -49,7 +49,8 @@ asio::awaitable<Answered<Seen<TicketKeys>>> ticket_keys(Context& context, bool m
 }
 
 asio::awaitable<Answered<Seen<TicketKeys>>> signing_keys(Context& context) {
-  return result_of(context.market.admission.keys(), &KeyRing::get_for_signing, context.deadline());
+  return result_of(context.market.admission.keys(), &KeyRing::get, /*may_be_cached=*/true,
+                   context.deadline());
 }
 
 asio::awaitable<Answered<Page<TicketRow>>> sold_tickets(Context& context, TicketSelection selection,

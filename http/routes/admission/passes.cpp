@@ -83,8 +83,11 @@ asio::awaitable<Response> list_wallet(Context& context, const Request& request) 
   const auto keys = co_await std::move(reading);
   if (!keys) co_return problem(keys.error());
   std::vector<Pass> passes;
-  for (const TicketRow& row : page->rows)
-    passes.push_back(holders_pass(row.id, row.state, *keys->state));
+  for (const TicketRow& row : page->rows) {
+    auto pass = holders_pass(row.id, row.state, *keys->state);
+    if (!pass) co_return problem(pass.error());
+    passes.push_back(*std::move(pass));
+  }
   auto checking = result_of(context.market.admission, &AdmissionService::withhold_codes,
                             session->user, std::move(passes));
   auto shown = co_await std::move(checking);
@@ -142,12 +145,13 @@ asio::awaitable<Response> change(Context& context, const Request& request, const
   const auto ticket = co_await std::move(asking);
   if (!ticket) co_return ticket.error();
   const Ticket::State& now = *ticket->state;
-  std::vector<Pass> after(1, now.belongs_to(holding.claimant)
-                                 ? holders_pass(holding.pass.id, now, *keys->state)
-                                 : passed_on(holding.pass.id, now));
+  const Refusal done_but_unread{Failure::unknown, 0, {}};
+  Answered<Pass> pass = passed_on(holding.pass.id, now);
+  if (now.belongs_to(holding.claimant)) pass = holders_pass(holding.pass.id, now, *keys->state);
+  if (!pass) co_return problem(done_but_unread);
+  std::vector<Pass> after(1, *std::move(pass));
   auto rendering = render(context, std::move(after), Shape::one);
   auto response = co_await std::move(rendering);
-  const Refusal done_but_unread{Failure::unknown, 0, {}};
   if (response.status != 200) co_return problem(done_but_unread);
   if (request.method == "DELETE" && now.resale) response.status = 202;
   co_return response;
