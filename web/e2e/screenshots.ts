@@ -47,7 +47,7 @@ test.skipIf(forReadme)('pictures of what passes soon', async () => {
       await stranger.goto('/');
       await stranger.page.getByText('Live', { exact: true }).waitFor();
       await stranger.context.setOffline(true);
-      await stranger.page.getByText('No connection to the box office').waitFor();
+      await stranger.page.getByText('Live updates have stopped').waitFor();
       return stranger.page;
     }],
   ];

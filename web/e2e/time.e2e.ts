@@ -32,7 +32,7 @@ test('the node is killed under the page: it says so, recovers by itself, and mis
   await watcher.page.getByRole('heading', { name: 'Heard on the Feed' }).waitFor();
 
   await house.node.kill();
-  await watcher.page.getByText('No connection to the box office', { exact: false }).waitFor();
+  await watcher.page.getByText('Live updates have stopped', { exact: false }).waitFor();
   const isBack = watcher.page.getByText('Reconnected, and up to date.').waitFor(); // good news pass
   await house.node.resume();
   await seller.edit(ticket.id, 'Before the Cut', 12.5);
@@ -61,7 +61,7 @@ test('a page whose script the node did not deliver comes when the node is back',
   await ada.page.getByRole('main').waitFor();
   await house.node.kill();
   await ada.page.getByRole('link', { name: 'My tickets' }).click();
-  await ada.page.getByText('No connection to the box office', { exact: false }).waitFor();
+  await ada.page.getByText('Live updates have stopped', { exact: false }).waitFor();
   await house.node.resume();
   await ada.page.getByText('You have not bought a ticket yet').waitFor();
 });
@@ -86,7 +86,7 @@ test('offline and back: a banner, then what happened meanwhile', async () => {
   await watcher.goto('/');
   await watcher.page.getByText('Live', { exact: true }).waitFor();
   await watcher.context.setOffline(true);
-  await watcher.page.getByText('No connection to the box office', { exact: false }).waitFor();
+  await watcher.page.getByText('Live updates have stopped', { exact: false }).waitFor();
   await seller.sell('While You Were Out', 9);
   await watcher.context.setOffline(false);
   await watcher.page.getByRole('heading', { name: 'While You Were Out' }).waitFor();

@@ -3,6 +3,7 @@ export const passTexts = {
   title: 'Ticket codes',
   lead: 'Show a code at the door. Once opened, this page works without a connection.',
   empty: 'You have no tickets yet',
+  unreachable: 'Your tickets cannot be loaded at the moment',
   offline: 'These are the tickets saved on this device.',
   qr: (title: string): string => `QR code for ${title}`,
   number: (serial: string): string => `No. ${serial}`,
@@ -80,6 +81,7 @@ export const doorTexts = {
   reasons: {
     malformed: 'This is not a ticket code, or it is incomplete',
     foreign: 'This code was not signed with a key that this scanner knows',
+    unchecked: 'The code cannot be checked now: the box office does not answer, and the offline list is not loaded',
     forged: 'The code’s signature is not valid',
     unknown: 'Not in the offline list: it is for another event, was refunded, or was sold later',
     replaced: 'The offline list has another code for this ticket: it was transferred, resold or replaced',

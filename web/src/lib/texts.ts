@@ -29,7 +29,7 @@ export const texts = {
 
   live: {
     states: { live: 'Live', connecting: 'Connecting', offline: 'Not live' },
-    away: 'No connection to the box office. What you see may be out of date; it will catch up by itself.',
+    away: 'Live updates have stopped. What you see may be out of date; it will catch up by itself.',
     back: 'Reconnected, and up to date.',
     waiting: 'Waiting for the connection',
   },

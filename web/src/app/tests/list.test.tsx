@@ -164,7 +164,7 @@ test('what counts is whether the node answers, not what the browser thinks of it
   expect(await screen.findByText('Live')).toBeInTheDocument();
   window.dispatchEvent(new Event('offline'));
   expect(await screen.findByText('Not live')).toBeInTheDocument();
-  expect(await screen.findByText(/No connection to the box office/)).toBeInTheDocument();
+  expect(await screen.findByText(/Live updates have stopped/)).toBeInTheDocument();
 });
 
 test('a link that was put together with one slash too many, or in capitals, leads to its ticket', async () => {

@@ -86,7 +86,7 @@ export function Wallet(): ReactNode {
   return (
     <>
       {isOffline && <Notice tone="wait">{passTexts.offline}</Notice>}
-      {passes.length > 0 ? <PassList passes={passes} /> : <Empty title={passTexts.empty} />}
+      {passes.length > 0 ? <PassList passes={passes} /> : <Empty title={isOffline ? passTexts.unreachable : passTexts.empty} />}
     </>
   );
 }

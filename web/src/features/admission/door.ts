@@ -200,6 +200,7 @@ export class Door {
     const label = listed && this.labelOf(listed);
     const refuse = (reason: string, isUncertain = false): Scan => ({ ...scan, label, state: 'refused', reason, isUncertain });
     const fault = scan.code === undefined ? null : readCode(scan.code, this.list?.keys ?? []).fault;
+    if (fault === 'foreign' && !this.list) return refuse(doorTexts.reasons.unchecked, true);
     if (fault) return refuse(doorTexts.reasons[fault], fault === 'foreign');
     const ticket = this.current(listed ?? { id: scan.ticketId ?? '', title: '', status: 'valid', orderId: '', codeId: '' });
     if (ticket.status === 'admitted') return refuse(doorTexts.first(timeText(ticket.admittedAt ?? 0), ticket.device ?? ''));
