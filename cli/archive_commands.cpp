@@ -66,7 +66,8 @@ Result<Chain> chosen(const std::vector<Chain>& chains, const ArchiveChoice& choi
 
 std::string text_of(const ReadFault& fault) {
   if (!fault.restorable_until) return fault.why;
-  if (*fault.restorable_until == 0) return fault.why + ". No time of this chain can be restored";
+  if (*fault.restorable_until == 0)
+    return fault.why + ". Until that is put right, no time of this chain can be restored";
   return fault.why + ". The last restorable time of this chain is " +
          http::iso_time(*fault.restorable_until);
 }
@@ -144,7 +145,10 @@ int restore_archive(const ArchiveChoice& choice, std::optional<TimeMs> until,
   using namespace archive_commands;
   const auto opened = open(choice.url);
   if (!opened) return fail(opened.error());
-  const auto chain = chosen(opened->chains, choice);
+  auto chain = chosen(opened->chains, choice);
+  if (chain && choice.chain.empty())
+    if (const std::string doubt = doubt_about(*chain, opened->chains); !doubt.empty())
+      chain = tl::unexpected{doubt + ": choose one with --chain"};
   if (!chain) {
     std::fputs(list_of(opened->chains).c_str(), stderr);
     return fail(chain.error());
@@ -171,8 +175,9 @@ int check_archive(const ArchiveChoice& choice) {
   using namespace archive_commands;
   const auto opened = open(choice.url);
   if (!opened) return fail(opened.error());
-  std::fputs(list_of(opened->chains).c_str(), stdout);
-  std::fflush(stdout);  // the check takes a while
+  Output output;
+  output.print(list_of(opened->chains));
+  if (!output.flush()) return output.finish(1);
   const auto chain = chosen(opened->chains, choice);
   if (!chain) return fail(chain.error());
   const auto read = archive::usable_head(*opened->archive, *chain).and_then([&](const Head& head) {
@@ -180,7 +185,13 @@ int check_archive(const ArchiveChoice& choice) {
                               [](const auto&) { return Result<void>{}; });
   });
   if (!read) return fail(archive_commands::text_of(read.error()));
-  return print_only("intact: " + summary_of(*chain, *read) + "\n");
+  if (const auto first = opened->archive->first_head(chain->name); !first)
+    return fail(first.error() + ". The chain can be restored as long as its head is intact");
+  if (const std::string doubt = doubt_about(*chain, opened->chains);
+      choice.chain.empty() && !doubt.empty())
+    output.print(doubt + ", so a restore needs --chain\n");
+  output.print("intact: " + summary_of(*chain, *read) + "\n");
+  return output.finish(0);
 }
 
 }  // namespace usher::cli

@@ -10,6 +10,7 @@
 #include "base/host_port.hpp"
 #include "base/text.hpp"
 #include "cli/commands.hpp"
+#include "config/formats.hpp"
 #include "config/settings.hpp"
 #include "config/units.hpp"
 #include "server/data_directory.hpp"
@@ -322,6 +323,8 @@ int execute_restore(const ToldRestore& told) {
   if (told.from.url.empty()) {
     if (told.data.empty())
       return wrong_usage(told.backups.empty() ? "backups is required" : "data is required");
+    if (is_archive_url(told.backups))
+      return wrong_usage("an archive is restored with: usher restore --from URL DIR");
     return cli::restore(told.backups, told.data, told.number);
   }
   if (told.backups.empty() || !told.data.empty())
@@ -332,6 +335,11 @@ int execute_restore(const ToldRestore& told) {
                        ": must be a time with its zone, such as 2027-06-14T19:30:00Z or "
                        "2027-06-14T21:30+02:00");
   return restore_archive(told.from, until, told.backups);  // the only directory that is named
+}
+
+std::string fault_of_archive_url(const std::string& url) {
+  if (!url.empty() && is_archive_url(url)) return {};
+  return "must be file:///FOLDER, s3://BUCKET/PREFIX or https://HOST/BUCKET/PREFIX";
 }
 
 CLI::Option* take_chain(CLI::App* command, std::string& chain) {
@@ -345,7 +353,9 @@ void add_archive(CommandSet& all) {
   group->require_subcommand(1);
   auto [check, told] = all.add<ArchiveChoice>(
       group, "check", "List the chains of an archive, and verify the newest", check_archive);
-  take_path(check, "url", told.url, "The archive, as in archive.url");
+  check->add_option("url", told.url, "The archive, as in archive.url")
+      ->required()
+      ->check(fault_of_archive_url);
   take_chain(check, told.chain);
 }
 
@@ -359,7 +369,7 @@ void add_restore(CommandSet& all) {
       ->check(is_named);
   auto* const from = restore->add_option("--from", told.from.url, "The archive, as in archive.url")
                          ->option_text("URL")
-                         ->check(is_named);
+                         ->check(fault_of_archive_url);
   restore->add_option("--until", told.until, "Leave out later events, such as 2027-06-14T19:30:00Z")
       ->option_text("TIME")
       ->check(is_named)

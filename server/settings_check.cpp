@@ -46,6 +46,13 @@ std::vector<ConfigError> check_here(const Config& config, const fs::path& data,
   };
   for (const auto& fault : faults_of(cluster_options(config, {}), data))
     wrong("cluster." + std::string{fault.option}, fault.value, fault.why);
+  const auto folder_of = [&](const fs::path& path) {
+    return (fs::weakly_canonical(fs::absolute(path, gone), gone) / "").string();
+  };
+  constexpr std::string_view scheme = "file://";
+  if (const std::string& url = config.archive.url;
+      url.starts_with(scheme) && folder_of(url.substr(scheme.size())).starts_with(folder_of(data)))
+    wrong("archive.url", url, "is inside the data directory, and would be lost with it");
   // With a socket of the service manager that one counts (usher.socket).
   const bool is_inherited = std::getenv("LISTEN_FDS") != nullptr;
   if (const auto listens = check_listen(config.server.listen); !is_inherited && !listens)

@@ -235,17 +235,18 @@ tl::expected<void, std::string> Shop::start() {
 }
 
 void Shop::start_archiver() {
-  const ArchiveSettings& settings = parts_.config.archive;
-  if (settings.url.empty()) return;
+  const Config& config = parts_.config;
+  if (config.archive.url.empty()) return;
   const auto history = [this, own = parts_.store.identity()]() -> std::uint32_t {
     if (!cluster_) return own;
     const Runtime& runtime = node_.runtime();
     return runtime.epochs[runtime.live_shards().front()] != 0 ? cluster_->history() : 0;
   };
   archiver_ = std::make_unique<archive::Archiver>(
-      node_.runtime(), archive::ArchiverOptions{
-                           bucket_options(settings.url, parts_.secrets), parts_.secrets.data_keys,
-                           settings.every_ms, settings.renew_every_ms, settings.keep_ms, history});
+      node_.runtime(),
+      archive::ArchiverOptions{bucket_options(config.archive.url, parts_.secrets),
+                               parts_.secrets.data_keys, config.archive.every_ms,
+                               config.archive.renew_every_ms, config.archive.keep_ms, history});
 }
 
 std::string Shop::address() const {

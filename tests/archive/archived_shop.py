@@ -44,13 +44,17 @@ class ArchiveCase(unittest.TestCase):
     @contextmanager
     def serving(self, data="data", **archive):
         with self.program.serve(data, self.settings(**archive)) as self.node:
-            self.seller = Person(self.node)
+            self.nodes, self.seller = [self.node], Person(self.node)
             yield
 
-    def wait_until_archived(self, node=None):
-        node, since = node or self.node, time.monotonic()
-        eventually("the archive", lambda: 0 < metric(node, "age_seconds")
-                   < time.monotonic() - since - 0.2)
+    def wait_until_archived(self):
+        def is_archived():
+            elapsed = time.monotonic() - since
+            return 0 < max(metric(node, "age_seconds") for node in self.nodes) < elapsed
+
+        for _ in range(2):  # a node that takes over begins with an age of zero
+            since = time.monotonic()
+            eventually("the archive", is_archived)
 
     def sell(self, title):
         """Lists a ticket, and returns a time after it that the archive covers."""

@@ -52,6 +52,10 @@ class Restore(ArchiveCase):
         self.refusal("restore", "--from", self.url, "data")
         self.assertEqual(self.events("data"), events)
         self.assertIn("must be file:///", self.refusal("archive", "check", "archive"))
+        self.assertIn("--from URL", self.refusal("restore", self.url, "new"))
+        self.assertIn("inside the data directory", self.refusal(
+            "serve", "--data", "data", "--listen=127.0.0.1:0",
+            f"--set=archive.url=file://{self.folder}/data/archive"))
         self.assertIn("AWS_ACCESS_KEY_ID", self.refusal("archive", "check", "http://127.0.0.1:1/b"))
 
 
@@ -88,7 +92,15 @@ class Damage(ArchiveCase):
         self.assertEqual(self.titles("--until", until), restorable)
         file.write_bytes(whole)
 
-    def test_a_lost_archive_is_written_again(self):
+    def test_an_emptied_archive_is_written_again(self):
+        with self.serving():
+            self.sell("a")
+            (self.folder / "archive").rename(self.folder / "lost")
+            self.sell("b")
+            self.assertIn("has disappeared", self.node.log())
+            self.assertEqual(self.titles(), ["a", "b"])
+
+    def test_an_absent_archive_raises_an_alarm_and_catches_up(self):
         with self.serving():
             self.sell("a")
             (self.folder / "archive").rename(self.folder / "lost")
@@ -111,6 +123,9 @@ class Keys(ArchiveCase):
         self.assertIn("a key that USHER_DATA_KEY lacks", self.refused_restore())
         self.program.environment.clear()
         self.assertIn("USHER_DATA_KEY is not set", self.refused_restore())
+        with self.serving():
+            eventually("a refusal", lambda: "the archive is encrypted" in self.node.log())
+        self.assertEqual(len(self.chains()), 1)
 
     def test_a_shop_without_a_key_is_warned_and_can_add_and_rotate_one(self):
         self.program.environment.clear()
@@ -152,8 +167,22 @@ class Chains(ArchiveCase):
             time.sleep(2.5)
         old, new = (chain.name for chain in self.chains())
         self.assertIn("choose one with --chain", self.refused_restore())
+        self.assertIn("needs --chain", self.program.run("archive", "check", self.url))
         self.assertEqual(self.titles("--chain", old), list("abcdefgh"))
         self.assertEqual(self.titles("--chain", new), ["a", "z"])
+
+    def test_chains_from_before_resharding_expire_but_those_of_another_shop_do_not(self):
+        with self.serving("other"):
+            pass
+        with self.serving():
+            self.sell("a")
+        other, before = self.chains()
+        self.program.run("rebuild", "data", "--shards", "2", "--to", "resharded")
+        settings = self.settings(keep="1s") | {"journal.shard_count": "2"}
+        with self.program.serve("resharded", settings):
+            eventually("the chain to expire", lambda: not before.exists())
+        self.assertIn("is of another shop", self.refused_restore())
+        self.assertIn("intact", self.program.run("archive", "check", self.url, "--chain", other.name))
 
     def test_a_copy_of_the_data_directory_gets_a_chain_of_its_own(self):
         with self.serving():

@@ -82,10 +82,11 @@ Result<Chain> Archive::read_head(const ChainName& chain, const std::string& name
   const std::optional<std::string>& stored = *object;
   if (!stored) return Chain{chain, tl::unexpected{name + " is missing"}};
   const auto read = opened(name, *stored, accepts_plain);
-  if (!read) return Chain{chain, tl::unexpected{read.error()}};
+  const bool is_encrypted = stored->starts_with(encrypted_mark);
+  if (!read) return Chain{chain, tl::unexpected{read.error()}, false, is_encrypted};
   auto head = parse_head(read->bytes);
   if (!head) return Chain{chain, tl::unexpected{name + " is malformed"}};
-  return Chain{chain, *std::move(head), read->has_current_key};
+  return Chain{chain, *std::move(head), read->has_current_key, is_encrypted};
 }
 
 Result<std::vector<Chain>> Archive::chains() const {

@@ -16,6 +16,7 @@ struct Chain {
   ChainName name;
   Result<Head> head;
   bool has_current_key = false;  // its head is encrypted as a new one would be
+  bool is_encrypted = false;
 };
 
 class Archive {

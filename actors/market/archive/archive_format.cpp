@@ -61,6 +61,7 @@ std::uint64_t Head::records() const {
 std::string encode(const Head& head) {
   ByteWriter out;
   out.varint(head.segments).i64(head.complete_at).i64(head.written_at).boolean(head.has_caught_up);
+  out.i64(head.first_stamp);
   put_texts(out, head.extras.identity);
   out.varint(head.ends.size());
   for (std::size_t shard = 0; shard < head.ends.size(); ++shard) {
@@ -72,7 +73,7 @@ std::string encode(const Head& head) {
 
 std::optional<Head> parse_head(std::string_view bytes) {
   ByteReader in{bytes};
-  Head head{in.varint(), in.i64(), in.i64(), in.boolean()};
+  Head head{in.varint(), in.i64(), in.i64(), in.boolean(), in.i64()};
   head.extras.identity = get_texts(in);
   const std::uint64_t shards = in.varint();
   if (shards == 0 || shards > shard_count_max) return std::nullopt;

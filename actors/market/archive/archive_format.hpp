@@ -31,11 +31,15 @@ struct Head {
   std::uint64_t segments = 0;
   TimeMs complete_at = 0;  // it has every write that was acknowledged until then
   TimeMs written_at = 0;
-  bool has_caught_up = false;  // with its shop, at least once
+  bool has_caught_up = false;    // with its shop, at least once
+  std::int64_t first_stamp = 0;  // of its first record, which tells shops apart; 0: it has none
   std::vector<keys::ShardTail> ends = {};
   StoreExtras extras = {};
 
   [[nodiscard]] std::uint64_t records() const;
+  [[nodiscard]] bool is_of_another_shop(const Head& other) const {
+    return first_stamp != 0 && other.first_stamp != 0 && first_stamp != other.first_stamp;
+  }
 };
 
 // It never ends within a commit.

@@ -79,6 +79,9 @@ void Archiver::look() {
   }
   ++failures_;
   current_.reset();
+  if (is_stopping_)
+    return log::warn("the last events may be missing from the archive until the next start",
+                     {{"why", done.error()}});
   if (std::exchange(last_error_, done.error()) == done.error() && Steady::now() < next_warning_)
     return;
   next_warning_ = Steady::now() + warning_every;
@@ -127,6 +130,8 @@ Result<void> Archiver::open_chains(std::uint32_t history, const std::vector<Chai
   current_.reset();
   successor_.reset();
   needs_new_key_ = false;
+  if (options_.data_keys.empty() && std::ranges::any_of(chains, &Chain::is_encrypted))
+    return tl::unexpected<std::string>{"the archive is encrypted, and USHER_DATA_KEY is not set"};
   for (auto chain = chains.rbegin(); chain != chains.rend() && !current_; ++chain) {
     if (chain->name.history != history || !chain->head) continue;
     const bool has_caught_up = chain->head->has_caught_up;
@@ -148,11 +153,13 @@ Result<void> Archiver::open_chains(std::uint32_t history, const std::vector<Chai
   doomed_.clear();
   const ChainWriter& current = current_.value();
   if (!current.head().has_caught_up) return {};
+  complete_at_ = current.head().complete_at;  // a restart must not hide how far it is behind
   for (const Chain& chain : chains) {
     if (chain.name == current.name() || (successor_ && chain.name == successor_->name())) continue;
     const auto head = chain.head ? chain.head : archive_.untrusted_head(chain.name);
     // One with more records may be all that is left of the real shop.
-    if (head && cut.taken_at - head->written_at > options_.keep_ms &&
+    if (head && !head->is_of_another_shop(current.head()) &&
+        cut.taken_at - head->written_at > options_.keep_ms &&
         head->records() <= current.head().records())
       doomed_.push_back({chain.name, head->segments + 2});  // the head may be one behind
   }

@@ -76,11 +76,18 @@ Result<Chain> newest_chain(const std::vector<Chain>& chains) {
     return tl::unexpected<std::string>{chains.empty()
                                            ? "there is no archive"
                                            : "the first upload of this archive has not finished"};
-  for (const Chain& chain : chains)
-    if (newest->head && chain.head && chain.head->records() > newest->head->records())
-      return tl::unexpected{"chain " + newest->name.text() + " was written last, but " +
-                            chain.name.text() + " has more events: choose one with --chain"};
   return *newest;
+}
+
+std::string doubt_about(const Chain& newest, const std::vector<Chain>& chains) {
+  for (const Chain& chain : chains) {
+    if (!newest.head || !chain.head) continue;
+    const std::string but =
+        "chain " + newest.name.text() + " was written last, but " + chain.name.text();
+    if (chain.head->is_of_another_shop(*newest.head)) return but + " is of another shop";
+    if (chain.head->records() > newest.head->records()) return but + " has more events";
+  }
+  return {};
 }
 
 tl::expected<Head, ReadFault> usable_head(const Archive& archive, const Chain& chain) {

@@ -9,9 +9,11 @@
 
 namespace usher::archive {
 
-// The chain that was written last. It is an error if another one has more records, because the last
-// may be that of a trial restore, or of a node that started on an empty disk.
+// The chain that was written last.
 [[nodiscard]] Result<Chain> newest_chain(const std::vector<Chain>& chains);
+// Why it may be the wrong one to restore, or nothing. It may be that of a trial restore, or of a
+// node that started on an empty disk.
+[[nodiscard]] std::string doubt_about(const Chain& newest, const std::vector<Chain>& chains);
 
 struct ReadFault {
   std::string why;

@@ -51,7 +51,9 @@ Result<std::optional<ChainWriter>> ChainWriter::resume(const Archive& archive, C
     auto segment = archive.segment(name, head.segments + 1).value_or(std::nullopt);
     if (!segment) return std::nullopt;
     head.complete_at = std::max(head.complete_at, segment->complete_at);
-    if (!follow(*std::move(segment), head.ends)) return std::nullopt;
+    const auto items = follow(*std::move(segment), head.ends);
+    if (!items) return std::nullopt;
+    if (head.first_stamp == 0 && !items->empty()) head.first_stamp = items->front().record.time;
   }
   for (std::size_t shard = 0; shard < head.ends.size(); ++shard) {
     const auto& source = cut.sources[shard];
@@ -96,6 +98,7 @@ Result<bool> ChainWriter::append(const Cut& cut, const std::function<bool()>& sh
         if (should_pause()) return false;
         bytes = 0;
       }
+      if (head_.first_stamp == 0) head_.first_stamp = item.record.time;
       pass_record(end, item);
       bytes += item.bytes.size();
       segment.entries.push_back({item.record.shard, std::move(item.bytes)});
@@ -111,11 +114,20 @@ Result<bool> ChainWriter::append(const Cut& cut, const std::function<bool()>& sh
   if (!segment.entries.empty())
     written = write(std::move(segment), cut);
   else if (is_head_due)
-    written = write_head(cut);
+    written = check_beginning().and_then([&] { return write_head(cut); });
   return written.map([] { return true; });
 }
 
+// A replaced disk or an emptied bucket accepts further objects without complaint.
+Result<void> ChainWriter::check_beginning() const {
+  const auto first = archive_->bucket().get(name_.segment(0));
+  if (!first) return tl::unexpected{first.error()};
+  if (!first->has_value()) return tl::unexpected{"chain " + name_.text() + " has disappeared"};
+  return {};
+}
+
 Result<void> ChainWriter::write(Segment segment, const Cut& cut) {
+  if (auto checked = check_beginning(); !checked) return checked;
   head_.complete_at = segment.complete_at = std::max(head_.complete_at, segment.complete_at);
   const std::string name = name_.segment(++head_.segments);
   const auto is_created = archive_->create(name, encode(segment));

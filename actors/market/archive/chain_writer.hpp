@@ -39,6 +39,7 @@ class ChainWriter {
  private:
   ChainWriter(const Archive& archive, ChainName name, Head head);
   [[nodiscard]] ShardSources news_in(const Cut& cut);
+  [[nodiscard]] Result<void> check_beginning() const;
   [[nodiscard]] Result<void> write(Segment segment, const Cut& cut);
   [[nodiscard]] Result<void> write_head(const Cut& cut);
 

@@ -9,7 +9,7 @@ import type { Order } from '../../src/lib/schema';
 import { repository, shopBinary } from '../support/node';
 import { expectBooksAgree, payoutSettings } from './parties';
 import { onboardedSeller, openShop } from './scene';
-import type { Caller, Shop } from './shop';
+import type { Caller } from './shop';
 
 interface Pass {
   id: string;
@@ -31,15 +31,10 @@ async function openBucket(): Promise<{ url: string; keys: NodeJS.ProcessEnv }> {
   return JSON.parse(String(await once(server.stdout, 'data'))) as { url: string; keys: NodeJS.ProcessEnv };
 }
 
-async function untilArchived(shop: Shop): Promise<void> {
-  const since = Date.now();
-  const isComplete = (age_s: number) => age_s > 0 && Date.now() - 1000 * age_s > since + 500;
-  await expect.poll(async () => isComplete(await shop.metric('usher_archive_age_seconds'))).toBe(true);
-}
-
 test.skipIf(!existsSync(join(repository, 'build/seaweedfs/bin/weed')))('everyone who paid has a valid ticket or a refund, and nobody enters twice', { timeout: 300_000 }, async () => {
   const { url, keys } = await openBucket();
   const secrets = { ...keys, USHER_DATA_KEY: 'the data key of the disaster drill' };
+  const usher = async (...args: string[]) => (await promisify(execFile)(shopBinary(), args, { env: secrets })).stdout;
   const shop = await openShop({ nodes: 3, secrets, settings: { ...payoutSettings('held'), 'archive.url': url, 'cluster.election': '1s', 'cluster.leader_wait': '10s' } });
   const { ledger } = shop.stripe;
   const { seller } = await onboardedSeller(shop);
@@ -60,7 +55,9 @@ test.skipIf(!existsSync(join(repository, 'build/seaweedfs/bin/weed')))('everyone
   };
   const admitted = await Promise.all(buyers.map(book));
   for (const { pass } of admitted) expect((await scan(pass)).status).toBe(201);
-  await untilArchived(shop);
+  const admittedAt = Date.now();
+  await book(buyers[0] as Caller);
+  await expect.poll(async () => Date.parse((await usher('archive', 'check', url)).split('until ').at(-1)?.trim() ?? '')).toBeGreaterThan(admittedAt);
 
   // The last purchases of this sale are not archived.
   const sale = Promise.allSettled(
@@ -73,7 +70,7 @@ test.skipIf(!existsSync(join(repository, 'build/seaweedfs/bin/weed')))('everyone
   await sale;
   for (const { data } of shop.nodes) {
     rmSync(data, { recursive: true });
-    await promisify(execFile)(shopBinary(), ['restore', '--from', url, data], { env: secrets });
+    await usher('restore', '--from', url, data);
   }
   await shop.restart();
   await shop.reconcile('--original-stopped');
