@@ -140,8 +140,11 @@ class Operator:
     def resize(self):
         founder = self.cluster.hosts[1]
         self.add_ballast()
-        self.wait_for(lambda: self.command("backup", node=1))  # flushes everything into tables
-        bytes_per_record = table_bytes(founder) / self.record_counts()[0]
+        records = self.record_counts()[0]
+        founder.end()  # flushes everything into tables
+        bytes_per_record = table_bytes(founder) / records
+        founder.start()
+        self.run.wait_until_ready(STEP_SECONDS_MAX)
         self.grow()
         self.grow()
         total, fullest = self.record_counts()

@@ -438,8 +438,8 @@ TEST_CASE("a node whose disk was lost joins with an empty one when an operator s
   CHECK(replace(1, 4) == "there is no node 4: the nodes are 1, 2, 3");
   cluster.stop(3);
   REQUIRE(eventually([&] { return !cluster[1].heard.is_connected_to(3); }));
-  CHECK(replace(1, 3) ==
-        "node 3 has not asked to rejoin: start it with an empty data directory, then retry");
+  CHECK(replace(1, 3).starts_with("node 3 has not asked to rejoin: start it with an empty data"));
+  CHECK(replace(1, 3).find("has cluster.join, add a running node") != std::string::npos);
   const StoreId lost = cluster.disks[2].standing.store;
   const Disk old = std::exchange(cluster.disks[2], {});
   cluster.start(3, with_holds_of(3, "1m"));  // it would be given a place, and not be let in

@@ -24,7 +24,7 @@ class Scripts(Sandbox):
             add_test(lengthy true)
             set_tests_properties(lengthy PROPERTIES LABELS long)""")
         script = """source "$0"; jobs=1; unset USHER_TEST_LONG
-            for f in need need_cluster need_nats find_nginx has_web say build
+            for f in need need_cluster need_nats need_seaweedfs find_nginx has_web say build
             do eval "$f() { :; }"; done
             test_all --verbose "$@" """
         quick = self.call("bash", "-ec", script, SOURCE / "scripts/test.sh")
