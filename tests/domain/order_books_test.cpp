@@ -59,7 +59,7 @@ struct Sale {
             std::find_if(paid().refunds.begin(), paid().refunds.end(),
                          [](const Refund& each) { return each.status == Refund::Status::pending; }))
       return calls;
-    return run(Order::Observe{payment(1), Endpoint::list_refunds, RefundsReport{unknown}});
+    return run(Order::Observe{calls[0].payment.id, Endpoint::list_refunds, RefundsReport{unknown}});
   }
   [[nodiscard]] const Order::Payment& paid() const { return order.payments.at(0); }
   [[nodiscard]] const Refund& last() const { return paid().refunds.back(); }
@@ -235,7 +235,6 @@ TEST_CASE("a debt that was paid before a restore is not paid again") {
 TEST_CASE("late money whose refund comes back is owed again") {
   Sale sale{Payouts::none};
   sale.run(Order::AdoptPayment{payment(2), {PaymentMode::live, true}, {}, "pi", "ch_2"});
-  sale.run(Order::Observe{payment(2), Endpoint::list_refunds, RefundsReport{}});
   for (const auto status : {Refund::Status::succeeded, Refund::Status::failed}) {
     const RefundReport report{"re", sale.order.payments[1].refunds.at(0).id, status, {10'000}};
     sale.run(Order::Observe{payment(2), Endpoint::list_refunds, RefundsReport{{report}}});
@@ -243,7 +242,7 @@ TEST_CASE("late money whose refund comes back is owed again") {
   CHECK(sale.credit(owed) == 10'000);
   CHECK(sale.credit(other_refunds) == 0);
 
-  sale.run(Order::SettleByOperator{.payment = payment(2), .verdict = Order::Verdict::refunded});
+  sale.run(Order::SettleByOperator{payment(2), Order::Verdict::refunded, {}, "By bank transfer"});
   sale.run(
       Order::Observe{payment(2), Endpoint::note_other_refunds, RefundsReport{{}, Money{10'000}}});
   CHECK(sale.credit(owed) == 0);

@@ -282,6 +282,12 @@ std::vector<UnknownPayment> GatewayLedger::unknown_records() const {
     if (!record.is_payable && !record.is_paid) continue;
     UnknownPayment& unknown =
         found.emplace_back(UnknownPayment{record, record.at, kept_of(record)});
+    Money undone;
+    for (const GatewayRecord* each : of_charge(record.id))
+      if (each->kind == GatewayRecord::Kind::refund ||
+          each->dispute_status == Dispute::Status::lost)
+        undone.minor += each->amount.minor;
+    unknown.is_undone = undone >= record.amount;
     for (const auto& related : by_payment_.at(*record.payment))
       unknown.started_at = std::min(unknown.started_at, records_.at(related).at);
   }

@@ -18,8 +18,9 @@ namespace usher {
 // A paid charge or a payable intent that names a payment which the journal does not have.
 struct UnknownPayment {
   GatewayRecord record;
-  TimeMs started_at = 0;  // when its intent was created
-  Money kept = {};        // of a charge: what is neither refunded nor charged back
+  TimeMs started_at = 0;   // when its intent was created
+  Money kept = {};         // of a charge: what is neither refunded nor charged back
+  bool is_undone = false;  // refunds or disputes took all of it, even if the money came back
   // Set by whoever has looked them up in the journal.
   bool has_order = false;
   bool is_order_open = false;  // so adopting the payment refunds nothing

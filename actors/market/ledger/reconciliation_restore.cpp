@@ -29,14 +29,17 @@ Order::Command adoption_of(const UnknownPayment& lost, PaymentMode mode) {
   const PaymentOrigin& origin = charge.origin.value();
   const PaymentTerms terms{mode, true, 0, origin.destination, std::min(origin.fee, charge.amount)};
   Order::AdoptPayment adopt{charge.payment.value(), terms, origin.books, origin.intent, charge.id};
-  if (!lost.has_order)
-    adopt.lost = LostOrder{.ticket = TicketId{origin.order.value().bytes()},
-                           .buyer = origin.buyer,
-                           .title = origin.title,
-                           .total = charge.amount,
-                           .paid_at = charge.at,
-                           .unreturned = lost.kept,
-                           .address = lost.has_buyer ? "" : origin.address};
+  if (lost.is_undone) adopt.is_undone = true;
+  if (lost.has_order) return adopt;
+  LostOrder order{.ticket = TicketId{origin.order.value().bytes()},
+                  .buyer = origin.buyer,
+                  .title = origin.title,
+                  .total = charge.amount,
+                  .paid_at = charge.at,
+                  .unreturned = lost.kept,
+                  .address = lost.has_buyer ? "" : origin.address};
+  if (origin.resold) order.resold = *origin.resold;
+  adopt.lost = std::move(order);
   return adopt;
 }
 

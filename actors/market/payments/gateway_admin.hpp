@@ -36,7 +36,8 @@ struct PaymentOrigin {
   std::string destination = {};
   Money fee = {};
   Books books = {};
-  Money other_refunds = {};  // of a charge: see RefundsReport
+  Money other_refunds = {};             // of a charge: see RefundsReport
+  std::optional<TicketId> resold = {};  // by the payee
 };
 
 // A transfer that create_transfer made.

@@ -39,6 +39,7 @@ void add_origin(Form& form, const Order::GatewayCall& call) {
   if (call.buyer_address && !call.buyer_address->empty())
     form.emplace_back("metadata[buyer_email]", metadata_value(*call.buyer_address));
   if (!books.payee.text.empty()) form.emplace_back("metadata[payee]", books.payee.text);
+  if (call.resold) form.emplace_back("metadata[resold]", call.resold->hex());
   if (!books.hold) return;
   // The charge itself shows the fee of a payment that is not held.
   form.emplace_back("metadata[fee_minor]", std::to_string(call.payment.terms.fee.minor));
@@ -49,6 +50,7 @@ PaymentOrigin read_origin(const Json& object, const Currency& currency) {
   PaymentOrigin origin;
   origin.order = OrderId::parse(metadata_at(object, "order"));
   origin.buyer = metadata_user(object, "buyer");
+  origin.resold = TicketId::parse(metadata_at(object, "resold"));
   origin.other_refunds = read_other_refunds(object);
   origin.address = metadata_at(object, "buyer_email");
   if (origin.address.empty()) origin.address = id_at(at_path(object, {"billing_details"}), "email");

@@ -4,6 +4,7 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/rows.hpp"
+#include "actors/market/domain/sales/position.hpp"
 #include "actors/market/outbox/mail_batch.hpp"
 #include "actors/market/payments/gateway_actor.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
@@ -63,7 +64,9 @@ void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& bef
     for (const Refund& refund : payment.refunds) {
       const Refund* old = earlier ? same_refund_in(*earlier, refund) : nullptr;
       // Only a payment with books is refunded again.
-      if (payment.books && refund.has_bounced() && old && !old->has_bounced())
+      const bool is_news =
+          old ? !old->has_bounced() : !after.is_lost && unsent_debt(after, payment) != Money{};
+      if (payment.books && refund.has_bounced() && is_news)
         mail.add(about(MailKind::refund_returned, refund.amount));
       if (!is_on_its_way(&refund) || is_on_its_way(old) || is_announced(after, refund)) continue;
       if (refund.origin == Refund::Origin::manual) {
@@ -78,7 +81,8 @@ void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& bef
   if (sent) mail.add(about(MailKind::refund, *sent));
 }
 
-void tell_of_loss(MailBatch& mail, const LostOrder& lost) {
+void tell_of_loss(MailBatch& mail, const LostOrder& lost, const UserId& payee) {
+  if (lost.resold) mail.add({MailKind::resale_undone, payee, lost.resold->hex(), lost.title});
   if (lost.unreturned == Money{} || (lost.buyer.text.empty() && lost.address.empty())) return;
   MailRequest request{MailKind::payment_returned, lost.buyer, {}, lost.title, lost.unreturned};
   if (!lost.address.empty()) request.address = lost.address;
@@ -107,9 +111,12 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
   MailBatch mail{context, out};
   const std::uint64_t quantity = order.places();
   const std::string& title = order.ticket.title;
-  for (const Order::Event& event : events)
-    if (const auto* adopted = std::get_if<Order::PaymentAdopted>(&event); adopted && adopted->lost)
-      tell_of_loss(mail, *adopted->lost);
+  bool is_undone = false;  // the order is about to learn that its tickets are void
+  for (const Order::Event& event : events) {
+    const auto* adopted = std::get_if<Order::PaymentAdopted>(&event);
+    if (adopted && adopted->lost) tell_of_loss(mail, *adopted->lost, adopted->books.payee);
+    if (adopted && adopted->is_undone) is_undone = true;
+  }
   if (!before) {
     if (order.show && order.show->is_offer)
       mail.add({MailKind::waiting_list_offer, order.buyer, id.hex(), title, order.total(), quantity,
@@ -124,7 +131,7 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
     if (const auto* gone = std::get_if<Order::TicketReturned>(&event);
         gone && gone->returned.void_reason)
       ++voided;
-    if (std::holds_alternative<Order::Paid>(event) && !order.is_called_off)
+    if (std::holds_alternative<Order::Paid>(event) && !order.is_called_off && !is_undone)
       mail.add({MailKind::confirmation, order.buyer, id.hex(), title, order.total(), quantity});
     if (std::holds_alternative<Order::Paid>(event) && order.resale)
       mail.add({MailKind::sale, order.resale->reseller, id.hex(), title, order.total()});

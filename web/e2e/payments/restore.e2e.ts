@@ -191,7 +191,7 @@ test('a payout to a seller whom the restore has lost is recorded, and taken back
 });
 
 /** The bank returns the purchase's refunds, and the operator pays the buyer in another way. */
-async function settleReturned(shop: Shop, { id, intent }: Purchase): Promise<void> {
+async function settleReturned(shop: Shop, { id, intent }: Pick<Purchase, 'id' | 'intent'>): Promise<void> {
   const { ledger } = shop.stripe;
   for (const refund of ledger.refundsOf(intent)) ledger.failRefund(refund);
   await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 20 });
@@ -257,4 +257,44 @@ test('of two lost payments for one order, the one that was not refunded buys the
     expect(await purchase.sale()).toMatchObject({ orderStatus: 'complete', refunded: 0, items: [{ status: 'valid' }] });
   }
   await expectBooksAgree(shop);
+});
+
+test('a show that is cancelled again after a restore does not pay a buyer who was paid in another way', async () => {
+  const shop = await openShop({ settings: payoutSettings('held') });
+  const { first, seller, buy, showId } = await Parties.gather(shop, 20);
+  const bought = await buy(first);
+  const restore = await shop.backUp();
+  const cancel = () => seller.caller.ok('POST', `/api/shows/${showId}/cancel`);
+  await cancel();
+  await expect.poll(() => shop.stripe.ledger.kept(bought.id)).toBe(0);
+  await settleReturned(shop, bought);
+  shop.stripe.forgetIdempotencyKeys();
+  await restore();
+  await cancel();
+  await expect.poll(bought.sale).toMatchObject({ refunded: 20, owed: 0 });
+  await recover(shop);
+  expect(shop.stripe.ledger.refunds.size).toBe(1);
+  expect((await shop.reconcile()).output).not.toContain('gateway=');
+});
+
+test('people are told of a returned refund and a lost resale, and get no void ticket', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
+  const { ledger } = shop.stripe;
+  const { first, second, seller, order, pay, buy } = await Parties.gather(shop);
+  const addressOf = async ({ caller }: typeof first) => (await caller.ok<{ currentUser: CurrentUser }>('GET', '/api/users/currentuser')).currentUser.email ?? '';
+  const [resold, returned] = [await buy(first), await order(second)];
+  const restore = await shop.backUp();
+  await pay(second, returned);
+  await inbox.take(await addressOf(second), /^Your ticket/);
+  await returned.refund(seller.caller);
+  await expect.poll(() => ledger.kept(returned.id)).toBe(0);
+  await first.caller.ok('POST', `/api/tickets/${resold.ticketId}/resale`, { price: 60 });
+  await Purchase.paid(shop, { seller: first.caller, ticketId: resold.ticketId });
+  await restore();
+  for (const refund of ledger.refundsOf(returned.intent)) ledger.failRefund(refund);
+  await recover(shop);
+  await inbox.take(await addressOf(first), /^Your ticket is back/);
+  await inbox.take(await addressOf(second), /^Your refund is delayed/);
+  expect(inbox.subjectsFor(await addressOf(second)).filter((subject) => subject.startsWith('Your ticket'))).toEqual([]);
 });

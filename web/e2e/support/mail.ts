@@ -55,6 +55,11 @@ export class Inbox {
     throw new Error(`no mail to ${to} matches ${subject.source}`);
   }
 
+  /** Of the mails that have arrived and are not taken. */
+  subjectsFor(to: string): string[] {
+    return this.mails.filter((each) => each.to === to).map(({ subject }) => subject);
+  }
+
   stop(): void {
     this.server.kill();
   }

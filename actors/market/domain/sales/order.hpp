@@ -256,6 +256,7 @@ struct Order {
     std::string intent;
     std::string charge;
     AddedField<LostOrder, 13> lost = {};
+    AddedField<bool, 13> is_undone = {};  // true or empty: refunds or disputes took all of it
     bool operator==(const AdoptPayment&) const = default;
   };
   using Command =
@@ -416,6 +417,7 @@ struct Order {
     std::string intent;
     TimeMs at = 0;
     AddedField<LostOrder, 13> lost = {};  // then it may be the order's first event
+    AddedField<bool, 13> is_undone = {};
     bool operator==(const PaymentAdopted&) const = default;
   };
   using Event =
@@ -557,6 +559,7 @@ struct Order {
     UserId buyer = {};           // of create_intent
     // Of create_intent. No order stores it: the scheduler reads it from the buyer's account.
     std::optional<std::string> buyer_address = {};
+    std::optional<TicketId> resold = {};  // of create_intent, if the payee is its reseller
     bool operator==(const GatewayCall&) const = default;
   };
   struct AskClearing {  // the allocator answers with FinishClearing

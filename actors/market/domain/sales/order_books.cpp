@@ -1,5 +1,6 @@
 // O9: the rules of a payment's books. They release proceeds, pay debts and ask for clearing.
 #include <algorithm>
+#include <span>
 #include <tuple>
 
 #include "actors/market/domain/sales/order_change.hpp"
@@ -168,7 +169,10 @@ bool is_retry_due(const Order::State& order, const Order::Payment& payment, Time
     return false;
   const DurationMs after_refusal_ms = delay_after_refusals(book_rules::attempts_of(payment) + 1);
   int bounces = 0;
-  for (const Refund& refund : payment.refunds) {
+  // What came back before the operator paid in another way is settled.
+  const auto is_manual = [](const Refund& each) { return each.origin == Refund::Origin::manual; };
+  const auto unsettled = std::find_if(payment.refunds.rbegin(), payment.refunds.rend(), is_manual);
+  for (const Refund& refund : std::span{unsettled.base(), payment.refunds.end()}) {
     if (refund.is_refused() && now < refund.at + after_refusal_ms) return false;
     if (refund.has_bounced() &&
         (now < refund.at + book_rules::after_bounce_ms || ++bounces == book_rules::bounces_max))
@@ -340,7 +344,8 @@ Order::Decision decide_books(const Order::State& order, const Order::AdoptPaymen
   // The shop is at fault, so the buyer does not wait for the payee's money.
   Books books = adopt.books;
   books.is_advanced = order.status != Order::Status::created;
-  change.record<Order::PaymentAdopted>(adopt.terms, books, adopt.intent, now, adopt.lost);
+  change.record<Order::PaymentAdopted>(adopt.terms, books, adopt.intent, now, adopt.lost,
+                                       adopt.is_undone);
   if (order.status == Order::Status::created)
     change.record<Order::Paid>(adopt.charge, now);
   else

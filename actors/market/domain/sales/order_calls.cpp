@@ -20,10 +20,14 @@ std::vector<Order::GatewayCall> writes_due(const Order::State& order, TimeMs now
 
 // These come about again by themselves after a restore, when their keys may have expired.
 bool may_have_been_sent(const Order::State& before, const Order::GatewayCall& call) {
+  using enum Refund::Origin;
   const Order::Payment* earlier = before.find_payment(call.payment.id);
-  return call.payment.books &&
-         ((earlier && earlier->find_refund(call.refund)) ||
-          call.payment.find_refund(call.refund)->origin == Refund::Origin::resale);
+  const Refund& refund = *call.payment.find_refund(call.refund);
+  // A further attempt follows a reading of the refunds, or the operator's instruction.
+  const bool is_unasked =
+      !refund.attempt &&
+      (refund.origin == resale || refund.origin == automatic || refund.origin == show_cancelled);
+  return call.payment.books && (is_unasked || (earlier && earlier->find_refund(call.refund)));
 }
 
 }  // namespace

@@ -55,7 +55,9 @@ class OrderChange {
           .payment = payment,
           .amount = order.total(),
           .title = order.ticket.title,
-          .buyer = order.buyer};
+          .buyer = order.buyer,
+          .resold = order.resale && order.resale->by_payout ? std::optional{order.ticket.id}
+                                                            : std::nullopt};
 }
 
 // ---- order_intents.cpp

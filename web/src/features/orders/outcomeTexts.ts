@@ -14,7 +14,7 @@ export const words = {
   endedBody: 'Nothing is held for you any more.',
   unclear: 'No word from the bank',
   lost: 'The shop lost this order',
-  lostBody: 'After a technical fault, its tickets are not valid. The shop owes you the payment, and returns it to your card.',
+  lostBody: 'After a technical fault, its tickets are not valid. What you paid goes back to you.',
   notCharged: 'You were not charged.',
   refund: 'If you were charged, you will be refunded.',
   lookAgain: 'Look at the ticket again',
