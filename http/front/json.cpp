@@ -26,21 +26,19 @@ std::string iso_time(std::int64_t at_ms) {
   const auto day = chrono::floor<chrono::days>(time);
   const chrono::year_month_day date{day};
   const chrono::hh_mm_ss clock{time - day};
-  std::string text;
-  text.reserve(sizeof "2000-01-01T00:00:00.000Z");
-  const auto add = [&text](std::int64_t number, std::size_t width, char separator) {
-    const std::string digits = std::to_string(std::abs(number));
-    if (number < 0) text += '-';
-    for (auto size = digits.size() + (number < 0 ? 1 : 0); size < width; ++size) text += '0';
-    text.append(digits).push_back(separator);
+  const int year = static_cast<int>(date.year());
+  std::string text = year < 0 ? "-000-00-00T00:00:00.000Z" : "0000-00-00T00:00:00.000Z";
+  const auto put = [&text](std::int64_t number, std::size_t end) {
+    for (; number > 0; number /= 10) text[--end] = static_cast<char>('0' + number % 10);
   };
-  add(static_cast<int>(date.year()), 4, '-');
-  add(static_cast<unsigned>(date.month()), 2, '-');
-  add(static_cast<unsigned>(date.day()), 2, 'T');
-  add(clock.hours().count(), 2, ':');
-  add(clock.minutes().count(), 2, ':');
-  add(clock.seconds().count(), 2, '.');
-  add(clock.subseconds().count(), 3, 'Z');
+  put(static_cast<unsigned>(date.month()), 7);
+  put(static_cast<unsigned>(date.day()), 10);
+  put(clock.hours().count(), 13);
+  put(clock.minutes().count(), 16);
+  put(clock.seconds().count(), 19);
+  put(clock.subseconds().count(), 23);
+  if (year < -999 || year > 9'999) return text.replace(0, 4, std::to_string(year));
+  put(std::abs(year), 4);
   return text;
 }
 
