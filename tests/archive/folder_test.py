@@ -182,7 +182,8 @@ class Chains(ArchiveCase):
         with self.program.serve("resharded", settings):
             eventually("the chain to expire", lambda: not before.exists())
         self.assertIn("is of another shop", self.refused_restore())
-        self.assertIn("intact", self.program.run("archive", "check", self.url, "--chain", other.name))
+        self.assertIn("intact", self.program.run("archive", "check", self.url, "--chain",
+                                                 other.name))
 
     def test_a_copy_of_the_data_directory_gets_a_chain_of_its_own(self):
         with self.serving():

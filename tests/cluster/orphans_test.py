@@ -31,7 +31,8 @@ class Orphans(Case):
         buyer = user_id(age_s=5)
         status, report = self.verify_after_a_purchase_by(buyer)
         self.assertEqual((status, report["findings"]), (1, [{
-            "what": f"order {self.order} is paid, but the account {buyer} of its buyer is missing"}]))
+            "what": f"order {self.order} is paid, but the account {buyer} of its buyer "
+                    "is missing"}]))
 
     def test_an_older_one_is_only_counted(self):
         status, report = self.verify_after_a_purchase_by(user_id(age_s=700))

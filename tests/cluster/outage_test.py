@@ -231,7 +231,8 @@ class Cut(SixNodes):
         kill(*nodes)
         for number, sold in enumerate(sold_before, 1):
             restored = self.folder / f"restored-{number}"
-            self.expect(usher("restore", f"{right[0].data}.backups", restored, "--backup", number), 0)
+            backups = f"{right[0].data}.backups"
+            self.expect(usher("restore", backups, restored, "--backup", number), 0)
             status, text = usher("verify", restored, "--json")
             self.assertEqual(status, 0, text)
             self.assertGreaterEqual(json.loads(text)["orders"]["complete"], sold)

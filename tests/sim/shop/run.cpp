@@ -133,10 +133,13 @@ void audit(Shop& shop, bool is_final) {
 
 // Disputes are decided, blocks are lifted, and payees have money again.
 void remove_obstacles(Shop& shop) {
-  for (auto& [id, sale] : shop.books.sales)
-    if (sale.payment && shop.books.owed_to_buyer(sale) > 0 && shop.dice.one_in(4) &&
-        shop.books.returned(sale).open == 0)
+  for (auto& [id, sale] : shop.books.sales) {
+    if (!sale.payment || shop.books.owed_to_buyer(sale) <= 0 || !shop.dice.one_in(4)) continue;
+    // As the manual says, not while the buyer's bank may return the money too.
+    const Dispute* dispute = latest_dispute(shop, sale);
+    if (!dispute || dispute->status > Dispute::Status::open)
       await(shop, pay_debt_by_hand(shop, sale));
+  }
   for (bool has_decided = true; std::exchange(has_decided, false) && !has_ended(shop);) {
     for (auto& [id, sale] : shop.books.sales) {
       const Dispute* dispute = latest_dispute(shop, sale);
