@@ -78,6 +78,16 @@ std::string verify_without() {
   });
 }
 
+// An admission takes the place of each one's undoing, so no seed has to admit a ticket again.
+std::string verify_with_repeated_admissions() {
+  return verify_with<Ticket>(
+      [last = std::optional<Ticket::Admitted>{}](Ticket::Event& event) mutable {
+        if (const auto* admitted = Ticket::change_in<Ticket::Admitted>(event)) last = *admitted;
+        if (Ticket::change_in<Ticket::AdmissionUndone>(event))
+          std::get<Ticket::Amended>(event).change = last.value();
+      });
+}
+
 std::string verify_with_placed(const std::function<void(Order::Placed&)>& change) {
   return verify_with<Order>([&](Order::Event& event) {
     if (auto* placed = std::get_if<Order::Placed>(&event); placed && placed->show) change(*placed);
@@ -121,7 +131,7 @@ TEST_CASE("a seed replays exactly") {
 
 TEST_CASE("verify finds a journal that breaks the rules of the door or of a show") {
   CHECK(verify_without<Ticket::Withdrawn>().find("P9") == std::string::npos);
-  CHECK(mentions(verify_without<Ticket::AdmissionUndone>(), "was admitted twice"));
+  CHECK(mentions(verify_with_repeated_admissions(), "was admitted twice"));
   CHECK(mentions(verify_without<Ticket::Reissued>(), "was admitted with a void code"));
   CHECK(mentions(verify_with_placed([](Order::Placed& placed) {
                    placed.show->seats.back().ticket = ticket_at(placed.show->id, 999);
