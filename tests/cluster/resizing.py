@@ -35,8 +35,8 @@ def admin(host, path=""):
         return {}
 
 
-def table_bytes(host):
-    return sum(table.stat().st_size for table in host.data.glob("db/*.sst"))
+def table_bytes(store):
+    return sum(table.stat().st_size for table in store.glob("db/*.sst"))
 
 
 class Operator:
@@ -140,17 +140,15 @@ class Operator:
     def resize(self):
         founder = self.cluster.hosts[1]
         self.add_ballast()
-        records = self.record_counts()[0]
-        founder.end()  # flushes everything into tables
-        bytes_per_record = table_bytes(founder) / records
-        founder.start()
-        self.run.wait_until_ready(STEP_SECONDS_MAX)
+        self.wait_for(lambda: self.command("backup", node=1))
+        whole = founder.data.with_suffix(".backups") / "collected"  # with everything in tables
+        bytes_per_record = table_bytes(whole) / self.record_counts()[0]
         self.grow()
         self.grow()
         total, fullest = self.record_counts()
         self.expect_at_most("fullest_of_nine", fullest / total, FULLEST_SHARE_MAX)
-        self.expect_at_most("founder_disk_share", table_bytes(founder) / total / bytes_per_record,
-                            DISK_SHARE_MAX)
+        self.expect_at_most("founder_disk_share",
+                            table_bytes(founder.data) / total / bytes_per_record, DISK_SHARE_MAX)
         failures = self.command("cluster", "verify"), self.command("backup")
         self.run.complaints += filter(None, failures)
         for number in self.dice.sample(range(1, 10), 6):
