@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "persistence/journal/erasure.hpp"
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
 #include "persistence/wal/dropped_shards.hpp"
@@ -24,7 +25,7 @@ bool put_records(ShardNumber shard, const keys::ShardTail& from,
   for (const std::string& bytes : records) {
     const auto record = decode_record(bytes, shard, offset);
     if (!record || record->previous_hash != last) return false;
-    last = hash_of(bytes);
+    last = chain_hash_of(bytes);
     batch.put(Family::journal, keys::journal(shard, offset), bytes);
     put_place(*record, batch);
     ++offset;
@@ -49,7 +50,7 @@ tl::expected<bool, StorageError> has_records_ahead(const Store& store, ShardNumb
 keys::ShardTail end_of_part(const keys::ShardTail& from, std::span<const std::string> records) {
   keys::ShardTail end = from;
   end.next += records.size();
-  if (!records.empty()) end.last_hash = hash_of(records.back());
+  if (!records.empty()) end.last_hash = chain_hash_of(records.back());
   return end;
 }
 

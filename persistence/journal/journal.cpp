@@ -5,6 +5,7 @@
 #include <map>
 
 #include "base/invariant.hpp"
+#include "persistence/journal/erasure.hpp"
 #include "persistence/journal/journal_waiting.hpp"
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/journal/version_cache.hpp"
@@ -293,7 +294,7 @@ Appended Journal::put_records(const Append& append, keys::ShardTail& tail, Turn&
                                          .previous_hash = tail.last_hash,
                                          .stream = stream.stream,
                                          .payload = record.payload});
-      tail.last_hash = hash_of(bytes);
+      tail.last_hash = chain_hash_of(bytes);
       tail.stamp = turn.stamp_;
       batch.put(Family::journal, keys::journal(append.shard, offset), std::move(bytes));
       batch.put(Family::streams, keys::with_version(prefix, version), keys::stream_value(offset));

@@ -4,6 +4,7 @@
 
 #include "persistence/journal.hpp"
 #include "persistence/journal/copied_parts.hpp"
+#include "persistence/journal/erasure.hpp"
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/journal/version_cache.hpp"
 #include "persistence/key_layout.hpp"
@@ -179,7 +180,7 @@ tl::expected<void, std::string> Journal::recover_shard(ShardNumber shard) {
   if (!*bytes) return failure("the last record is missing: " + place_name(shard, last));
   const auto record = decode_record(**bytes, shard, last);
   if (!record) return failure("the last record is damaged: " + place_name(shard, last));
-  if (hash_of(**bytes) != tail.last_hash || record->time != tail.stamp ||
+  if (chain_hash_of(**bytes) != tail.last_hash || record->time != tail.stamp ||
       record->epoch > tail.epoch)
     return failure("the last record is not the one that was written: " + place_name(shard, last));
   return {};

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "persistence/journal/erasure.hpp"
 #include "persistence/journal/kept_copies.hpp"
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
@@ -71,7 +72,7 @@ tl::expected<ShardSource, std::string> cut_after(CommitStamp last, ShardNumber s
         return shard_fault(shard, "a record is damaged at offset " + std::to_string(end.next));
       is_found = record->time > last;
       if (is_found) break;
-      end = {end.next + 1, end.epoch, record->time, hash_of(bytes), end.index};
+      end = {end.next + 1, end.epoch, record->time, chain_hash_of(bytes), end.index};
     }
   }
   source.end = end;
@@ -105,7 +106,7 @@ tl::expected<void, std::string> MergedRecords::refill(ShardNumber shard) {
     for (std::string& bytes : *records) {
       auto record = decode_record(bytes, shard, at.next);
       if (!record || record->previous_hash != at.last_hash) break;
-      at.last_hash = hash_of(bytes);
+      at.last_hash = chain_hash_of(bytes);
       ++at.next;
       buffer.push_back({*std::move(record), std::move(bytes)});
     }
@@ -145,7 +146,7 @@ tl::expected<bool, std::string> is_continued_by(const Store& store, const ShardS
     if (tail->next == 0) continue;
     const auto theirs = sources[shard]->read(tail->next - 1);
     if (!theirs) return tl::unexpected(theirs.error());
-    if (theirs->empty() || hash_of(theirs->front()) != tail->last_hash) return false;
+    if (theirs->empty() || chain_hash_of(theirs->front()) != tail->last_hash) return false;
   }
   return true;
 }

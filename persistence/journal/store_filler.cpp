@@ -3,6 +3,7 @@
 #include <map>
 #include <utility>
 
+#include "persistence/journal/erasure.hpp"
 #include "persistence/journal/kept_copies.hpp"
 #include "persistence/journal/kept_rows.hpp"
 #include "persistence/journal/record_codec.hpp"
@@ -39,7 +40,7 @@ tl::expected<void, std::string> put_page(std::vector<MergedRecords::Item> page,
   for (const auto& [shard, records] : by_shard) {
     const Record& newest = *last.at(shard);
     const keys::ShardTail tail{newest.offset + 1, newest.epoch, newest.time,
-                               hash_of(records.back()), 0};
+                               chain_hash_of(records.back()), 0};
     batch.put(Family::meta, keys::tail(shard), keys::tail_value(tail));
     auto derived = derive(journal, shard, tail.next - records.size(), records);
     if (!derived) return shard_fault(shard, "a record can't be decoded by this version");

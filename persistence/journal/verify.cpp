@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "persistence/journal/copied_parts.hpp"
+#include "persistence/journal/erasure.hpp"
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
 #include "persistence/wal/dropped_shards.hpp"
@@ -190,7 +191,7 @@ void Verification::walk_records(ShardNumber shard) {
       continue;
     }
     check_record(*record, chained);
-    walk_.hash = hash_of(cursor->value());
+    walk_.hash = chain_hash_of(cursor->value());
     chained = true;
     options_.visit(*record);
   }

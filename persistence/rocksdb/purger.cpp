@@ -52,7 +52,6 @@ void Purger::run(const std::stop_token& stop) {
 }
 
 bool Purger::purge(const ShardSet& shards, const std::stop_token& stop) {
-  (void)behind_.catch_up();
   if (!delete_ranges(shards) || !delete_rows(shards, stop) || !succeeded(database_.flush()))
     return false;
   const std::string first = keys::shard_prefix(shards.front());
@@ -61,6 +60,9 @@ bool Purger::purge(const ShardSet& shards, const std::stop_token& stop) {
     database_.sweeper->compact({family, first, last}, stop);
   for (const Family family : {Family::views, Family::feed})
     database_.sweeper->compact({family, {}, {}}, stop);
+  // This node will not hear of later erasures in these shards.
+  static_cast<void>(
+      database_.sweeper->rewrite(database_.redo, [](const auto&, const auto&) { return true; }));
   if (stop.stop_requested()) return false;
   rocksdb::WriteBatch batch;
   for (const ShardNumber shard : shards)
@@ -70,6 +72,7 @@ bool Purger::purge(const ShardSet& shards, const std::stop_token& stop) {
 }
 
 bool Purger::delete_ranges(const ShardSet& shards) {
+  const auto still = behind_.catch_up();  // also keeps the eraser from writing a record again
   rocksdb::WriteBatch batch;
   succeeded(batch.DeleteRange(database_.family(Family::feed), std::string(1, '\0'), "\xff"));
   for (const ShardNumber shard : shards) {

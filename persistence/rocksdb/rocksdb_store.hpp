@@ -28,6 +28,7 @@ class Env;
 
 namespace usher {
 
+class Eraser;
 class FirstFailure;
 class Purger;
 class RedoOverlay;
@@ -185,6 +186,7 @@ class RocksdbStore final : public Store {
   std::vector<WaitingRecord> waiting_;          // from the start
   std::unique_ptr<WriteBehind> behind_;         // null when read_only
   std::unique_ptr<Purger> purger_;              // likewise
+  std::unique_ptr<Eraser> eraser_;              // likewise
   std::shared_ptr<const RedoOverlay> overlay_;  // of a store that is only read; mostly null
   mutable std::mutex backup_mutex_;             // one backup at a time
 };

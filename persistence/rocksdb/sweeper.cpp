@@ -20,10 +20,6 @@ constexpr std::uint64_t deletions_unnoticed = 256;  // as long as a page of a li
 constexpr std::chrono::milliseconds pause{20};
 constexpr int pauses_max = 500;
 
-bool overlaps(const rocksdb::SstFileMetaData& table, const Sweeper::Walk& walk) {
-  return table.largestkey >= walk.first && (walk.last.empty() || table.smallestkey <= walk.last);
-}
-
 // The lowest level that has tables; deletions go when they get there. Never the first one, whose
 // tables overlap.
 int bottom_of(const rocksdb::ColumnFamilyMetaData& family) {
@@ -73,32 +69,44 @@ std::uint64_t Sweeper::sweep(const Walk& walk, const std::stop_token& stop) {
 }
 
 std::uint64_t Sweeper::compact(const Walk& walk, const std::stop_token& stop) {
-  const auto may_go_on = [&] {
-    return !stop.stop_requested() && !database_.first_failure->happened();
+  const auto overlaps = [&walk](const std::string& first, const std::string& last) {
+    return last >= walk.first && (walk.last.empty() || first <= walk.last);
   };
-  const int levels = database_.db->NumberLevels(database_.family(walk.family));
-  std::uint64_t rewritten = 0;
-  for (int level = 0, pauses = 0; level < levels && pauses < pauses_max && may_go_on();) {
-    if (const auto entries = push_down(walk, level)) {
-      rewritten += *entries;
+  Compaction compaction{database_.family(walk.family), overlaps};
+  run(compaction, stop);
+  return compaction.entries;
+}
+
+bool Sweeper::rewrite(rocksdb::ColumnFamilyHandle* family, const Tables& tables) {
+  Compaction compaction{family, tables, /*rewrites_last_level=*/true};
+  return run(compaction, {});
+}
+
+bool Sweeper::run(Compaction& compaction, const std::stop_token& stop) {
+  const int levels = database_.db->NumberLevels(compaction.family);
+  for (int level = 0, pauses = 0; level < levels;) {
+    if (pauses == pauses_max || stop.stop_requested() || database_.first_failure->happened())
+      return false;
+    if (push_down(compaction, level)) {
       ++level;
     } else {
       std::this_thread::sleep_for(pause);
       ++pauses;
     }
   }
-  return rewritten;
+  return true;
 }
 
-std::optional<std::uint64_t> Sweeper::push_down(const Walk& walk, int level) {
-  auto* const family = database_.family(walk.family);
+bool Sweeper::push_down(Compaction& compaction, int level) {
+  auto* const family = compaction.family;
   rocksdb::ColumnFamilyMetaData tables;
   database_.db->GetColumnFamilyMetaData(family, &tables);
-  if (level >= bottom_of(tables)) return 0;
+  const int bottom = bottom_of(tables);
+  if (level >= bottom && !compaction.rewrites_last_level) return true;
   std::vector<std::string> names;
   for (const auto& table : tables.levels[static_cast<std::size_t>(level)].files)
-    if (overlaps(table, walk)) names.push_back(table.name);
-  if (names.empty()) return 0;
+    if (compaction.tables(table.smallestkey, table.largestkey)) names.push_back(table.name);
+  if (names.empty()) return true;
 
   const rocksdb::Options usual = database_.db->GetOptions(family);
   rocksdb::CompactionOptions options;
@@ -107,9 +115,11 @@ std::optional<std::uint64_t> Sweeper::push_down(const Walk& walk, int level) {
   for (int above = 0; above < level; ++above)
     options.output_file_size_limit *= static_cast<std::uint64_t>(usual.target_file_size_multiplier);
   rocksdb::CompactionJobInfo done;
-  const auto status =
-      database_.db->CompactFiles(options, family, names, level + 1, -1, nullptr, &done);
-  return status.ok() ? std::optional{done.stats.num_input_records} : std::nullopt;
+  const int into = std::min(level + 1, bottom);
+  if (!database_.db->CompactFiles(options, family, names, into, -1, nullptr, &done).ok())
+    return false;
+  compaction.entries += done.stats.num_input_records;
+  return true;
 }
 
 }  // namespace usher

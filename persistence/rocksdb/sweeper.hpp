@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <stop_token>
@@ -16,6 +17,10 @@
 #include <thread>
 
 #include "persistence/store.hpp"
+
+namespace rocksdb {
+class ColumnFamilyHandle;
+}  // namespace rocksdb
 
 namespace usher {
 
@@ -47,11 +52,25 @@ class Sweeper {
   // the number of entries rewritten.
   std::uint64_t compact(const Walk& walk, const std::stop_token& stop);
 
+  // Selects tables by their first and last key.
+  using Tables = std::function<bool(const std::string& first, const std::string& last)>;
+  // Compacts them in the same way, and then rewrites those of the last level, so that no earlier
+  // version of their keys is left. Returns false if it could not finish.
+  [[nodiscard]] bool rewrite(rocksdb::ColumnFamilyHandle* family, const Tables& tables);
+
  private:
-  // Both give the entries that they have rewritten.
+  struct Compaction {
+    rocksdb::ColumnFamilyHandle* family = nullptr;
+    Tables tables;
+    bool rewrites_last_level = false;
+    std::uint64_t entries = 0;  // that it has rewritten
+  };
+
+  bool run(Compaction& compaction, const std::stop_token& stop);
+  // Gives the entries that it has rewritten.
   std::uint64_t sweep(const Walk& walk, const std::stop_token& stop);
-  // nullopt: RocksDB is at work on the same tables, or has failed.
-  std::optional<std::uint64_t> push_down(const Walk& walk, int level);
+  // False: RocksDB is at work on the same tables, or has failed.
+  bool push_down(Compaction& compaction, int level);
 
   RocksdbDatabase& database_;
   const std::uint64_t deletions_min_;

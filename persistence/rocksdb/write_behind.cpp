@@ -9,7 +9,9 @@
 #include <utility>
 
 #include "base/invariant.hpp"
+#include "persistence/journal/erasure.hpp"
 #include "persistence/key_layout.hpp"
+#include "persistence/rocksdb/eraser.hpp"
 
 namespace usher {
 namespace {
@@ -214,6 +216,7 @@ bool WriteBehind::write(Generation& generation) {
   rocksdb::WriteBatch batch;
   rocksdb::Status status;
   std::string_view stream;  // of the change before
+  std::vector<std::string> erasures;
   for (const RedoChange& change : generation.changes) {
     fetch_ahead_of(change, generation.changes);
     // A stream's entries are seen together: who reads it may do so at any moment.
@@ -227,7 +230,11 @@ bool WriteBehind::write(Generation& generation) {
     auto* family = database_.family(change.family);
     status = change.value ? batch.Put(family, slice(change.key), slice(*change.value))
                           : batch.Delete(family, slice(change.key));
+    if (change.family == Family::journal && is_erasing(change.value.value_or("")))
+      erasures.push_back(erasure_marker(change.key));
   }
+  for (const std::string& marker : erasures)
+    if (status.ok()) status = batch.Put(database_.family(Family::meta), marker, "");
   for (RedoNumber number = mark_ + 1; number <= generation.end.number && status.ok(); ++number)
     status = batch.SingleDelete(database_.redo, redo_key(number));
   if (status.ok()) status = batch.Put(database_.redo, redo_key(0), encode_redo_end(generation.end));
@@ -238,7 +245,13 @@ bool WriteBehind::write(Generation& generation) {
   }
   mark_ = generation.end.number;
   database_.gaps.written(generation.changes);
+  if (!erasures.empty() && on_erasure_) on_erasure_();
   return true;
+}
+
+void WriteBehind::on_erasure(std::function<void()> notify) {
+  const std::lock_guard still{writing_};
+  on_erasure_ = std::move(notify);
 }
 
 void WriteBehind::write_part(rocksdb::WriteBatch& batch, rocksdb::Status& status) {

@@ -14,6 +14,7 @@
 #include <condition_variable>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -83,6 +84,9 @@ class WriteBehind {
   // What a start has added is in memory and in the log. It is flushed when the node has begun:
   // should it be killed again and again, each start would have more to do than the one before.
   void flush_soon();
+
+  // Called after an erasing record and its marker (eraser.hpp) have reached the families.
+  void on_erasure(std::function<void()> notify);
 
   // What the families are to a reader.
   struct Standstill {
@@ -159,6 +163,7 @@ class WriteBehind {
   bool has_proposals_ = false;                  // of parts of records, too; under mutex_
   std::shared_ptr<const RedoOverlay> overlay_;  // of all that could not be written; else null
   RedoNumber mark_ = 0;                         // in the redo log; under writing_
+  std::function<void()> on_erasure_;            // under writing_
   std::jthread writer_;                         // last: it uses everything above
 };
 

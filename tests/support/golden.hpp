@@ -17,6 +17,7 @@
 #include "actors/runtime/codec/codec.hpp"
 #include "base/hex.hpp"
 #include "persistence/journal.hpp"
+#include "persistence/journal/erasure.hpp"
 
 namespace usher::test {
 
@@ -89,7 +90,8 @@ void check_golden_event(const std::filesystem::path& folder, const std::string& 
                         AsOf as_of = {}) {
   const NewRecord newest = encode(event);
   check_golden(folder / file_name(name, newest.schema), golden_text(newest));
-  for (std::uint16_t schema = 1; schema <= newest.schema; ++schema) {
+  const auto flags = static_cast<std::uint16_t>(newest.schema & (erasable_flag | erasing_flag));
+  for (std::uint16_t schema = flags + 1; schema <= newest.schema; ++schema) {
     const std::string file = file_name(name, schema);
     CAPTURE(file);
     const NewRecord golden = record_of(text_of(folder / file));

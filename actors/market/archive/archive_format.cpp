@@ -7,6 +7,7 @@
 #include "base/bytes.hpp"
 #include "base/hex.hpp"
 #include "persistence/checksum.hpp"
+#include "persistence/journal/erasure.hpp"
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
 
@@ -104,7 +105,7 @@ std::optional<Segment> parse_segment(std::string_view bytes) {
 
 void pass_record(keys::ShardTail& end, const MergedRecords::Item& item) {
   end = {end.next + 1, std::max(end.epoch, item.record.epoch), item.record.time,
-         hash_of(item.bytes), end.index};
+         chain_hash_of(item.bytes), end.index};
 }
 
 std::optional<std::vector<MergedRecords::Item>> follow(Segment segment,

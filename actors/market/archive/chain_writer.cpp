@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "persistence/checksum.hpp"
+#include "persistence/journal/erasure.hpp"
 
 namespace usher::archive {
 namespace {
@@ -19,7 +20,7 @@ Result<bool> continues(const ShardSource& source, const keys::ShardTail& end) {
   if (end.next == source.end.next) return end.last_hash == source.end.last_hash;
   if (end.next == 0) return true;
   return source.read(end.next - 1).map([&](const std::vector<std::string>& records) {
-    return !records.empty() && hash_of(records.front()) == end.last_hash;
+    return !records.empty() && chain_hash_of(records.front()) == end.last_hash;
   });
 }
 

@@ -13,6 +13,7 @@
 #include <variant>
 
 #include "actors/runtime/codec/additions.hpp"
+#include "persistence/journal/erasure.hpp"
 
 namespace usher {
 
@@ -133,13 +134,23 @@ std::optional<CodecError> get_versioned(int schema, std::string_view payload, T&
 
 // ---- events and commands
 
+// An event declares `static constexpr bool is_erasable` if it holds personal data, and `is_erasing`
+// if it erases those before it in its stream. An erased event reads as a default-constructed one.
+template <class T>
+constexpr std::uint16_t erasure_flag_of() {
+  if constexpr (requires { T::is_erasable; }) return erasable_flag;
+  if constexpr (requires { T::is_erasing; }) return erasing_flag;
+  return 0;
+}
+
 template <class... Ts>
 NewRecord write_alternative(std::uint16_t type, const std::variant<Ts...>& value) {
   ByteWriter out;
   out.reserve(usual_encoded_bytes);
-  std::uint8_t schema = 0;
-  ((schema =
-        std::holds_alternative<Ts>(value) ? put_versioned(out, *std::get_if<Ts>(&value)) : schema),
+  std::uint16_t schema = 0;
+  ((schema = std::holds_alternative<Ts>(value)
+                 ? put_versioned(out, *std::get_if<Ts>(&value)) | erasure_flag_of<Ts>()
+                 : schema),
    ...);
   return {type, schema, out.take()};
 }
@@ -149,7 +160,11 @@ namespace detail {
 template <class Variant, class T>
 tl::expected<Variant, CodecError> read_into_variant(int schema, std::string_view payload) {
   T value{};
-  if (const auto error = get_versioned(schema, payload, value)) return tl::unexpected{*error};
+  constexpr int flag = erasure_flag_of<T>();
+  if ((schema & flag) != flag) return tl::unexpected{CodecError::unknown_schema};
+  if (flag != erasable_flag || !payload.empty())
+    if (const auto error = get_versioned(schema - flag, payload, value))
+      return tl::unexpected{*error};
   return tl::expected<Variant, CodecError>{tl::in_place, std::in_place_type<T>, std::move(value)};
 }
 template <class... Ts>

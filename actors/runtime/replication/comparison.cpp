@@ -12,6 +12,7 @@
 #include "actors/runtime/routing/forwarding.hpp"
 #include "base/bytes.hpp"
 #include "base/log/log.hpp"
+#include "persistence/journal/erasure.hpp"
 
 namespace usher {
 
@@ -82,7 +83,7 @@ tl::expected<RecordsSum, StorageError> sum_of_records(const Journal& journal, Sh
   const auto records = journal.read_bytes(shard, from, until, bytes_max);
   if (!records) return tl::unexpected(records.error());
   ByteWriter all;
-  for (const std::string& record : *records) all.text(record);
+  for (const std::string& record : *records) all.text(erased(record).value_or(record));
   return RecordsSum{from + records->size(), hash_of(all.view())};
 }
 

@@ -13,6 +13,7 @@
 #include "actors/runtime/codec/forms.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/routing/forwarding.hpp"
+#include "persistence/journal/erasure.hpp"
 #include "persistence/journal/kept_copies.hpp"
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
@@ -141,7 +142,7 @@ ShardSources standalone_sources(const Journal& journal) {
       if (!bytes || bytes->empty()) continue;
       const auto record = decode_record(bytes->front(), shard, end - 1);
       if (!record) continue;
-      source.end = {end, record->epoch, record->time, hash_of(bytes->front()), end};
+      source.end = {end, record->epoch, record->time, chain_hash_of(bytes->front()), end};
     }
     sources[shard] = std::move(source);
   }

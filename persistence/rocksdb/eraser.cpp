@@ -1,0 +1,185 @@
+#include "persistence/rocksdb/eraser.hpp"
+
+#include <pthread.h>
+#include <rocksdb/write_batch.h>
+
+#include <algorithm>
+#include <chrono>
+#include <memory>
+
+#include "persistence/journal/erasure.hpp"
+#include "persistence/journal/record_codec.hpp"
+#include "persistence/key_layout.hpp"
+#include "persistence/rocksdb/rocksdb_database.hpp"
+#include "persistence/rocksdb/write_behind.hpp"
+
+namespace usher {
+namespace erasing {
+namespace {
+
+// Erasures within this time share one pass.
+constexpr std::chrono::milliseconds delay{500};
+// After a pass the eraser rests this many times as long, which bounds its share of the disk.
+constexpr int rest_factor = 9;
+constexpr std::chrono::milliseconds reader_pause{20};
+constexpr int reader_pauses_max = 50;
+
+using Iterator = std::unique_ptr<rocksdb::Iterator>;
+
+Sweeper::Tables tables_with(std::vector<std::string> keys) {
+  std::sort(keys.begin(), keys.end());
+  return [keys = std::move(keys)](const std::string& first, const std::string& last) {
+    const auto next = std::lower_bound(keys.begin(), keys.end(), first);
+    return next != keys.end() && *next <= last;
+  };
+}
+
+}  // namespace
+}  // namespace erasing
+
+std::string erasure_marker(std::string_view record_key) {
+  return ByteWriter{}.u16(keys::no_shard).raw("erasure").raw(record_key).take();
+}
+
+Eraser::Eraser(RocksdbDatabase& database, WriteBehind& behind)
+    : database_(database), behind_(behind) {
+  behind_.on_erasure([this] { wake(); });
+  if (!pending().empty()) wake();
+}
+
+Eraser::~Eraser() {
+  static_cast<void>(behind_.catch_up());
+  behind_.on_erasure({});
+  if (!thread_.request_stop()) return;
+  thread_.join();
+  static_cast<void>(erase_pending());
+}
+
+void Eraser::wake() {
+  const std::lock_guard lock{mutex_};
+  has_work_ = true;
+  if (!thread_.joinable())
+    thread_ = std::jthread{[this](const std::stop_token& stop) { run(stop); }};
+  woken_.notify_one();
+}
+
+void Eraser::run(const std::stop_token& stop) {
+  using Clock = std::chrono::steady_clock;
+  ::pthread_setname_np(::pthread_self(), "eraser");
+  std::unique_lock lock{mutex_};
+  for (Clock::time_point rested; woken_.wait(lock, stop, [this] { return has_work_; });) {
+    woken_.wait_until(lock, stop, std::max(rested, Clock::now() + erasing::delay),
+                      [] { return false; });
+    if (stop.stop_requested() || database_.first_failure->happened()) return;
+    has_work_ = false;
+    lock.unlock();
+    const auto began = Clock::now();
+    const bool is_done = erase_pending();
+    rested = Clock::now() + erasing::rest_factor * (Clock::now() - began);
+    lock.lock();
+    has_work_ = has_work_ || !is_done;
+  }
+}
+
+bool Eraser::erase_pending() {
+  std::vector<Pending> erasures;
+  {
+    const auto still = behind_.catch_up();  // so that each marker has its whole entry
+    erasures = pending();
+  }
+  if (erasures.empty()) return true;
+  std::vector<std::string> records, snapshots;
+  rocksdb::WriteBatch markers_again, markers_gone;
+  for (const Pending& each : erasures) {
+    succeeded(markers_again.Put(database_.family(Family::meta), each.marker, ""));
+    if (!each.record) continue;
+    empty_records(*each.record, records);
+    snapshots.push_back(keys::snapshot(each.record->shard, each.record->stream));
+  }
+  // RocksDB deletes old write-ahead logs only with a flush that has something to write.
+  if (is_in_redo_log(erasures) || !write(markers_again) || !outlast_readers() ||
+      !succeeded(database_.flush()))
+    return false;
+  Sweeper& sweeper = *database_.sweeper;
+  if (!sweeper.rewrite(database_.family(Family::journal), erasing::tables_with(records)) ||
+      !sweeper.rewrite(database_.family(Family::snapshots), erasing::tables_with(snapshots)) ||
+      !sweeper.rewrite(database_.redo, [](const auto&, const auto&) { return true; }))
+    return false;
+  // A repeated snapshot transfer may have written the records again meanwhile.
+  for (const Pending& each : erasures) {
+    if (each.record && empty_records(*each.record, records)) return false;
+    succeeded(markers_gone.Delete(database_.family(Family::meta), each.marker));
+  }
+  return write(markers_gone);
+}
+
+std::vector<Eraser::Pending> Eraser::pending() const {
+  const std::string prefix = erasure_marker("");
+  std::vector<Pending> found;
+  const erasing::Iterator at{database_.db->NewIterator({}, database_.family(Family::meta))};
+  for (at->Seek(prefix); at->Valid() && at->key().starts_with(prefix); at->Next()) {
+    Pending& each = found.emplace_back(Pending{at->key().ToString(), {}});
+    const std::string key = each.marker.substr(prefix.size());
+    std::string bytes;
+    if (!database_.db->Get({}, database_.family(Family::journal), key, &bytes).ok()) continue;
+    ByteReader place{key};
+    const ShardNumber shard = place.u16();
+    if (auto record = decode_record(bytes, shard, place.u64())) each.record = *std::move(record);
+  }
+  return found;
+}
+
+bool Eraser::empty_records(const Record& erasing, std::vector<std::string>& keys) {
+  auto* const journal = database_.family(Family::journal);
+  const std::string stream = keys::stream_prefix(erasing.shard, erasing.stream);
+  const std::string end = keys::with_version(stream, erasing.version);
+  const auto still = behind_.catch_up();  // the purger must not drop the shard in between
+  rocksdb::WriteBatch batch;
+  const erasing::Iterator at{database_.db->NewIterator({}, database_.family(Family::streams))};
+  for (at->Seek(stream); at->Valid() && at->key().compare(end) < 0; at->Next()) {
+    const auto offset = keys::read_stream_value(at->value().ToStringView());
+    if (!offset) continue;
+    const std::string key = keys::journal(erasing.shard, *offset);
+    std::string bytes;
+    // Other readers report damage, and an unreadable record must not stop the node.
+    if (!database_.db->Get({}, journal, key, &bytes).ok()) continue;
+    if (is_erasable(bytes)) keys.push_back(key);
+    if (const auto empty = erased(bytes)) succeeded(batch.Put(journal, key, *empty));
+  }
+  return batch.Count() > 0 && write(batch);
+}
+
+// A redo record stays while any of its entries waits for a quorum.
+bool Eraser::is_in_redo_log(const std::vector<Pending>& erasures) const {
+  const erasing::Iterator at{database_.db->NewIterator({}, database_.redo)};
+  for (at->SeekToFirst(); at->Valid(); at->Next())
+    for (const Pending& each : erasures)
+      if (each.record && at->value().ToStringView().find(each.record->stream) != std::string::npos)
+        return true;
+  return !at->status().ok();
+}
+
+// A compaction keeps every version that an open RocksDB snapshot can see.
+bool Eraser::outlast_readers() const {
+  const std::uint64_t written = database_.db->GetLatestSequenceNumber();
+  for (int pauses = 0; pauses < erasing::reader_pauses_max; ++pauses) {
+    std::uint64_t oldest = 0;  // stays 0 without a snapshot
+    database_.db->GetIntProperty(rocksdb::DB::Properties::kOldestSnapshotSequence, &oldest);
+    if (oldest == 0 || oldest >= written) return true;
+    std::this_thread::sleep_for(erasing::reader_pause);
+  }
+  return false;
+}
+
+bool Eraser::write(rocksdb::WriteBatch& batch) {
+  rocksdb::WriteOptions options;
+  options.disableWAL = true;
+  return !database_.first_failure->happened() && succeeded(database_.db->Write(options, &batch));
+}
+
+bool Eraser::succeeded(const rocksdb::Status& status) {
+  if (!status.ok()) database_.first_failure->set("can't erase a record: " + status.ToString());
+  return status.ok();
+}
+
+}  // namespace usher

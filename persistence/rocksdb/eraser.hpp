@@ -1,0 +1,65 @@
+// Carries out erasing records (persistence/journal/erasure.hpp) in the background. It empties the
+// earlier records, and then rewrites every file that may still hold their payloads or an earlier
+// snapshot of their stream.
+//
+// WriteBehind stores a marker together with each erasing record, so an interrupted erasure runs
+// again after the next start. Like the purger's, these writes bypass the redo log.
+#pragma once
+
+#include <condition_variable>
+#include <mutex>
+#include <stop_token>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "persistence/journal.hpp"
+
+namespace rocksdb {
+class Status;
+class WriteBatch;
+}  // namespace rocksdb
+
+namespace usher {
+
+struct RocksdbDatabase;
+class WriteBehind;
+
+// The key in `meta` that marks the erasing record with this journal key as pending.
+[[nodiscard]] std::string erasure_marker(std::string_view record_key);
+
+class Eraser {
+ public:
+  // Both outlive it. A failure goes to the database's first_failure.
+  Eraser(RocksdbDatabase& database, WriteBehind& behind);
+  ~Eraser();  // finishes what is pending
+  Eraser(const Eraser&) = delete;
+  Eraser& operator=(const Eraser&) = delete;
+
+ private:
+  struct Pending {
+    std::string marker;
+    std::optional<Record> record;  // none if it is damaged, or its shard was dropped
+  };
+
+  void wake();
+  void run(const std::stop_token& stop);
+  // Returns false if something is left for a later pass.
+  bool erase_pending();
+  [[nodiscard]] std::vector<Pending> pending() const;
+  // Adds the keys of the stream's erasable records to `keys`. Returns whether it emptied any.
+  bool empty_records(const Record& erasing, std::vector<std::string>& keys);
+  [[nodiscard]] bool is_in_redo_log(const std::vector<Pending>& erasures) const;
+  [[nodiscard]] bool outlast_readers() const;
+  bool write(rocksdb::WriteBatch& batch);
+  bool succeeded(const rocksdb::Status& status);
+
+  RocksdbDatabase& database_;
+  WriteBehind& behind_;
+  std::mutex mutex_;  // guards the rest
+  std::condition_variable_any woken_;
+  bool has_work_ = false;
+  std::jthread thread_;  // started by the first wake()
+};
+
+}  // namespace usher

@@ -1,0 +1,111 @@
+// Erasable records (persistence/journal/erasure.hpp), and the files that have held them.
+#include "persistence/journal/erasure.hpp"
+
+#include <fstream>
+
+#include "persistence/journal/record_codec.hpp"
+#include "persistence/journal/verify.hpp"
+#include "tests/persistence/stores.hpp"
+#include "tests/support/eventually.hpp"
+
+namespace usher::erasure_test {
+namespace {
+
+// Compression leaves texts without repetitions as they are.
+const std::string secret = "Zq7wK2xVb9LmT4eRy6Hn";
+const std::string in_snapshot = "Pj3cF8uDs1GaW5oXi0Bk";
+const std::string of_another = "Mv4tY7rQe2NzC9hUl6Sd";
+
+NewRecord erasable(const std::string& payload) { return {7, erasable_flag | 1, payload}; }
+const NewRecord erasing{8, erasing_flag | 1, "closed"};
+
+bool is_in_files(const std::filesystem::path& folder, const std::string& text) {
+  for (const auto& [name, bytes] : files(folder)) {
+    if (bytes == 0) continue;
+    std::ifstream in{name, std::ios::binary};
+    if (std::string{std::istreambuf_iterator<char>{in}, {}}.find(text) != std::string::npos)
+      return true;
+  }
+  return false;
+}
+
+struct ErasureSpec : JournalOn<DiskPlace> {
+  ErasureSpec() {
+    Append first = to_stream(1, "ann", 0, {{7, 1, "joined"}, erasable(secret)});
+    first.streams.front().state = in_snapshot;
+    REQUIRE(write(first).has_value());
+    REQUIRE(write(to_stream(1, "ben", 0, {erasable(of_another)})).has_value());
+    REQUIRE(is_in_files(place.dir, secret));
+    REQUIRE(is_in_files(place.dir, in_snapshot));
+  }
+  void erase() {
+    Append last = to_stream(1, "ann", 2, {erasing});
+    last.streams.front().state = "closed";
+    REQUIRE(write(last).has_value());
+  }
+  [[nodiscard]] bool is_gone() const {
+    return !is_in_files(place.dir, secret) && !is_in_files(place.dir, in_snapshot);
+  }
+  Texts payloads_of(const char* stream) { return payloads(*journal->read_stream(1, stream, 0, 9)); }
+};
+
+TEST_CASE("erasing a payload keeps the record's hash, and no other change does") {
+  const auto stored = [](std::uint16_t schema, std::string_view payload, CommitStamp time = 5) {
+    return encode_record({1, 2, 3, 4, 7, schema, time, {}, "ann", payload});
+  };
+  const std::string record = stored(erasable_flag | 1, secret);
+  CHECK(erased(record) == stored(erasable_flag | 1, ""));
+  CHECK(chain_hash_of(erased(record).value()) == chain_hash_of(record));
+  CHECK(chain_hash_of(stored(erasable_flag | 1, secret, 6)) != chain_hash_of(record));
+  CHECK_FALSE(erased(stored(1, secret)));
+  CHECK(chain_hash_of(stored(1, secret)) == hash_of(stored(1, secret)));
+  for (std::size_t size = 0; size < record.size(); ++size)
+    CHECK_FALSE(erased(record.substr(0, size)));
+}
+
+TEST_CASE_FIXTURE(ErasureSpec, "an erasing record removes its stream's payloads from every file") {
+  SUBCASE("from the write-ahead log") {}
+  SUBCASE("from the tables") { restart(); }
+  erase();
+  CHECK(testing::eventually([&] { return is_gone(); }));
+  CHECK(payloads_of("ann") == Texts{"joined", "", "closed"});
+  CHECK(payloads_of("ben") == Texts{of_another});
+  CHECK(is_in_files(place.dir, of_another));
+  CHECK(verify(place.store()).is_clean());
+  restart();
+  CHECK(write(to_stream(1, "ben", 1, records({"goes on"}))).has_value());
+}
+
+TEST_CASE_FIXTURE(ErasureSpec, "an erasure leaves the later records of its stream") {
+  erase();
+  REQUIRE(write(to_stream(1, "ann", 3, {erasable("again")})).has_value());
+  restart();
+  CHECK(payloads_of("ann") == Texts{"joined", "", "closed", "again"});
+}
+
+TEST_CASE_FIXTURE(ErasureSpec, "a store finishes its erasures before it closes") {
+  erase();
+  journal.reset();
+  place.close();
+  CHECK(is_gone());
+}
+
+TEST_CASE_FIXTURE(ErasureSpec, "an erasure waits for a reader, and survives a crash meanwhile") {
+  restart();
+  auto reader = place.store().moment();
+  erase();
+  REQUIRE(testing::eventually([&] { return payloads_of("ann").at(1).empty(); }));
+  DiskPlace crashed;
+  crashed.close();
+  REQUIRE(copy_at_one_moment(place.dir, crashed.dir));
+  REQUIRE(is_in_files(crashed.dir, secret));
+  crashed.open();
+  CHECK(testing::eventually([&] { return !is_in_files(crashed.dir, secret); }));
+
+  CHECK_FALSE(is_gone());
+  reader.reset();
+  CHECK(testing::eventually([&] { return is_gone(); }));
+}
+
+}  // namespace
+}  // namespace usher::erasure_test
