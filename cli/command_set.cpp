@@ -240,7 +240,8 @@ void add_rebuild(CommandSet& all) {
   auto* const count =
       rebuild
           ->add_option("--shards", told.shards,
-                       "Copy into a new directory (--to) with this many shards")
+                       "Copy into a new directory (--to) with this many shards, and make the "
+                       "accounts of earlier releases erasable")
           ->option_text("COUNT")
           ->check(CLI::Range(std::int64_t{1}, find_setting("journal.shard_count")->max))
           ->transform(as_decimal);

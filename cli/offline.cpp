@@ -76,6 +76,7 @@ std::string as_json(const VerifyReport& report, const Replay::Tally& counts,
             {"reminders", counts.reminders},
             {"snapshots", counts.snapshots},
             {"findings", findings}};
+  if (counts.unerasable_accounts > 0) json["unerasableAccounts"] = counts.unerasable_accounts;
   if (unknown_buyers > 0) json["buyersWithoutAccount"] = unknown_buyers;
   if (report.held.size() < report.shard_count) json["heldShards"] = report.held;
   if (const auto& replicas = report.replicas)
@@ -88,14 +89,16 @@ std::string as_json(const VerifyReport& report, const Replay::Tally& counts,
 
 std::string as_text(const VerifyReport& report, const Replay::Tally& counts,
                     std::size_t unknown_buyers) {
-  const std::string orphans =
-      unknown_buyers == 0 ? "" : ", " + std::to_string(unknown_buyers) + " buyers without one";
+  std::string notes;
+  if (counts.unerasable_accounts > 0)
+    notes += ", " + std::to_string(counts.unerasable_accounts) + " of them not erasable";
+  if (unknown_buyers > 0) notes += ", " + std::to_string(unknown_buyers) + " buyers without one";
   return text_of(report, counts,
                  std::to_string(counts.tickets) + " tickets, " + std::to_string(counts.orders) +
                      " orders (" + std::to_string(counts.live_orders) + " live, " +
                      std::to_string(counts.complete_orders) + " complete, " +
                      std::to_string(counts.cancelled_orders) + " cancelled), " +
-                     std::to_string(counts.accounts) + " accounts" + orphans);
+                     std::to_string(counts.accounts) + " accounts" + notes);
 }
 
 // About what a copy of the store takes; what is in its log is little beside it.
@@ -168,8 +171,6 @@ int rebuild_in_shards(const std::filesystem::path& data, std::uint16_t shards,
   if (!*journal) return fail("nothing was ever written to " + data.string());
   if (!(*journal)->holds_all())
     return fail(data.string() + " holds only some shards: restore a backup and reshard that");
-  if ((*journal)->shard_count() == shards && !store->damage())
-    return fail(data.string() + " has " + std::to_string(shards) + " shards already");
   // What waits for other nodes to agree counts for who is alone, as at a start.
   std::vector<LogPlace> ends;
   for (ShardNumber shard = 0; shard < (*journal)->shard_count(); ++shard)

@@ -1,7 +1,5 @@
 #include "http/requests/idempotency.hpp"
 
-#include <openssl/evp.h>
-
 #include <algorithm>
 #include <cstdint>
 #include <utility>
@@ -12,30 +10,6 @@
 #include "http/requests/error_codes.hpp"
 
 namespace usher::http {
-namespace {
-
-using Digest = std::array<std::uint8_t, 32>;
-
-Digest sha256(std::string_view bytes) {
-  Digest digest{};
-  EVP_Digest(bytes.data(), bytes.size(), digest.data(), nullptr, EVP_sha256(), nullptr);
-  return digest;
-}
-
-std::array<std::uint8_t, 16> cut(const Digest& digest) {
-  std::array<std::uint8_t, 16> half{};
-  std::copy_n(digest.begin(), half.size(), half.begin());
-  return half;
-}
-
-// With its length in front, so that no two lists of parts make the same bytes.
-void append_part(std::string& out, std::string_view part) {
-  out += std::to_string(part.size());
-  out += ':';
-  out += part;
-}
-
-}  // namespace
 
 tl::expected<std::optional<std::string>, Complaint> key_of(const Request& request,
                                                            std::size_t length_max) {
@@ -51,27 +25,16 @@ tl::expected<std::optional<std::string>, Complaint> key_of(const Request& reques
 }
 
 RequestKeyId request_key_id(std::string_view user, std::string_view route, std::string_view key) {
-  std::string parts;
-  append_part(parts, user);
-  append_part(parts, route);
-  append_part(parts, key);
-  return {cut(sha256(parts))};
-}
-
-RequestKey::Fingerprint fingerprint_of(const Parts& parts) {
-  std::string bytes;
-  for (const auto& part : parts) append_part(bytes, part);
-  return cut(sha256(bytes));
+  return {fingerprint_of({std::string{user}, std::string{route}, std::string{key}})};
 }
 
 MadeOnce once_of(const std::optional<std::string>& key, const Request& request,
                  std::string_view user, std::string_view route, const Parts& parts,
                  TimeMs deadline) {
   if (!key) return {std::nullopt, deadline};
-  // Until 0.1 it was of the body's bytes.
-  return {
-      OnceKey{request_key_id(user, route, *key), fingerprint_of(parts), cut(sha256(request.body))},
-      deadline};
+  return {OnceKey{request_key_id(user, route, *key), fingerprint_of(parts),
+                  fingerprint_of_body(request.body)},
+          deadline};
 }
 
 MadeOnce scoped_to(Slot slot, const std::optional<std::string>& key, MadeOnce once) {

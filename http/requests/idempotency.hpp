@@ -32,7 +32,7 @@ namespace usher::http {
                                           std::string_view key);
 // Of what a request asks for, part by part: two spellings of one JSON text ask for the same.
 using Parts = std::vector<std::string>;
-[[nodiscard]] RequestKey::Fingerprint fingerprint_of(const Parts& parts);
+using usher::fingerprint_of;
 
 // `route`: "POST /api/tickets". Without a key: nothing is remembered.
 [[nodiscard]] MadeOnce once_of(const std::optional<std::string>& key, const Request& request,

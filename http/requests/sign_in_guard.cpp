@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "actors/market/core/sealing.hpp"
+#include "base/hex.hpp"
 #include "http/front/rate_limit.hpp"
 
 namespace usher::http {
@@ -13,9 +15,6 @@ constexpr std::size_t doublings_max = 20;
 
 std::string account_key(std::string_view account) { return 'a' + std::string{account}; }
 std::string address_key(std::string_view client) { return 'c' + client_key(client); }
-std::string pair_name(std::string_view account, std::string_view client) {
-  return client_key(client) + ' ' + std::string{account};
-}
 
 // What guards tell each other: how it went, the client's address, a blank, the account.
 constexpr char has_failed = '-', has_succeeded = '+', has_closed = '~';
@@ -33,6 +32,15 @@ std::optional<std::string_view> cut_line(std::string_view& text) {
 }
 
 }  // namespace
+
+std::string SignInGuard::hashed(std::string_view account) const {
+  constexpr std::size_t hash_bytes = 16;
+  return to_hex(hmac_of(key_, "sign-in " + std::string{account}).substr(0, hash_bytes));
+}
+
+std::string SignInGuard::pair_name(std::string_view account, std::string_view client) const {
+  return client_key(client) + ' ' + hashed(account);
+}
 
 template <class Entry>
 const Entry* SignInGuard::find(const Table<Entry>& table, const std::string& name) {
@@ -112,9 +120,10 @@ void SignInGuard::closed(std::string_view account) {
 }
 
 void SignInGuard::forget_friends(std::string_view account) {
+  const std::string hash = hashed(account);
   const std::lock_guard lock{mutex_};
   friends_.entries.remove_if([&](const Friend& known) {
-    if (std::string_view{known.name}.substr(known.name.find(' ') + 1) != account) return false;
+    if (std::string_view{known.name}.substr(known.name.find(' ') + 1) != hash) return false;
     friends_.by_name.erase(known.name);
     has_new_friends_ = true;
     return true;
@@ -141,7 +150,16 @@ std::optional<std::string> SignInGuard::friends_to_keep() {
 
 void SignInGuard::befriend(std::string_view kept) {
   const std::lock_guard lock{mutex_};
-  while (const auto name = cut_line(kept)) (void)get(friends_, std::string{*name});
+  while (const auto line = cut_line(kept)) {
+    std::string name{*line};
+    // Release 0.3.0 kept the address itself.
+    if (name.find('@') != std::string::npos) {
+      const std::size_t account = name.find(' ') + 1;
+      name.replace(account, std::string::npos, hashed(line->substr(account)));
+      has_new_friends_ = true;
+    }
+    (void)get(friends_, name);
+  }
 }
 
 std::size_t SignInGuard::remembered() const {

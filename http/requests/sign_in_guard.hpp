@@ -39,8 +39,9 @@ class SignInGuard {
  public:
   // `tell`: to hear() of the guards on all other nodes; a hint, which may be lost. May be empty.
   using Tell = std::function<void(const std::string& news)>;
-  explicit SignInGuard(const SignInPauses& pauses, Tell tell = {})
-      : pauses_(pauses), tell_(std::move(tell)) {}
+  // `key`: what is kept for the next run has only a hash of each account under it.
+  explicit SignInGuard(const SignInPauses& pauses, Tell tell = {}, std::string key = {})
+      : pauses_(pauses), tell_(std::move(tell)), key_(std::move(key)) {}
 
   // The seconds after which to try again; nullopt: now.
   [[nodiscard]] std::optional<int> pause(std::string_view account, std::string_view client,
@@ -76,6 +77,8 @@ class SignInGuard {
     std::string name;
   };
 
+  [[nodiscard]] std::string hashed(std::string_view account) const;
+  [[nodiscard]] std::string pair_name(std::string_view account, std::string_view client) const;
   [[nodiscard]] bool count_failure(std::string_view account, std::string_view client, TimeMs now);
   void forget_friends(std::string_view account);
   void remember_friend(std::string_view account, std::string_view client);
@@ -86,6 +89,7 @@ class SignInGuard {
 
   const SignInPauses pauses_;
   const Tell tell_;
+  const std::string key_;
   mutable std::mutex mutex_;
   Table<Failures> failures_;
   Table<Friend> friends_;

@@ -5,6 +5,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "base/byte_order_mark.hpp"
 #include "base/hex.hpp"
 #include "base/log/log.hpp"
 #include "http/front/ascii.hpp"
@@ -160,7 +161,8 @@ Context::Context(Market& the_market, RouteOptions the_options, RouteServices the
       requests(options.requests, options.rate_limit_clients_max),
       sign_ins(options.sign_ins, options.rate_limit_clients_max),
       sign_ups(options.sign_ups, options.rate_limit_clients_max),
-      sign_in_guard(std::make_shared<SignInGuard>(options.sign_in_pauses, services.tell_of_guess)),
+      sign_in_guard(std::make_shared<SignInGuard>(options.sign_in_pauses, services.tell_of_guess,
+                                                  std::string{without_bom(options.auth.key)})),
       session_versions(std::make_shared<SessionVersions>(options.auth.sign_out_delay_ms_max)) {
   if (options.auth.key.empty()) throw std::logic_error("the routes need a signing key");
 }

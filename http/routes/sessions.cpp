@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/market/accounts/account_service.hpp"
+#include "actors/market/accounts/registration.hpp"
 #include "http/front/errors.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/validation.hpp"
@@ -13,15 +13,6 @@
 namespace usher::http {
 namespace {
 
-// Under which its account may stand: today's name, then the former one.
-std::vector<Email> accounts_of(const Session& session) {
-  if (!session.email || session.email->empty()) return {};
-  std::vector<Email> names{account_name(*session.email)};
-  if (auto former = former_account_name(*session.email); former != names.front())
-    names.push_back(std::move(former));
-  return names;
-}
-
 // Of the time in which a sign-out has to be noticed, so much may go to a journal that lags. In a
 // sale each request is of somebody else, and asking the leaders for each costs a third of it.
 DurationMs lag_ms_max(const SessionVersions& versions) {
@@ -29,7 +20,7 @@ DurationMs lag_ms_max(const SessionVersions& versions) {
   return std::min(lag_ms, versions.age_ms_max() / 2);
 }
 
-asio::awaitable<Answered<Seen<Account>>> recent_account(Context& context, Email name) {
+asio::awaitable<Answered<Seen<Account>>> recent_account(Context& context, AccountKey name) {
   return result_of(context.market.accounts, &AccountService::get_recent, std::move(name),
                    lag_ms_max(*context.session_versions), context.deadline());
 }
@@ -50,6 +41,14 @@ asio::awaitable<Answered<std::uint64_t>> look_up_version(Context& context, const
 }
 
 }  // namespace
+
+std::vector<AccountKey> accounts_of(const Session& session) {
+  if (!session.email || session.email->find('@') == std::string::npos) return {};
+  std::vector<Email> names{account_name(*session.email)};
+  if (auto former = former_account_name(*session.email); former != names.front())
+    names.push_back(std::move(former));
+  return keys_of(session.user, names);
+}
 
 asio::awaitable<Answered<std::optional<Session>>> current_session(Context& context,
                                                                   const Request& request) {
@@ -112,7 +111,7 @@ std::function<bool()> end_of_session(const Context& context, const Session& sess
   return rechecking(context, std::move(has_ended), [&context, session] {
     const auto& known = context.session_versions;
     const DurationMs lag_ms = lag_ms_max(*known);
-    for (const Email& name : accounts_of(session))
+    for (const AccountKey& name : accounts_of(session))
       context.market.accounts.get_recent(
           name, lag_ms, context.deadline(),
           [known, as_of = context.steady_now() - lag_ms](const Answered<Seen<Account>>& account) {

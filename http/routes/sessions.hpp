@@ -4,10 +4,14 @@
 
 #include <tl/expected.hpp>
 
+#include "actors/market/domain/accounts/account.hpp"
 #include "http/routes/context.hpp"
 #include "service/ask.hpp"
 
 namespace usher::http {
+
+// The keys that the session's account may have, in the order in which to try them.
+[[nodiscard]] std::vector<AccountKey> accounts_of(const Session& session);
 
 // nullopt: nobody. A failure: nobody knows, as the account can't be asked.
 [[nodiscard]] asio::awaitable<Answered<std::optional<Session>>> current_session(

@@ -27,6 +27,7 @@ std::string_view name_of(const Ticket::Event& event) {
     std::string_view operator()(const Ticket::ResaleReserved&) const { return "reserved"; }
     std::string_view operator()(const Ticket::Amended& e) const {
       if (std::holds_alternative<Ticket::ResaleUndone>(e.change)) return "resale_undone";
+      if (std::holds_alternative<Ticket::Reinstated>(e.change)) return "reinstated";
       const std::string_view status = public_status(e.change);
       return status.empty() ? "updated" : status;
     }
@@ -95,7 +96,9 @@ struct WriteOrderEvent {
   void operator()(const Order::TransferReversed& e) const {
     with_payment("transfer_reversed", e.payment);
   }
-  void operator()(const Order::TicketReturned&) const { json.field("event", "ticket_returned"); }
+  void operator()(const Order::TicketReturned& e) const {
+    json.field("event", e.is_undone ? "ticket_reinstated" : "ticket_returned");
+  }
   void operator()(const Order::TicketResold& e) const {
     json.field("event", e.resale.is_undone ? "resale_undone" : "ticket_resold");
   }

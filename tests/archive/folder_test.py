@@ -7,6 +7,7 @@ import unittest
 from archived_shop import KEY, ArchiveCase, metric
 from person import Person
 from program import eventually
+from traces import rare_address, traces_of
 
 
 class Restore(ArchiveCase):
@@ -24,6 +25,20 @@ class Restore(ArchiveCase):
             self.assertEqual(ann.pass_of(unused)["code"], unused["code"])
             self.assertEqual(seller.scan(used), "409 already_admitted")
             self.assertEqual(seller.scan(unused), "201")
+
+    def test_a_closed_account_leaves_restores_at_once_and_the_archive_with_its_chain(self):
+        self.program.environment = {}  # without encryption, so that the files can be searched
+        name, archive = rare_address().split("@")[0], self.folder / "archive"
+        with self.serving():
+            ann = Person(self.node, name=name)
+            self.wait_until_archived()
+            ann.close_account()
+            self.wait_until_archived()
+        self.assertTrue(traces_of(ann.email, archive))
+        self.assertEqual(traces_of(ann.email, self.folder / self.restore()), [])
+        with self.serving(renew_every="1s", keep="1s"):
+            eventually("the old chain to expire", lambda: not traces_of(ann.email, archive))
+        self.restore()
 
     def test_a_stopped_shop_loses_nothing_and_continues_its_chain(self):
         for title in "ab":

@@ -134,10 +134,14 @@ inline Samples<Order> samples(const Order*) {
 }
 
 inline Samples<Account> samples(const Account*) {
-  return {{"account_signed_up", Account::SignedUp{sample_seller, "Zoë@example.com",
-                                                  "scrypt$16384$8$1$c2FsdA$aGFzaA", sample_time}},
-          {"account_signed_out", Account::SignedOut{sample_seller, 300, sample_time}},
-          {"account_updated", Account::Updated{Account::Change::set_password, "new", sample_time}}};
+  return {
+      {"account_signed_up", Account::SignedUp{sample_seller, "Zoë@example.com",
+                                              "scrypt$16384$8$1$c2FsdA$aGFzaA", sample_time}},
+      {"account_signed_out", Account::SignedOut{sample_seller, 300, sample_time}},
+      {"account_updated", Account::Updated{Account::Change::set_password, "new", sample_time}},
+      {"account_details_set", Account::DetailsSet{"zoë@example.com", "Zoë@example.com", "hash"}},
+      {"account_details_erased", Account::DetailsErased{sample_time}},
+      {"account_contact_kept", Account::ContactKept{sample_buyer, sample_time, sample_deadline}}};
 }
 
 inline Samples<Seller> samples(const Seller*) {
@@ -289,6 +293,7 @@ inline CommandSamples<Ticket> command_samples(const Ticket*) {
       {"ticket_suspend", Ticket::Suspend{}},
       {"ticket_follow_show", Ticket::FollowShow{"Fête", sample_time, 110, true, false}},
       {"ticket_restrict", Ticket::Restrict{Ticket::Restriction::dispute}},
+      {"ticket_reinstate", Ticket::Reinstate{sample_buyer, sample_time, sample_deadline}},
       {"ticket_undo_resale", Ticket::UndoResale{sample_buyer, true, Ticket::Restriction::refund}},
       {"ticket_sell", Ticket::Sell{sample_order, sample_time}}};
 }
@@ -338,6 +343,7 @@ inline CommandSamples<Order> command_samples(const Order*) {
       {"order_open_books", Order::OpenBooks{sample_seller, true}},
       {"order_note_cover", Order::NoteCover{{sample_ticket, Money{4}}}},
       {"order_note_standing", Order::NoteStanding{{Money{5}, true, false}}},
+      {"order_reinstate", Order::Reinstate{sample_ticket}},
       {"order_undo_resale", Order::UndoResale{sample_ticket}},
       {"order_follow_show_end", Order::FollowShowEnd{sample_time}},
       {"order_finish_clearing", Order::FinishClearing{}},
@@ -353,7 +359,10 @@ inline CommandSamples<Account> command_samples(const Account*) {
            Account::SignUp{sample_seller, "Zoë@example.com", "scrypt$16384$8$1$c2FsdA$aGFzaA"}},
           {"account_sign_out", Account::SignOut{sample_seller, 300}},
           {"account_update",
-           Account::Update{sample_seller, Account::Change::set_password, "old", "new"}}};
+           Account::Update{sample_seller, Account::Change::set_password, "old", "new"}},
+          {"account_keep_contact",
+           Account::KeepContact{sample_buyer, "zoë@example.com", sample_deadline}},
+          {"account_remind", Account::Remind{}}};
 }
 
 inline CommandSamples<Seller> command_samples(const Seller*) {

@@ -31,7 +31,7 @@ TEST_CASE("the key is read back from the stream's name") {
   for (int i = 0; i < 1'000; ++i) {
     const auto ticket = any_id<TicketId>(dice);
     const auto order = any_id<OrderId>(dice);
-    const Email email{any_text(dice)};
+    const AccountKey email = Email{any_text(dice)};
     const RequestKeyId key{any_bytes<16>(dice)};
     CHECK(key_of<Ticket>(stream_of(ticket)) == ticket);
     CHECK(key_of<Order>(stream_of(order)) == order);

@@ -12,6 +12,7 @@ from pathlib import Path
 from market import SETTINGS, Client, differences, response_of, serve_fixture
 from opening import Opening, wait_until_opened
 from program import TIMEOUT_S, Program
+from traces import files_with
 
 BINARY = Path(os.environ["USHER_BIN"]).resolve()
 RELEASES = sorted(file.parent for file in Path(__file__).parent.glob("releases/*/market.json.gz"))
@@ -166,6 +167,23 @@ class Replay(Replaying):
 
     def test_a_shop_with_payouts_behaves_as_recorded(self):
         self.replay_standalone("payouts")
+
+    def test_a_rewritten_shop_behaves_as_recorded_and_has_nothing_of_a_closed_account(self):
+        for program in self.releases("payouts"):
+            old, new = program.folder / "data", program.folder / "rewritten"
+            self.assertIn("14 accounts, 14 of them not erasable", program.run("verify", "data"))
+            program.run("rebuild", "data", "--shards", "4", "--to", "rewritten")
+            self.assertNotIn("erasable", program.run("verify", "rewritten"))
+            self.assertTrue(files_with(old, b"closed@"))
+            self.assertEqual(files_with(new, b"closed@"), [])
+            with program.serve("rewritten", SETTINGS["payouts"]) as node:
+                self.replay_mail_and_reads([node], restored=True)
+                self.assertTrue(files_with(new, b"stranger@"))
+                closing = self.client(node).send("stranger", "DELETE /users/me",
+                                                 {"password": "password"})
+                self.assertEqual(closing.status, 204, closing.text)
+            self.assertEqual(files_with(new, b"stranger@"), [])
+            program.run("verify", "rewritten")
 
     def test_a_backup_restores_and_rebuilds(self):
         self.replay_backup("payouts", "data.backups")

@@ -124,6 +124,17 @@ class EveryRelease(ReleaseCase):
         with self.program.serve("restored", self.settings) as node:
             self.replay(node, restored=True)
 
+    def test_an_address_stays_taken_and_its_sessions_stay_valid_through_a_rewrite(self):
+        self.unpack("shop")
+        self.program.run("rebuild", "data", "--shards", "4", "--to", "rewritten")
+        self.assertNotIn("erasable", self.program.run("verify", "rewritten"))
+        ada = {"email": "ADA@example.com", "password": PASSWORD}
+        for data in ("data", "rewritten"):
+            with self.program.serve(data, self.settings) as node:
+                user = node.get("/api/users/me", self.user).json["id"]
+                self.assertEqual(node.post("/api/users/signin", ada, expect=200).json["id"], user)
+                node.post("/api/users/signup", ada, expect=400)
+
     def test_unfinished_orders_and_refunds_finish(self):
         self.unpack("shop")
         self.charges.accepted_tokens.add("tok_started")

@@ -22,6 +22,46 @@ TEST_CASE("an account begins with a sign-up") {
         Account::State{alice, "Alice@example.com", "scrypt$1", 1'000});
 }
 
+TEST_CASE("a registered account keeps its address and password hashes only in erasable events") {
+  const Account::SignedUp begun{alice, "", "", 1'000, std::uint64_t{3}};
+  const Account::DetailsSet details{"alice@example.com", "Alice@example.com", "scrypt$1"};
+  const Account::Registration registration{"alice@example.com", 3};
+  given_nothing<Account>()
+      .when(Account::SignUp{alice, "Alice@example.com", "scrypt$1", registration}, 1'000)
+      .then({begun, details});
+  const Account::SignedOut signed_out{alice, 2'000, 2'000};
+  given<Account>({begun, details})
+      .when(Account::Update{alice, Account::Change::set_password, "scrypt$1", "scrypt$2"}, 2'000)
+      .then({Account::Updated{Account::Change::set_password, "", 2'000},
+             Account::DetailsSet{details.address, details.email, "scrypt$2"}, signed_out});
+  const Account::Updated closed{Account::Change::close, "", 2'000};
+  const Account::DetailsErased erased{2'000};
+  given<Account>({begun, details})
+      .when(Account::Update{alice, Account::Change::close, "scrypt$1"}, 2'000)
+      .then({closed, erased, signed_out});
+
+  const Account::Updated confirmed{Account::Change::confirm_address, "", 1'500};
+  CHECK(given<Account>({begun, Account::DetailsSet{}, confirmed, closed, erased}).state() ==
+        given<Account>({begun, details, confirmed, closed, erased}).state());
+  CHECK(given<Account>({begun, Account::DetailsSet{}}).state().closed);
+}
+
+TEST_CASE("a contact is erased when its time is over") {
+  const Account::ContactKept kept{alice, 1'000, 9'000};
+  const Account::DetailsSet details{"alice@example.com", "alice@example.com", ""};
+  const Account::KeepContact keep{alice, "alice@example.com", 9'000};
+  given_nothing<Account>()
+      .when(keep, 1'000)
+      .then({kept, details})
+      .then_reminders({{ReminderName::erase, 9'000}});
+  given<Account>({kept, details}).when(Account::Remind{}, 8'999).then({});
+  given<Account>({kept, details})
+      .when(Account::Remind{}, 9'000)
+      .then({Account::DetailsErased{9'000}})
+      .then_reminders({});
+  given<Account>({signed_up}).when(keep, 2'000).then_rejected(Rejection::email_in_use);
+}
+
 TEST_CASE("an e-mail that has an account has it for good") {
   const auto taken = given<Account>({signed_up});
   taken.when(Account::SignUp{eve, "alice@example.com", "scrypt$2"}, 2'000)

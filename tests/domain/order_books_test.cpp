@@ -472,8 +472,25 @@ TEST_CASE("a late win goes to the payee who bore the loss") {
   sale.run(Order::Observe{payment(1), Endpoint::reverse_transfer, ReversalReport{{10'000}}});
   CHECK(sale.posted.at_gateway() == 0);
   sale.dispute_is(Dispute::Status::won, 10'000);
+  sale.run(Order::FinishClearing{});
   CHECK(sale.credit(payable) == 9'500);
   CHECK(sale.credit(commission) == 500);
+}
+
+TEST_CASE("a late win gives back the tickets that only the chargeback had taken") {
+  Sale sale{Payouts::direct, {6'000, 4'000}};
+  sale.run(sale.request({seat(1)}));
+  sale.refund_is(Refund::Status::succeeded);
+  sale.dispute_is(Dispute::Status::lost, 6'000);
+  sale.run(Order::FinishClearing{});
+  sale.run(Order::Reinstate{seat(0)});
+  CHECK(sale.tickets == 0);
+  sale.dispute_is(Dispute::Status::won, 6'000);
+  CHECK(sale.order.awaits_clearing());
+  for (const TicketId& ticket : {seat(0), seat(1)}) sale.run(Order::Reinstate{ticket});
+  CHECK(sale.order.find_return(seat(0)) == nullptr);
+  CHECK(sale.order.find_return(seat(1)) != nullptr);
+  CHECK(sale.tickets == 1);
 }
 
 TEST_CASE("opening the books of an earlier release posts what has moved") {

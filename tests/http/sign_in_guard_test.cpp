@@ -111,6 +111,19 @@ TEST_CASE("the guard of the next run knows where people have signed in from, the
   CHECK(guess(guard, "ada", here, 0, 10) == 10);
 }
 
+TEST_CASE("what a guard keeps has no address, also if release 0.3.0 has kept one") {
+  SignInGuard guard{pauses, {}, "a key"};
+  guard.befriend(std::string{here} + " ada@example.com\n");
+  const std::string kept = guard.friends_to_keep().value();
+  CHECK(kept.find("ada") == std::string::npos);
+  for (const auto* key : {"a key", "another key"}) {
+    SignInGuard next{pauses, {}, key};
+    next.befriend(kept);
+    guess(next, "ada@example.com", there, 0, 10);
+    CHECK(next.pause("ada@example.com", here, 0).has_value() == (key != std::string{"a key"}));
+  }
+}
+
 // Behind a balancer each request comes to another node.
 TEST_CASE("guards of several nodes count together, and know each other's friends") {
   SignInGuard* others = nullptr;

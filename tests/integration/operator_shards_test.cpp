@@ -176,7 +176,6 @@ TEST_CASE("what can't be rebuilt in other shards is refused in words, and nothin
   refused({"--shards", "many", "--to", other}, 2, "--shards");
   refused({"--shards", "32"}, 2, "--to");
   refused({"--to", other}, 2, "--shards");
-  refused({"--shards", "64", "--to", other}, 1, "has 64 shards already");
   refused({"--shards", "32", "--to", data / "new"}, 1, "inside");
   refused({"--shards", "32", "--to", folder.path()}, 1, "must be empty");
   {

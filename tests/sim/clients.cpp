@@ -347,7 +347,7 @@ void Clients::claim(Market& market) {
 }
 
 void Clients::sign_up(Market& market) {
-  const Email email{"e" + std::to_string(dice_.below(3))};
+  const AccountKey email = Email{"e" + std::to_string(dice_.below(3))};
   const UserId user{title('U')};
   market.accounts.ask(
       email, Account::SignUp{user, email.text, "hash"}, options(market),

@@ -53,7 +53,7 @@ std::string describe(const caf::mailbox_element& message) {
 std::string brief(const TicketId& id) { return tail_of('t', id.hex()); }
 std::string brief(const OrderId& id) { return tail_of('o', id.hex()); }
 std::string brief(const PaymentId& id) { return tail_of('p', id.hex()); }
-std::string brief(const Email& email) { return email.text; }
+std::string brief(const AccountKey& account) { return account.text; }
 std::string brief(const RequestKeyId& id) { return "k-" + std::to_string(id.bytes.back()); }
 
 std::string brief_stream(const std::string& stream) {
@@ -127,7 +127,9 @@ std::string describe(const Order::Command& command) {
 std::string describe(const Account::Command& command) {
   if (const auto* sign_out = std::get_if<Account::SignOut>(&command))
     return "SignOut " + sign_out->user.text;
-  return "SignUp " + std::get<Account::SignUp>(command).user.text;
+  const auto* sign_up = std::get_if<Account::SignUp>(&command);
+  return sign_up ? "SignUp " + sign_up->user.text
+                 : "Account command " + std::to_string(command.index());
 }
 std::string describe(const RequestKey::Command&) { return "Claim"; }
 

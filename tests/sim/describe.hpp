@@ -20,7 +20,7 @@ namespace usher::sim {
 [[nodiscard]] std::string brief(const TicketId& id);
 [[nodiscard]] std::string brief(const OrderId& id);
 [[nodiscard]] std::string brief(const PaymentId& id);
-[[nodiscard]] std::string brief(const Email& email);
+[[nodiscard]] std::string brief(const AccountKey& account);
 [[nodiscard]] std::string brief(const RequestKeyId& id);
 [[nodiscard]] std::string brief_stream(const std::string& stream);
 

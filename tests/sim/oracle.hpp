@@ -118,7 +118,7 @@ class Oracle {
              const Ticket::Event& event);
   void judge(const OrderId& id, const Order::State* state, Version version,
              const Order::Event& event);
-  void judge(const Email&, const Account::State*, Version, const Account::Event&) {}
+  void judge(const AccountKey&, const Account::State*, Version, const Account::Event&) {}
   void judge(const RequestKeyId& id, const RequestKey::State* state, Version,
              const RequestKey::Event&);
   void judge_order(const OrderId& id, const Order::State& order, const Order::Event& event);

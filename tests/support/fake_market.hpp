@@ -138,7 +138,7 @@ class FakeMarket final : public IdSource,
     if (is_refused(options.deadline, done)) return;
     done(decide_order(id, command, options.if_version));
   }
-  void ask(Email id, Account::Command command, AskOptions options,
+  void ask(AccountKey id, Account::Command command, AskOptions options,
            Callback<Seen<Account>> done) override {
     if (is_refused(options.deadline, done)) return;
     done(decide(accounts_[id], id, command, options.if_version));
@@ -174,7 +174,7 @@ class FakeMarket final : public IdSource,
   void get(OrderId id, TimeMs deadline, Callback<Seen<Order>> done) override {
     look(orders_, id, deadline, done);
   }
-  void get(Email id, TimeMs deadline, Callback<Seen<Account>> done) override {
+  void get(AccountKey id, TimeMs deadline, Callback<Seen<Account>> done) override {
     look(accounts_, id, deadline, done);
   }
 
@@ -182,7 +182,8 @@ class FakeMarket final : public IdSource,
     look(keys_, id, deadline, done);
   }
 
-  void get_recent(Email id, DurationMs, TimeMs deadline, Callback<Seen<Account>> done) override {
+  void get_recent(AccountKey id, DurationMs, TimeMs deadline,
+                  Callback<Seen<Account>> done) override {
     get(std::move(id), deadline, std::move(done));
   }
   void get_stale(TicketId id, TimeMs deadline, Callback<Seen<Ticket>> done) override {
@@ -195,6 +196,12 @@ class FakeMarket final : public IdSource,
         accounts_, [&](const Account::State& account) { return account.user == user; });
     if (rows.empty()) return done(rejected_as(Rejection::not_found));
     done(rows.front());
+  }
+  void holder_of(Email address, Callback<AddressHolder> done) override {
+    const auto rows = rows_of<AccountRow>(accounts_, [&](const Account::State& account) {
+      return account.address.value_or("") == address.text;
+    });
+    done(AddressHolder{rows.empty() ? std::nullopt : std::optional{rows.front()}});
   }
 
   void tickets_for_sale(TicketSearch search, Callback<Page<TicketRow>> done) override {

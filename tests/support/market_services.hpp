@@ -9,7 +9,7 @@ namespace usher {
 
 inline TicketService& service_for(Market& market, const TicketId&) { return market.tickets; }
 inline OrderService& service_for(Market& market, const OrderId&) { return market.orders; }
-inline AccountService& service_for(Market& market, const Email&) { return market.accounts; }
+inline AccountService& service_for(Market& market, const AccountKey&) { return market.accounts; }
 inline RequestKeys& service_for(Market& market, const RequestKeyId&) { return market.request_keys; }
 
 }  // namespace usher

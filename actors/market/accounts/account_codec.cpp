@@ -21,6 +21,9 @@ static std::uint8_t put_schema(ByteWriter& out, const Account::State& state) {
   return 2;
 }
 
+static auto fields(As<Account::Remind> auto&) { return std::tie(); }
+static auto unlisted(As<Account::Remind> auto& x) { return std::tie(x.name); }
+
 USHER_CODEC(Account)
 
 USHER_CODEC(AuditEntry)

@@ -1,5 +1,7 @@
 #include "actors/market/accounts/account_hosting.hpp"
 
+#include <algorithm>
+
 #include "actors/market/core/codec.hpp"
 #include "actors/market/outbox/mail_batch.hpp"
 #include "actors/runtime/codec/forms.hpp"
@@ -13,7 +15,29 @@ std::vector<ViewRow> Hosted<AuditEntry>::rows(const AuditId& id, const AuditEntr
   return {{View::audit_log, key.take()}};
 }
 
-void Hosted<Account>::attach(const AttachContext& context, const Email&, const Account::State*,
+std::string slot_prefix(Slot slot) { return ByteWriter{}.u16(slot).take(); }
+
+std::vector<ViewRow> Hosted<Account>::rows(const AccountKey& key, const Account::State& account) {
+  if (!key.id() || account.contact_until) return {};
+  return {{View::accounts_by_slot, slot_prefix(slot_of(key)) + key.text}};
+}
+
+// The journal refuses the whole append if the claim's stream exists already.
+void Hosted<Account>::derive_births(const AccountKey& key, Version, const Account::Event& event,
+                                    Derived& out) {
+  const auto* signed_up = std::get_if<Account::SignedUp>(&event);
+  if (!signed_up || !signed_up->place) return;
+  const std::string name =
+      ByteWriter{}.u16(slot_of(key)).raw("signup").u64(*signed_up->place).take();
+  RequestKeyId place;
+  std::copy_n(name.begin(), place.bytes.size(), place.bytes.begin());
+  const RequestKey::Event claimed =
+      RequestKey::Claimed{{}, key.id().value_or(OrderId{}).bytes(), signed_up->at};
+  out.births.push_back(
+      {stream_of(place), 0, {encode(claimed)}, encode_state(RequestKey::evolve(nullptr, claimed))});
+}
+
+void Hosted<Account>::attach(const AttachContext& context, const AccountKey&, const Account::State*,
                              const std::vector<Account::Event>& events, const Account::State& after,
                              Derived& out) {
   constexpr DurationMs confirmation_link_ms = 7 * 86'400'000;

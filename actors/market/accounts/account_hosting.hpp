@@ -10,12 +10,19 @@
 
 namespace usher {
 
+// The prefix of a slot's rows in View::accounts_by_slot.
+[[nodiscard]] std::string slot_prefix(Slot slot);
+
 template <>
 struct Hosted<Account> : HostedPlainly<Account> {
   // The second sign-up of an account is refused.
   static bool is_repeatable(const Account::Command& command);
+  static std::vector<ViewRow> rows(const AccountKey& key, const Account::State& account);
+  // Claims the place of a sign-up (Account::Registration).
+  static void derive_births(const AccountKey& key, Version, const Account::Event& event,
+                            Derived& out);
   // Queues its mail.
-  static void attach(const AttachContext& context, const Email&, const Account::State*,
+  static void attach(const AttachContext& context, const AccountKey&, const Account::State*,
                      const std::vector<Account::Event>& events, const Account::State& after,
                      Derived& out);
 };

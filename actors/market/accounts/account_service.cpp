@@ -1,11 +1,11 @@
 #include "actors/market/accounts/account_service.hpp"
 
 #include "actors/market/accounts/account_hosting.hpp"
+#include "actors/market/accounts/address_streams.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/routing/forwarding.hpp"
-#include "persistence/key_layout.hpp"
 
 namespace usher {
 
@@ -25,33 +25,50 @@ struct AccountOf {
   Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
     const ShardNumber shard = runtime.shards.shard_of(user.slot());
     if (!scan.covers(shard)) return failed_with(Failure::unavailable);
-    const auto moment = runtime.journal.store().moment();
-    KeyRange rest = keys::all_with(keys::shard_prefix(shard));
-    auto cursor = moment->scan(Family::streams, rest);
-    while (cursor->valid()) {
-      const auto key = keys::read_stream_key(cursor->key());
-      if (!key) return failed_with(Failure::unavailable);
-      if (!key->stream.starts_with(stream_kind<Account>)) {
-        // Streams are grouped by the length of their names: skip to the next group of accounts.
-        const std::string group = ByteWriter{}.u16(shard).varint(key->stream.size()).take();
-        rest.lower = group + stream_kind<Account>;
-        if (cursor->key() > rest.lower) rest.lower = keys::behind(group);
-        cursor = moment->scan(Family::streams, rest);
-        continue;
+    Answered<Page<Item>> page = Page<Item>{};
+    const auto look_at = [&](const Email& name) {
+      if (slot_of_text(name.text) != user.slot()) return true;
+      const auto account = stored_aggregate<Account>(runtime.journal, shard, name);
+      if (account && account->state && account->state->user.text != user.hex()) return true;
+      if (account && account->state) {
+        scan.add_entry({});
+        page->rows.push_back({name, account->version, *account->state});
+      } else {
+        page = failed_with(Failure::unavailable);
       }
-      if (key->version == 1 && slot_of_text(key->stream.substr(1)) == user.slot()) {
-        const Email name = *key_of<Account>(key->stream);
-        const auto account = stored_aggregate<Account>(runtime.journal, shard, name);
-        if (!account || !account->state) return failed_with(Failure::unavailable);
-        if (account->state->user.text == user.hex()) {
-          scan.add_entry({});
-          return Page<Item>{{Item{name, account->version, *account->state}}, {}};
-        }
-      }
-      cursor->next();
-    }
-    if (cursor->error()) return failed_with(Failure::unavailable);
-    return Page<Item>{};
+      return false;
+    };
+    if (!for_each_address_stream(runtime.journal, shard, look_at))
+      return failed_with(Failure::unavailable);
+    return page;
+  }
+};
+
+// No key contains the address or a hash of it, because RocksDB copies keys into its manifest.
+struct HolderOf {
+  static constexpr QueryId id = QueryNumber::address_holder;
+  using Item = AddressHolder;
+  std::string address;
+
+  ListPlan plan(const Runtime& runtime) const {
+    return {runtime.readers, "accounts", 1, keys_ascending,
+            runtime.shards.shard_of(slot_of_text(address))};
+  }
+  Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
+    const Slot slot = slot_of_text(address);
+    if (!scan.covers(runtime.shards.shard_of(slot))) return failed_with(Failure::unavailable);
+    AddressHolder holder;
+    const auto take = [&](const Row&, RowState<Account>&& found) {
+      ++holder.accounts_in_slot;
+      if (found.state.address.value_or("") == address)
+        holder.account = AccountRow{std::move(found.key), found.version, std::move(found.state)};
+    };
+    const RowQuery rows{static_cast<std::uint8_t>(View::accounts_by_slot), slot_prefix(slot), {}};
+    if (!read_page_of<Account>(
+            runtime.journal, rows, [] { return false; }, take, scan))
+      return failed_with(Failure::unavailable);
+    scan.add_entry({});
+    return Page<Item>{{std::move(holder)}, {}};
   }
 };
 
@@ -79,11 +96,11 @@ struct RecentAccount {
 class Service final : public AccountService {
  public:
   explicit Service(RemoteQueries& queries) : queries_(queries) {
-    define_list<AccountOf>(queries, queries.runtime());
+    define_lists<AccountOf, HolderOf>(queries, queries.runtime());
     define_recent<RecentAccount>(queries);
   }
 
-  void ask(Email id, Account::Command command, AskOptions options,
+  void ask(AccountKey id, Account::Command command, AskOptions options,
            Callback<Seen<Account>> done) override {
     if (!all_nodes_read(command)) return done(awaits_upgrade());
     if (std::holds_alternative<Account::Update>(command) && !all_nodes_read_customer_records())
@@ -91,12 +108,12 @@ class Service final : public AccountService {
     queries_.door().ask<Account>(std::move(id), std::move(command), options, std::move(done));
   }
 
-  void get(Email id, TimeMs deadline, Callback<Seen<Account>> done) override {
+  void get(AccountKey id, TimeMs deadline, Callback<Seen<Account>> done) override {
     queries_.door().get<Account>(std::move(id), deadline, std::move(done));
   }
 
   // Asks the leader's replica, so that the check depends on no node that get() would not need.
-  void get_recent(Email id, DurationMs lag_ms_max, TimeMs deadline,
+  void get_recent(AccountKey id, DurationMs lag_ms_max, TimeMs deadline,
                   Callback<Seen<Account>> done) override {
     Door& door = queries_.door();
     const ShardNumber shard = queries_.runtime().shards.shard_of(slot_of(id));
@@ -120,15 +137,32 @@ class Service final : public AccountService {
     const auto id = OrderId::parse(user.text);
     if (!id) return done(rejected_as(Rejection::not_found));
     if (!all_nodes_read_customer_records()) return done(failed_with(Failure::unavailable));
-    auto first = [done = std::move(done)](Answered<Page<AccountRow>> page) {
+    if (!all_nodes_read_release_0_4()) return first_of(AccountOf{*id}, std::move(done));
+    constexpr DurationMs wait_ms = 5'000;
+    get(user, queries_.runtime().clock.now_ms() + wait_ms,
+        [this, user, id = *id, done = std::move(done)](const Answered<Seen<Account>>& account) {
+          if (account) return done(AccountRow{user, account->version, *account->state});
+          if (!is(account.error(), Rejection::not_found))
+            return done(tl::unexpected(account.error()));
+          first_of(AccountOf{id}, done);
+        });
+  }
+
+  void holder_of(Email address, Callback<AddressHolder> done) override {
+    first_of(HolderOf{std::move(address.text)}, std::move(done));
+  }
+
+ private:
+  template <class Query>
+  void first_of(Query query, Callback<typename Query::Item> done) {
+    auto first = [done = std::move(done)](Answered<Page<typename Query::Item>> page) {
       if (!page) return done(tl::unexpected(page.error()));
       if (page->rows.empty()) return done(rejected_as(Rejection::not_found));
       done(std::move(page->rows.front()));
     };
-    run_list(queries_, queries_.runtime(), AccountOf{*id}, std::move(first));
+    run_list(queries_, queries_.runtime(), std::move(query), std::move(first));
   }
 
- private:
   RemoteQueries& queries_;
 };
 

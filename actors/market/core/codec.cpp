@@ -24,10 +24,14 @@ bool all_nodes_read_scopes(const std::vector<Scope>& scopes) {
          std::find(scopes.begin(), scopes.end(), Scope::cluster) == scopes.end();
 }
 
-std::string stream_of(const Email& key) { return stream_kind<Account> + key.text; }
-Slot slot_of(const Email& key) { return slot_of_text(key.text); }
-void parse_stream_key(std::string_view stream, std::optional<Email>& key) {
-  key = Email{std::string{stream.substr(1)}};
+std::string stream_of(const AccountKey& key) { return stream_kind<Account> + key.text; }
+// A user id has the slot of the address that signed up.
+Slot slot_of(const AccountKey& key) {
+  const auto id = key.id();
+  return id ? id->slot() : slot_of_text(key.text);
+}
+void parse_stream_key(std::string_view stream, std::optional<AccountKey>& key) {
+  key.emplace().text = stream.substr(1);
 }
 
 std::string stream_of(const SellerId& key) { return stream_kind<Seller> + key.text; }

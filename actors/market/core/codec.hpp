@@ -109,9 +109,9 @@ void parse_stream_key(std::string_view stream, std::optional<Id<Tag>>& key) {
   key = id_of_stream<Id<Tag>>(stream.front(), stream);
 }
 
-[[nodiscard]] std::string stream_of(const Email& key);
-[[nodiscard]] Slot slot_of(const Email& key);
-void parse_stream_key(std::string_view stream, std::optional<Email>& key);
+[[nodiscard]] std::string stream_of(const AccountKey& key);
+[[nodiscard]] Slot slot_of(const AccountKey& key);
+void parse_stream_key(std::string_view stream, std::optional<AccountKey>& key);
 [[nodiscard]] std::string stream_of(const SellerId& key);
 [[nodiscard]] Slot slot_of(const SellerId& key);
 void parse_stream_key(std::string_view stream, std::optional<SellerId>& key);

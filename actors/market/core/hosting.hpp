@@ -76,6 +76,7 @@ struct Hosted<Treasury> : HostedPlainly<Treasury> {};
 
 template <>
 struct Hosted<Seller> : HostedPlainly<Seller> {
+  static std::vector<ViewRow> rows(const SellerId& id, const Seller::State& seller);
   static void attach(const AttachContext& context, const SellerId& id, const Seller::State* before,
                      const std::vector<Seller::Event>& events, const Seller::State& after,
                      Derived& out);

@@ -77,6 +77,9 @@ enum class RecordType : std::uint16_t {
   sale_followed_up = 208,
   order_books_changed = 209,
   order_payment_adopted = 210,
+  account_details_set = 211,
+  account_details_erased = 212,
+  account_contact_kept = 213,
 };
 
 // Each row has an aggregate, its key, the first letter of its streams, and its record types in the
@@ -101,8 +104,10 @@ using ShopStreams = StreamTable<
               RecordType::order_called_off, RecordType::order_deadline_moved,
               RecordType::order_show_changed, RecordType::order_books_changed,
               RecordType::order_payment_adopted>,
-    StreamRow<struct Account, struct Email, 'a', RecordType::account_signed_up,
-              RecordType::account_signed_out, RecordType::account_updated>,
+    StreamRow<struct Account, struct AccountKey, 'a', RecordType::account_signed_up,
+              RecordType::account_signed_out, RecordType::account_updated,
+              RecordType::account_details_set, RecordType::account_details_erased,
+              RecordType::account_contact_kept>,
     StreamRow<struct Mail, Id<struct MailTag>, 'm', RecordType::mail_queued,
               RecordType::mail_deferred, RecordType::mail_finished, RecordType::mail_requeued>,
     StreamRow<struct AuditEntry, Id<struct AuditTag>, 'u', RecordType::audit_recorded>,
@@ -154,11 +159,13 @@ enum class View : std::uint8_t {
   outbox = 40,                // lane, due time, mail id; only mail without an outcome
   audit_log = 41,             // entry id by time
   failed_mail = 42,           // time of the failure, mail id
+  accounts_by_slot = 43,      // slot, user id; those whose stream is named by the id, also closed
   orders_by_show = 50,        // show id, order id; paid orders only
   orders_by_payee = 51,       // payee, placed_at, order id; paid orders that name one
   waiters_by_show = 52,       // show id, waiter id; except those who left
   waiters_by_buyer = 53,      // buyer, joined_at, waiter id; those who wait and have a joined_at
   money_lists = 54,           // MoneyList, then see money_rows.hpp
+  open_steps = 55,            // payee; those with a payout step that is not finished
   positions = 0xf0,           // service, name; kept by a rebuild, because no record gives it again
 };
 
@@ -193,12 +200,14 @@ struct QueryNumber {
     outbox_sizes = 42,
     audit_entries = 43,
     failed_mail = 44,
+    address_holder = 45,
     month_totals = 50,
     unpaid_payees = 51,
     unopened_orders = 52,
     money_list = 53,
     ledger_lines = 54,
     show_orders = 55,
+    open_steps = 56,
     live_orders = 0x1000,
     recent_account = 0x1001,
     ended_orders = 0x1002,

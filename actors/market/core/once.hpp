@@ -4,6 +4,8 @@
 #pragma once
 
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
@@ -18,6 +20,11 @@ class RequestKeys {
                    Callback<Seen<RequestKey>> done) = 0;
   virtual void get(RequestKeyId id, TimeMs deadline, Callback<Seen<RequestKey>> done) = 0;
 };
+
+// The first half of SHA-256. No two lists of parts hash the same bytes.
+[[nodiscard]] RequestKey::Fingerprint fingerprint_of(const std::vector<std::string>& parts);
+// As release 0.1.0 made it, of the bytes of a request's body.
+[[nodiscard]] RequestKey::Fingerprint fingerprint_of_body(const std::string& body);
 
 // A client's name for a request that it may repeat.
 struct OnceKey {

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/position.hpp"
 
 namespace usher {
@@ -21,9 +22,8 @@ Money due_back(const OrderId& id, const Order::State& order, const LineItem& lin
                                      [&](const Ticket::Resold& link) { return link.from == id; });
   const TicketReturn* returned = order.find_return(line.ticket);
   if (is_resold || (is_current && !returned) || (returned && returned->void_reason)) return {};
-  // A chargeback is a recorded reason for voiding the ticket, even if an appeal reverses it.
-  const bool was_disputed = !order.captured_payment()->disputes.empty();
-  return is_current && was_disputed ? Money{} : line.price;
+  const bool will_follow = order.awaits_clearing() || ticket.called_off;
+  return is_current && will_follow && is_paid_again(order, line.ticket) ? Money{} : line.price;
 }
 
 }  // namespace

@@ -112,6 +112,18 @@ struct OrdersIn {
   }
 };
 
+struct OpenSteps {
+  static constexpr QueryId id = QueryNumber::open_steps;
+  using Item = AggregateRow<Seller>;
+  PageRequest page;
+
+  [[nodiscard]] ListPlan plan(const Readers& node) const { return paged(node.runtime.lists, page); }
+  [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
+    const RowQuery query{static_cast<std::uint8_t>(View::open_steps), {}, {}};
+    return read_view_page<Seller, Item>(node.runtime.journal, query, page, scan);
+  }
+};
+
 struct ShowOrders {
   static constexpr QueryId id = QueryNumber::show_orders;
   using Item = OrderRow;
@@ -188,8 +200,8 @@ void run(RemoteQueries& queries, const Readers& node, Query query, Callback<T> d
 LedgerService::LedgerService(RemoteQueries& queries, RunningTotals& totals, PaymentGateway& gateway)
     : queries_(queries), gateway_(gateway), readers_(new Readers{queries.runtime(), totals}) {
   using namespace ledger_query;
-  define_lists<Months, UnpaidPayees, UnopenedOrders, OrdersIn, ShowOrders, Lines>(queries,
-                                                                                  *readers_);
+  define_lists<Months, UnpaidPayees, UnopenedOrders, OrdersIn, OpenSteps, ShowOrders, Lines>(
+      queries, *readers_);
 }
 
 void LedgerService::months_of(std::optional<UserId> payee,
@@ -231,6 +243,11 @@ void LedgerService::read_unpaid_payees(UserId after, std::vector<PayeeBalance> f
 void LedgerService::unopened_orders(std::size_t limit, Callback<std::vector<OrderId>> done) const {
   ledger_query::run(queries_, *readers_, ledger_query::UnopenedOrders{limit}, std::move(done),
                     [](Page<OrderId> page) { return std::move(page.rows); });
+}
+
+void LedgerService::open_steps(PageRequest page, Callback<Page<AggregateRow<Seller>>> done) const {
+  ledger_query::run(queries_, *readers_, ledger_query::OpenSteps{std::move(page)}, std::move(done),
+                    std::identity{});
 }
 
 void LedgerService::orders_in(MoneyList list, UserId payee, PageRequest page,

@@ -27,6 +27,8 @@ class LedgerService {
   void months_of(std::optional<UserId> payee, Callback<std::vector<MonthTotals>> done) const;
   // The payees who have a payable or a receivable balance, in the order of their ids.
   void unpaid_payees(Callback<std::vector<PayeeBalance>> done) const;
+  // The payees with a payout step that is not finished.
+  void open_steps(PageRequest page, Callback<Page<AggregateRow<Seller>>> done) const;
   // Some of the orders whose books are not opened yet.
   void unopened_orders(std::size_t limit, Callback<std::vector<OrderId>> done) const;
   // `payee` is for MoneyList::of_payee.

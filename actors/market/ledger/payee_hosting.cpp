@@ -1,10 +1,16 @@
-// The mail that follows from a payee's events, and the treasury's actor.
+// The rows and mail that follow from a payee's events, and the treasury's actor.
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
+#include "actors/market/core/rows.hpp"
 #include "actors/market/outbox/mail_batch.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
 
 namespace usher {
+
+std::vector<ViewRow> Hosted<Seller>::rows(const SellerId& id, const Seller::State& seller) {
+  if (!seller.payouts || !seller.payouts->step) return {};
+  return {{View::open_steps, owner_prefix({id.text})}};
+}
 
 void Hosted<Seller>::attach(const AttachContext& context, const SellerId& id,
                             const Seller::State* before, const std::vector<Seller::Event>& events,

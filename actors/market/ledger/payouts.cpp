@@ -1,6 +1,7 @@
 #include "actors/market/ledger/payouts.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/domain/sales/position.hpp"
@@ -206,6 +207,22 @@ Task<std::monostate> take_steps(Invocation call, UserId payee, bool is_asked) {
   co_return failed_with(Failure::overloaded);
 }
 
+// A step whose answer was lost may have moved money, even if the ledger now shows nothing due.
+Task<std::set<UserId>> payees_to_settle_with(Invocation call) {
+  const auto unpaid = co_await task_of(call.market.ledger, &LedgerService::unpaid_payees);
+  if (!unpaid) co_return tl::unexpected{unpaid.error()};
+  std::set<UserId> payees;
+  for (const PayeeBalance& each : *unpaid) payees.insert(each.payee);
+  PageRequest wanted{debts_per_step_max, {}, "payouts"};
+  do {
+    const auto page = co_await task_of(call.market.ledger, &LedgerService::open_steps, wanted);
+    if (!page) co_return tl::unexpected{page.error()};
+    for (const auto& row : page->rows) payees.insert(UserId{row.id.text});
+    wanted.after = page->next;
+  } while (wanted.after);
+  co_return payees;
+}
+
 }  // namespace
 }  // namespace payouts
 
@@ -251,11 +268,11 @@ Task<std::monostate> settle_with(Invocation call, UserId payee, bool is_asked) {
 }
 
 Task<std::monostate> settle_with_all(Invocation call) {
-  const auto payees = co_await task_of(call.market.ledger, &LedgerService::unpaid_payees);
+  const auto payees = co_await payouts::payees_to_settle_with(call);
   if (!payees) co_return tl::unexpected{payees.error()};
   Answered<std::monostate> outcome;
-  for (const PayeeBalance& each : *payees) {
-    auto settled = co_await settle_with(call, each.payee, /*is_asked=*/false);
+  for (const UserId& payee : *payees) {
+    auto settled = co_await settle_with(call, payee, /*is_asked=*/false);
     if (!settled && is(settled.error(), Rejection::awaits_reconciliation)) co_return settled;
     if (!settled) outcome = std::move(settled);
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/market/accounts/account_service.hpp"
+#include "actors/market/domain/accounts/mail.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_access.hpp"
@@ -13,6 +14,9 @@ namespace usher {
 namespace recovery {
 namespace {
 
+constexpr DurationMs contact_retention_ms = 7 * 86'400'000;
+static_assert(contact_retention_ms > Mail::lifetime_ms);
+
 bool names_this_shop(const UnknownPayment& unknown) {
   return unknown.has_order || unknown.has_buyer || unknown.has_payee;
 }
@@ -22,6 +26,14 @@ Task<AdminResult<std::string>> cancel_intent(Invocation call, const std::string&
                                  [admin = call.market.ledger.gateway().admin(), intent] {
                                    return admin->cancel_lost_intent(intent);
                                  });
+}
+
+// A buyer whose account is lost too is mailed as a contact, which is named after the order.
+std::optional<UserId> contact_of(const UnknownPayment& lost) {
+  const PaymentOrigin& origin = lost.record.origin.value();
+  if (lost.has_order || lost.has_buyer || origin.address.empty() || lost.kept == Money{})
+    return std::nullopt;
+  return UserId{origin.order.value().hex()};
 }
 
 Order::Command adoption_of(const UnknownPayment& lost, PaymentMode mode) {
@@ -37,7 +49,7 @@ Order::Command adoption_of(const UnknownPayment& lost, PaymentMode mode) {
                   .total = charge.amount,
                   .paid_at = charge.at,
                   .unreturned = lost.kept,
-                  .address = lost.has_buyer ? "" : origin.address};
+                  .contact = contact_of(lost).value_or(UserId{})};
   if (origin.resold) order.resold = *origin.resold;
   adopt.lost = std::move(order);
   return adopt;
@@ -56,6 +68,13 @@ Task<Seen<Order>> adopt(Invocation call, PaymentMode mode, UnknownPayment lost, 
       co_return rejected_as(Rejection::stale_version);
     options.if_version = order->version;
   }
+  if (const auto contact = contact_of(lost)) {
+    const Account::Command keep = Account::KeepContact{*contact, charge.origin.value().address,
+                                                       call.market.now() + contact_retention_ms};
+    const auto kept = co_await task_of(call.market.accounts, &AccountService::ask, *contact, keep,
+                                       call.ask_options());
+    if (!kept) co_return tl::unexpected{kept.error()};
+  }
   const Order::Command command = adoption_of(lost, mode);
   co_return co_await task_of(call.market.orders, &OrderService::ask, id, command, options);
 }
@@ -65,8 +84,7 @@ std::string outcome_of_adoption(const UnknownPayment& lost, const Order::State& 
   if (sale && sale->id == lost.record.payment) return "; it now pays for its order";
   const std::string text = lost.has_order ? "; its order cannot use it any more" : " and its order";
   if (lost.kept == Money{}) return text + "; it was already refunded or charged back";
-  const bool is_told =
-      lost.has_order || lost.has_buyer || !lost.record.origin.value().address.empty();
+  const bool is_told = lost.has_order || lost.has_buyer || contact_of(lost);
   return text + "; it is being refunded" +
          (is_told ? "" : ", but its buyer is unknown and was not told");
 }

@@ -14,12 +14,13 @@ namespace {
 bool names_a_ticket(MailKind kind) {
   return kind == MailKind::transfer_received || kind == MailKind::transfer_sent ||
          kind == MailKind::ticket_voided || kind == MailKind::resale_ended ||
-         kind == MailKind::resale_undone;
+         kind == MailKind::resale_undone || kind == MailKind::ticket_reinstated;
 }
 
 bool carries_tickets(MailKind kind) {
   return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
-         kind == MailKind::show_changed || kind == MailKind::resale_undone;
+         kind == MailKind::show_changed || kind == MailKind::resale_undone ||
+         kind == MailKind::ticket_reinstated;
 }
 
 std::optional<ShowId> show_of_mail(MailKind kind, const OrderId& about, const Order::State* order) {

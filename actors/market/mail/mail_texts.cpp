@@ -176,6 +176,11 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
               " got their money back, so the resale is undone.\nThe ticket is yours again, with "
               "a new code, and you do not keep the proceeds.\n" +
               attachment + link("/wallet")};
+    case MailKind::ticket_reinstated:
+      return {"Your ticket is valid again: " + title,
+              "The bank has reversed the chargeback that voided your ticket for " + quoted +
+                  ".\nThe ticket is paid for again, and its code works again.\n" + attachment +
+                  link("/wallet")};
     case MailKind::dispute_opened:
       return {"Payment disputed: " + title,
               "A buyer has asked their bank to take back " + details.amount + " for " + quoted +

@@ -49,15 +49,6 @@ bool is_failed_attempt(const Mail::Command& result) {
          deferred->error != awaits_shard;
 }
 
-// A recipient without an account is treated like an unconfirmed one.
-Task<AccountRow> recipient_of(Invocation call, MailRequest request) {
-  if (!request.address)
-    co_return co_await task_of(call.market.accounts, &AccountService::account_of, request.to);
-  AccountRow recipient{};
-  recipient.id.text = recipient.state.email = *request.address;
-  co_return recipient;
-}
-
 TimeMs mailer_steady_ms() {
   return std::chrono::steady_clock::now().time_since_epoch() / std::chrono::milliseconds{1};
 }
@@ -204,7 +195,8 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   if (now - mail.state.queued_at >= Mail::lifetime_ms ||
       (request.until != 0 && now >= request.until))
     co_return failed(MailOutcome::expired, mail.state.error);
-  const auto account = co_await on_loop(recipient_of(call_, request));
+  const auto account =
+      co_await on_loop(task_of(call_.market.accounts, &AccountService::account_of, request.to));
   if (!account && !is(account.error(), Rejection::not_found))
     co_return tl::unexpected{account.error()};
   if (!account || account->state.closed) co_return finished(MailOutcome::obsolete);
@@ -212,7 +204,8 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   if (!address) co_return failed(MailOutcome::rejected, "The address cannot be used with SMTP");
   const auto facts = co_await on_loop(facts_for(call_, request, options_.currency));
   if (!facts) co_return tl::unexpected{facts.error()};
-  if (!budget_.take(account->id.text, account->state.confirmed, request.kind, mailer_steady_ms()))
+  const Email name = address_of(*account);
+  if (!budget_.take(name.text, account->state.confirmed, request.kind, mailer_steady_ms()))
     co_return limited(request.kind);
 
   MailMessage message = compose(mail, account->state, *address, *facts);
@@ -229,7 +222,7 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
     co_return failed(MailOutcome::rejected, error->what);
   }
   if (error->is_about_recipient) failures_in_a_row_ = 0;  // a full mailbox is no outage
-  budget_.give_back(account->id.text, request.kind);
+  budget_.give_back(name.text, request.kind);
   const Mail::Command retry = Mail::Defer{error->what};
   co_return retry;
 }

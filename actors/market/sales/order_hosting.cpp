@@ -83,10 +83,9 @@ void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& bef
 
 void tell_of_loss(MailBatch& mail, const LostOrder& lost, const UserId& payee) {
   if (lost.resold) mail.add({MailKind::resale_undone, payee, lost.resold->hex(), lost.title});
-  if (lost.unreturned == Money{} || (lost.buyer.text.empty() && lost.address.empty())) return;
-  MailRequest request{MailKind::payment_returned, lost.buyer, {}, lost.title, lost.unreturned};
-  if (!lost.address.empty()) request.address = lost.address;
-  mail.add(std::move(request));
+  const UserId& buyer = lost.contact.text.empty() ? lost.buyer : lost.contact;
+  if (lost.unreturned != Money{} && !buyer.text.empty())
+    mail.add({MailKind::payment_returned, buyer, {}, lost.title, lost.unreturned});
 }
 
 bool keeps_a_ticket(const Order::State& order) {

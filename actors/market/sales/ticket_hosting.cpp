@@ -28,6 +28,8 @@ void tell_holder(MailBatch& mail, const TicketId& id, const Ticket::State& befor
     if (const auto* undone = Ticket::change_in<Ticket::ResaleUndone>(event);
         undone && undone->restriction != Ticket::Restriction::refund)
       mail.add({MailKind::resale_undone, undone->holder, id.hex(), title});
+    if (const auto* again = Ticket::change_in<Ticket::Reinstated>(event); again && !after.admission)
+      mail.add({MailKind::ticket_reinstated, again->holder, id.hex(), title});
     const auto* closing = Ticket::change_in<Ticket::ResaleClosing>(event);
     const bool is_capped =
         Ticket::change_in<Ticket::ResaleCapped>(event) && before.resale && !after.resale;
@@ -66,6 +68,8 @@ std::optional<ReminderKey> Hosted<Ticket>::clears_reminder(const Ticket::Event& 
   if (const auto* sold = std::get_if<Ticket::Sold>(&event)) return told(sold->order, sold->at);
   if (const auto* voided = Ticket::change_in<Ticket::Voided>(event))
     return told(voided->order, voided->at);
+  if (const auto* again = Ticket::change_in<Ticket::Reinstated>(event))
+    return told(again->order, again->sold_at);
   return std::nullopt;
 }
 

@@ -3,6 +3,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/market/accounts/account_rewrite.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/subscription_lists.hpp"
 #include "actors/market/events/subscription_log.hpp"
@@ -10,6 +11,8 @@
 #include "actors/market/wiring/restored_shop.hpp"
 #include "actors/runtime/projections/offline.hpp"
 #include "actors/runtime/projections/resharding.hpp"
+#include "actors/runtime/shard_map.hpp"
+#include "persistence/journal/after_restore.hpp"
 
 namespace usher {
 namespace {
@@ -99,18 +102,38 @@ tl::expected<WriteBatch, std::string> moved_positions(const Journal& from, const
   return batch;
 }
 
+// The journal stamps them just after its last record.
+tl::expected<void, std::string> append_details(Store& store, std::vector<StreamAppend> details) {
+  constexpr std::size_t batch_appends = 1'000;
+  const auto journal = open_journal_of<TicketShop>(store);
+  if (!journal) return tl::unexpected(journal.error());
+  const ShardMap shards{(*journal)->shard_count()};
+  std::vector<Append> batch;
+  for (StreamAppend& each : details) {
+    const Slot slot = slot_in_stream<TicketShop>(each.stream).value();
+    batch.push_back({shards.shard_of(slot), epochs_after_restore, {std::move(each)}, {}, {}});
+    if (batch.size() < batch_appends && &each != &details.back()) continue;
+    for (const auto& written : (*journal)->write(std::exchange(batch, {})))
+      if (!written) return tl::unexpected(store.failure().value_or("a write failed"));
+  }
+  return {};
+}
+
 }  // namespace
 
 tl::expected<void, std::string> copy_in_shards(
     const Journal& from, Store& into, ShardNumber shards,
     const std::function<void(std::uint64_t done)>& progress) {
+  AccountRewrite accounts{from};
   const auto copied = reshard(from, into,
                               {.shards = shards,
                                .application = TicketShop::application(),
                                .slot_in = slot_in_stream<TicketShop>,
                                .moved = moved_event,
-                               .progress = progress});
+                               .progress = progress,
+                               .rewrite = std::bind_front(&AccountRewrite::rewrite, &accounts)});
   if (!copied) return copied;
+  if (auto appended = append_details(into, accounts.details()); !appended) return appended;
   Replay replay;
   const auto rebuilt = rebuild_all(
       into, replay, [&](std::uint64_t done, std::uint64_t) { progress(from.feed_end() + done); });

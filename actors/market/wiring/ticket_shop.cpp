@@ -14,7 +14,7 @@ std::vector<ReminderRule> TicketShop::reminder_rules(const MarketOptions& option
   for (const auto name :
        {ReminderName::expire, ReminderName::settle, ReminderName::tell_ticket, ReminderName::refund,
         ReminderName::look_up, ReminderName::show_work, ReminderName::poll, ReminderName::recheck,
-        ReminderName::follow_up, ReminderName::clear, ReminderName::release}) {
+        ReminderName::follow_up, ReminderName::clear, ReminderName::release, ReminderName::erase}) {
     const bool settles = name == ReminderName::settle || name == ReminderName::poll;
     rules.push_back({name, repeats_an_effect(name),
                      settles ? options.settle_retry_ms_min : options.reminder_retry_ms_min,
@@ -75,7 +75,10 @@ void TicketShop::check(const ReplayedShard<TicketShop>& shard, Tally& tally,
         !order.awaits_clearing())
       report("P4: ticket " + id + " is held by an ended order and nothing frees it");
   }
-  for (const auto& [stream, account] : shard.of<Account>()) tally.orphans.see(account.state);
+  for (const auto& [stream, account] : shard.of<Account>()) {
+    tally.orphans.see(account.state);
+    if (!key_of<Account>(stream).value().id()) ++tally.unerasable_accounts;
+  }
   check_admission(shard, report);
   check_allocations(shard.of<Show>(), tickets, orders, report);
   check_ledger(tickets, orders, report);

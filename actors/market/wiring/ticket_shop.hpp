@@ -25,6 +25,7 @@ struct TicketShop {
   struct Tally : ReplayCounts {
     std::uint64_t tickets = 0, orders = 0, accounts = 0, request_keys = 0;
     std::uint64_t live_orders = 0, complete_orders = 0, cancelled_orders = 0;
+    std::uint64_t unerasable_accounts = 0;  // named by their address
     Orphans orphans;
   };
   // The promises that the records can show: P1, P3, and that every ended order's ticket has been

@@ -170,6 +170,9 @@ tl::expected<void, std::string> reshard(const Journal& from, Store& into,
     const auto fail = [shard = record->shard, offset = record->offset](const std::string& why) {
       return failure(text_of({shard, offset, why}));
     };
+    if (wanted.rewrite)
+      if (const auto rewritten = wanted.rewrite(*record); !rewritten)
+        return fail(rewritten.error());
     const auto slot = wanted.slot_in(record->stream);
     if (!slot) return fail("a stream has an unknown aggregate type");
     const ShardNumber shard = map.shard_of(*slot);

@@ -52,6 +52,9 @@ struct Resharding {
   // The event as it reads there: those that name places name others. An error: in words.
   std::function<tl::expected<NewRecord, std::string>(const Record&, const NewPlaces&)> moved;
   std::function<void(std::uint64_t done)> progress;
+  // Optional. It may give a record another stream of the same slot, another version and another
+  // payload, before `moved` sees it. NewPlaces does not find such a record.
+  std::function<tl::expected<void, std::string>(Record&)> rewrite = {};
 };
 
 // All records in the order of the feed, with their versions and their times. Where those of one

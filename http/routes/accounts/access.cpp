@@ -3,6 +3,7 @@
 #include <array>
 #include <utility>
 
+#include "actors/market/accounts/registration.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
@@ -12,19 +13,18 @@
 
 namespace usher::http {
 
-asio::awaitable<Answered<AccountRow>> account_by_address(Context& context, std::string address,
-                                                         std::optional<UserId> user) {
+asio::awaitable<Answered<AccountRow>> account_named(Context& context, Email name) {
+  return result_of(find_account(context.call_by({}), std::move(name)));
+}
+
+asio::awaitable<Answered<AccountRow>> account_by_address(Context& context, std::string address) {
   std::vector<Email> names;  // in the order in which signing in tries them
   names.push_back(former_account_name(address));
   if (auto name = account_name(address); name != names.front()) names.push_back(std::move(name));
   for (const Email& name : names) {
-    auto looking = get<Account>(context.market.accounts, name, context.deadline());
-    const auto account = co_await std::move(looking);
-    if (!account && !is(account.error(), Rejection::not_found))
-      co_return tl::unexpected{account.error()};
-    if (!account || account->state->closed || (user && *user != account->state->user)) continue;
-    AccountRow row{name, account->version, *account->state};
-    co_return row;
+    auto looking = account_named(context, name);
+    auto account = co_await std::move(looking);
+    if (account || !is(account.error(), Rejection::not_found)) co_return account;
   }
   const Refusal unknown{Rejection::not_found, 0, {}};
   co_return tl::unexpected{unknown};
@@ -39,14 +39,18 @@ asio::awaitable<tl::expected<AccountRow, Response>> own_account(Context& context
   auto asking = signed_in(context, request);
   const auto session = co_await std::move(asking);
   if (!session) co_return tl::unexpected{session.error()};
-  if (!session->email || !is_email(*session->email)) co_return tl::unexpected{not_authorized()};
-  auto looking = account_by_address(context, *session->email, session->user);
-  auto account = co_await std::move(looking);
-  if (!account && !is(account.error(), Rejection::not_found))
-    co_return tl::unexpected{problem(account.error())};
-  if (!account || session->version < account->state.session_version)
-    co_return tl::unexpected{not_authorized()};
-  co_return *std::move(account);
+  const std::vector<AccountKey> keys = accounts_of(*session);
+  for (const AccountKey& key : keys) {
+    auto looking = get<Account>(context.market.accounts, key, context.deadline());
+    const auto account = co_await std::move(looking);
+    if (!account && !is(account.error(), Rejection::not_found))
+      co_return tl::unexpected{problem(account.error())};
+    if (!account || account->state->user != session->user) continue;
+    if (account->state->closed || session->version < account->state->session_version) break;
+    AccountRow row{key, account->version, *account->state};
+    co_return row;
+  }
+  co_return tl::unexpected{not_authorized()};
 }
 
 asio::awaitable<Answered<Seen<Account>>> update_account(Context& context, AccountRow account,
@@ -80,8 +84,8 @@ asio::awaitable<std::optional<Response>> require_password(Context& context, cons
   const auto typed = validate_sign_in(as_credentials(body, field));
   if (!typed)
     co_return field_error(typed.error().front().code, typed.error().front().message, field);
-  auto checking = refuse_wrong_password(context, request, account.id, account.state.password_hash,
-                                        *typed, field);
+  auto checking = refuse_wrong_password(context, request, address_of(account),
+                                        account.state.password_hash, *typed, field);
   co_return co_await std::move(checking);
 }
 

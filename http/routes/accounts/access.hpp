@@ -15,8 +15,10 @@
 namespace usher::http {
 
 // The open account with this address, or not_found. With `user`, only if it is that user's.
-[[nodiscard]] asio::awaitable<Answered<AccountRow>> account_by_address(
-    Context& context, std::string address, std::optional<UserId> user = {});
+[[nodiscard]] asio::awaitable<Answered<AccountRow>> account_by_address(Context& context,
+                                                                       std::string address);
+// The same for exactly this normalised address.
+[[nodiscard]] asio::awaitable<Answered<AccountRow>> account_named(Context& context, Email name);
 // It may be closed.
 [[nodiscard]] asio::awaitable<Answered<AccountRow>> account_by_id(Context& context, UserId user);
 // The signed-in user's account; otherwise 401 or 503.

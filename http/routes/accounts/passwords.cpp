@@ -58,7 +58,7 @@ asio::awaitable<Response> set_password(Context& context, const Request& request,
   const auto updated = co_await std::move(updating);
   if (!updated && std::holds_alternative<Rejection>(updated.error().why)) co_return overtaken;
   if (!updated) co_return problem(updated.error());
-  context.sign_in_guard->succeeded(account.id.text, request.client);
+  context.sign_in_guard->succeeded(address_of(account).text, request.client);
   co_return begin_session(context, 200, *updated->state);
 }
 

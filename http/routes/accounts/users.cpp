@@ -8,14 +8,17 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/accounts/account_service.hpp"
 #include "actors/market/accounts/password_service.hpp"
+#include "actors/market/accounts/registration.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/core/sealing.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/front/json_body.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/validation.hpp"
+#include "http/routes/accounts/access.hpp"
 #include "http/routes/context.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/page_view.hpp"
@@ -85,10 +88,9 @@ std::vector<std::string> passwords_of(const Credentials& credentials) {
 asio::awaitable<Answered<std::optional<Account::State>>> known_account(Context& context,
                                                                        std::vector<Email> names) {
   for (const auto& name : names) {
-    auto looking = get<Account>(context.market.accounts, name, context.deadline());
+    auto looking = account_named(context, name);
     const auto known = co_await std::move(looking);
-    if (known && known->state->closed) continue;
-    if (known) co_return std::optional{*known->state};
+    if (known) co_return std::optional{known->state};
     if (!is(known.error(), Rejection::not_found)) co_return tl::unexpected{known.error()};
   }
   co_return std::optional<Account::State>{};
@@ -109,6 +111,20 @@ asio::awaitable<Response> sign_up_again(Context& context, const Request& request
   if (tried->pause_s) co_return too_many_requests(*tried->pause_s);
   if (!*verified) co_return problem(Refusal{rejections::key_reused, 0, {}});
   co_return begin_session(context, 201, account);
+}
+
+// A claim is never erased, so it keeps only a keyed hash of the address, and nothing of the body.
+MadeOnce sign_up_once(const Context& context, const Request& request,
+                      const std::optional<std::string>& key, const Email& address) {
+  auto once = once_of(key, request, /*user=*/{}, "POST /api/users/signup", {address.text},
+                      context.deadline());
+  if (!once.key) return once;
+  const auto keyed = fingerprint_of(
+      {hmac_of(key_for_signing(context.options.auth.key), "sign-up " + address.text)});
+  // Release 0.3.0 stores and compares the unkeyed one.
+  once.key->older_fingerprint =
+      all_nodes_read_release_0_4() ? std::exchange(once.key->fingerprint, keyed) : keyed;
+  return once;
 }
 
 // POST /api/users/signup {email, password}  ->  201 | 400 | 422 | 429 | 503
@@ -134,9 +150,7 @@ asio::awaitable<Response> sign_up(Context& context, const Request& request) {
 
   // Accounts have ids of the same form as everything else, in the slot of their stream.
   const auto drawn = market.ids.new_order_id(slot_of_text(credentials->account.text));
-  auto once = once_of(*key, request, /*user=*/{}, "POST /api/users/signup",
-                      {credentials->account.text}, context.deadline());
-  if (once.key) once.key->older_fingerprint.reset();  // there is a password in the body
+  const MadeOnce once = sign_up_once(context, request, *key, credentials->account);
   auto claiming = result_of(usher::claim(market, once, drawn.bytes()));
   const auto claim = co_await std::move(claiming);
   if (!claim) co_return problem(claim.error());
@@ -147,9 +161,8 @@ asio::awaitable<Response> sign_up(Context& context, const Request& request) {
                              client_key(request.client), credentials->password);
     const auto hash = co_await std::move(hashing);
     if (!hash) co_return problem(hash.error());
-    Account::Command command = Account::SignUp{user, credentials->email, *hash};
-    auto asking = ask<Account>(market.accounts, credentials->account, std::move(command),
-                               context.ask_options());
+    const Account::SignUp wanted{user, credentials->email, *hash};
+    auto asking = result_of(open_account(context.call_by({}), credentials->account, wanted));
     const auto account = co_await std::move(asking);
     if (account) {
       context.sign_in_guard->succeeded(credentials->account.text, request.client);
@@ -169,11 +182,10 @@ asio::awaitable<Response> sign_up(Context& context, const Request& request) {
 // apart, so an account stored under the typed spelling takes precedence over the normalized name.
 asio::awaitable<Answered<Email>> sign_in_name(Context& context, const Credentials& credentials) {
   if (credentials.former_account == credentials.account) co_return credentials.account;
-  auto looking =
-      get<Account>(context.market.accounts, credentials.former_account, context.deadline());
+  auto looking = account_named(context, credentials.former_account);
   const auto former = co_await std::move(looking);
-  if (former && !former->state->closed) co_return credentials.former_account;
-  if (former || is(former.error(), Rejection::not_found)) co_return credentials.account;
+  if (former) co_return credentials.former_account;
+  if (is(former.error(), Rejection::not_found)) co_return credentials.account;
   co_return tl::unexpected{former.error()};
 }
 
@@ -197,17 +209,16 @@ asio::awaitable<Response> sign_in(Context& context, const Request& request) {
   const auto tried = std::make_shared<SignInTry>(
       SignInTry{context.sign_in_guard, name->text, request.client, context.services.steady_now_ms});
   if (!tried->may_go_on()) co_return too_many_requests(*tried->pause_s);
-  auto looking = get<Account>(market.accounts, *name, context.deadline());
+  auto looking = account_named(context, *name);
   const auto account = co_await std::move(looking);
   if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
   for (const auto& password : passwords) {
-    auto hash = account && !account->state->closed ? std::optional{account->state->password_hash}
-                                                   : std::nullopt;
+    auto hash = account ? std::optional{account->state.password_hash} : std::nullopt;
     auto verifying = verify_password(market, tried, password, std::move(hash));
     const auto verified = co_await std::move(verifying);
     if (!verified) co_return problem(verified.error());
     if (tried->pause_s) co_return too_many_requests(*tried->pause_s);
-    if (*verified) co_return begin_session(context, 200, *account->state);
+    if (*verified) co_return begin_session(context, 200, account->state);
   }
   co_return error_response(400, code::invalid_credentials, "Invalid credentials");
 }

@@ -7,6 +7,7 @@
 #include <chrono>
 
 #include "actors/market/accounts/account_service.hpp"
+#include "actors/market/accounts/registration.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "base/text.hpp"
@@ -67,9 +68,11 @@ asio::awaitable<tl::expected<Seen<Account>, Response>> account_named_in(Context&
   // In the order that sign-in tries them.
   const std::array<Email, 2> names{former_account_name(email), account_name(email)};
   for (const Email& name : names) {
-    auto reading = get<Account>(context.market.accounts, name, context.deadline());
+    auto reading = result_of(find_account(context.call_by({}), name));
     const auto account = co_await std::move(reading);
-    if (account && account->state->is_active()) co_return *account;
+    if (account && account->state.is_active())
+      co_return Seen<Account>{account->version,
+                              std::make_shared<const Account::State>(account->state)};
     if (!account && !is(account.error(), Rejection::not_found))
       co_return tl::unexpected{problem(account.error())};
   }

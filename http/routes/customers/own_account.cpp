@@ -80,7 +80,7 @@ asio::awaitable<Response> remove(Context& context, const Request& request) {
   if (!closed) co_return problem(closed.error());
   if (context.session_versions->is_on())
     context.session_versions->learn(user, closed->state->session_version, began);
-  context.sign_in_guard->closed(account->id.text);
+  context.sign_in_guard->closed(address_of(*account).text);
   Response response = no_content();
   set_cookie(response, context.options.auth, clearing_cookie(context.options.auth));
   co_return response;

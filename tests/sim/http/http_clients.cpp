@@ -435,7 +435,12 @@ void HttpClients::judge_success(Caller& caller, const Call& call, const HttpResp
 }
 
 void HttpClients::judge_account(const Call& call, const HttpResponse& response) {
-  const auto* account = oracle_.newest<Account>(Email{call.title});
+  const Account::State* account = nullptr;
+  for (const auto& [key, states] : oracle_.all<Account>()) {
+    if (states.back()->email != call.title) continue;
+    if (account) return report("P5", call.title + " has two accounts");
+    account = states.back().get();
+  }
   if (!account) return report("P2", call.title + " is signed up before it is durable");
   if (!call.session) {
     if (account->user.text != response.json().at("id"))

@@ -1,6 +1,7 @@
 // Signing up, blocks and closed accounts.
 #include <limits>
 
+#include "actors/market/accounts/registration.hpp"
 #include "actors/market/customers/blocking.hpp"
 #include "actors/market/customers/customer.hpp"
 #include "tests/sim/shop/people.hpp"
@@ -11,15 +12,15 @@ namespace {
 constexpr std::size_t person_count = 14;
 
 Story sign_up(Shop& shop, const Person& person) {
-  const Account::Command command = Account::SignUp{person.id, person.email.text, "hash"};
-  co_await shop.client.call(person.id, request::change_account, person.email, command);
+  const Account::SignUp wanted{person.id, person.email.text, "hash"};
+  co_await shop.client.call(person.id, open_account, person.email, wanted);
   const std::string account = account_of(person.id);
   co_await shop.client.call(person.id, request::onboard, account);
   co_return Done{};
 }
 
 Task<Seen<Account>> set_blocked(Shop& shop, const Person& person, Account::Change change) {
-  return shop.client.call(the_operator, request::change_account, person.email,
+  return shop.client.call(the_operator, request::change_account, person.id,
                           Account::Command{Account::Update{person.id, change}});
 }
 

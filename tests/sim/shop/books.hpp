@@ -137,6 +137,7 @@ class JudgesBooks {
   std::set<RefundId> new_seller_refunds;  // and never these, whatever was said of earlier debts
 
  private:
+  void follow_late_win(Sale& sale, Line& line);
   void end(Sale& sale, Line& line) const;
   [[nodiscard]] bool is_all_returned(const Sale& sale) const;
   [[nodiscard]] Cents due_to_buyer(const Sale& sale) const;

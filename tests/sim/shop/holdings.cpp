@@ -1,5 +1,6 @@
 // Who holds a ticket after each thing that people do.
 #include <algorithm>
+#include <utility>
 
 #include "tests/sim/shop/books.hpp"
 
@@ -82,13 +83,22 @@ void JudgesBooks::follow_money(Sale& sale) {
   for (Line& line : sale.lines) undo_unpaid_resales(*line.seat);
 }
 
+// Whoever has paid after all, and whose seat has gone to nobody else, has the ticket again.
+void JudgesBooks::follow_late_win(Sale& sale, Line& line) {
+  if (!line.has_ended || line.is_refunded || line.is_voided || line.is_passed_on ||
+      is_all_returned(sale))
+    return;
+  line.has_ended = false;
+  if (!line.seat->is_used)
+    ++mails[{MailKind::ticket_reinstated, line.seat->holder, line.ticket.hex()}];
+}
+
 void JudgesBooks::undo_unpaid_resales(Seat& seat) {
   while (!seat.is_reserved) {
     Sale& last = *seat.chain.back();
     Line& line = last.line_of(seat.ticket);
-    if (!line.goes_back || last.is_cancelled()) return;
-    line.goes_back = false;
-    if (seat.is_used) return;
+    if (last.is_cancelled()) return;
+    if (!std::exchange(line.goes_back, false) || seat.is_used) return follow_late_win(last, line);
     line.is_passed_on = true;
     seat.chain.pop_back();
     seat.holder = last.reseller;

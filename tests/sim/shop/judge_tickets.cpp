@@ -151,8 +151,9 @@ Story compare_availability(Shop& shop) {
 
 // What people hear about a cancelled show depends on how far the cancellation had come.
 void compare_mail(Shop& shop) {
-  const std::set kinds{MailKind::confirmation, MailKind::transfer_received, MailKind::voided,
-                       MailKind::resale_undone, MailKind::dispute_lost};
+  const std::set kinds{MailKind::confirmation, MailKind::transfer_received,
+                       MailKind::voided,       MailKind::resale_undone,
+                       MailKind::dispute_lost, MailKind::ticket_reinstated};
   auto missing = shop.books.mails;
   for (const auto& [id, mail] : shop.sent_mails)
     if (kinds.contains(mail.kind)) --missing[{mail.kind, mail.to, mail.about}];

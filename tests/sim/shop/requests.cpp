@@ -13,8 +13,8 @@ constexpr std::size_t rows_max = 5'000;  // more than any run makes
 
 }  // namespace
 
-Task<Seen<Account>> change_account(Invocation call, Email email, Account::Command command) {
-  return task_of(call.market.accounts, &AccountService::ask, email, command, call.ask_options());
+Task<Seen<Account>> change_account(Invocation call, UserId user, Account::Command command) {
+  return task_of(call.market.accounts, &AccountService::ask, user, command, call.ask_options());
 }
 
 Task<AccountRow> find_account(Invocation call, UserId user) {

@@ -14,7 +14,7 @@
 
 namespace usher::sim::shop::request {
 
-Task<Seen<Account>> change_account(Invocation call, Email email, Account::Command command);
+Task<Seen<Account>> change_account(Invocation call, UserId user, Account::Command command);
 Task<AccountRow> find_account(Invocation call, UserId user);
 Task<PayoutAccount> onboard(Invocation call, std::string account);
 

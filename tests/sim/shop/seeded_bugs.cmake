@@ -43,8 +43,8 @@ seed(reseller_loses_ticket "returned.to_reseller = true;" "if (!BUG) RIGHT")
 
 # Payouts
 seed(shop_advances_refunds "refund.awaits_cover = true;" "if (!BUG) RIGHT")
-seed(payee_keeps_refunded_share "target = reversal_due(order, payment);"
-     "target = BUG ? std::nullopt : reversal_due(order, payment);")
+seed(payee_keeps_refunded_share "reversed >= total || paid(reversed) <= may_keep"
+     "BUG || RIGHT")
 seed(release_ignores_show "std::max(ended_at, hold->show_ends_at)" "(BUG ? ended_at : RIGHT)")
 seed(blocked_payee_is_paid "standing.is_blocked ||" "(standing.is_blocked && !BUG) ||")
 

@@ -38,6 +38,7 @@ const std::vector<std::string> counted_cases{
     // holders
     "admitted", "code_replaced", "ticket_void", "mail transfer_received", "resold",
     "resale_in_progress", "refund_in_progress", "refund races a resale", "mail resale_undone",
+    "mail ticket_reinstated",
     // payouts
     "transfer", "payout reversed", "transfer reversed separately", "reversal refused",
     "released early"};
@@ -49,9 +50,10 @@ const Outcome& first_outcome() {
 
 // What `usher verify` reports if this had been recorded instead of each event.
 template <class A>
-std::string verify_with(const std::function<void(typename A::Event&)>& change) {
+std::string verify_with(const std::function<void(typename A::Event&)>& change,
+                        const Outcome& outcome = first_outcome()) {
   std::string all;
-  for (const auto& disk : first_outcome().disks) {
+  for (const auto& disk : outcome.disks) {
     const MemoryStore store{disk};
     Replay replay{100'000};
     VerifyOptions options;
@@ -88,10 +90,13 @@ std::string verify_with_repeated_admissions() {
       });
 }
 
+// A run may end with every show cancelled, and then `verify` has no seats to count.
 std::string verify_with_placed(const std::function<void(Order::Placed&)>& change) {
-  return verify_with<Order>([&](Order::Event& event) {
+  static const Outcome outcome = run_shop(2);
+  const auto change_show = [&](Order::Event& event) {
     if (auto* placed = std::get_if<Order::Placed>(&event); placed && placed->show) change(*placed);
-  });
+  };
+  return verify_with<Order>(change_show) + verify_with<Order>(change_show, outcome);
 }
 
 bool mentions(const std::string& text, const char* part) {
@@ -139,6 +144,7 @@ TEST_CASE("verify finds a journal that breaks the rules of the door or of a show
                  "does not hold its ticket"));
   const std::string crowded = verify_with_placed([](Order::Placed& placed) {
     placed.buyer = {"one"};
+    placed.show->limit_per_buyer = 1;
     for (OrderedSeat& seat : placed.show->seats) seat.capacity = 1;
   });
   CHECK(mentions(crowded, ": quota "));

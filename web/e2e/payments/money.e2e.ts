@@ -78,6 +78,20 @@ describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
     await expect.poll(afterPayouts).toEqual([-4300, -6000, 9500, 800]);
   });
 
+  test('a ticket that a chargeback has voided is valid again once the shop wins on appeal', async () => {
+    const { ledger } = shop.stripe;
+    const { first, buy, release, afterPayouts } = await Parties.gather(shop);
+    const bought = await buy(first);
+    const dispute = ledger.openDispute(bought.intent);
+    ledger.closeDispute(dispute, 'lost');
+    await expect.poll(bought.sale).toMatchObject({ items: [{ status: 'void' }] });
+    ledger.appealDispute(dispute);
+    ledger.closeDispute(dispute, 'won');
+    await expect.poll(bought.sale).toMatchObject({ items: [{ status: 'valid' }] });
+    await release();
+    await expect.poll(afterPayouts).toEqual([-10000, 0, 9500, 500]);
+  });
+
   test('an open dispute is listed with its deadline, and its ticket is not resold', async () => {
     const { first, buy, offer, release, afterPayouts } = await Parties.gather(shop);
     const bought = await buy(first);

@@ -2768,7 +2768,7 @@ export interface components {
         };
         Mail: {
             id: string;
-            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned and payout_reversed. New kinds may come. */
+            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed and ticket_reinstated. New kinds may come. */
             kind: string;
             userId: string;
             /** Format: date-time */
@@ -3651,7 +3651,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            event: "created" | "edited" | "reserved" | "released" | "sold" | "on_resale" | "suspended" | "void" | "withdrawn" | "taken_down" | "resale_undone" | "updated";
+            event: "created" | "edited" | "reserved" | "released" | "sold" | "on_resale" | "suspended" | "void" | "withdrawn" | "taken_down" | "resale_undone" | "reinstated" | "updated";
             /** @description The ticket after the event. */
             ticket: components["schemas"]["Ticket"];
         };
@@ -3660,7 +3660,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            event: "placed" | "payment_started" | "payment_declined" | "paid" | "cancelled" | "refund_due" | "refunded" | "refund_refused" | "settled_by_operator" | "intent_changed" | "refund_changed" | "dispute_changed" | "transfer_reversed" | "ticket_returned" | "recheck_scheduled" | "ticket_resold" | "show_cancelled" | "deadline_moved" | "show_changed" | "resale_undone" | "books_changed" | "payment_adopted";
+            event: "placed" | "payment_started" | "payment_declined" | "paid" | "cancelled" | "refund_due" | "refunded" | "refund_refused" | "settled_by_operator" | "intent_changed" | "refund_changed" | "dispute_changed" | "transfer_reversed" | "ticket_returned" | "recheck_scheduled" | "ticket_resold" | "show_cancelled" | "deadline_moved" | "show_changed" | "resale_undone" | "books_changed" | "payment_adopted" | "ticket_reinstated";
             /** @description The new status of the refund or dispute. */
             status?: string;
             /** @description payment_declined: the gateway's words; cancelled: by_buyer, by_seller, by_operator, expired, payment_unclear or show_cancelled. */

@@ -57,6 +57,7 @@ export const orderTexts = {
       deadline_moved: 'Less time to pay',
       show_changed: 'Show changed',
       resale_undone: 'Resale undone',
+      ticket_reinstated: 'Ticket valid again',
       books_changed: '',
       payment_adopted: 'Payment found at the bank',
     },

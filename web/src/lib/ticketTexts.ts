@@ -57,6 +57,7 @@ export const ticketTexts = {
       suspended: 'Sale suspended',
       taken_down: 'Taken down',
       resale_undone: 'Resale undone: back with the reseller',
+      reinstated: 'Valid again: the chargeback was reversed',
       updated: 'Updated',
     },
   },

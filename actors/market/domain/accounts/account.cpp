@@ -9,8 +9,29 @@ Account::Decision handle(const Account::State* account, const Account::SignUp& s
                          TimeMs now) {
   if (account && (!account->closed || account->user == sign_up.user))
     return reject(Rejection::email_in_use);
+  if (!sign_up.registration)
+    return Accepted<Account::Event, Account::Effect>{
+        {Account::SignedUp{sign_up.user, sign_up.email, sign_up.password_hash, now}}, {}};
   return Accepted<Account::Event, Account::Effect>{
-      {Account::SignedUp{sign_up.user, sign_up.email, sign_up.password_hash, now}}, {}};
+      {Account::SignedUp{sign_up.user, {}, {}, now, sign_up.registration->place},
+       Account::DetailsSet{sign_up.registration->address, sign_up.email, sign_up.password_hash}},
+      {}};
+}
+
+Account::Decision handle(const Account::State* account, const Account::KeepContact& keep,
+                         TimeMs now) {
+  if (account && !account->contact_until) return reject(Rejection::email_in_use);
+  return Accepted<Account::Event, Account::Effect>{
+      {Account::ContactKept{keep.user, now, keep.until},
+       Account::DetailsSet{keep.email, keep.email, {}}},
+      {}};
+}
+
+Account::Decision handle(const Account::State* account, const Account::Remind&, TimeMs now) {
+  if (!account) return reject(Rejection::not_found);
+  if (!account->contact_until || account->closed || now < *account->contact_until)
+    return Accepted<Account::Event, Account::Effect>{};
+  return Accepted<Account::Event, Account::Effect>{{Account::DetailsErased{now}}, {}};
 }
 
 // Sessions may be ahead of their account, which has come back from a backup: the one that asks, and
@@ -60,7 +81,14 @@ Account::Decision handle(const Account::State* account, const Account::Update& u
 
   Accepted<Account::Event, Account::Effect> accepted;
   if (!has_effect(*account, update.change, now)) return accepted;
-  accepted.events.emplace_back(Account::Updated{update.change, update.new_hash, now});
+  const bool is_erasable = account->address.has_value();
+  accepted.events.emplace_back(
+      Account::Updated{update.change, is_erasable ? "" : update.new_hash, now});
+  if (is_erasable && update.change == Change::set_password)
+    accepted.events.emplace_back(
+        Account::DetailsSet{*account->address, account->email, update.new_hash});
+  if (is_erasable && update.change == Change::close)
+    accepted.events.emplace_back(Account::DetailsErased{now});
   if (needs_password || update.change == Change::block) {
     const auto version = std::max(account->session_version + 1, static_cast<std::uint64_t>(now));
     accepted.events.emplace_back(Account::SignedOut{account->user, version, now});
@@ -71,6 +99,14 @@ Account::Decision handle(const Account::State* account, const Account::Update& u
 void note_link(std::vector<TimeMs>& times, TimeMs at) {
   times.push_back(at);
   if (times.size() > Account::links_max) times.erase(times.begin());
+}
+
+void close(Account::State& account) {
+  account.closed = account.was_closed = true;
+  account.confirmed = false;
+  account.email.clear();
+  account.password_hash.clear();
+  account.address.reset();
 }
 
 void apply(Account::State& account, const Account::Updated& e) {
@@ -90,13 +126,24 @@ void apply(Account::State& account, const Account::Updated& e) {
       account.blocked = e.change == Account::Change::block;
       break;
     case Account::Change::close:
-      account.closed = account.was_closed = true;
-      account.confirmed = false;
-      account.email.clear();
-      account.password_hash.clear();
+      close(account);
   }
 }
-// The link limits belong to the address, so they outlast a closed account.
+// A backup can end between the erased event and the closing. The account is then closed too.
+void apply(Account::State& account, const Account::DetailsSet& e) {
+  if (e.address.empty()) return close(account);
+  account.address = e.address;
+  account.email = e.email;
+  account.password_hash = e.password_hash;
+  account.closed = account.was_closed = false;
+}
+void apply(Account::State& account, const Account::DetailsErased&) { close(account); }
+void apply(Account::State& account, const Account::ContactKept& e) {
+  account.user = e.user;
+  account.created_at = e.at;
+  account.contact_until = e.until;
+}
+// In a stream that is named by the address, the link limits outlast a closed account.
 void apply(Account::State& account, const Account::SignedUp& e) {
   account.user = e.user;
   account.email = e.email;
@@ -118,6 +165,11 @@ Account::State Account::evolve(const State* state, const Event& event) {
   State next = state ? *state : State{};
   std::visit([&](const auto& e) { apply(next, e); }, event);
   return next;
+}
+
+std::vector<Reminder> Account::reminders(const State& state) {
+  if (!state.contact_until || state.closed) return {};
+  return {{ReminderName::erase, *state.contact_until}};
 }
 
 }  // namespace usher

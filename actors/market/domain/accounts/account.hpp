@@ -1,16 +1,20 @@
-// One account, named by its normalised e-mail: that is what makes an e-mail unique (two sign-ups
-// are two commands to one aggregate).
+// One account. Its stream is named by the user's id, and keeps the address and password hashes in
+// erasable events. Releases up to 0.3.0 named the stream by the address and kept them in plain
+// events; such an account stays that way until an offline rewrite.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/rejection.hpp"
+#include "actors/market/domain/reminder_name.hpp"
 #include "actors/runtime/model/decision.hpp"
 #include "actors/runtime/model/reminder.hpp"
 
@@ -22,8 +26,22 @@ struct Email {
   auto operator<=>(const Email&) const = default;
 };
 
+// A user id never contains an @, and an address always does.
+struct AccountKey {
+  AccountKey() = default;
+  // NOLINTBEGIN(google-explicit-constructor): either is a key
+  AccountKey(const UserId& user) : text(user.text) {}
+  AccountKey(Email address) : text(std::move(address.text)) {}
+  // NOLINTEND(google-explicit-constructor)
+  auto operator<=>(const AccountKey&) const = default;
+  // The id, if that names the stream.
+  [[nodiscard]] std::optional<OrderId> id() const { return OrderId::parse(text); }
+
+  std::string text;
+};
+
 struct Account {
-  using Key = Email;
+  using Key = AccountKey;
 
   // Each kind of link is mailed at most this often within links_window_ms.
   static constexpr std::size_t links_max = 3;
@@ -40,10 +58,18 @@ struct Account {
     close,
   };
 
+  // The sender has seen `place` accounts in the address's slot, and none had the address. Each
+  // place is given once, so of two concurrent sign-ups one is refused and has to look again.
+  struct Registration {
+    std::string address;  // normalised
+    std::uint64_t place = 0;
+    bool operator==(const Registration&) const = default;
+  };
   struct SignUp {
     UserId user;
     std::string email;          // as it was typed (blanks trimmed), for display
     std::string password_hash;  // self-describing: algorithm, parameters, salt, hash
+    AddedField<Registration, 13> registration = {};  // if the user's id names the stream
     bool operator==(const SignUp&) const = default;
   };
   // Ends every session that was given out so far, on all devices. Two clients may ask with sessions
@@ -63,13 +89,27 @@ struct Account {
     std::string new_hash = {};
     bool operator==(const Update&) const = default;
   };
-  using Command = std::variant<SignUp, SignOut, Update>;
+  // An address to send mail to until it is erased. Nobody can sign in with it or look it up.
+  struct KeepContact {
+    static constexpr std::uint16_t since = 13;
+    UserId user;
+    std::string email;
+    TimeMs until = 0;
+    bool operator==(const KeepContact&) const = default;
+  };
+  struct Remind {
+    static constexpr std::uint16_t since = 13;
+    ReminderName name = ReminderName::erase;
+    bool operator==(const Remind&) const = default;
+  };
+  using Command = std::variant<SignUp, SignOut, Update, KeepContact, Remind>;
 
   struct SignedUp {
     UserId user;
     std::string email;
     std::string password_hash;
     TimeMs at;
+    AddedField<std::uint64_t, 13> place = {};  // then the two texts are in DetailsSet
     bool operator==(const SignedUp&) const = default;
   };
   struct SignedOut {
@@ -84,7 +124,25 @@ struct Account {
     TimeMs at = 0;
     bool operator==(const Updated&) const = default;
   };
-  using Event = std::variant<SignedUp, SignedOut, Updated>;
+  struct DetailsSet {
+    static constexpr bool is_erasable = true;
+    std::string address;  // normalised
+    std::string email;
+    std::string password_hash;
+    bool operator==(const DetailsSet&) const = default;
+  };
+  struct DetailsErased {
+    static constexpr bool is_erasing = true;
+    TimeMs at = 0;
+    bool operator==(const DetailsErased&) const = default;
+  };
+  struct ContactKept {
+    UserId user;
+    TimeMs at = 0;
+    TimeMs until = 0;
+    bool operator==(const ContactKept&) const = default;
+  };
+  using Event = std::variant<SignedUp, SignedOut, Updated, DetailsSet, DetailsErased, ContactKept>;
 
   struct State {
     UserId user;
@@ -98,6 +156,8 @@ struct Account {
     bool was_closed = false;  // also after such a sign-up
     std::vector<TimeMs> confirmations_requested = {};  // the last links_max of each
     std::vector<TimeMs> resets_requested = {};
+    AddedField<std::string, 13> address = {};   // normalised, if DetailsSet has given it
+    AddedField<TimeMs, 13> contact_until = {};  // only of a contact
     bool operator==(const State&) const = default;
     [[nodiscard]] bool is_active() const { return !blocked && !closed; }
   };
@@ -108,7 +168,7 @@ struct Account {
   // A second sign-up: email_in_use. Whoever is somebody else's session: not_found.
   static Decision decide(const State* state, const Command& command, TimeMs now);
   static State evolve(const State* state, const Event& event);
-  static std::vector<Reminder> reminders(const State&) { return {}; }
+  static std::vector<Reminder> reminders(const State& state);
 };
 
 constexpr Account::Change last_of(Account::Change) { return Account::Change::close; }
@@ -116,8 +176,8 @@ constexpr Account::Change last_of(Account::Change) { return Account::Change::clo
 }  // namespace usher
 
 template <>
-struct std::hash<usher::Email> {
-  std::size_t operator()(const usher::Email& email) const noexcept {
-    return std::hash<std::string>{}(email.text);
+struct std::hash<usher::AccountKey> {
+  std::size_t operator()(const usher::AccountKey& key) const noexcept {
+    return std::hash<std::string>{}(key.text);
   }
 };

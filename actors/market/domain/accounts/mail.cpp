@@ -28,7 +28,8 @@ std::string_view name_of(MailKind kind) {
                                 "payment_returned",
                                 "voided",
                                 "refund_returned",
-                                "payout_reversed"};
+                                "payout_reversed",
+                                "ticket_reinstated"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }

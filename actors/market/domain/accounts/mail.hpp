@@ -33,19 +33,20 @@ enum class MailKind : std::uint8_t {
   transfer_received,   // with the PDF: ticket id, title
   transfer_sent,       // ticket id, title
   // The rest need cluster version 13.
-  show_changed,      // to a holder, with the PDF: order id, title
-  hold_ended,        // to the buyer: order id, title, quantity, by_operator
-  ticket_voided,     // to a holder who got it by transfer: ticket id, title
-  resale_ended,      // to the reseller: ticket id, title
-  resale_undone,     // to the reseller, with the PDF: ticket id, title
-  dispute_opened,    // to the payee: order id, title, amount, answer_by
-  dispute_lost,      // to the payee: order id, title, amount
-  payment_returned,  // to the buyer of an order that a restore has lost: title, amount
-  voided,            // to the buyer, without a refund: order id, title, quantity
-  refund_returned,   // to the buyer, whose bank sent a refund back: order id, title, amount
-  payout_reversed,   // to the payee: amount
+  show_changed,       // to a holder, with the PDF: order id, title
+  hold_ended,         // to the buyer: order id, title, quantity, by_operator
+  ticket_voided,      // to a holder who got it by transfer: ticket id, title
+  resale_ended,       // to the reseller: ticket id, title
+  resale_undone,      // to the reseller, with the PDF: ticket id, title
+  dispute_opened,     // to the payee: order id, title, amount, answer_by
+  dispute_lost,       // to the payee: order id, title, amount
+  payment_returned,   // to the buyer of an order that a restore has lost: title, amount
+  voided,             // to the buyer, without a refund: order id, title, quantity
+  refund_returned,    // to the buyer, whose bank sent a refund back: order id, title, amount
+  payout_reversed,    // to the payee: amount
+  ticket_reinstated,  // to the holder, with the PDF: ticket id, title
 };
-constexpr MailKind last_of(MailKind) { return MailKind::payout_reversed; }
+constexpr MailKind last_of(MailKind) { return MailKind::ticket_reinstated; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
@@ -73,7 +74,6 @@ struct MailRequest {
   TimeMs until = 0;                       // when its link or offer expires; 0: never
   AddedField<bool, 13> by_operator = {};  // true or empty
   AddedField<TimeMs, 13> answer_by = {};
-  AddedField<std::string, 13> address = {};  // only if a restore has lost the account
   bool operator==(const MailRequest&) const = default;
 };
 

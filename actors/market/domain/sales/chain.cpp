@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
 
 namespace usher {
@@ -62,6 +63,21 @@ bool has_uncovered_resale(const Order::State& order) {
          std::any_of(order.resold.begin(), order.resold.end(), [&](const TicketResale& resale) {
            return resale.by_payout && shortfall_of_line(order, resale.ticket) != Money{};
          });
+}
+
+bool is_paid_again(const Order::State& order, const TicketId& ticket) {
+  const TicketReturn* returned = order.find_return(ticket);
+  const Order::Payment* payment = order.captured_payment();
+  if (!returned || !payment || !payment->has_dispute_in(Dispute::Status::won) ||
+      is_under_review(*payment) || order.is_called_off)
+    return false;
+  const bool is_passed_on = returned->relisted || order.find_resale(ticket) ||
+                            payment->books->resale.value_or(ResaleStanding{}).is_undone;
+  const bool is_refunded =
+      std::any_of(payment->refunds.begin(), payment->refunds.end(),
+                  [&](const Refund& each) { return each.names(ticket) && !each.is_refused(); });
+  return !returned->void_reason && !is_passed_on && !is_refunded &&
+         !ends_all_tickets(order, *payment);
 }
 
 }  // namespace usher

@@ -27,4 +27,7 @@ namespace usher {
                                     const Order::State& earlier, const Order::State& later);
 [[nodiscard]] bool has_uncovered_resale(const Order::State& order);
 
+// A chargeback took the ticket back, the shop has since won, and the buyer is owed nothing for it.
+[[nodiscard]] bool is_paid_again(const Order::State& order, const TicketId& ticket);
+
 }  // namespace usher

@@ -371,7 +371,7 @@ void set_off(const Order::State& order, const Order::OperatorSettled& e, Effects
 }
 
 void set_off(const Order::State&, const Order::TicketReturned& e, Effects& out) {
-  if (!e.returned.to_reseller) out.emplace_back(outcome_of_return(e.returned));
+  if (!e.returned.to_reseller && !e.is_undone) out.emplace_back(outcome_of_return(e.returned));
 }
 
 void set_off(const Order::State&, const Order::Placed&, Effects&) {}
@@ -541,8 +541,11 @@ void apply(Order::State& order, const Order::TransferReversed& e) {
 }
 
 void apply(Order::State& order, const Order::TicketReturned& e) {
-  replace_or_add(order.returns, e.returned,
-                 [&](const TicketReturn& old) { return old.ticket == e.returned.ticket; });
+  const auto is_same = [&](const TicketReturn& old) { return old.ticket == e.returned.ticket; };
+  if (e.is_undone)
+    std::erase_if(order.returns, is_same);
+  else
+    replace_or_add(order.returns, e.returned, is_same);
 }
 
 void apply(Order::State& order, const Order::RecheckScheduled& e) {

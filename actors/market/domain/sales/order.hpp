@@ -259,11 +259,16 @@ struct Order {
     AddedField<bool, 13> is_undone = {};  // true or empty: refunds or disputes took all of it
     bool operator==(const AdoptPayment&) const = default;
   };
-  using Command =
-      std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, Cancel, Remind,
-                   LetGo, Observe, RequestRefund, ChargeNotFound, Place, NoteResale, CallOff,
-                   EndHold, LimitDeadline, TellOfChange, OpenBooks, NoteCover, NoteStanding,
-                   UndoResale, FollowShowEnd, FinishClearing, Offset, Instruct, AdoptPayment>;
+  struct Reinstate {  // see is_paid_again()
+    static constexpr std::uint16_t since = 13;
+    TicketId ticket;
+    bool operator==(const Reinstate&) const = default;
+  };
+  using Command = std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, Cancel,
+                               Remind, LetGo, Observe, RequestRefund, ChargeNotFound, Place,
+                               NoteResale, CallOff, EndHold, LimitDeadline, TellOfChange, OpenBooks,
+                               NoteCover, NoteStanding, UndoResale, FollowShowEnd, FinishClearing,
+                               Offset, Instruct, AdoptPayment, Reinstate>;
 
   // ---- events: each names the buyer, so that the feed can be filtered by one record
   // decide() sets each `entry`, if the payment has books and the event changes its position.
@@ -372,6 +377,7 @@ struct Order {
     UserId buyer;
     TicketReturn returned;
     AddedField<Entry, 13> entry = {};
+    AddedField<bool, 13> is_undone = {};  // true or empty: the buyer has the ticket again
     bool operator==(const TicketReturned&) const = default;
   };
   struct RecheckScheduled {

@@ -3,6 +3,7 @@
 #include <span>
 #include <tuple>
 
+#include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
 
@@ -36,6 +37,7 @@ Order::Decision edit_books_of_sale(const Order::State& order, TimeMs now, Edit e
 struct ChainFacts {
   std::vector<std::optional<Ticket::Restriction>> restrictions;
   std::vector<std::tuple<OrderId, Money, bool>> troubled_resales;
+  std::vector<TicketId> paid_again;
   Money proceeds;
   bool goes_back = false;
   bool operator==(const ChainFacts&) const = default;
@@ -52,6 +54,7 @@ ChainFacts chain_facts(const Order::State& order) {
       facts.restrictions.resize(i + 1);
       facts.restrictions[i] = restriction;
     }
+    if (is_paid_again(order, ticket)) facts.paid_again.push_back(ticket);
     const TicketResale* resale = order.find_resale(ticket);
     if (resale && resale->by_payout && (freezes || shortfalls[i] != Money{}))
       facts.troubled_resales.emplace_back(resale->to, shortfalls[i], freezes);
@@ -277,6 +280,14 @@ Order::Decision decide_books(const Order::State& order, const Order::UndoResale&
   change.record(Order::Event{Order::TicketResold{order.buyer, undone}});
   // If this sale is no longer paid either, the ticket goes further back.
   take_back_tickets(change, /*relists=*/true);
+  return change.finish();
+}
+
+Order::Decision decide_books(const Order::State& order, const Order::Reinstate& paid, TimeMs now) {
+  if (!is_paid_again(order, paid.ticket)) return book_rules::unchanged();
+  OrderChange change{order, order.captured_payment()->id, now};
+  change.record(Order::Event{Order::TicketReturned{
+      .buyer = order.buyer, .returned = *order.find_return(paid.ticket), .is_undone = true}});
   return change.finish();
 }
 

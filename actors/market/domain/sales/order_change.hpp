@@ -77,6 +77,8 @@ inline constexpr std::size_t reported_records_max = 200;
 void record_refund(OrderChange& change, Refund refund);
 // Those whose money has gone back. `relists` applies to tickets that no refund names.
 void take_back_tickets(OrderChange& change, bool relists = false);
+// Whether amounts that name no ticket have returned the whole payment.
+[[nodiscard]] bool ends_all_tickets(const Order::State& order, const Order::Payment& payment);
 [[nodiscard]] bool has_refund_in(const Order::Payment& payment, Refund::Status status);
 // The other refunds to note, the refunds to create and the transfer to reverse, in this order.
 [[nodiscard]] std::vector<Order::GatewayCall> refund_writes(const Order::State& order,
@@ -121,6 +123,7 @@ Order::Decision decide_books(const Order::State&, const Order::OpenBooks&, TimeM
 Order::Decision decide_books(const Order::State&, const Order::NoteCover&, TimeMs);
 Order::Decision decide_books(const Order::State&, const Order::NoteStanding&, TimeMs);
 Order::Decision decide_books(const Order::State&, const Order::UndoResale&, TimeMs);
+Order::Decision decide_books(const Order::State&, const Order::Reinstate&, TimeMs);
 Order::Decision decide_books(const Order::State&, const Order::FollowShowEnd&, TimeMs);
 Order::Decision decide_books(const Order::State&, const Order::FinishClearing&, TimeMs);
 Order::Decision decide_books(const Order::State&, const Order::Offset&, TimeMs);

@@ -170,17 +170,6 @@ bool was_unsettled(const Order::State& order, const Order::Payment& payment) {
   return taken_back > returned;
 }
 
-bool ends_all_tickets(const Order::State& order, const Order::Payment& payment) {
-  if (!has_returned_an_amount(order, payment)) return false;
-  const bool follows_debts = payment.books && !order.is_called_off;
-  std::int64_t returned = returned_of(payment);
-  if (follows_debts)
-    returned += unsent_debt(order, payment).minor + sum_of(payment.refunds, [](const Refund& each) {
-                  return each.attempt && each.status == Refund::Status::requested;
-                });
-  return returned >= order.total().minor;
-}
-
 bool is_wanted(const Order::RequestRefund& request, const TicketId& ticket) {
   return request.tickets.empty() || names_ticket(request.tickets, ticket);
 }
@@ -249,6 +238,17 @@ void record_refund(OrderChange& change, Refund refund) {
   change.record<Order::RefundChanged>(std::move(refund));
   if (books.needs_review) fail_uncovered_requests(change);  // nothing would cover it
   if (!moves_money) take_back_tickets(change);
+}
+
+bool ends_all_tickets(const Order::State& order, const Order::Payment& payment) {
+  if (!has_returned_an_amount(order, payment)) return false;
+  const bool follows_debts = payment.books && !order.is_called_off;
+  std::int64_t returned = returned_of(payment);
+  if (follows_debts)
+    returned += unsent_debt(order, payment).minor + sum_of(payment.refunds, [](const Refund& each) {
+                  return each.attempt && each.status == Refund::Status::requested;
+                });
+  return returned >= order.total().minor;
 }
 
 void take_back_tickets(OrderChange& change, bool relists) {

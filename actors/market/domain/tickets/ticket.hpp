@@ -206,7 +206,7 @@ struct Ticket {
     bool is_taken_down = false;
     bool operator==(const FollowShow&) const = default;
   };
-  // These two come only from the allocator, with the ticket's orders locked.
+  // These three come only from the allocator, with the ticket's orders locked.
   struct Restrict {
     static constexpr std::uint16_t since = 13;
     std::optional<Restriction> restriction;
@@ -219,10 +219,17 @@ struct Ticket {
     std::optional<Restriction> restriction = {};  // of the earlier sale
     bool operator==(const UndoResale&) const = default;
   };
+  struct Reinstate {  // the chargeback that took it back has been reversed
+    static constexpr std::uint16_t since = 13;
+    UserId buyer;
+    TimeMs sold_at = 0;
+    TimeMs returned_at = 0;
+    bool operator==(const Reinstate&) const = default;
+  };
   using Command = std::variant<Create, Edit, Reserve, Release, Sell, Relist, Void, CallOff,
                                HoldSeat, CheckIn, UndoCheckIn, Reissue, OfferResale, EndResale,
                                CapResale, Withdraw, TakeDown, Remind, ReserveResale, WithdrawResale,
-                               Suspend, FollowShow, Restrict, UndoResale>;
+                               Suspend, FollowShow, Restrict, UndoResale, Reinstate>;
 
   // ---- events
   struct Created {
@@ -353,11 +360,18 @@ struct Ticket {
     std::optional<Restriction> restriction = {};
     bool operator==(const ResaleUndone&) const = default;
   };
+  struct Reinstated {
+    OrderId order;
+    UserId holder;
+    TimeMs sold_at = 0;  // when the order ended
+    TimeMs returned_at = 0;
+    bool operator==(const Reinstated&) const = default;
+  };
   // Persisted by position: append only. Those from Retitled on need cluster version 13.
-  using Change =
-      std::variant<Voided, Admitted, AdmissionUndone, Reissued, ResaleOffered, ResaleEnded,
-                   ResaleCapped, Withdrawn, TakenDown, CalledOff, Retitled, Suspended,
-                   ResaleDeadlineMoved, ResaleClosing, ShowTakenDown, Restricted, ResaleUndone>;
+  using Change = std::variant<Voided, Admitted, AdmissionUndone, Reissued, ResaleOffered,
+                              ResaleEnded, ResaleCapped, Withdrawn, TakenDown, CalledOff, Retitled,
+                              Suspended, ResaleDeadlineMoved, ResaleClosing, ShowTakenDown,
+                              Restricted, ResaleUndone, Reinstated>;
   // The public sees only `listing` and `order`, which are those after the change.
   struct Amended {
     Listing listing;
@@ -419,6 +433,7 @@ struct Ticket {
     AddedField<bool, 13> is_suspended = {};
     AddedField<bool, 13> is_show_taken_down = {};  // then it is also taken_down
     AddedField<Restriction, 13> restriction = {};  // of the present sale
+    AddedField<TimeMs, 13> undone_return_at = {};  // a late Void for that return is ignored
     bool operator==(const State&) const = default;
     // In the public list, and open to Reserve.
     [[nodiscard]] bool is_for_sale() const {

@@ -113,6 +113,10 @@ struct ApplyChange {
     ticket.hold = Ticket::Hold{e.order, 0, /*sold=*/true, e.holder, e.code, 0, e.is_transferred};
     ticket.restriction = e.restriction;
   }
+  void operator()(const Ticket::Reinstated& e) const {
+    sale().voided = false;
+    ticket.undone_return_at = e.returned_at;
+  }
 };
 
 bool is_above_cap(const Ticket::State& ticket) {
@@ -183,6 +187,7 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Relist& relis
 }
 
 Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Void& refund, TimeMs) {
+  if (ticket.undone_return_at.as_optional() == refund.returned_at) return unchanged();
   return take_back(ticket, refund.order, refund.returned_at, /*relists=*/false);
 }
 
@@ -341,6 +346,15 @@ Ticket::Decision decide(const Ticket::State& ticket, const Ticket::UndoResale& u
   const Ticket::ResaleUndone undone{last.from, undo.reseller, CodeId{code}, undo.is_transferred,
                                     undo.restriction};
   return Steps{ticket}.end_open_resale().amend(undone, last.paid).finish();
+}
+
+Ticket::Decision decide(const Ticket::State& ticket, const Ticket::Reinstate& paid, TimeMs) {
+  if (!ticket.sale() || ticket.called_off) return reject(Rejection::ticket_void);
+  if (ticket.is_being_resold()) return reject(Rejection::resale_in_progress);
+  const Ticket::Hold& sale = *ticket.sale();
+  const Ticket::Reinstated again{sale.order, sale.holder.value_or(paid.buyer), paid.sold_at,
+                                 paid.returned_at};
+  return Steps{ticket}.amend(again).finish();
 }
 
 }  // namespace ticket_rules

@@ -97,6 +97,7 @@ Answered<void> ClearingBatch::clear(const OrderId& id, const Order::RequestRefun
   bool is_finished = true;
   for (const LineItem& line : lines) {
     is_finished = undo_unpaid_resales(line.ticket) && is_finished;
+    is_finished = reinstate(line.ticket) && is_finished;
     pass_on_proceeds(line.ticket);
     restrict(line.ticket);
   }
@@ -175,6 +176,19 @@ bool ClearingBatch::undo_unpaid_resales(const TicketId& id) {
           Ticket::UndoResale{reseller, reseller != earlier->buyer, restriction_of(*earlier, id)});
     INVARIANT(ticket(id)->resales.size() < now->resales.size());
   }
+}
+
+bool ClearingBatch::reinstate(const TicketId& id) {
+  const TicketState now = ticket(id);
+  if (!now->sale() || now->called_off) return true;
+  const OrderId sale = now->sale()->order;
+  const OrderState paid = order(sale);
+  if (!is_paid_again(*paid, id)) return true;
+  if (now->is_being_resold()) return false;  // that purchase decides who has the ticket
+  // In this order, because the first sets a reminder that the second clears.
+  stage(sale, Order::Reinstate{id});
+  stage(id, Ticket::Reinstate{paid->buyer, paid->ended_at, paid->find_return(id)->at});
+  return true;
 }
 
 // A sale's proceeds include its own cover, so that is passed back from the last sale. A dispute

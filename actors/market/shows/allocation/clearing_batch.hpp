@@ -47,6 +47,7 @@ class ClearingBatch {
   void open_books(const OrderId& id);
   [[nodiscard]] Answered<void> request_refund(const OrderId& id, Order::RequestRefund request);
   [[nodiscard]] bool undo_unpaid_resales(const TicketId& id);  // false: one has to wait
+  bool reinstate(const TicketId& id);                          // likewise
   void pass_on_proceeds(const TicketId& id);
   void restrict(const TicketId& id);
 

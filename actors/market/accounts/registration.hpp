@@ -1,0 +1,19 @@
+// Finding the account of an address, and opening one. An address has at most one open account.
+#pragma once
+
+#include "actors/market/accounts/account_service.hpp"
+#include "actors/market/core/task.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+// Rejected as not_found unless an open account has the address.
+Task<AccountRow> find_account(Invocation call, Email address);
+
+// The user's id must have the slot of the address. Rejected as email_in_use if that is taken.
+Task<Seen<Account>> open_account(Invocation call, Email address, Account::SignUp sign_up);
+
+// The keys that a user's account may have, the most likely first.
+[[nodiscard]] std::vector<AccountKey> keys_of(const UserId& user, const std::vector<Email>& names);
+
+}  // namespace usher

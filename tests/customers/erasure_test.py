@@ -1,0 +1,114 @@
+"""Closing an account erases its address and password hashes from every data directory."""
+import re
+import signal
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+
+from program import eventually
+from shop_case import PASSWORD, ShopCase, User
+from traces import files_with, rare_address, traces_of
+
+
+class ErasureCase(ShopCase):
+    def close(self, user, password=PASSWORD):
+        self.node.call("DELETE", "/api/users/me", {"password": password}, user.session, 204)
+
+    def sign_in(self, user, password=PASSWORD):
+        body = {"email": user.email, "password": password}
+        return self.node.call("POST", "/api/users/signin", body).status
+
+    def current_user(self, user):
+        return self.node.get("/api/users/currentuser", user.session).json["currentUser"]
+
+    def wait_until_erased(self, user, data):
+        eventually(f"the erasure in {data}", lambda: not traces_of(user.email, self.folder / data))
+
+    def stop(self, node):
+        node.process.terminate()
+        node.process.wait()
+
+
+class OneNode(ErasureCase):
+    def test_a_customer_leaves_no_address_and_no_password_hash(self):
+        self.start()
+        email, data = rare_address(), self.folder / "data"
+        answer = self.node.post("/api/users/signup", {"email": email, "password": PASSWORD},
+                                {"Idempotency-Key": "sign-up"})
+        ann = User(email, answer.json["id"], answer.session)
+        change = {"currentPassword": PASSWORD, "password": "second password"}
+        ann.session = self.node.post("/api/users/password", change, ann.session, 200).session
+        log = b"".join(each.read_bytes() for each in data.glob("db/*.log"))
+        hashes = {each[-20:] for each in re.findall(rb"scrypt\$[\w$+/-]{40,}", log)}
+        self.assertGreaterEqual(len(hashes), 2)
+
+        ben = self.sign_up(rare_address())
+        order = self.buy(ann, ticketId=self.offer(ben))
+        self.assertEqual(len(self.mails(ann, "Your ticket")), 1)
+        self.stop(self.node)
+        self.assertTrue(traces_of(email, data))
+        self.start()
+        self.close(ann, "second password")
+        self.wait_until_erased(ann, "data")
+        self.assertEqual(files_with(data, *hashes), [])
+        self.assertTrue(traces_of(ben.email, data))
+
+        self.kill()
+        self.program.run("verify", "data")
+        self.program.run("rebuild", "data")
+        self.start()
+        self.assertIsNone(self.current_user(ann))
+        self.assertEqual((self.sign_in(ann, "second password"), self.sign_in(ben)), (400, 200))
+        self.assertIn(ann.id, self.admin("POST", "lookups", query=order, reason="check").text)
+        self.assertNotEqual(self.sign_up(email).id, ann.id)
+        self.assertIsNone(self.current_user(ann))
+
+    def test_an_erasure_that_a_crash_interrupts_ends_after_the_next_start(self):
+        self.start()
+        ann = self.sign_up(rare_address())
+        self.close(ann)
+        self.kill()
+        self.start()
+        self.wait_until_erased(ann, "data")
+
+
+class Cluster(ErasureCase):
+    def test_every_replica_erases_also_one_that_was_away_and_they_still_agree(self):
+        nodes = self.start_cluster({})
+        ann = self.sign_up(rare_address())
+        for data in ("node1", "node2", "node3"):
+            eventually("the replica", lambda data=data: traces_of(ann.email, self.folder / data))
+        nodes[2].process.send_signal(signal.SIGSTOP)
+        try:
+            eventually("new leaders", lambda: self.node.call("GET", "/api/tickets").status == 200)
+            self.close(ann)
+            self.wait_until_erased(ann, "node1")
+            self.wait_until_erased(ann, "node2")
+        finally:
+            nodes[2].process.send_signal(signal.SIGCONT)
+        self.wait_until_erased(ann, "node3")
+
+        for node in nodes:
+            node.wait_until_ready()
+        urls = ",".join(f"http://127.0.0.1:{node.port}" for node in nodes)
+        self.program.run("cluster", "verify", "--node", urls)
+        self.program.run("backup", "--node", urls.split(",")[0])
+        for node in nodes:
+            self.stop(node)
+        self.assertEqual(traces_of(ann.email, self.folder), [])
+        self.program.run("verify", "node1", "--against", "node3")
+
+    def test_of_simultaneous_sign_ups_for_an_address_one_succeeds(self):
+        nodes = self.start_cluster({})
+
+        def sign_up(number):
+            body = {"email": f"racer{number // 6}@example.com", "password": PASSWORD}
+            return body["email"], nodes[number % 3].call("POST", "/api/users/signup", body).status
+
+        with ThreadPoolExecutor(6) as pool:
+            outcomes = list(pool.map(sign_up, range(60)))
+        self.assertCountEqual(outcomes, [(f"racer{i}@example.com", status) for i in range(10)
+                                         for status in (201, 400, 400, 400, 400, 400)])
+
+
+if __name__ == "__main__":
+    unittest.main()
