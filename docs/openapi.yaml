@@ -4390,7 +4390,8 @@ components:
             One of confirm_address, reset_password, password_changed, confirmation, sale, refund,
             show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed,
             hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost,
-            payment_returned, voided, refund_returned and payout_reversed. New kinds may come.
+            payment_returned, voided, refund_returned, payout_reversed and ticket_reinstated.
+            New kinds may come.
         userId: {type: string}
         queuedAt: {type: string, format: date-time}
         about: {type: string, description: "The id of the order, ticket or show, if the mail is about one."}
@@ -5182,7 +5183,7 @@ components:
       properties:
         version: {$ref: '#/components/schemas/Version'}
         at: {type: string, format: date-time}
-        event: {type: string, enum: [created, edited, reserved, released, sold, on_resale, suspended, void, withdrawn, taken_down, resale_undone, updated]}
+        event: {type: string, enum: [created, edited, reserved, released, sold, on_resale, suspended, void, withdrawn, taken_down, resale_undone, reinstated, updated]}
         ticket: {$ref: '#/components/schemas/Ticket', description: The ticket after the event.}
     OrderHistoryEntry:
       type: object
@@ -5195,7 +5196,8 @@ components:
           enum: [placed, payment_started, payment_declined, paid, cancelled, refund_due, refunded,
                  refund_refused, settled_by_operator, intent_changed, refund_changed, dispute_changed,
                  transfer_reversed, ticket_returned, recheck_scheduled, ticket_resold, show_cancelled,
-                 deadline_moved, show_changed, resale_undone, books_changed, payment_adopted]
+                 deadline_moved, show_changed, resale_undone, books_changed, payment_adopted,
+                 ticket_reinstated]
         status: {type: string, description: The new status of the refund or dispute.}
         reason:
           type: string
