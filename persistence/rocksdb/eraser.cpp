@@ -82,6 +82,7 @@ void Eraser::run(const std::stop_token& stop) {
 }
 
 bool Eraser::erase_pending() {
+  const std::lock_guard one_at_a_time{pass_};
   std::vector<Pending> erasures;
   {
     const auto still = behind_.catch_up();  // so that each marker has its whole entry
@@ -97,8 +98,8 @@ bool Eraser::erase_pending() {
     snapshots.push_back(keys::snapshot(each.record->shard, each.record->stream));
   }
   // RocksDB deletes old write-ahead logs only with a flush that has something to write.
-  if (is_in_redo_log(erasures) || !write(markers_again) || !outlast_readers() ||
-      !succeeded(database_.flush()))
+  if (is_in_redo_log(erasures) || !succeeded(database_.write_unlogged(markers_again)) ||
+      !outlast_readers() || !succeeded(database_.flush()))
     return false;
   Sweeper& sweeper = *database_.sweeper;
   if (!sweeper.rewrite(database_.family(Family::journal), erasing::tables_with(records)) ||
@@ -110,7 +111,7 @@ bool Eraser::erase_pending() {
     if (each.record && empty_records(*each.record, records)) return false;
     succeeded(markers_gone.Delete(database_.family(Family::meta), each.marker));
   }
-  return write(markers_gone);
+  return succeeded(database_.write_unlogged(markers_gone));
 }
 
 std::vector<Eraser::Pending> Eraser::pending() const {
@@ -146,7 +147,7 @@ bool Eraser::empty_records(const Record& erasing, std::vector<std::string>& keys
     if (is_erasable(bytes)) keys.push_back(key);
     if (const auto empty = erased(bytes)) succeeded(batch.Put(journal, key, *empty));
   }
-  return batch.Count() > 0 && write(batch);
+  return batch.Count() > 0 && succeeded(database_.write_unlogged(batch));
 }
 
 // A redo record stays while any of its entries waits for a quorum.
@@ -169,12 +170,6 @@ bool Eraser::outlast_readers() const {
     std::this_thread::sleep_for(erasing::reader_pause);
   }
   return false;
-}
-
-bool Eraser::write(rocksdb::WriteBatch& batch) {
-  rocksdb::WriteOptions options;
-  options.disableWAL = true;
-  return !database_.first_failure->happened() && succeeded(database_.db->Write(options, &batch));
 }
 
 bool Eraser::succeeded(const rocksdb::Status& status) {

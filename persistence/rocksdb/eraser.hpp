@@ -17,7 +17,6 @@
 
 namespace rocksdb {
 class Status;
-class WriteBatch;
 }  // namespace rocksdb
 
 namespace usher {
@@ -36,6 +35,9 @@ class Eraser {
   Eraser(const Eraser&) = delete;
   Eraser& operator=(const Eraser&) = delete;
 
+  // Carries out what is pending now, on the calling thread. Returns false if something is left.
+  bool erase_pending();
+
  private:
   struct Pending {
     std::string marker;
@@ -44,18 +46,16 @@ class Eraser {
 
   void wake();
   void run(const std::stop_token& stop);
-  // Returns false if something is left for a later pass.
-  bool erase_pending();
   [[nodiscard]] std::vector<Pending> pending() const;
   // Adds the keys of the stream's erasable records to `keys`. Returns whether it emptied any.
   bool empty_records(const Record& erasing, std::vector<std::string>& keys);
   [[nodiscard]] bool is_in_redo_log(const std::vector<Pending>& erasures) const;
   [[nodiscard]] bool outlast_readers() const;
-  bool write(rocksdb::WriteBatch& batch);
   bool succeeded(const rocksdb::Status& status);
 
   RocksdbDatabase& database_;
   WriteBehind& behind_;
+  std::mutex pass_;   // held by erase_pending()
   std::mutex mutex_;  // guards the rest
   std::condition_variable_any woken_;
   bool has_work_ = false;

@@ -68,7 +68,7 @@ bool Purger::purge(const ShardSet& shards, const std::stop_token& stop) {
   for (const ShardNumber shard : shards)
     succeeded(
         batch.Put(database_.family(Family::meta), keys::tombstone(shard), slice(tombstone_purged)));
-  return write(batch) && succeeded(database_.flush());
+  return succeeded(database_.write_unlogged(batch)) && succeeded(database_.flush());
 }
 
 bool Purger::delete_ranges(const ShardSet& shards) {
@@ -83,7 +83,7 @@ bool Purger::delete_ranges(const ShardSet& shards) {
     for (const std::string& key : meta_keys_of(shard))
       succeeded(batch.Delete(database_.family(Family::meta), key));
   }
-  const bool is_written = write(batch);
+  const bool is_written = succeeded(database_.write_unlogged(batch));
   database_.snapshots->clear();
   return is_written;
 }
@@ -102,18 +102,12 @@ bool Purger::delete_rows(const ShardSet& shards, const std::stop_token& stop) {
       const auto key = keys::read_row_key(row->key().ToStringView());
       if (key && has_shard(shards, key->shard)) succeeded(batch.Delete(views, row->key()));
     }
-    if (!succeeded(row->status()) || !write(batch)) return false;
+    if (!succeeded(row->status()) || !succeeded(database_.write_unlogged(batch))) return false;
     if (!row->Valid()) return true;
     next = row->key().ToString();
     std::this_thread::sleep_for(std::chrono::steady_clock::now() - began);
   }
   return false;
-}
-
-bool Purger::write(rocksdb::WriteBatch& batch) {
-  rocksdb::WriteOptions options;
-  options.disableWAL = true;
-  return !database_.first_failure->happened() && succeeded(database_.db->Write(options, &batch));
 }
 
 bool Purger::succeeded(const rocksdb::Status& status) {

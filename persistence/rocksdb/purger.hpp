@@ -15,7 +15,6 @@
 
 namespace rocksdb {
 class Status;
-class WriteBatch;
 }  // namespace rocksdb
 
 namespace usher {
@@ -40,7 +39,6 @@ class Purger {
   bool purge(const ShardSet& shards, const std::stop_token& stop);
   bool delete_ranges(const ShardSet& shards);
   bool delete_rows(const ShardSet& shards, const std::stop_token& stop);
-  bool write(rocksdb::WriteBatch& batch);
   bool succeeded(const rocksdb::Status& status);
 
   RocksdbDatabase& database_;

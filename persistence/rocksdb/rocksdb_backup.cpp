@@ -16,6 +16,7 @@
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
 #include "persistence/record_mark.hpp"
+#include "persistence/rocksdb/eraser.hpp"
 #include "persistence/rocksdb/rocksdb_database.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "persistence/rocksdb/unfinished_directory.hpp"
@@ -325,6 +326,10 @@ tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
         shard_ranges(shards_held_by(*this).value_or(ShardSet{})) +
         "). Use `usher backup --node` on a running node, which collects all shards");
   const std::lock_guard lock{backup_mutex_};
+  // A backup with some of the erased data is better than none, and its restore erases that too.
+  constexpr int erasure_passes_max = 5;
+  for (int pass = 0; pass < erasure_passes_max; ++pass)
+    if (eraser_->erase_pending()) break;
   if (!check_is_there(dest))
     for (const std::string& fault : {fault_of_disk(dest), fault_of_contents(dest)})
       if (!fault.empty()) return tl::unexpected(fault);

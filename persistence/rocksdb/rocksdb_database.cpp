@@ -279,6 +279,13 @@ rocksdb::Status RocksdbDatabase::flush() {
   return db->Flush({}, handles);
 }
 
+rocksdb::Status RocksdbDatabase::write_unlogged(rocksdb::WriteBatch& batch) {
+  if (first_failure->happened()) return rocksdb::Status::Aborted();
+  rocksdb::WriteOptions options;
+  options.disableWAL = true;
+  return db->Write(options, &batch);
+}
+
 void RocksdbDatabase::end_background_work() {
   const TablePace::Awaited here{*pace};
   rocksdb::CancelAllBackgroundWork(db.get(), /*wait=*/true);

@@ -124,6 +124,8 @@ struct RocksdbDatabase {
   void end_background_work();
   // Of all families, without rests; returns when it is done.
   [[nodiscard]] rocksdb::Status flush();
+  // For changes that follow from what is durable, and are made again after a crash.
+  [[nodiscard]] rocksdb::Status write_unlogged(rocksdb::WriteBatch& batch);
 
   [[nodiscard]] rocksdb::ColumnFamilyHandle* family(Family family) const {
     return handles[static_cast<std::size_t>(family)];
