@@ -493,6 +493,17 @@ TEST_CASE("a late win gives back the tickets that only the chargeback had taken"
   CHECK(sale.tickets == 1);
 }
 
+TEST_CASE("a ticket that was voided during a lost dispute stays void after a late win") {
+  Sale sale{Payouts::direct};
+  sale.dispute_is(Dispute::Status::lost, 10'000);
+  auto request = sale.request({}, true);
+  request.void_reason = "fraud";
+  sale.run(request);
+  sale.dispute_is(Dispute::Status::won, 10'000);
+  sale.run(Order::Reinstate{seat(0)});
+  CHECK(sale.order.returns.at(0).void_reason.value_or("") == "fraud");
+}
+
 TEST_CASE("opening the books of an earlier release posts what has moved") {
   Sale sale{Payouts::of_earlier_release, {6'000, 4'000}};
   sale.run(sale.request({seat(1)}));

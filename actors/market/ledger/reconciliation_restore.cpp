@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "actors/market/accounts/account_service.hpp"
-#include "actors/market/domain/accounts/mail.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_access.hpp"
@@ -14,8 +13,8 @@ namespace usher {
 namespace recovery {
 namespace {
 
-constexpr DurationMs contact_retention_ms = 7 * 86'400'000;
-static_assert(contact_retention_ms > Mail::lifetime_ms);
+// A bank may return the refund, or decide an appeal, months later.
+constexpr DurationMs contact_retention_ms = DurationMs{90} * 86'400'000;
 
 bool names_this_shop(const UnknownPayment& unknown) {
   return unknown.has_order || unknown.has_buyer || unknown.has_payee;
@@ -31,8 +30,7 @@ Task<AdminResult<std::string>> cancel_intent(Invocation call, const std::string&
 // A buyer whose account is lost too is mailed as a contact, which is named after the order.
 std::optional<UserId> contact_of(const UnknownPayment& lost) {
   const PaymentOrigin& origin = lost.record.origin.value();
-  if (lost.has_order || lost.has_buyer || origin.address.empty() || lost.kept == Money{})
-    return std::nullopt;
+  if (lost.has_order || lost.has_buyer || origin.address.empty()) return std::nullopt;
   return UserId{origin.order.value().hex()};
 }
 
@@ -48,8 +46,7 @@ Order::Command adoption_of(const UnknownPayment& lost, PaymentMode mode) {
                   .title = origin.title,
                   .total = charge.amount,
                   .paid_at = charge.at,
-                  .unreturned = lost.kept,
-                  .contact = contact_of(lost).value_or(UserId{})};
+                  .unreturned = lost.kept};
   if (origin.resold) order.resold = *origin.resold;
   adopt.lost = std::move(order);
   return adopt;
@@ -83,7 +80,7 @@ std::string outcome_of_adoption(const UnknownPayment& lost, const Order::State& 
   const Order::Payment* sale = order.captured_payment();
   if (sale && sale->id == lost.record.payment) return "; it now pays for its order";
   const std::string text = lost.has_order ? "; its order cannot use it any more" : " and its order";
-  if (lost.kept == Money{}) return text + "; it was already refunded or charged back";
+  if (lost.kept == Money{}) return text + "; it has already gone back to the buyer";
   const bool is_told = lost.has_order || lost.has_buyer || contact_of(lost);
   return text + "; it is being refunded" +
          (is_told ? "" : ", but its buyer is unknown and was not told");

@@ -170,12 +170,11 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
                   "that purchase may still be completed. Otherwise the ticket stays yours.\n" +
                   link("/wallet")};
     case MailKind::resale_undone:
-      return {
-          "Your ticket is back: " + title,
-          "The buyer of your ticket for " + quoted +
-              " got their money back, so the resale is undone.\nThe ticket is yours again, with "
-              "a new code, and you do not keep the proceeds.\n" +
-              attachment + link("/wallet")};
+      return {"Your ticket is back: " + title,
+              "The buyer of your ticket for " + quoted +
+                  " got their money back, so the resale is undone.\nThe ticket is yours again, and "
+                  "you do not keep the proceeds. Its code may have changed.\n" +
+                  attachment + link("/wallet")};
     case MailKind::ticket_reinstated:
       return {"Your ticket is valid again: " + title,
               "The bank has reversed the chargeback that voided your ticket for " + quoted +

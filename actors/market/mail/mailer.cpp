@@ -49,6 +49,18 @@ bool is_failed_attempt(const Mail::Command& result) {
          deferred->error != awaits_shard;
 }
 
+// A buyer whose account a restore has lost is kept as a contact, which is named after the order.
+Task<AccountRow> recipient_of(Invocation call, MailRequest request) {
+  AccountService& accounts = call.market.accounts;
+  auto account = co_await task_of(accounts, &AccountService::account_of, request.to);
+  const bool is_for_buyer = request.kind == MailKind::payment_returned ||
+                            request.kind == MailKind::refund ||
+                            request.kind == MailKind::refund_returned;
+  if (account || !is(account.error(), Rejection::not_found) || !is_for_buyer) co_return account;
+  const UserId contact{request.about};
+  co_return co_await task_of(accounts, &AccountService::account_of, contact);
+}
+
 TimeMs mailer_steady_ms() {
   return std::chrono::steady_clock::now().time_since_epoch() / std::chrono::milliseconds{1};
 }
@@ -195,8 +207,7 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   if (now - mail.state.queued_at >= Mail::lifetime_ms ||
       (request.until != 0 && now >= request.until))
     co_return failed(MailOutcome::expired, mail.state.error);
-  const auto account =
-      co_await on_loop(task_of(call_.market.accounts, &AccountService::account_of, request.to));
+  const auto account = co_await on_loop(recipient_of(call_, request));
   if (!account && !is(account.error(), Rejection::not_found))
     co_return tl::unexpected{account.error()};
   if (!account || account->state.closed) co_return finished(MailOutcome::obsolete);

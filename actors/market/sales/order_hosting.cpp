@@ -46,11 +46,13 @@ void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& bef
             .answer_by = dispute.answer_by});
 }
 
-// A resale, a cancelled show and a lost order have mails of their own, and a holder who gives a
-// ticket back needs none.
-bool is_announced(const Order::State& order, const Refund& refund) {
+// A resale and a cancelled show have mails of their own, and a holder who gives a ticket back needs
+// none. The mail about a lost order announces a refund to the card, of what was not charged back.
+bool is_announced(const Order::State& order, const Order::Payment& payment, const Refund& refund) {
+  if (order.is_lost)
+    return refund.origin != Refund::Origin::manual && !payment.has_dispute_in(Dispute::Status::won);
   return refund.origin == Refund::Origin::resale || refund.origin == Refund::Origin::holder ||
-         (order.is_called_off && refund.amount == Money{}) || order.is_lost;
+         (order.is_called_off && refund.amount == Money{});
 }
 
 void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& before,
@@ -68,7 +70,8 @@ void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& bef
           old ? !old->has_bounced() : !after.is_lost && unsent_debt(after, payment) != Money{};
       if (payment.books && refund.has_bounced() && is_news)
         mail.add(about(MailKind::refund_returned, refund.amount));
-      if (!is_on_its_way(&refund) || is_on_its_way(old) || is_announced(after, refund)) continue;
+      if (!is_on_its_way(&refund) || is_on_its_way(old) || is_announced(after, payment, refund))
+        continue;
       if (refund.origin == Refund::Origin::manual) {
         MailRequest request = about(MailKind::refund, refund.amount);
         if (payment.books) request.by_operator = true;
@@ -81,11 +84,10 @@ void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& bef
   if (sent) mail.add(about(MailKind::refund, *sent));
 }
 
-void tell_of_loss(MailBatch& mail, const LostOrder& lost, const UserId& payee) {
+void tell_of_loss(MailBatch& mail, const OrderId& id, const LostOrder& lost, const UserId& payee) {
   if (lost.resold) mail.add({MailKind::resale_undone, payee, lost.resold->hex(), lost.title});
-  const UserId& buyer = lost.contact.text.empty() ? lost.buyer : lost.contact;
-  if (lost.unreturned != Money{} && !buyer.text.empty())
-    mail.add({MailKind::payment_returned, buyer, {}, lost.title, lost.unreturned});
+  if (lost.unreturned != Money{})
+    mail.add({MailKind::payment_returned, lost.buyer, id.hex(), lost.title, lost.unreturned});
 }
 
 bool keeps_a_ticket(const Order::State& order) {
@@ -113,7 +115,7 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
   bool is_undone = false;  // the order is about to learn that its tickets are void
   for (const Order::Event& event : events) {
     const auto* adopted = std::get_if<Order::PaymentAdopted>(&event);
-    if (adopted && adopted->lost) tell_of_loss(mail, *adopted->lost, adopted->books.payee);
+    if (adopted && adopted->lost) tell_of_loss(mail, id, *adopted->lost, adopted->books.payee);
     if (adopted && adopted->is_undone) is_undone = true;
   }
   if (!before) {

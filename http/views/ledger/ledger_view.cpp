@@ -104,6 +104,8 @@ struct PaymentRows {
                  return refund.awaits_cover.has_value();
                }));
     json.field("needsReview", needs_review(payment));
+    json.field("disputeOpen", payment.has_dispute_in(Dispute::Status::open) ||
+                                  payment.has_dispute_in(Dispute::Status::inquiry));
     if (!all.empty()) json.field("refundStatus", status_name(all.back().status));
     if (!all.empty() && !all.back().failure.empty()) json.field("failure", all.back().failure);
     json.end_object();

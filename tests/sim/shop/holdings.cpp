@@ -66,9 +66,15 @@ void JudgesBooks::refund_tickets(Sale& sale, const std::vector<TicketId>& ticket
 
 void JudgesBooks::void_tickets(Sale& sale, const std::vector<TicketId>& tickets) {
   bool has_voided = false;
-  for (Line& line : sale.lines)
-    if (is_named(tickets, line) && !line.resale && !line.has_ended)
+  // The void outlasts a chargeback, unless the ticket is on its way to a reseller.
+  const bool is_charged_back =
+      returned(sale).lost > 0 && (!sale.earlier || mode == PayoutMode::off);
+  for (Line& line : sale.lines) {
+    const bool may_come_back =
+        is_charged_back && !line.is_voided && !line.is_refunded && !line.is_passed_on;
+    if (is_named(tickets, line) && !line.resale && (!line.has_ended || may_come_back))
       has_voided = line.has_ended = line.is_voided = true;
+  }
   if (has_voided) ++mails[{MailKind::voided, sale.buyer, sale.id.hex()}];
 }
 

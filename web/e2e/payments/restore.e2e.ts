@@ -167,7 +167,7 @@ test('a seller’s debt for a lost payment that was charged back is recorded aga
   ledger.payOut(account);
   ledger.closeDispute(ledger.openDispute(lost.intent), 'lost');
   await restore();
-  expect((await recover(shop)).output).toContain('it was already refunded or charged back');
+  expect((await recover(shop)).output).toContain('it has already gone back to the buyer');
   await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 0, debts: 19 });
   await expectBooksAgree(shop);
 });
@@ -297,4 +297,83 @@ test('people are told of a returned refund and a lost resale, and get no void ti
   await inbox.take(await addressOf(first), /^Your ticket is back/);
   await inbox.take(await addressOf(second), /^Your refund is delayed/);
   expect(inbox.subjectsFor(await addressOf(second)).filter((subject) => subject.startsWith('Your ticket'))).toEqual([]);
+});
+
+describe('a refund that the shop made by itself after the backup takes its ticket back', () => {
+  const loseAndWin = async (shop: Shop, intent: Intent, between: () => Promise<unknown>) => {
+    const { ledger } = shop.stripe;
+    const dispute = ledger.openDispute(intent);
+    ledger.closeDispute(dispute, 'lost');
+    await between();
+    ledger.appealDispute(dispute);
+    ledger.closeDispute(dispute, 'won');
+  };
+
+  test('from the buyer of a resale who lost an appeal', async () => {
+    const shop = await openShop({ settings: payoutSettings('held') });
+    const { first, buy, resell, balances } = await Parties.gather(shop);
+    const bought = await buy(first);
+    const resale = await resell(bought);
+    const restore = await shop.backUp();
+    await loseAndWin(shop, resale.intent, () => expect.poll(bought.sale).toMatchObject({ items: [{ status: 'valid' }] }));
+    await expect.poll(() => balances().slice(0, 2)).toEqual([-10000, 0]);
+    await restore();
+    await recover(shop);
+    await expect.poll(bought.sale).toMatchObject({ items: [{ status: 'valid' }] });
+    expect((await resale.sale()).items[0]?.status).not.toBe('valid');
+    expect(balances().slice(0, 2)).toEqual([-10000, 0]);
+    await expectBooksAgree(shop);
+  });
+
+  test('from a first buyer, who keeps the other ticket of the order', async () => {
+    const shop = await openShop({ settings: payoutSettings('held') });
+    const { first, buy, places, resell, balances } = await Parties.gather(shop);
+    const bought = await buy(first, places(2));
+    const resale = await resell(bought);
+    const restore = await shop.backUp();
+    await loseAndWin(shop, bought.intent, async () => {
+      await expect.poll(bought.sale).toMatchObject({ items: [{}, { status: 'void' }] });
+      await resale.refund(shop.operator);
+      await expect.poll(bought.sale).toMatchObject({ items: [{ status: 'relisted' }, {}] });
+    });
+    const right = { items: [{ status: 'relisted' }, { status: 'valid' }] };
+    await expect.poll(() => balances().slice(0, 2)).toEqual([-10000, 0]);
+    await expect.poll(bought.sale).toMatchObject(right);
+    await restore();
+    await recover(shop);
+    await expect.poll(bought.sale).toMatchObject(right);
+    expect(balances().slice(0, 2)).toEqual([-10000, 0]);
+    await expectBooksAgree(shop);
+  });
+
+  test('from a buyer whose payment an earlier restore has returned', async () => {
+    const shop = await openShop({ settings: payoutSettings('held') });
+    const { first, order, pay } = await Parties.gather(shop);
+    const placed = await order(first);
+    const restore = await shop.backUp();
+    await pay(first, placed);
+    await restore();
+    await first.caller.ok('DELETE', `/api/orders/${placed.id}`);
+    await recover(shop);
+    await expect.poll(() => shop.stripe.ledger.spentOn(placed.id)).toBe(0);
+    await restore();
+    await recover(shop);
+    await expect.poll(placed.sale).toMatchObject({ refunded: 100, items: [{ status: 'void' }] });
+    await expectBooksAgree(shop);
+  });
+});
+
+test('a buyer whose account is lost also hears that the bank has returned the refund', async () => {
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: mail });
+  const { ledger } = shop.stripe;
+  const restore = await shop.backUp();
+  const { buyer, intent, kept } = await Purchase.paid(shop);
+  const address = (await buyer.ok<{ currentUser: CurrentUser }>('GET', '/api/users/currentuser')).currentUser.email ?? '';
+  await restore();
+  await recover(shop);
+  await inbox.take(address, /^Payment returned/);
+  await expect.poll(kept).toBe(0);
+  for (const refund of ledger.refundsOf(intent)) ledger.failRefund(refund);
+  expect((await inbox.take(address, /^Your refund is delayed/)).text).toContain('still owed');
 });

@@ -40,7 +40,7 @@ enum class MailKind : std::uint8_t {
   resale_undone,      // to the reseller, with the PDF: ticket id, title
   dispute_opened,     // to the payee: order id, title, amount, answer_by
   dispute_lost,       // to the payee: order id, title, amount
-  payment_returned,   // to the buyer of an order that a restore has lost: title, amount
+  payment_returned,   // to the buyer of an order that a restore has lost: order id, title, amount
   voided,             // to the buyer, without a refund: order id, title, quantity
   refund_returned,    // to the buyer, whose bank sent a refund back: order id, title, amount
   payout_reversed,    // to the payee: amount

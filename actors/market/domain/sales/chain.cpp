@@ -71,13 +71,11 @@ bool is_paid_again(const Order::State& order, const TicketId& ticket) {
   if (!returned || !payment || !payment->has_dispute_in(Dispute::Status::won) ||
       is_under_review(*payment) || order.is_called_off)
     return false;
-  const bool is_passed_on = returned->relisted || order.find_resale(ticket) ||
-                            payment->books->resale.value_or(ResaleStanding{}).is_undone;
   const bool is_refunded =
       std::any_of(payment->refunds.begin(), payment->refunds.end(),
                   [&](const Refund& each) { return each.names(ticket) && !each.is_refused(); });
-  return !returned->void_reason && !is_passed_on && !is_refunded &&
-         !ends_all_tickets(order, *payment);
+  return !returned->void_reason && !is_passed_on(order, ticket) && !order.find_resale(ticket) &&
+         !is_refunded && !ends_all_tickets(order, *payment);
 }
 
 }  // namespace usher

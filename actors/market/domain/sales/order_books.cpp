@@ -132,11 +132,18 @@ void retry_debt(OrderChange& change) {
     id[id.size() - 2 - i] ^= static_cast<std::uint8_t>(attempt >> (8 * i));
   const auto origin =
       change.order().is_called_off ? Refund::Origin::show_cancelled : Refund::Origin::automatic;
-  record_refund(change, {.id = RefundId{id},
-                         .origin = origin,
-                         .amount = unsent_debt(change.order(), payment),
-                         .at = change.now(),
-                         .attempt = attempt});
+  Refund refund{.id = RefundId{id},
+                .origin = origin,
+                .amount = unsent_debt(change.order(), payment),
+                .at = change.now(),
+                .attempt = attempt};
+  // The gateway keeps these, so that a restored order takes the tickets back too.
+  if (&payment == change.order().captured_payment())
+    for (const TicketReturn& returned : change.order().returns)
+      if (is_passed_on(change.order(), returned.ticket) && !is_promised(payment, returned.ticket))
+        refund.tickets.push_back(returned.ticket);
+  refund.relist = !refund.tickets.empty();
+  record_refund(change, std::move(refund));
 }
 
 // Nothing that an earlier release has started can still put it right.

@@ -49,7 +49,6 @@ struct LostOrder {
   Money total;
   TimeMs paid_at = 0;
   Money unreturned = {};                 // of the payment, when it was found
-  UserId contact = {};                   // has the buyer's address, if the account is lost too
   AddedField<TicketId, 13> resold = {};  // if the payee had resold this ticket
   bool operator==(const LostOrder&) const = default;
 };

@@ -177,11 +177,18 @@ bool is_wanted(const Order::RequestRefund& request, const TicketId& ticket) {
 Order::Decision void_tickets(OrderChange& change, const Order::RequestRefund& request) {
   for (const LineItem& item : change.order().items()) {
     const Order::State& order = change.order();
+    const Order::Payment& payment = change.payment();
+    const TicketReturn* earlier = order.find_return(item.ticket);
+    // Otherwise a win on appeal would make a charged-back ticket valid again.
+    const bool may_come_back = earlier && payment.has_dispute_in(Dispute::Status::lost) &&
+                               !earlier->void_reason && !earlier->relisted &&
+                               !earlier->to_reseller && !is_promised(payment, item.ticket);
     if (!is_wanted(request, item.ticket) || order.find_resale(item.ticket) ||
-        order.find_return(item.ticket) || is_covered(change.payment(), item.ticket))
+        (earlier && !may_come_back) || is_covered(payment, item.ticket))
       continue;
-    const TicketReturn voided{
-        .ticket = item.ticket, .at = next_return_time(change), .void_reason = request.void_reason};
+    const TicketReturn voided{.ticket = item.ticket,
+                              .at = earlier ? earlier->at : next_return_time(change),
+                              .void_reason = request.void_reason};
     change.record(Order::Event{Order::TicketReturned{order.buyer, voided}});
   }
   return change.finish();

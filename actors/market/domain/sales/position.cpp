@@ -70,8 +70,7 @@ std::int64_t due_for_line(const Order::State& order, const Payment& payment, con
   const bool has_bounced =
       std::any_of(payment.refunds.begin(), payment.refunds.end(),
                   [](const Refund& each) { return each.has_bounced() && each.tickets.empty(); });
-  const bool is_passed_on = returned->relisted || standing_of(order, payment).is_undone;
-  return is_passed_on || has_bounced ? line.price.minor : 0;
+  return is_passed_on(order, line.ticket) || has_bounced ? line.price.minor : 0;
 }
 
 // What Usher's own refunds have to add up to.
@@ -220,6 +219,13 @@ std::int64_t tickets_sold(const Order::State& order) {
   return static_cast<std::int64_t>(order.places() - gone);
 }
 
+bool is_passed_on(const Order::State& order, const TicketId& ticket) {
+  const TicketReturn* returned = order.find_return(ticket);
+  const Order::Payment* payment = order.captured_payment();
+  return returned && payment &&
+         (returned->relisted || position_rules::standing_of(order, *payment).is_undone);
+}
+
 bool is_promised(const Order::Payment& payment, const TicketId& ticket) {
   return std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& refund) {
     return position_rules::is_standing_request(refund) && refund.names(ticket);
@@ -249,7 +255,11 @@ bool has_returned_an_amount(const Order::State& order, const Order::Payment& pay
     const bool stays_owed = each.has_bounced() && each.origin != Refund::Origin::dashboard;
     return !pays_debt && (each.is_accepted() || stays_owed);
   };
-  return position_rules::returns_of(order, payment).lost != 0 ||
+  const auto gone = position_rules::returns_of(order, payment);
+  // After a restore, a refund may pay a debt that the order no longer knows of.
+  const bool pays_lost_debt = follows_debts && gone.sent + gone.manual + gone.under_way >
+                                                   position_rules::promised_of(order, payment);
+  return gone.lost != 0 || pays_lost_debt ||
          std::any_of(payment.refunds.begin(), payment.refunds.end(), is_unnamed);
 }
 

@@ -29,6 +29,8 @@ namespace usher {
 
 // A refund of the ticket was requested and not refused, so its price is the buyer's.
 [[nodiscard]] bool is_promised(const Order::Payment& payment, const TicketId& ticket);
+// The ticket was taken back, and has gone on sale or to its reseller.
+[[nodiscard]] bool is_passed_on(const Order::State& order, const TicketId& ticket);
 // What is owed, and in no refund that is under way.
 [[nodiscard]] Money unsent_debt(const Order::State& order, const Order::Payment& payment);
 // What is neither returned nor in a refund that is under way.

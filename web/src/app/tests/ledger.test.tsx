@@ -127,6 +127,13 @@ test('a refund that is under way, and a debt of the payee alone, cannot be paid 
   expect(within(screen.getByRole('region', { name: /^Debts/ })).queryByRole('button')).not.toBeInTheDocument();
 });
 
+test('a debt is not paid while the buyer’s bank decides a dispute', async () => {
+  answer(server, 'GET /api/admin/ledger/debts', [debtOf({ disputeOpen: true })]);
+  open();
+  await screen.findByText(/Do not pay in another way until it has/);
+  expect(within(screen.getByRole('region', { name: /^Debts/ })).queryByRole('button')).not.toBeInTheDocument();
+});
+
 test('a refused decision says why, and a declined one sends nothing', async () => {
   const debt = debtOf({ owed: 0, awaitsCover: false, needsReview: true, showId: undefined });
   answer(server, 'GET /api/admin/ledger/debts', [debt]);

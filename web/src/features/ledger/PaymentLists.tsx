@@ -7,7 +7,7 @@ import { announce } from '@/lib/announce';
 import { formatDateTime, money } from '@/lib/format';
 import type { Debt, HeldProceeds, LedgerPayment, OpenDispute } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
-import { type Decision, isUnderWay, type PaymentPages, rowsOf, usePayments } from './api';
+import { type Decision, isPayable, isUnderWay, type PaymentPages, rowsOf, usePayments } from './api';
 import { Decisions } from './Decisions';
 import css from './ledger.module.css';
 import { words } from './texts';
@@ -33,12 +33,13 @@ export function Debts({ token }: { token: string }): ReactNode {
       debt.owed > 0 && debts.owed(money(debt.owed, currency)),
       debt.awaitsCover && debts.awaitsCover,
       isUnderWay(debt) && debts.underWay,
+      debt.owed > 0 && debt.disputeOpen && debts.disputeOpen,
       debt.owed > 0 && debt.failure && debts.failed(readable(debt.failure)),
       debt.payeeDebt > 0 && debts.payeeDebt(money(debt.payeeDebt, currency)),
       debt.advanced > 0 && debts.advanced(money(debt.advanced, currency)),
     ],
     warning: debt.needsReview && debts.review,
-    decisions: [...(debt.owed > 0 && !isUnderWay(debt) ? (['pay', 'record'] as const) : []), ...(debt.needsReview ? (['accept'] as const) : [])],
+    decisions: [...(isPayable(debt) ? (['pay', 'record'] as const) : []), ...(debt.needsReview ? (['accept'] as const) : [])],
     amount: debt.owed,
   });
   return <PaymentList {...debts} pages={usePayments<Debt>('debts', token)} describe={describe} token={token} />;

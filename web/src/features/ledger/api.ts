@@ -46,6 +46,9 @@ export const runPayouts = (bearer: string): Promise<void> => command('POST', '/a
 /** The gateway has the refund or is being asked for it, so paying in another way would pay twice. */
 export const isUnderWay = ({ awaitsCover, refundStatus }: Debt): boolean => !awaitsCover && (refundStatus === 'requested' || refundStatus === 'pending');
 
+/** During a dispute, the bank may pay the buyer too. */
+export const isPayable = (debt: Debt): boolean => debt.owed > 0 && !isUnderWay(debt) && !debt.disputeOpen;
+
 /** `record` notes a payment that was made in another way. The others are the API's instructions. */
 export type Decision = 'pay' | 'record' | 'accept' | 'release';
 
@@ -60,7 +63,7 @@ interface Decided {
 export async function decide({ decision, payment, isForShow, reason }: Decided, bearer: string): Promise<number> {
   const post = <T>(path: string, body: object): Promise<T> => once<T>(`${decision}:${path}`, `/api/admin/${path}`, body, by(bearer));
   if (decision === 'record') {
-    const isOpenDebt = (debt: Debt): boolean => debt.showId === payment.showId && debt.owed > 0 && !isUnderWay(debt);
+    const isOpenDebt = (debt: Debt): boolean => debt.showId === payment.showId && isPayable(debt);
     const debts = isForShow ? (await sendForAll<Debt>('/api/admin/ledger/debts', by(bearer))).filter(isOpenDebt) : [payment];
     for (const { paymentId, orderId } of debts) await post(`payments/${paymentId}/settle`, { orderId, verdict: 'refunded', note: reason });
     return debts.length;

@@ -68,6 +68,7 @@ export const words = {
     advanced: (amount: string): string => `The shop has advanced ${amount} of it.`,
     awaitsCover: 'The refund waits for the payee’s money.',
     underWay: 'The refund is under way.',
+    disputeOpen: 'The buyer’s bank is deciding a dispute. Do not pay in another way until it has.',
     failed: (reason: string): string => `The last refund failed: ${reason}.`,
     review: 'Under review: its money had gone wrong before the upgrade, and none moves until you decide.',
   },
