@@ -576,6 +576,40 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
+  /api/admin/accounts/{id}/close:
+    post:
+      tags: [operations]
+      operationId: closeAccountAsOperator
+      summary: Close an account for its user, also a blocked one, and erase its address.
+      security: [{operator: []}]
+      parameters:
+        - $ref: '#/components/parameters/Id'
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [reason]
+              properties:
+                reason: {type: string}
+            example: {reason: Asked for by letter}
+      responses:
+        '200':
+          description: The account.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Account'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/ForeignPage'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
   /api/admin/tickets/{id}:
     delete:
       tags: [operations]
@@ -4367,7 +4401,7 @@ components:
       properties:
         id: {type: string}
         at: {type: string, format: date-time}
-        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold, pay_debt, release_payout, accept_opening]}
+        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold, pay_debt, release_payout, accept_opening, close_account]}
         target: {type: string}
         reason: {type: string}
         client: {type: string, description: The operator's network address.}
@@ -5018,6 +5052,7 @@ components:
             advanced: {type: number, description: The part of `payeeDebt` that the shop has already paid to the buyer.}
             awaitsCover: {type: boolean, description: "A refund waits for the payee's money, or for the instruction `pay`."}
             needsReview: {type: boolean, description: It had gone wrong in an earlier release. No money moves until the instruction `accept` or `pay`.}
+            disputeOpen: {type: boolean, description: "A dispute or an inquiry is open, so the bank may pay the buyer too."}
             refundStatus: {$ref: '#/components/schemas/RefundStatus', description: Of the latest refund.}
             failure: {type: string, description: Why that refund failed.}
     OpenDispute:

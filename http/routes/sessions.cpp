@@ -1,6 +1,7 @@
 #include "http/routes/sessions.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "actors/market/accounts/registration.hpp"
@@ -31,7 +32,10 @@ asio::awaitable<Answered<std::uint64_t>> look_up_version(Context& context, const
   for (const auto& name : accounts_of(session)) {
     auto looking = recent_account(context, name);
     const auto account = co_await std::move(looking);
-    if (account && account->state->user == session.user) co_return account->state->session_version;
+    // A restore can bring back an erased account without the end of its sessions.
+    if (account && account->state->user == session.user)
+      co_return account->state->closed ? std::numeric_limits<std::uint64_t>::max()
+                                       : account->state->session_version;
     // The address has a new user, and closing the old account ended its sessions.
     if (account && account->state->was_closed) version = account->state->session_version;
     if (!account && !is(account.error(), Rejection::not_found))

@@ -31,14 +31,16 @@ class Restore(ArchiveCase):
         name, archive = rare_address().split("@")[0], self.folder / "archive"
         with self.serving():
             ann = Person(self.node, name=name)
-            self.wait_until_archived()
+            before = self.sell("a")
             ann.close_account()
             self.wait_until_archived()
         self.assertTrue(traces_of(ann.email, archive))
         self.assertEqual(traces_of(ann.email, self.folder / self.restore()), [])
         with self.serving(renew_every="1s", keep="1s"):
             eventually("the old chain to expire", lambda: not traces_of(ann.email, archive))
-        self.restore()
+        with self.serving(self.restore("--until", before), url=""):
+            ann.node = self.node
+            self.assertEqual(ann.tries("GET", "orders"), "401 not_authorized")
 
     def test_a_stopped_shop_loses_nothing_and_continues_its_chain(self):
         for title in "ab":

@@ -70,13 +70,48 @@ class OneNode(ErasureCase):
         self.start()
         self.wait_until_erased(ann, "data")
 
+    def test_a_backup_right_after_a_closing_has_nothing_of_the_account(self):
+        self.start()
+        ann = self.sign_up(rare_address())
+        self.close(ann)
+        self.admin("POST", "backup", 201)
+        self.assertEqual(traces_of(ann.email, self.folder / "data.backups"), [])
+
+    def test_the_operator_closes_a_blocked_account(self):
+        self.start()
+        ann = self.sign_up(rare_address())
+        self.admin("POST", f"accounts/{ann.id}/block", reason="Fraud")
+        closed = self.admin("POST", f"accounts/{ann.id}/close", reason="By letter").json
+        self.assertEqual((closed["closed"], closed["blocked"]), (True, True))
+        self.wait_until_erased(ann, "data")
+
+    def test_what_races_a_closing_does_not_stay_on_sale(self):
+        self.start({"auth.sign_out_delay_max": "200ms"})
+        seller = self.sign_up("seller@example.com")
+        ticket = self.offer(seller)
+
+        def keep_listing(user):
+            body = {"title": "Late", "price": 1}
+            while self.node.call("POST", "/api/tickets", body, user.session).status == 201:
+                pass
+
+        for number in range(3):
+            user = self.sign_up(f"racer{number}@example.com")
+            with ThreadPoolExecutor(1) as pool:
+                pool.submit(keep_listing, user)
+                self.close(user)
+        eventually("only the seller's ticket", lambda: [ticket] == [
+            each["id"] for each in self.node.get("/api/tickets").json])
+
 
 class Cluster(ErasureCase):
     def test_every_replica_erases_also_one_that_was_away_and_they_still_agree(self):
-        nodes = self.start_cluster({})
+        nodes = self.start_cluster({"backup.kept_max": "1"})
         ann = self.sign_up(rare_address())
         for data in ("node1", "node2", "node3"):
             eventually("the replica", lambda data=data: traces_of(ann.email, self.folder / data))
+        urls = ",".join(f"http://127.0.0.1:{node.port}" for node in nodes)
+        self.admin("POST", "backup", 201)
         nodes[2].process.send_signal(signal.SIGSTOP)
         try:
             eventually("new leaders", lambda: self.node.call("GET", "/api/tickets").status == 200)
@@ -89,9 +124,8 @@ class Cluster(ErasureCase):
 
         for node in nodes:
             node.wait_until_ready()
-        urls = ",".join(f"http://127.0.0.1:{node.port}" for node in nodes)
         self.program.run("cluster", "verify", "--node", urls)
-        self.program.run("backup", "--node", urls.split(",")[0])
+        self.admin("POST", "backup", 201)
         for node in nodes:
             self.stop(node)
         self.assertEqual(traces_of(ann.email, self.folder), [])

@@ -29,10 +29,10 @@ TEST_CASE("an owner may do everything except refund a resale") {
 }
 
 TEST_CASE(
-    "the operator may cancel shows, see sales, end holds and refund, and cannot act as a user") {
-  CHECK(allowed_to(Principal::the_operator()) == std::set{Action::cancel_show, Action::view_sale,
-                                                          Action::end_hold, Action::refund_sale,
-                                                          Action::refund_resale});
+    "the operator may cancel shows, see sales, end holds, refund and close accounts, and no more") {
+  CHECK(allowed_to(Principal::the_operator()) ==
+        std::set{Action::cancel_show, Action::view_sale, Action::end_hold, Action::refund_sale,
+                 Action::refund_resale, Action::close_account});
 }
 
 TEST_CASE("other users and visitors may do nothing, even if the owner's id is empty") {

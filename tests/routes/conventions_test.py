@@ -33,7 +33,7 @@ UNVERSIONED = {
         "startOnboarding createDashboardLink startReconciliation",
     "It is an action on an account, which shows no version.":
         "signIn signOut changePassword requestPasswordReset resetPassword requestConfirmation "
-        "confirmAddress blockAccount unblockAccount",
+        "confirmAddress blockAccount unblockAccount closeAccountAsOperator",
     "It is a read.": "lookUp lookUpTickets",
     "It is an action on a sale or on the ledger, which show no version.":
         "voidTickets instructOrder instructShow runPayouts",

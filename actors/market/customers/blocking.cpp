@@ -86,19 +86,34 @@ Step revoke_staff_links(Invocation call, UserId seller) {
   co_return std::monostate{};
 }
 
+Step suspend_unsold_listing(Invocation call, UserId seller, TicketRow ticket) {
+  if (ticket.state.sale()) co_return std::monostate{};
+  co_return co_await suspend_listing(call, seller, ticket);
+}
+
+Step stop_trading(Invocation call, UserId user, activity::Visit<TicketRow> on_listing) {
+  auto done = co_await activity::each_show(call, user, stop_show);
+  if (done) done = co_await activity::each_listing(call, user, on_listing);
+  if (done) done = co_await activity::each_held_ticket(call, user, withdraw_resale);
+  // The lists come before the orders, so that no new offer is missed.
+  if (done) done = co_await activity::leave_waiting_lists(call, user);
+  if (done) done = co_await activity::each_order(call, user, cancel_order);
+  co_return done;
+}
+
 }  // namespace
 }  // namespace blocking
 
 Task<std::monostate> stop_activity(Invocation call, UserId user) {
   if (!all_nodes_read_release_0_4()) co_return std::monostate{};
-  auto done = co_await activity::each_show(call, user, blocking::stop_show);
-  if (done) done = co_await activity::each_listing(call, user, blocking::suspend_listing);
-  if (done) done = co_await activity::each_held_ticket(call, user, blocking::withdraw_resale);
-  // The lists come before the orders, so that no new offer is missed.
-  if (done) done = co_await activity::leave_waiting_lists(call, user);
-  if (done) done = co_await activity::each_order(call, user, blocking::cancel_order);
+  auto done = co_await blocking::stop_trading(call, user, blocking::suspend_listing);
   if (done) done = co_await blocking::revoke_staff_links(call, user);
   co_return done;
+}
+
+Task<std::monostate> stop_late_activity(Invocation call, UserId user) {
+  if (!all_nodes_read_release_0_4()) co_return std::monostate{};
+  co_return co_await blocking::stop_trading(call, user, blocking::suspend_unsold_listing);
 }
 
 Task<std::monostate> resume_listings(Invocation call, UserId user) {

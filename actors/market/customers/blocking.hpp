@@ -1,4 +1,4 @@
-// What a block does beyond ending the account's sessions. Both calls are for the operator, and both
+// What a block does beyond ending the account's sessions. The calls are for the operator, and
 // can be repeated after a failure. Below cluster version 13 they do nothing.
 #pragma once
 
@@ -13,6 +13,9 @@ namespace usher {
 // orders of all three. Also cancels its own unpaid orders, takes it off waiting lists, and revokes
 // its staff links. An order whose payment is in flight is left to finish.
 Task<std::monostate> stop_activity(Invocation call, UserId user);
+// The same for what a request has added while the account was being closed. Sold tickets and staff
+// links stay as they are.
+Task<std::monostate> stop_late_activity(Invocation call, UserId user);
 // Puts the suspended listings back on sale. The seller resumes the shows.
 Task<std::monostate> resume_listings(Invocation call, UserId user);
 

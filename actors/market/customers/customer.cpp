@@ -114,7 +114,7 @@ Task<Seen<Account>> close_account(Invocation call, AccountRow account) {
   if (!may(call.caller, Action::close_account, account.state.user))
     co_return rejected_as(Rejection::not_owner);
   if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
-  const UserId user = call.user();
+  const UserId user = account.state.user;
   auto done = co_await activity::each_order(call, user, require_ended);
   if (done) done = co_await activity::each_listing(call, user, require_unreserved);
   if (done) done = co_await activity::each_show(call, user, require_over);
@@ -123,8 +123,8 @@ Task<Seen<Account>> close_account(Invocation call, AccountRow account) {
   if (done) done = co_await activity::leave_waiting_lists(call, user);
   if (!done) co_return tl::unexpected{done.error()};
 
-  const Account::Command close =
-      Account::Update{call.user(), Account::Change::close, account.state.password_hash};
+  Account::Update close{user, Account::Change::close, account.state.password_hash};
+  if (call.caller.is_operator) close.by_operator = true;
   auto closed = co_await task_of(call.market.accounts, &AccountService::ask, account.id, close,
                                  call.ask_options());
   if (!closed && std::holds_alternative<Rejection>(closed.error().why))

@@ -13,12 +13,12 @@ bool may(const Principal& caller, Action action, const UserId& owner) {
     case Action::pay_order:
     case Action::cancel_order:
     case Action::use_ticket:
-    case Action::close_account:
       return is_owner;
     case Action::cancel_show:
     case Action::view_sale:
     case Action::end_hold:
     case Action::refund_sale:
+    case Action::close_account:
       return is_owner || caller.is_operator;
     case Action::refund_resale:  // a reseller could otherwise take the ticket back from its buyer
       return caller.is_operator;

@@ -17,6 +17,7 @@
 #include "http/front/text.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/reason.hpp"
+#include "http/routes/customers/closing.hpp"
 #include "http/routes/customers/holdings.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/preconditions.hpp"
@@ -123,7 +124,7 @@ asio::awaitable<Answered<std::monostate>> stop_everything(Context& context, User
   co_return co_await std::move(repeating);
 }
 
-asio::awaitable<Response> replay_block(Context& context, const Request& request) {
+asio::awaitable<Response> replay_account(Context& context, const Request& request) {
   const UserId user{std::string{request.path_param("id")}};
   auto looking = account_by_id(context, user);
   const auto account = co_await std::move(looking);
@@ -156,6 +157,25 @@ asio::awaitable<Response> set_blocked(bool blocked, Context& context, const Requ
   co_return account_response(*updated->state);
 }
 
+// POST /api/admin/accounts/:id/close {reason}  ->  200 | 400 | 401 | 404 | 409
+asio::awaitable<Response> close(Context& context, const Request& request) {
+  const auto action = read_action(context, request);
+  if (!action) co_return action.error();
+  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
+  const UserId user{std::string{request.path_param("id")}};
+  auto looking = account_by_id(context, user);
+  const auto account = co_await std::move(looking);
+  if (!account) co_return problem(account.error());
+  if (account->state.closed) co_return account_response(account->state);
+  auto recording = record(context, request, AuditAction::close_account, account->state.user.text,
+                          action->reason);
+  const auto recorded = co_await std::move(recording);
+  if (!recorded) co_return problem(recorded.error());
+  auto closing = close_as(context, Principal::the_operator(), *account);
+  const auto closed = co_await std::move(closing);
+  co_return closed ? account_response(*closed->state) : problem(closed.error());
+}
+
 // DELETE /api/admin/tickets/:id {reason}  ->  204 | 400 | 401 | 404
 asio::awaitable<Response> take_down(Context& context, const Request& request) {
   const auto action = read_action(context, request);
@@ -186,7 +206,7 @@ void write_audit_row(JsonWriter& json, const AuditRow& row) {
   constexpr std::array<std::string_view, static_cast<std::size_t>(last_of(AuditAction::block))>
       names = {"view_order", "view_account",   "block",          "unblock",
                "take_down",  "cancel_show",    "take_down_show", "end_hold",
-               "pay_debt",   "release_payout", "accept_opening"};
+               "pay_debt",   "release_payout", "accept_opening", "close_account"};
   json.begin_object().field("id", row.id.hex()).field("at", iso_time(row.state.at));
   json.field("action", names.at(static_cast<std::size_t>(row.state.action) - 1));
   json.field("target", row.state.target).field("reason", row.state.reason);
@@ -233,9 +253,11 @@ void add_moderation_routes(Routes& routes) {
   };
   routes.on("POST", "/api/admin/lookups", moderation_routes::look_up, harmless_repeats)
       .on("POST", "/api/admin/accounts/:id/block", blocking(true),
-          replayed_by(moderation_routes::replay_block))
+          replayed_by(moderation_routes::replay_account))
       .on("POST", "/api/admin/accounts/:id/unblock", blocking(false),
-          replayed_by(moderation_routes::replay_block))
+          replayed_by(moderation_routes::replay_account))
+      .on("POST", "/api/admin/accounts/:id/close", moderation_routes::close,
+          replayed_by(moderation_routes::replay_account))
       .on("DELETE", "/api/admin/tickets/:id", moderation_routes::take_down, Conditions::judged)
       .on("GET", moderation_routes::audit_path, moderation_routes::list_audit);
 }

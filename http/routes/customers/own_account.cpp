@@ -4,6 +4,7 @@
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
+#include "http/routes/customers/closing.hpp"
 #include "http/routes/customers/holdings.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/sales/payment_access.hpp"
@@ -73,14 +74,9 @@ asio::awaitable<Response> remove(Context& context, const Request& request) {
   auto checking = require_password(context, request, *body, "password", *account);
   const auto refusal = co_await std::move(checking);
   if (refusal) co_return *refusal;
-  const UserId& user = account->state.user;
-  const TimeMs began = context.steady_now();
-  auto closing = result_of(close_account(context.call_by(user), *account));
+  auto closing = close_as(context, account->state.user, *account);
   const auto closed = co_await std::move(closing);
   if (!closed) co_return problem(closed.error());
-  if (context.session_versions->is_on())
-    context.session_versions->learn(user, closed->state->session_version, began);
-  context.sign_in_guard->closed(address_of(*account).text);
   Response response = no_content();
   set_cookie(response, context.options.auth, clearing_cookie(context.options.auth));
   co_return response;

@@ -21,6 +21,12 @@ def block_account(shop):
                 read=shop.audit_reader(user.id), wanted=[{"action": "block", "reason": REASON}])
 
 
+def close_account_as_operator(shop):
+    user = shop.user()
+    return Call(shop, OPERATOR, args=(user.id,), **WITH_REASON, read=shop.audit_reader(user.id),
+                wanted=[{"action": "close_account", "reason": REASON}])
+
+
 def unblock_account(shop):
     call = block_account(shop)
     shop.admin("POST", f"accounts/{call.args[0]}/block", reason="Fraud")

@@ -305,6 +305,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/admin/accounts/{id}/close": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Close an account for its user, also a blocked one, and erase its address. */
+        post: operations["closeAccountAsOperator"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/admin/tickets/{id}": {
         parameters: {
             query?: never;
@@ -2751,7 +2768,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show" | "take_down_show" | "end_hold" | "pay_debt" | "release_payout" | "accept_opening";
+            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show" | "take_down_show" | "end_hold" | "pay_debt" | "release_payout" | "accept_opening" | "close_account";
             target: string;
             reason: string;
             /** @description The operator's network address. */
@@ -3469,6 +3486,8 @@ export interface components {
             awaitsCover: boolean;
             /** @description It had gone wrong in an earlier release. No money moves until the instruction `accept` or `pay`. */
             needsReview: boolean;
+            /** @description A dispute or an inquiry is open, so the bank may pay the buyer too. */
+            disputeOpen?: boolean;
             /** @description Of the latest refund. */
             refundStatus?: components["schemas"]["RefundStatus"];
             /** @description Why that refund failed. */
@@ -5271,6 +5290,52 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["ForeignPage"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    closeAccountAsOperator: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "reason": "Asked for by letter"
+                 *     }
+                 */
+                "application/json": {
+                    reason: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The account. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Account"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["ForeignPage"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
             422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];

@@ -75,7 +75,8 @@ Account::Decision handle(const Account::State* account, const Account::Update& u
     return reject(Rejection::not_found);
   const bool needs_password =
       update.change == Change::set_password || update.change == Change::close;
-  if (needs_password && account->blocked) return reject(Rejection::not_owner);
+  if (needs_password && account->blocked && !update.by_operator)
+    return reject(Rejection::not_owner);
   if (needs_password && update.checked_hash != account->password_hash)
     return reject(Rejection::stale_version);
 

@@ -87,6 +87,7 @@ struct Account {
     // If it has changed since, the command is rejected as stale_version.
     std::string checked_hash = {};
     std::string new_hash = {};
+    AddedField<bool, 13> by_operator = {};  // true or empty: it may close a blocked account
     bool operator==(const Update&) const = default;
   };
   // An address to send mail to until it is erased. Nobody can sign in with it or look it up.

@@ -26,8 +26,9 @@ enum class AuditAction : std::uint8_t {
   pay_debt,
   release_payout,
   accept_opening,
+  close_account,
 };
-constexpr AuditAction last_of(AuditAction) { return AuditAction::accept_opening; }
+constexpr AuditAction last_of(AuditAction) { return AuditAction::close_account; }
 
 struct AuditEntry {
   using Key = AuditId;

@@ -49,6 +49,7 @@ export const words = {
       end_hold: 'Ended hold',
       pay_debt: 'Instructed to pay debts',
       release_payout: 'Instructed to release held money',
+      close_account: 'Closed account',
       accept_opening: 'Instructed to end a review',
     },
   },

@@ -1,0 +1,11 @@
+// Closing an account, for its user or for the operator.
+#pragma once
+
+#include "http/routes/accounts/access.hpp"
+
+namespace usher::http {
+
+[[nodiscard]] asio::awaitable<Answered<Seen<Account>>> close_as(Context& context, Principal caller,
+                                                                AccountRow account);
+
+}  // namespace usher::http
