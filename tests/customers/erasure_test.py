@@ -11,7 +11,8 @@ from traces import files_with, rare_address, traces_of
 
 class ErasureCase(ShopCase):
     def close(self, user, password=PASSWORD):
-        self.node.call("DELETE", "/api/users/me", {"password": password}, user.session, 204)
+        headers = user.session | {"Idempotency-Key": user.email}
+        self.node.call("DELETE", "/api/users/me", {"password": password}, headers, 204)
 
     def sign_in(self, user, password=PASSWORD):
         body = {"email": user.email, "password": password}
@@ -84,6 +85,10 @@ class OneNode(ErasureCase):
         closed = self.admin("POST", f"accounts/{ann.id}/close", reason="By letter").json
         self.assertEqual((closed["closed"], closed["blocked"]), (True, True))
         self.wait_until_erased(ann, "data")
+        lifted = self.admin("POST", f"accounts/{ann.id}/unblock", reason="Pay out").json
+        self.assertEqual((lifted["closed"], lifted["blocked"]), (True, False))
+        self.kill()
+        self.program.run("verify", "data")
 
     def test_what_races_a_closing_does_not_stay_on_sale(self):
         self.start({"auth.sign_out_delay_max": "200ms"})

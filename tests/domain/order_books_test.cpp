@@ -504,6 +504,17 @@ TEST_CASE("a ticket that was voided during a lost dispute stays void after a lat
   CHECK(sale.order.returns.at(0).void_reason.value_or("") == "fraud");
 }
 
+TEST_CASE("a reseller's refund that is sent again names its ticket, for a restored order") {
+  Sale sale{Payouts::none};
+  sale.run(Order::NoteResale{seat(0), OrderId::mint(1'000, 0, 9), Money{6'000}, false, 1});
+  sale.refund_is(Refund::Status::failed);
+  sale.run(Order::Instruct{Order::Instruction::pay});
+  const Refund& again = sale.order.payments.back().refunds.back();
+  CHECK(again.attempt.has_value());
+  CHECK(again.tickets == std::vector{seat(0)});
+  CHECK(again.relist);
+}
+
 TEST_CASE("opening the books of an earlier release posts what has moved") {
   Sale sale{Payouts::of_earlier_release, {6'000, 4'000}};
   sale.run(sale.request({seat(1)}));

@@ -86,6 +86,9 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   if (!tickets && std::holds_alternative<Failure>(tickets.error().why))
     co_return tl::unexpected{tickets.error()};
   if (tickets) facts.tickets = *std::move(tickets);
+  const bool gives_back =
+      request.kind == MailKind::resale_undone || request.kind == MailKind::ticket_reinstated;
+  if (gives_back && facts.tickets.empty()) facts.overtaken = Overtaken::otherwise;
   co_return facts;
 }
 

@@ -87,7 +87,12 @@ std::optional<Anomaly> anomaly_in(const Order::GatewayCall& call, const RefundsR
     if (refund.reference.empty() || refund.amount <= Money{} || refund.amount > call.amount)
       return Anomaly{"a refund has no id or an impossible amount"};
     const Refund* ours = refund.id == RefundId{} ? nullptr : call.payment.find_refund(refund.id);
-    if (ours && ours->amount != refund.amount)
+    // A restored order derives the same id again, for what it believes to be left.
+    const bool may_be_earlier = ours && call.endpoint == GatewayEndpoint::list_refunds &&
+                                call.payment.books && ours->reference.empty() &&
+                                (ours->attempt || ours->origin == Refund::Origin::show_cancelled ||
+                                 ours->origin == Refund::Origin::automatic);
+    if (ours && !may_be_earlier && ours->amount != refund.amount)
       return wrong_amount(refund.reference, refund.amount, ours->amount);
   }
   return std::nullopt;

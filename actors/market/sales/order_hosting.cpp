@@ -90,6 +90,19 @@ void tell_of_loss(MailBatch& mail, const OrderId& id, const LostOrder& lost, con
     mail.add({MailKind::payment_returned, lost.buyer, id.hex(), lost.title, lost.unreturned});
 }
 
+// A verdict on a payment that bought nothing has no refund record.
+void tell_of_verdict(MailBatch& mail, const OrderId& id, const Order::State& before,
+                     const Order::OperatorSettled& settled) {
+  const Order::Payment* payment = before.find_payment(settled.payment);
+  if (settled.verdict != Order::Verdict::refunded || !payment || !payment->books ||
+      payment == before.captured_payment())
+    return;
+  MailRequest request{MailKind::refund, before.buyer, id.hex(), before.ticket.title,
+                      unsent_debt(before, *payment)};
+  request.by_operator = true;
+  if (request.amount != Money{}) mail.add(std::move(request));
+}
+
 bool keeps_a_ticket(const Order::State& order) {
   const auto items = order.items();
   return std::any_of(items.begin(), items.end(), [&](const LineItem& item) {
@@ -129,6 +142,8 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
     if (const auto* changed = std::get_if<Order::DisputeChanged>(&event))
       if (const UserId* payee = payee_of(*before, changed->payment))
         tell_of_dispute(mail, id, *before, *payee, changed->dispute);
+    if (const auto* settled = std::get_if<Order::OperatorSettled>(&event))
+      tell_of_verdict(mail, id, *before, *settled);
     if (const auto* gone = std::get_if<Order::TicketReturned>(&event);
         gone && gone->returned.void_reason)
       ++voided;

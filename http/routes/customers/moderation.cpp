@@ -139,7 +139,7 @@ asio::awaitable<Response> set_blocked(bool blocked, Context& context, const Requ
   auto looking = account_by_id(context, user);
   const auto account = co_await std::move(looking);
   if (!account) co_return problem(account.error());
-  if (account->state.closed) co_return not_found();
+  if (account->state.closed && (blocked || !account->state.blocked)) co_return not_found();
   auto recording = record(context, request, blocked ? AuditAction::block : AuditAction::unblock,
                           account->state.user.text, action->reason);
   const auto recorded = co_await std::move(recording);
@@ -148,6 +148,7 @@ asio::awaitable<Response> set_blocked(bool blocked, Context& context, const Requ
                                  blocked ? Account::Change::block : Account::Change::unblock);
   const auto updated = co_await std::move(updating);
   if (!updated) co_return problem(updated.error());
+  if (account->state.closed) co_return account_response(*updated->state);
   const UserId& target = account->state.user;
   auto following =
       blocked ? stop_everything(context, target)

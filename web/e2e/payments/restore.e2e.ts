@@ -363,12 +363,12 @@ describe('a refund that the shop made by itself after the backup takes its ticke
   });
 });
 
-test('a buyer whose account is lost also hears that the bank has returned the refund', async () => {
+test('a buyer whose account is lost also hears of a returned refund, and of its payment in another way', async () => {
   const { inbox, mail } = await openInbox();
   const shop = await openShop({ settings: mail });
   const { ledger } = shop.stripe;
   const restore = await shop.backUp();
-  const { buyer, intent, kept } = await Purchase.paid(shop);
+  const { id, buyer, intent, kept } = await Purchase.paid(shop);
   const address = (await buyer.ok<{ currentUser: CurrentUser }>('GET', '/api/users/currentuser')).currentUser.email ?? '';
   await restore();
   await recover(shop);
@@ -376,4 +376,23 @@ test('a buyer whose account is lost also hears that the bank has returned the re
   await expect.poll(kept).toBe(0);
   for (const refund of ledger.refundsOf(intent)) ledger.failRefund(refund);
   expect((await inbox.take(address, /^Your refund is delayed/)).text).toContain('still owed');
+  await shop.operator.ok('POST', `/api/admin/payments/${intent.metadata.payment}/settle`, { orderId: id, verdict: 'refunded', note: 'By bank' });
+  expect((await inbox.take(address, /^Refund/)).text).toContain('in another way');
+});
+
+test('a show is cancelled again after a restore, although its first cancellation had less to refund', async () => {
+  const shop = await openShop({ settings: payoutSettings('held') });
+  const { first, seller, buy, places, cancelShow, balances } = await Parties.gather(shop);
+  const pair = await buy(first, places(2));
+  const restore = await shop.backUp();
+  await pair.refund(seller.caller, { ticketIds: [pair.ticketId] });
+  await cancelShow();
+  await expect.poll(() => balances()[0]).toBe(0);
+  await restore();
+  await cancelShow();
+  const { output } = await recover(shop);
+  expect(await isWaiting(shop), output).toBe(false);
+  await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 0 });
+  expect(balances()).toEqual([0, 0, 0, 0]);
+  await expectBooksAgree(shop);
 });

@@ -71,7 +71,9 @@ bool has_effect(const Account::State& account, Account::Change change, TimeMs no
 
 Account::Decision handle(const Account::State* account, const Account::Update& update, TimeMs now) {
   using Change = Account::Change;
-  if (!account || account->closed || account->user != update.user)
+  if (!account || account->user != update.user) return reject(Rejection::not_found);
+  // Lifting the block of a closed account releases its money.
+  if (account->closed && !(account->blocked && update.change == Change::unblock))
     return reject(Rejection::not_found);
   const bool needs_password =
       update.change == Change::set_password || update.change == Change::close;

@@ -139,9 +139,11 @@ void retry_debt(OrderChange& change) {
                 .attempt = attempt};
   // The gateway keeps these, so that a restored order takes the tickets back too.
   if (&payment == change.order().captured_payment())
-    for (const TicketReturn& returned : change.order().returns)
-      if (is_passed_on(change.order(), returned.ticket) && !is_promised(payment, returned.ticket))
-        refund.tickets.push_back(returned.ticket);
+    for (const LineItem& line : change.order().items()) {
+      const TicketResale* resale = change.order().find_resale(line.ticket);
+      const bool is_gone = resale ? !resale->by_payout : is_passed_on(change.order(), line.ticket);
+      if (is_gone && !is_promised(payment, line.ticket)) refund.tickets.push_back(line.ticket);
+    }
   refund.relist = !refund.tickets.empty();
   record_refund(change, std::move(refund));
 }

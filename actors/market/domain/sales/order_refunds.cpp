@@ -53,6 +53,7 @@ void observe_refund(OrderChange& change, const RefundReport& report) {
   Refund refund = known == refunds.end() ? unknown_refund(change, report) : *known;
   if (!refund.reference.empty() && report.status <= refund.status) return;
   refund.awaits_cover.reset();
+  if (refund.reference.empty() && change.payment().books) refund.amount = report.amount;
   refund.reference = report.reference;
   refund.status = report.status;
   refund.failure = report.failure;

@@ -78,6 +78,10 @@ void check_allocations(const ReplayedStates<Show>& shows, const ReplayedStates<T
         owner = index.find(show.categories[*owner].shares);
       const auto& quota = owner ? show.categories[*owner].name : seat.category;
       quotas[{order.show->id, quota}].add(seat.capacity);
+      // While a chargeback had voided it, the buyer was free to buy another.
+      if (ticket && ticket->undone_return_at && order.captured_payment() &&
+          order.captured_payment()->has_dispute_in(Dispute::Status::won))
+        continue;
       const std::uint64_t limit = order.show->limit_per_buyer;
       buyers[{order.show->id, order.buyer.text}].add(
           limit == 0 ? std::numeric_limits<std::uint64_t>::max() : limit);
