@@ -1,4 +1,5 @@
 """Runs an usher binary of any release and talks to it over HTTP."""
+import atexit
 import contextlib
 import http.client
 import json
@@ -138,11 +139,18 @@ def pack(file: Path, folder: Path, directories: list[str]) -> None:
             archive.add(folder / name, name, filter=without_machine_details)
 
 
+def reserved_port() -> int:
+    """It stays bound without listening, so only a program that names it can get it."""
+    holder = socket.socket()
+    atexit.register(holder.close)
+    holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    holder.bind(("127.0.0.1", 0))
+    return int(holder.getsockname()[1])
+
+
 def cluster_settings(size: int) -> list[dict[str, str]]:
     """One set of settings per node, with free peer ports and timers that tolerate load."""
-    with contextlib.ExitStack() as stack:
-        sockets = [stack.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(size)]
-        peers = ",".join(f"127.0.0.1:{each.getsockname()[1]}" for each in sockets)
+    peers = ",".join(f"127.0.0.1:{reserved_port()}" for _ in range(size))
     return [{"cluster.first_nodes": peers, "cluster.node": str(number), "cluster.election": "1s",
              "cluster.leader_wait": "10s"} for number in range(1, size + 1)]
 

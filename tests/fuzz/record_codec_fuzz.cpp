@@ -5,6 +5,7 @@
 #include <cstdlib>
 
 #include "persistence/checksum.hpp"
+#include "persistence/journal/erasure.hpp"
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
 #include "persistence/wal/acked_file.hpp"
@@ -41,6 +42,10 @@ void check_record(const std::string& bytes) {
   const ShardNumber shard = reader.u16();
   const Offset offset = reader.u64();
   const auto record = decode_record(bytes, shard, offset);
+  if (const auto empty = erased(bytes)) {
+    demand(record && is_erasable(bytes) && decode_record(*empty, shard, offset)->payload.empty());
+    demand(chain_hash_of(*empty) == chain_hash_of(bytes));
+  }
   if (!record) return;
   demand(record->stream.size() <= stream_name_bytes_max);
   demand(record->payload.size() <= payload_bytes_max);

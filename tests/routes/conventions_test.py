@@ -168,10 +168,17 @@ class Conventions(RouteCase):
             if call.address:
                 self.check_that_no_address_is_stored(operation)
 
-        self.for_each(lambda operation: operation.id not in names_in(UNRECORDED), check)
-        stored = {shop: stored_bytes(shop) for shop in (self, self.with_mail)}
-        self.assertTrue(self.seller.email.encode() in stored[self], "the records are not readable")
-        self.assertEqual([name for name, shop, secret in secrets if secret in stored[shop]], [])
+        def check_stored():
+            stored = {shop: stored_bytes(shop) for shop in (self, self.with_mail)}
+            self.assertEqual([name for name, shop, secret in secrets if secret in stored[shop]], [])
+            return stored[self]
+
+        # An erasure moves the records into compressed tables, so the closings come last.
+        closings = {"closeAccount", "closeAccountAsOperator"}
+        self.for_each(lambda each: each.id not in {*names_in(UNRECORDED), *closings}, check)
+        self.assertTrue(self.seller.email.encode() in check_stored(), "the records are unreadable")
+        self.for_each(lambda each: each.id in closings, check)
+        check_stored()
 
     def test_simultaneous_repeats_create_once(self):
         def check(operation, call):

@@ -44,8 +44,7 @@ def get_account(shop):
 def close_account(shop):
     user = shop.user()
     return Call(shop, user.session, 204, body={"password": PASSWORD}, resource="/api/users/me",
-                read=shop.status_reader("/api/users/me", user.session), wanted=401,
-                address=user.email)
+                read=shop.status_reader("/api/users/me", user.session), wanted=401)
 
 
 def export_account(shop):
