@@ -67,8 +67,9 @@ Entry& SignInGuard::get(Table<Entry>& table, const std::string& name) {
 std::optional<int> SignInGuard::pause(std::string_view account, std::string_view client,
                                       TimeMs now) const {
   if (pauses_.failures_free == 0) return std::nullopt;
+  const auto pair = pair_name(account, client);
   const std::lock_guard lock{mutex_};
-  if (find(friends_, pair_name(account, client)) != nullptr) return std::nullopt;
+  if (find(friends_, pair) != nullptr) return std::nullopt;
   TimeMs until = 0;
   for (const auto& name : {account_key(account), address_key(client)})
     if (const auto* known = find(failures_, name)) until = std::max(until, known->until);
@@ -79,8 +80,9 @@ std::optional<int> SignInGuard::pause(std::string_view account, std::string_view
 
 // False: an address that has signed in there before does not count.
 bool SignInGuard::count_failure(std::string_view account, std::string_view client, TimeMs now) {
+  const auto pair = pair_name(account, client);
   const std::lock_guard lock{mutex_};
-  if (find(friends_, pair_name(account, client)) != nullptr) return false;
+  if (find(friends_, pair) != nullptr) return false;
   const std::array counted{std::pair{account_key(account), pauses_.failures_free},
                            std::pair{address_key(client), pauses_.address_failures_free}};
   for (const auto& [name, free] : counted) {
@@ -97,8 +99,8 @@ bool SignInGuard::count_failure(std::string_view account, std::string_view clien
 // Those who guess at this account have not become better: what they have failed stays, but not for
 // this address.
 void SignInGuard::remember_friend(std::string_view account, std::string_view client) {
-  const std::lock_guard lock{mutex_};
   const auto name = pair_name(account, client);
+  const std::lock_guard lock{mutex_};
   has_new_friends_ = has_new_friends_ || find(friends_, name) == nullptr;
   (void)get(friends_, name);
 }

@@ -14,7 +14,7 @@
 
 namespace usher::http {
 
-// The open account with this address, or not_found. With `user`, only if it is that user's.
+// The open account with this address, or not_found.
 [[nodiscard]] asio::awaitable<Answered<AccountRow>> account_by_address(Context& context,
                                                                        std::string address);
 // The same for exactly this normalised address.

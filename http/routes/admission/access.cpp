@@ -7,13 +7,13 @@
 #include <chrono>
 
 #include "actors/market/accounts/account_service.hpp"
-#include "actors/market/accounts/registration.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "base/text.hpp"
 #include "http/front/text.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/validation.hpp"
+#include "http/routes/accounts/access.hpp"
 #include "http/routes/preconditions.hpp"
 #include "http/views/problem.hpp"
 
@@ -68,7 +68,7 @@ asio::awaitable<tl::expected<Seen<Account>, Response>> account_named_in(Context&
   // In the order that sign-in tries them.
   const std::array<Email, 2> names{former_account_name(email), account_name(email)};
   for (const Email& name : names) {
-    auto reading = result_of(find_account(context.call_by({}), name));
+    auto reading = account_named(context, name);
     const auto account = co_await std::move(reading);
     if (account && account->state.is_active())
       co_return Seen<Account>{account->version,
