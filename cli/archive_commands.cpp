@@ -113,9 +113,12 @@ tl::expected<Head, ReadFault> fill(const std::filesystem::path& folder, const Ar
   return read;
 }
 
-Result<void> begin_history(const std::filesystem::path& folder) {
+Result<void> begin_history(const std::filesystem::path& folder, bool is_cut_short) {
   const auto store = RocksdbStore::open(folder);
   if (!store) return tl::unexpected{store.error()};
+  if (is_cut_short)
+    if (const auto checked = check_point_in_time(**store); !checked)
+      return tl::unexpected{checked.error() + ". Nothing was restored"};
   return begin_restored_shop(**store);
 }
 
@@ -162,7 +165,9 @@ int restore_archive(const ArchiveChoice& choice, std::optional<TimeMs> until,
   if (!place) return fail(place.error());
   const auto read = fill((*place)->path(), *opened->archive, *chain, *head, until);
   if (!read) return refuse(read.error());
-  const auto made = begin_history((*place)->path()).and_then([&] { return (*place)->move_up(); });
+  const auto made = begin_history((*place)->path(), until.has_value()).and_then([&] {
+    return (*place)->move_up();
+  });
   if (!made) return fail(made.error());
   std::string text = "restored " + summary_of(*chain, *read) + ", to " + data.string() +
                      "; check it with: usher verify " + data.string() + "\n";

@@ -4,6 +4,7 @@ import gzip
 import json
 import os
 import re
+import subprocess
 import tempfile
 import time
 import unittest
@@ -11,7 +12,7 @@ from pathlib import Path
 
 from market import SETTINGS, Client, differences, response_of, serve_fixture
 from opening import Opening, wait_until_opened
-from program import TIMEOUT_S, Program
+from program import TIMEOUT_S, Program, eventually
 from traces import files_with
 
 BINARY = Path(os.environ["USHER_BIN"]).resolve()
@@ -184,6 +185,20 @@ class Replay(Replaying):
                 self.assertEqual(closing.status, 204, closing.text)
             self.assertEqual(files_with(new, b"stranger@"), [])
             program.run("verify", "rewritten")
+
+    def test_a_rewritten_shop_is_not_restored_to_a_time_before_its_rewrite(self):
+        for program in self.releases("payouts"):
+            program.run("rebuild", "data", "--shards", "4", "--to", "rewritten")
+            url = f"file://{program.folder}/archive"
+            settings = SETTINGS["payouts"] | {"archive.url": url, "archive.every": "100ms"}
+            with program.serve("rewritten", settings):
+                eventually("the archive", lambda url=url: not subprocess.run(
+                    [BINARY, "archive", "check", url], capture_output=True).returncode)
+            before = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(self.recorded["time"] - 2))
+            with self.assertRaisesRegex(AssertionError, "converted the accounts after that time"):
+                program.run("restore", "--from", url, "--until", before, "restored")
+            self.assertFalse((program.folder / "restored").exists())
+            program.run("restore", "--from", url, "restored")
 
     def test_a_backup_restores_and_rebuilds(self):
         self.replay_backup("payouts", "data.backups")

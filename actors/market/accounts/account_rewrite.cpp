@@ -3,6 +3,7 @@
 #include "actors/market/accounts/address_streams.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/once.hpp"
+#include "actors/runtime/projections/page_of_rows.hpp"
 
 namespace usher {
 namespace {
@@ -72,6 +73,18 @@ std::vector<StreamAppend> AccountRewrite::details() const {
         {stream_of(AccountKey{account.user}), stream.last - stream.first + 1, {encode(details)}});
   }
   return appends;
+}
+
+tl::expected<bool, std::string> lacks_account_details(const Journal& journal) {
+  bool lacks = false;
+  const auto take = [&](const Row&, RowState<Account>&& found) {
+    lacks = lacks || (!found.state.closed && !found.state.address);
+  };
+  const RowQuery rows{static_cast<std::uint8_t>(View::accounts_by_slot), {}, {}};
+  if (!read_page_of<Account>(
+          journal, rows, [&] { return lacks; }, take, ShardScan{}))
+    return tl::unexpected{std::string{"the accounts cannot be read"}};
+  return lacks;
 }
 
 }  // namespace usher

@@ -38,4 +38,7 @@ class AccountRewrite {
   std::set<RequestKey::Fingerprint> fingerprints_;  // of the addresses
 };
 
+// Whether a history ends before the details that a rewrite has appended. It reads every account.
+[[nodiscard]] tl::expected<bool, std::string> lacks_account_details(const Journal& journal);
+
 }  // namespace usher

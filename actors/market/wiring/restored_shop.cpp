@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/market/accounts/account_rewrite.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/treasury.hpp"
 #include "actors/market/events/delivery/subscription_lists.hpp"
@@ -43,7 +44,8 @@ ShardNumber treasury_shard(const Journal& journal) {
 
 // A shop without a treasury may be of a release that has none. LedgerService marks it later, and
 // knows from the epochs that it has to.
-tl::expected<void, std::string> mark_treasury(Journal& journal, std::vector<Append>& appends) {
+tl::expected<void, std::string> mark_treasury(Journal& journal, TimeMs now,
+                                              std::vector<Append>& appends) {
   const ShardNumber shard = treasury_shard(journal);
   const auto treasury = stored_aggregate<Treasury>(journal, shard, the_treasury);
   if (!treasury) return tl::unexpected<std::string>("the treasury cannot be read");
@@ -56,8 +58,7 @@ tl::expected<void, std::string> mark_treasury(Journal& journal, std::vector<Appe
   const TimeMs written_at = journal.newest_stamp() / 1'000;
   if (treasury->state->restored_at > written_at) return {};
   constexpr DurationMs margin_ms = 2;
-  const Treasury::Event event =
-      Treasury::RestoreChanged{std::max(WallClock{}.now_ms(), written_at + margin_ms)};
+  const Treasury::Event event = Treasury::RestoreChanged{std::max(now, written_at + margin_ms)};
   Append& append = appends.emplace_back();
   append.shard = shard;
   append.epoch = journal.log_end(shard).term;
@@ -84,7 +85,8 @@ Position within(Position position, const Journal& journal) {
 
 namespace {
 
-tl::expected<void, std::string> begin_new_history(Store& store, bool needs_reconciliation) {
+tl::expected<void, std::string> begin_new_history(Store& store, bool needs_reconciliation,
+                                                  TimeMs now) {
   const auto halves = note_half_copies(store);
   if (!halves) return tl::unexpected(halves.error());
   const auto opened = open_journal_of<TicketShop>(store);
@@ -100,7 +102,7 @@ tl::expected<void, std::string> begin_new_history(Store& store, bool needs_recon
   WriteBatch batch;
   std::vector<Append> appends;
   if (needs_reconciliation)
-    if (auto marked = mark_treasury(journal, appends); !marked) return marked;
+    if (auto marked = mark_treasury(journal, now, appends); !marked) return marked;
   for (const SubscriptionRow& row : *subscriptions) {
     if (auto append = settling_lost_letters(journal, row)) appends.push_back(*std::move(append));
     const auto last = read_position(journal, row.id);
@@ -119,7 +121,22 @@ tl::expected<void, std::string> begin_new_history(Store& store, bool needs_recon
 }  // namespace
 
 tl::expected<void, std::string> begin_restored_shop(Store& store) {
-  return begin_new_history(store, /*needs_reconciliation=*/true);
+  return begin_restored_shop_at(store, WallClock{}.now_ms());
+}
+
+tl::expected<void, std::string> begin_restored_shop_at(Store& store, TimeMs now) {
+  return begin_new_history(store, /*needs_reconciliation=*/true, now);
+}
+
+tl::expected<void, std::string> check_point_in_time(Store& store) {
+  const auto journal = open_journal_of<TicketShop>(store);
+  if (!journal) return tl::unexpected(journal.error());
+  const auto lacks = lacks_account_details(**journal);
+  if (!lacks) return tl::unexpected(lacks.error());
+  if (!*lacks) return {};
+  return tl::unexpected<std::string>(
+      "`usher rebuild --shards` converted the accounts after that time, so they would have no "
+      "address or password. Choose a later time, or a --chain from before the conversion");
 }
 
 std::optional<WriteBatch> derive_shop_records(const Journal& journal, ShardNumber shard,
@@ -133,8 +150,8 @@ tl::expected<void, std::string> begin_resharded_shop(const Journal& from, Store&
   const ShardNumber shard = treasury_shard(from);
   const auto treasury = stored_aggregate<Treasury>(from, shard, the_treasury);
   if (!treasury) return tl::unexpected<std::string>("the treasury cannot be read");
-  return begin_new_history(store,
-                           !treasury->state && from.log_end(shard).term >= epochs_after_loss);
+  return begin_new_history(store, !treasury->state && from.log_end(shard).term >= epochs_after_loss,
+                           WallClock{}.now_ms());
 }
 
 }  // namespace usher
