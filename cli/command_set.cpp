@@ -424,6 +424,8 @@ void add_settle(CommandSet& all) {
       ->check(CLI::IsMember({"captured", "not_charged", "refunded"}));
   settle->add_option("--charge", told.charge, "The gateway's charge ID, for the verdict captured")
       ->option_text("ID");
+  settle->add_flag("--despite-dispute", told.despite_dispute,
+                   "Record the verdict refunded although a dispute is undecided");
   settle->add_option("--note", told.note, "Evidence for the verdict; stored in the order's history")
       ->option_text("TEXT")
       ->required();

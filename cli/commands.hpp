@@ -57,6 +57,7 @@ struct Settlement {
   std::string verdict;  // captured, not_charged, refunded
   std::string charge;   // the gateway's name for the money that was captured
   std::string note;
+  bool despite_dispute = false;
 };
 int settle(const Settlement& settlement);
 

@@ -313,6 +313,7 @@ int settle(const Settlement& settlement) {
   Json body{
       {"orderId", settlement.order}, {"verdict", settlement.verdict}, {"note", settlement.note}};
   if (!settlement.charge.empty()) body["charge"] = settlement.charge;
+  if (settlement.despite_dispute) body["despiteDispute"] = true;
   const auto text = body.dump(-1, ' ', false, Json::error_handler_t::replace);
   return ask(settlement.node, [&](Client& client, const httplib::Headers& headers) {
     const auto path = "/api/admin/payments/" + percent_encoded(settlement.payment) + "/settle";

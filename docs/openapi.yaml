@@ -3131,6 +3131,9 @@ paths:
                   description: What the gateway's books say.
                 charge: {type: string, maxLength: 255, description: "captured: the gateway's name of it."}
                 note: {type: string, maxLength: 1000, description: How it is known.}
+                despiteDispute:
+                  type: boolean
+                  description: Records `refunded` although a dispute or an inquiry is undecided. Otherwise that is refused with `payment_disputed`.
       responses:
         '200':
           description: Recorded, or known already.

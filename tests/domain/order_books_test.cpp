@@ -183,6 +183,56 @@ TEST_CASE("a refund that was paid in another way is noted at the gateway until t
   CHECK(sale.credit(other_refunds) == 10'000);
 }
 
+TEST_CASE("a buyer is paid by hand during a dispute only if the operator insists") {
+  for (const auto status : {Dispute::Status::inquiry, Dispute::Status::open}) {
+    Sale sale{Payouts::none};
+    sale.run(Order::CallOff{});
+    sale.gateway_refuses();
+    sale.dispute_is(status, 10'000);
+    Order::SettleByOperator verdict{payment(1), Order::Verdict::refunded, {}, "by bank"};
+    const auto refused = Order::decide(&sale.order, verdict, sale.now);
+    REQUIRE_FALSE(refused.has_value());
+    CHECK(refused.error() == Rejection::payment_disputed);
+    verdict.despite_dispute = true;
+    sale.run(verdict);
+    CHECK(sale.credit(other_refunds) == 10'000);
+  }
+}
+
+TEST_CASE("a restored order does not pay for a resold ticket that was refunded later") {
+  Sale sale{Payouts::none, {10'000, 10'000}};
+  sale.unknown = {{"re_lost", RefundId::mint(0, slot, 99), Refund::Status::succeeded, Money{10'000},
+                   "", RefundPurpose{{0}}}};
+  TicketResale resale;
+  resale.ticket = seat(0);
+  resale.to = OrderId::mint(0, slot, 7);
+  resale.price = Money{8'000};
+  CHECK(sale.run(Order::NoteResale{resale}).empty());
+  CHECK(sale.remind(hour_ms).empty());
+  CHECK(sale.credit(refunds) == 10'000);
+  CHECK(sale.credit(owed) == 0);
+}
+
+TEST_CASE("a reseller who was paid in another way does not keep the ticket after a restore") {
+  Sale sale{Payouts::none, {10'000, 10'000}};
+  const RefundsReport noted{{}, Money{8'000}, std::vector<std::uint64_t>{1}};
+  sale.dispute_is(Dispute::Status::lost, 30);
+  sale.run(Order::Observe{payment(1), Endpoint::list_refunds, noted});
+  CHECK_FALSE(sale.order.find_return(seat(0)));
+  CHECK(is_passed_on(sale.order, seat(1)));
+  CHECK(sale.credit(owed) == 2'000);
+}
+
+TEST_CASE("a restored order reverses the transfer that the original refund did not") {
+  Sale sale{Payouts::direct};
+  sale.run(Order::CallOff{});
+  REQUIRE(sale.last().reverses_transfer);
+  const RefundReport sent{"re", sale.last().id, Refund::Status::succeeded, Money{10'000},
+                          "",   RefundPurpose{}};
+  CHECK(is_only(sale.run(Order::Observe{payment(1), Endpoint::list_refunds, RefundsReport{{sent}}}),
+                Endpoint::reverse_transfer, 10'000));
+}
+
 TEST_CASE("an order that a restore has set back learns of that refund before it sends money") {
   Sale sale{Payouts::none};
   const Order::Observe listed{payment(1), Endpoint::list_refunds, RefundsReport{{}, Money{10'000}}};

@@ -57,7 +57,8 @@ std::vector<Order::Observe> unread_news(const GatewayLedger& ledger, const Order
   const GatewayRecord* charge = ledger.find(payment.detail);
   const Money noted = charge && charge->origin ? charge->origin->other_refunds : Money{};
   if (noted > other_refunds_of(order, payment) && noted <= order.total())
-    news.push_back({payment.id, GatewayEndpoint::note_other_refunds, RefundsReport{{}, noted}});
+    news.push_back({payment.id, GatewayEndpoint::note_other_refunds,
+                    RefundsReport{{}, noted, charge->origin->other_lines}});
   const GatewayRecord* transfer = ledger.transfer_of(payment.detail);
   if (!transfer || !transfer->anomaly.empty() || transfer->destination != payment.terms.destination)
     return news;
@@ -100,12 +101,13 @@ class Run {
   template <class Result, class Start>
   Step<typename Result::value_type> await(const char* what, const Start& start,
                                           int attempts = attempts_per_step) const {
-    constexpr std::chrono::milliseconds pause{100};
+    const std::chrono::milliseconds pause{run_.advance ? 0 : 100};
     while (!run_.stopping) {
       const auto promise = std::make_shared<std::promise<Result>>();
       auto future = promise->get_future();
       start([promise](Result answer) { promise->set_value(std::move(answer)); });
-      while (!run_.stopping && future.wait_for(pause) != std::future_status::ready) continue;
+      while (!run_.stopping && future.wait_for(pause) != std::future_status::ready)
+        if (run_.advance) run_.advance();
       if (run_.stopping) break;
       Result result = future.get();
       if (result) return *std::move(result);
@@ -238,6 +240,11 @@ class Run {
     if (suspects_.empty()) return {};
     auto again = read_gateway();
     if (!again) return tl::unexpected{again.error()};
+    // A resale that is undone passes its ticket back, so the earlier sale must have its news by
+    // then.
+    std::sort(suspects_.begin(), suspects_.end(), [](const auto& a, const auto& b) {
+      return a.front().order.value().by_time() < b.front().order.value().by_time();
+    });
     for (const PaymentDifferences& suspected : suspects_)
       if (auto done = confirm_and_repair(*again, suspected); !done) return done;
     return {};

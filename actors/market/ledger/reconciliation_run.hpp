@@ -22,6 +22,7 @@ struct ReconciliationRun {
   RunStarter starter = RunStarter::schedule;
   const std::atomic<bool>& stopping;
   std::function<void(const ReconciliationStatus&)> on_progress;
+  std::function<void()> advance = {};  // of a simulation: called in place of each wait
 };
 
 // The status is `done` or `failed`.

@@ -36,8 +36,9 @@ struct PaymentOrigin {
   std::string destination = {};
   Money fee = {};
   Books books = {};
-  Money other_refunds = {};             // of a charge: see RefundsReport
-  std::optional<TicketId> resold = {};  // by the payee
+  Money other_refunds = {};                     // of a charge: see RefundsReport
+  std::vector<std::uint64_t> other_lines = {};  // likewise
+  std::optional<TicketId> resold = {};          // by the payee
 };
 
 // A transfer that create_transfer made.
@@ -154,6 +155,10 @@ class GatewayAdmin {
   [[nodiscard]] virtual AdminResult<std::string> cancel_lost_intent(const std::string& /*intent*/) {
     return tl::unexpected{
         AdminFailure{"this gateway has no intents", AdminFailure::Kind::rejected}};
+  }
+  // PaymentOrigin::address of a charge.
+  [[nodiscard]] virtual AdminResult<std::string> buyer_address(const std::string& /*charge*/) {
+    return std::string{};
   }
   // The number of malformed replies to these calls so far. Does not block.
   [[nodiscard]] virtual std::uint64_t anomalies() const { return 0; }

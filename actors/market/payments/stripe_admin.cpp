@@ -234,6 +234,12 @@ class StripeAdmin final : public GatewayAdmin {
     return id_in(Exchange{client_.post(path, {}, {})});
   }
 
+  AdminResult<std::string> buyer_address(const std::string& charge) override {
+    const Exchange reply{client_.get("/v1/charges/" + percent_encoded(charge))};
+    if (!reply.succeeded() || id_at(reply.body, "id") != charge) return failure_of(reply);
+    return read_origin(reply.body, client_.currency()).address;
+  }
+
  private:
   AdminError anomaly(const std::string& why) {
     ++anomalies_;

@@ -113,15 +113,17 @@ class PaymentCalls {
     if (!charge.succeeded()) return charge.failure();
     if (id_at(charge.body, "id") != payment_.detail)
       return Anomaly{"the gateway's reply is not the charge " + payment_.detail};
-    if (const Money noted = read_other_refunds(charge.body); noted != Money{})
+    if (const Money noted = read_other_refunds(charge.body); noted != Money{}) {
       listed->other_refunds = noted;
+      listed->other_lines = read_other_lines(charge.body);
+    }
     return reply;
   }
 
   // It sets a total, so it needs no idempotency key.
   GatewayReply note_other_refunds() {
     Form form;
-    add_other_refunds(form, request_.amount);
+    add_other_refunds(form, request_.amount, request_.purpose.lines);
     const Exchange reply{client_.post(charge_path(), {}, form)};
     if (!reply.succeeded()) return reply.failure();
     if (id_at(reply.body, "id") != payment_.detail ||

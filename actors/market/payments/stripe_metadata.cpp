@@ -23,6 +23,27 @@ UserId metadata_user(const Json& object, const char* name) {
   return {id_at(at_path(object, {"metadata"}), name)};
 }
 
+// The positions of all tickets of the largest order take 289 bytes.
+void add_lines(Form& form, const char* key, const std::vector<std::uint64_t>& lines) {
+  static_assert(Order::tickets_max <= 150, "the positions must fit into one metadata value");
+  std::string text;
+  for (const std::uint64_t line : lines) text += (text.empty() ? "" : ",") + std::to_string(line);
+  if (!text.empty()) form.emplace_back(key, text);
+}
+
+std::optional<std::vector<std::uint64_t>> read_lines(const Json& object, const char* name) {
+  std::vector<std::uint64_t> lines;
+  const std::string text = metadata_at(object, name);
+  for (std::string_view rest = text; !rest.empty();) {
+    const std::size_t end = std::min(rest.find(','), rest.size());
+    const auto line = metadata_number(rest.substr(0, end));
+    if (!line || lines.size() >= Order::tickets_max) return std::nullopt;
+    lines.push_back(static_cast<std::uint64_t>(*line));
+    rest.remove_prefix(std::min(end + 1, rest.size()));
+  }
+  return lines;
+}
+
 }  // namespace
 
 std::string metadata_value(const std::string& text) {
@@ -52,6 +73,7 @@ PaymentOrigin read_origin(const Json& object, const Currency& currency) {
   origin.buyer = metadata_user(object, "buyer");
   origin.resold = TicketId::parse(metadata_at(object, "resold"));
   origin.other_refunds = read_other_refunds(object);
+  origin.other_lines = read_other_lines(object);
   origin.address = metadata_at(object, "buyer_email");
   if (origin.address.empty()) origin.address = id_at(at_path(object, {"billing_details"}), "email");
   if (origin.address.empty()) origin.address = id_at(object, "receipt_email");
@@ -67,8 +89,13 @@ PaymentOrigin read_origin(const Json& object, const Currency& currency) {
   return origin;
 }
 
-void add_other_refunds(Form& form, Money total) {
+void add_other_refunds(Form& form, Money total, const std::vector<std::uint64_t>& lines) {
   form.emplace_back("metadata[other_refunds_minor]", std::to_string(total.minor));
+  add_lines(form, "metadata[other_lines]", lines);
+}
+
+std::vector<std::uint64_t> read_other_lines(const Json& charge) {
+  return read_lines(charge, "other_lines").value_or(std::vector<std::uint64_t>{});
 }
 
 Money read_other_refunds(const Json& charge) {
@@ -86,32 +113,20 @@ std::optional<Money> read_converted_payout(const Json& transfer, const Currency&
   return Money{minor};
 }
 
-// The positions of all tickets of the largest order take 289 bytes.
 void add_purpose(Form& form, const RefundPurpose& purpose) {
-  static_assert(Order::tickets_max <= 150, "the positions must fit into one metadata value");
-  std::string lines;
-  for (const std::uint64_t line : purpose.lines)
-    lines += (lines.empty() ? "" : ",") + std::to_string(line);
   form.emplace_back("metadata[attempt]", std::to_string(purpose.attempt));
-  if (!lines.empty()) form.emplace_back("metadata[lines]", lines);
+  add_lines(form, "metadata[lines]", purpose.lines);
   if (purpose.relist) form.emplace_back("metadata[relist]", "true");
+  if (purpose.reverses_transfer) form.emplace_back("metadata[reverses]", "true");
 }
 
 std::optional<RefundPurpose> read_purpose(const Json& refund) {
   const auto attempt = metadata_number(metadata_at(refund, "attempt"));
-  if (!attempt) return std::nullopt;
-  RefundPurpose purpose;
-  purpose.attempt = static_cast<std::uint64_t>(*attempt);
-  purpose.relist = metadata_at(refund, "relist") == "true";
-  const std::string lines = metadata_at(refund, "lines");
-  for (std::string_view rest = lines; !rest.empty();) {
-    const std::size_t end = std::min(rest.find(','), rest.size());
-    const auto line = metadata_number(rest.substr(0, end));
-    if (!line || purpose.lines.size() >= Order::tickets_max) return std::nullopt;
-    purpose.lines.push_back(static_cast<std::uint64_t>(*line));
-    rest.remove_prefix(std::min(end + 1, rest.size()));
-  }
-  return purpose;
+  auto lines = read_lines(refund, "lines");
+  if (!attempt || !lines) return std::nullopt;
+  return RefundPurpose{*std::move(lines), metadata_at(refund, "relist") == "true",
+                       static_cast<std::uint64_t>(*attempt),
+                       metadata_at(refund, "reverses") == "true"};
 }
 
 }  // namespace usher::stripe

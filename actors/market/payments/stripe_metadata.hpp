@@ -18,8 +18,9 @@ void add_origin(Form& form, const Order::GatewayCall& call);
 // Of an intent or a charge. What is missing or malformed stays empty.
 [[nodiscard]] PaymentOrigin read_origin(const Json& object, const Currency& currency);
 
-// For a charge: the total that the operator has paid back in another way.
-void add_other_refunds(Form& form, Money total);
+// For a charge: the total that the operator has paid back in another way, and for which lines.
+void add_other_refunds(Form& form, Money total, const std::vector<std::uint64_t>& lines);
+[[nodiscard]] std::vector<std::uint64_t> read_other_lines(const Json& charge);
 [[nodiscard]] Money read_other_refunds(const Json& charge);
 
 void add_purpose(Form& form, const RefundPurpose& purpose);

@@ -129,6 +129,9 @@ void Hosted<Order>::attach(const AttachContext& context, const OrderId& id,
   for (const Order::Event& event : events) {
     const auto* adopted = std::get_if<Order::PaymentAdopted>(&event);
     if (adopted && adopted->lost) tell_of_loss(mail, id, *adopted->lost, adopted->books.payee);
+    if (adopted && order.status == Order::Status::cancelled && order.resale &&
+        order.resale->by_payout)
+      mail.add({MailKind::resale_undone, order.resale->reseller, order.ticket.id.hex(), title});
     if (adopted && adopted->is_undone) is_undone = true;
   }
   if (!before) {

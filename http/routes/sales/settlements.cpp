@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/market/core/codec.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/text.hpp"
@@ -136,6 +137,13 @@ tl::expected<Settlement, Complaints> read_settlement(const Request& request, con
     complaints.push_back({code::invalid_settlement, "A note must say how you know", "note"});
   if (settlement.command.note.size() > note_bytes_max)
     complaints.push_back({code::invalid_settlement, "Note is too long", "note"});
+  const JsonField* despite = body.find("despiteDispute");
+  if (despite && despite->kind != JsonField::Kind::boolean)
+    complaints.push_back(
+        {code::invalid_settlement, "DespiteDispute must be true or false", "despiteDispute"});
+  // Earlier nodes do not know the field, and accept the verdict without it.
+  if (despite && despite->text == "true" && all_nodes_read_release_0_4())
+    settlement.command.despite_dispute = true;
   if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
   return settlement;
 }
@@ -148,7 +156,8 @@ Response payment_response(const Context& context, const OrderId& id, const Order
       200, json_of([&](JsonWriter& json) { write_payment(json, context, id, order, *payment); }));
 }
 
-// POST /api/admin/payments/:id/settle {orderId, verdict, charge?, note}  ->  200 | 400 | 401 | 404
+// POST /api/admin/payments/:id/settle {orderId, verdict, charge?, note, despiteDispute?}
+//   ->  200 | 400 | 401 | 404
 // What the operator has found out becomes an event of the order.
 asio::awaitable<Response> post_settlement(Context& context, const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
@@ -162,6 +171,10 @@ asio::awaitable<Response> post_settlement(Context& context, const Request& reque
   auto asking = ask<Order>(context.market.orders, settlement->order, std::move(command),
                            context.ask_options());
   const auto order = co_await std::move(asking);
+  if (!order && is(order.error(), Rejection::payment_disputed))
+    co_return error_response(400, code::payment_disputed,
+                             "The buyer's bank may return this money too, so wait until the "
+                             "dispute is decided. If you have paid already, set despiteDispute");
   if (!order) co_return problem(order.error());
   co_return payment_response(context, settlement->order, *order->state, payment);
 }

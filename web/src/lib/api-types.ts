@@ -8971,6 +8971,8 @@ export interface operations {
                     charge?: string;
                     /** @description How it is known. */
                     note: string;
+                    /** @description Records `refunded` although a dispute or an inquiry is undecided. Otherwise that is refused with `payment_disputed`. */
+                    despiteDispute?: boolean;
                 };
             };
         };

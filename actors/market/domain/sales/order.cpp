@@ -128,8 +128,8 @@ Order::Decision settle_charge(const Order::State& order, const Order::SettleByOp
   return accept({word});
 }
 
-Order::Decision handle(const Order::State& order, const Order::SettleByOperator& settle,
-                       TimeMs now) {
+Order::Decision follow_verdict(const Order::State& order, const Order::SettleByOperator& settle,
+                               TimeMs now) {
   const auto* payment = order.find_payment(settle.payment);
   if (!payment) return reject(Rejection::not_found);
   const Order::OperatorSettled word{order.buyer, payment->id, settle.verdict, settle.note, now};
@@ -167,6 +167,20 @@ Order::Decision handle(const Order::State& order, const Order::SettleByOperator&
       break;
   }
   return reject(Rejection::payment_settled);
+}
+
+// While a dispute is undecided, the buyer's bank may return the same money.
+Order::Decision handle(const Order::State& order, const Order::SettleByOperator& settle,
+                       TimeMs now) {
+  auto decided = follow_verdict(order, settle, now);
+  if (!decided || decided->events.empty() || settle.verdict != Order::Verdict::refunded ||
+      settle.despite_dispute)
+    return decided;
+  const Order::Payment& payment = *order.find_payment(settle.payment);
+  const bool is_undecided = payment.has_dispute_in(Dispute::Status::open) ||
+                            payment.has_dispute_in(Dispute::Status::inquiry);
+  if (payment.books && is_undecided) return reject(Rejection::payment_disputed);
+  return decided;
 }
 
 // Paying again could charge twice, so the order ends with it.

@@ -120,6 +120,7 @@ struct Order {
     Verdict verdict = Verdict::not_charged;
     std::string charge;  // captured: the gateway's name for the money it took
     std::string note;    // why, for whoever reads the history
+    AddedField<bool, 13> despite_dispute = {};  // true or empty
     bool operator==(const SettleByOperator&) const = default;
   };
   // The gateway has been asked about it for long enough, and says neither yes nor no.

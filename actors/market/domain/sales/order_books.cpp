@@ -97,14 +97,10 @@ void send_waiting_refunds(OrderChange& change) {
 
 void follow_waiting_refunds(OrderChange& change) {
   if (!has_refund_in(change.payment(), Refund::Status::requested)) return;
-  const Balances position = position_of(change.order(), change.payment());
-  std::int64_t under_way = 0;
-  for (const Refund& refund : change.payment().refunds)
-    if (refund.status <= Refund::Status::pending) under_way += refund.amount.minor;
   // The buyer has got money back in another way meanwhile. What is left gets a new refund.
-  if (under_way > -position[LedgerAccount::owed])
+  if (would_overpay(change))
     withdraw_waiting_refunds(change);
-  else if (position[LedgerAccount::receivable] == 0)
+  else if (position_of(change.order(), change.payment())[LedgerAccount::receivable] == 0)
     send_waiting_refunds(change);
 }
 
@@ -138,12 +134,9 @@ void retry_debt(OrderChange& change) {
                 .at = change.now(),
                 .attempt = attempt};
   // The gateway keeps these, so that a restored order takes the tickets back too.
-  if (&payment == change.order().captured_payment())
-    for (const LineItem& line : change.order().items()) {
-      const TicketResale* resale = change.order().find_resale(line.ticket);
-      const bool is_gone = resale ? !resale->by_payout : is_passed_on(change.order(), line.ticket);
-      if (is_gone && !is_promised(payment, line.ticket)) refund.tickets.push_back(line.ticket);
-    }
+  for (const LineItem& line : change.order().items())
+    if (has_left_unnamed(change.order(), payment, line.ticket))
+      refund.tickets.push_back(line.ticket);
   refund.relist = !refund.tickets.empty();
   record_refund(change, std::move(refund));
 }
@@ -230,6 +223,30 @@ void fail_uncovered_requests(OrderChange& change) {
 
 void withdraw_waiting_refunds(OrderChange& change) {
   book_rules::fail_waiting_refunds(change, [](const Refund&) { return true; });
+}
+
+bool has_left_unnamed(const Order::State& order, const Order::Payment& payment,
+                      const TicketId& ticket) {
+  if (&payment != order.captured_payment() || is_promised(payment, ticket)) return false;
+  const TicketResale* resale = order.find_resale(ticket);
+  return resale ? !resale->by_payout : is_passed_on(order, ticket);
+}
+
+bool would_overpay(const OrderChange& change) {
+  std::int64_t under_way = 0;
+  for (const Refund& refund : change.payment().refunds)
+    if (refund.status <= Refund::Status::pending) under_way += refund.amount.minor;
+  return under_way > -position_of(change.order(), change.payment())[LedgerAccount::owed];
+}
+
+void fail_open_requests(OrderChange& change, std::string_view reason) {
+  withdraw_waiting_refunds(change);
+  for (Refund refund : std::vector<Refund>{change.payment().refunds}) {
+    if (refund.status != Refund::Status::requested) continue;
+    refund.status = Refund::Status::failed;
+    refund.failure = reason;
+    change.record<Order::RefundChanged>(std::move(refund));
+  }
 }
 
 void observe_refused_reversal(OrderChange& change) {

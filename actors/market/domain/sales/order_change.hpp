@@ -98,10 +98,11 @@ void observe_returns(OrderChange& change, const Order::Observe& observed);
 [[nodiscard]] Order::Decision settle_owed_refund(const Order::State& order,
                                                  const Order::OperatorSettled& verdict);
 // Their total, if the gateway does not have it yet.
-[[nodiscard]] std::optional<Money> other_refunds_to_note(const Order::State& order,
-                                                         const Order::Payment& payment);
+[[nodiscard]] std::optional<Order::GatewayCall> other_refunds_to_note(
+    const Order::State& order, const Order::Payment& payment);
 // `noted` is the total at the gateway. Whatever the order lacks of it is recorded again.
-void observe_other_refunds(OrderChange& change, Money noted, bool are_refunds_listed);
+void observe_other_refunds(OrderChange& change, const RefundsReport& report,
+                           bool are_refunds_listed);
 
 // ---- order_books.cpp
 
@@ -116,6 +117,13 @@ void observe_other_refunds(OrderChange& change, Money noted, bool are_refunds_li
                                                      const PaymentId* listed, TimeMs now);
 // Those that wait for the payee's money were never sent.
 void withdraw_waiting_refunds(OrderChange& change);
+// Whether the ticket has left the order, and no refund that names it says so at the gateway.
+[[nodiscard]] bool has_left_unnamed(const Order::State& order, const Order::Payment& payment,
+                                    const TicketId& ticket);
+// Whether the refunds that are requested or pending add up to more than the buyer is owed.
+[[nodiscard]] bool would_overpay(const OrderChange& change);
+// Call it only when the gateway has just listed its refunds, and so is known to lack these.
+void fail_open_requests(OrderChange& change, std::string_view reason);
 // A seller cannot start a refund that the seller's money does not cover.
 void fail_uncovered_requests(OrderChange& change);
 void observe_refused_reversal(OrderChange& change);

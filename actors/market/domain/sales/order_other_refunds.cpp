@@ -8,23 +8,26 @@
 namespace usher {
 namespace {
 
-void record_other_refund(OrderChange& change, Money amount) {
+// `tickets` are taken back, and go on sale.
+void record_other_refund(OrderChange& change, Money amount, std::vector<TicketId> tickets = {}) {
+  const bool relists = !tickets.empty();
   change.record<Order::RefundChanged>(Refund{.origin = Refund::Origin::manual,
                                              .status = Refund::Status::succeeded,
                                              .amount = amount,
+                                             .tickets = std::move(tickets),
+                                             .relist = relists,
                                              .at = change.now()});
 }
 
-// The operator's verdict is accepted only while no request is open. A request that the gateway does
-// not list had therefore been refused by then.
-void fail_open_requests(OrderChange& change) {
-  withdraw_waiting_refunds(change);
-  for (Refund refund : std::vector<Refund>{change.payment().refunds}) {
-    if (refund.status != Refund::Status::requested) continue;
-    refund.status = Refund::Status::failed;
-    refund.failure = "paid_in_another_way";
-    change.record<Order::RefundChanged>(std::move(refund));
-  }
+// Those that the buyer was paid for, but which a restore has given back to the order.
+std::vector<TicketId> tickets_to_take_back(const Order::State& order, const RefundsReport& report) {
+  std::vector<TicketId> tickets;
+  const auto items = order.items();
+  for (const std::uint64_t line : report.other_lines.value_or(std::vector<std::uint64_t>{}))
+    if (line < items.size() && !order.find_resale(items[line].ticket) &&
+        !order.find_return(items[line].ticket))
+      tickets.push_back(items[line].ticket);
+  return tickets;
 }
 
 }  // namespace
@@ -44,24 +47,33 @@ Order::Decision settle_owed_refund(const Order::State& order,
   return change.finish();
 }
 
-std::optional<Money> other_refunds_to_note(const Order::State& order,
-                                           const Order::Payment& payment) {
+std::optional<Order::GatewayCall> other_refunds_to_note(const Order::State& order,
+                                                        const Order::Payment& payment) {
   // The sandbox keeps no records.
   const bool has_records =
       payment.terms.mode == PaymentMode::live || payment.terms.mode == PaymentMode::test;
   if (!payment.books || !has_records) return std::nullopt;
   const Money paid = other_refunds_of(order, payment);
   if (paid <= payment.books->noted_other_refunds.value_or(Money{})) return std::nullopt;
-  return paid;
+  Order::GatewayCall note{GatewayEndpoint::note_other_refunds, payment, paid};
+  const auto items = order.items();
+  for (std::size_t line = 0; line < items.size(); ++line)
+    if (has_left_unnamed(order, payment, items[line].ticket)) note.purpose.lines.push_back(line);
+  return note;
 }
 
-void observe_other_refunds(OrderChange& change, Money noted, bool are_refunds_listed) {
+void observe_other_refunds(OrderChange& change, const RefundsReport& report,
+                           bool are_refunds_listed) {
   if (!change.payment().books) return;
+  const Money noted = report.other_refunds.value();
   const std::int64_t lost = noted.minor - other_refunds_of(change.order(), change.payment()).minor;
   if (lost > 0) {
-    if (are_refunds_listed) fail_open_requests(change);
+    // The operator's verdict is accepted only while no request is open. A request that the gateway
+    // does not list had therefore been refused by then.
+    if (are_refunds_listed) fail_open_requests(change, "paid_in_another_way");
     const Money amount = std::min(Money{lost}, refundable(change.order(), change.payment()));
-    if (amount != Money{}) record_other_refund(change, amount);
+    if (amount != Money{})
+      record_other_refund(change, amount, tickets_to_take_back(change.order(), report));
   }
   Books books = change.payment().books.value();
   if (noted <= books.noted_other_refunds.value_or(Money{})) return;

@@ -54,6 +54,8 @@ void observe_refund(OrderChange& change, const RefundReport& report) {
   if (!refund.reference.empty() && report.status <= refund.status) return;
   refund.awaits_cover.reset();
   if (refund.reference.empty() && change.payment().books) refund.amount = report.amount;
+  // A restored order may have planned the same refund in another way.
+  if (report.purpose && !report.purpose->reverses_transfer) refund.reverses_transfer = false;
   refund.reference = report.reference;
   refund.status = report.status;
   refund.failure = report.failure;
@@ -140,7 +142,7 @@ TimeMs next_return_time(const OrderChange& change) {
 RefundPurpose purpose_of(const Order::State& order, const Refund& refund) {
   // If a restore loses a resale, its reseller is refunded in full and the ticket goes on sale.
   const bool relists = refund.relist || refund.origin == Refund::Origin::resale;
-  RefundPurpose purpose{{}, relists, refund.attempt.value_or(0)};
+  RefundPurpose purpose{{}, relists, refund.attempt.value_or(0), refund.reverses_transfer};
   const auto items = order.items();
   for (std::size_t line = 0; line < items.size(); ++line)
     if (refund.names(items[line].ticket)) purpose.lines.push_back(line);
@@ -314,8 +316,8 @@ std::vector<Order::GatewayCall> refund_writes(const Order::State& order,
   if (!target && payment.books && payment.books->reverse_again_at) target = reversed_of(payment);
   if (target && calls.empty())
     calls.push_back({GatewayEndpoint::reverse_transfer, payment, *target, order.ticket.title});
-  if (const auto paid = other_refunds_to_note(order, payment))
-    calls.insert(calls.begin(), {GatewayEndpoint::note_other_refunds, payment, *paid});
+  if (auto note = other_refunds_to_note(order, payment))
+    calls.insert(calls.begin(), *std::move(note));
   return calls;
 }
 
@@ -426,9 +428,13 @@ void observe_returns(OrderChange& change, const Order::Observe& observed) {
   if (const auto* listed = std::get_if<RefundsReport>(&report)) {
     for (const RefundReport& refund : listed->refunds) observe_refund(change, refund);
     if (listed->other_refunds)
-      observe_other_refunds(change, *listed->other_refunds,
-                            observed.endpoint == GatewayEndpoint::list_refunds);
+      observe_other_refunds(change, *listed, observed.endpoint == GatewayEndpoint::list_refunds);
   }
+  // After a restore, the list may have another refund for the same ticket. The gateway would accept
+  // both as long as the charge covers them.
+  if (observed.endpoint == GatewayEndpoint::list_refunds && change.payment().books &&
+      has_refund_in(change.payment(), Refund::Status::requested) && would_overpay(change))
+    fail_open_requests(change, "already_refunded");
   if (const auto* listed = std::get_if<DisputesReport>(&report))
     for (const Dispute& dispute : listed->disputes) observe_dispute(change, dispute);
   if (const auto* refusal = std::get_if<RefusalReport>(&report))

@@ -162,6 +162,7 @@ struct RefundPurpose {
   std::vector<std::uint64_t> lines = {};  // the positions of its tickets in the order
   bool relist = false;
   std::uint64_t attempt = 0;  // Refund::attempt, or 0
+  bool reverses_transfer = false;
   bool operator==(const RefundPurpose&) const = default;
 };
 struct RefundReport {
@@ -177,6 +178,8 @@ struct RefundsReport {
   std::vector<RefundReport> refunds;
   // What the operator has paid back in another way, in total, as noted on the charge.
   AddedField<Money, 13> other_refunds = {};
+  // The positions of the tickets that had left the order by then.
+  AddedField<std::vector<std::uint64_t>, 13> other_lines = {};
   bool operator==(const RefundsReport&) const = default;
 };
 struct DisputesReport {
