@@ -28,6 +28,8 @@ class Outbox {
  public:
   Outbox(caf::event_based_actor* self, const Runtime& runtime) : self_(self), runtime_(runtime) {}
 
+  [[nodiscard]] const Runtime& runtime() const { return runtime_; }
+
   template <class A>
   void tell(typename A::Key key, typename A::Command command) const {
     const TimeMs now = runtime_.clock.now_ms();

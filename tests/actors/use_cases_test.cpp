@@ -1,12 +1,15 @@
 // The shop's rules hold for any caller of its use cases, without the routes.
 #include <doctest/doctest.h>
 
+#include "actors/market/accounts/registration.hpp"
 #include "actors/market/admission/resale.hpp"
-#include "actors/market/customers/customer.hpp"
+#include "actors/market/customers/closing.hpp"
+#include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/payment_service.hpp"
 #include "actors/market/shows/show_service.hpp"
+#include "tests/support/before_upgrade.hpp"
 #include "tests/support/test_node.hpp"
 
 namespace use_cases_test {
@@ -121,13 +124,81 @@ TEST_CASE_FIXTURE(Theatre,
   const TicketId listed = market.ids.new_ticket_id();
   REQUIRE(node.ask(listed, Ticket::Create{{ada, "Concert", Money{2'000}}}));
   const ShowId show = publish();
-  CHECK(rejection_of(run(close_account(as(ada), account))) == Rejection::account_in_use);
+  CHECK(rejection_of(run(close_account(as(ada), account, hour_ms))) == Rejection::account_in_use);
   CHECK_FALSE(node.get(listed).value().state->withdrawn);
 
   change(show, Show::MoveTo{ada, Show::Stage::cancelled});
-  CHECK(rejection_of(run(close_account(as(eve), account))) == Rejection::not_owner);
-  CHECK(run(close_account(as(ada), account)).value().state->closed);
+  CHECK(rejection_of(run(close_account(as(eve), account, hour_ms))) == Rejection::not_owner);
+  CHECK(run(close_account(as(ada), account, hour_ms)).value().state->closed);
   CHECK(node.get(listed).value().state->withdrawn);
+}
+
+TEST_CASE("what a request lists after its account has closed is stopped, also after a restart") {
+  const auto disk = std::make_shared<MemoryDisk>();
+  const auto clock = std::make_shared<ShiftedClock>();
+  const Email name{"ada@example.com"};
+  TicketId late;
+  {
+    TestNode node{{}, disk, clock};
+    const Invocation call{node.market(), ada, patience_ms};
+    const auto opened = node.ask(name, Account::SignUp{ada, name.text, "hash"}).value();
+    REQUIRE(node.wait<Seen<Account>>(close_account(call, {name, 1, *opened.state}, hour_ms)));
+    late = node.market().ids.new_ticket_id();
+    REQUIRE(node.ask(late, Ticket::Create{{ada, "Late", Money{2'000}}}));
+  }
+  clock->advance_ms(hour_ms);
+  TestNode node{{}, disk, clock};
+  REQUIRE(eventually([&] { return !node.get(name).value().state->closing; }));
+  CHECK(node.get(late).value().state->is_suspended);
+}
+
+TEST_CASE_FIXTURE(Theatre, "sign-ups on both sides of an upgrade give an address one account") {
+  const Email name{"ada@example.com"};
+  const auto sign_up = [&] {
+    const UserId user{market.ids.new_order_id(slot_of_text(name.text)).hex()};
+    return Account::SignUp{user, name.text, "hash"};
+  };
+  const Account::SignUp by_id = sign_up(), by_address = sign_up();
+  SUBCASE("a node that has not heard of the upgrade comes second") {
+    REQUIRE(run(open_account(as(ada), name, by_id)));
+    {
+      const BeforeUpgrade lagging;
+      CHECK_FALSE(run(open_account(as(ada), name, by_address)));
+    }
+    CHECK(run(find_account(as(ada), name)).value().state.user == by_id.user);
+  }
+  SUBCASE("its write lands after the other has looked") {
+    // The journal takes it while the other sign-up reads the slot.
+    struct Interrupted final : AccountService {
+      explicit Interrupted(AccountService& real) : inner(real) {}
+      void ask(AccountKey id, Account::Command command, AskOptions options,
+               Callback<Seen<Account>> done) override {
+        inner.ask(id, command, options, done);
+      }
+      void get(AccountKey id, TimeMs deadline, Callback<Seen<Account>> done) override {
+        inner.get(id, deadline, done);
+      }
+      void get_recent(AccountKey, DurationMs, TimeMs, Callback<Seen<Account>>) override {}
+      void account_of(UserId, Callback<AccountRow>) override {}
+      void holder_of(Email address, Callback<AddressHolder> done) override {
+        inner.ask(address, other, other_options,
+                  [=, this](const auto&) { inner.holder_of(address, done); });
+      }
+      AccountService& inner;
+      Account::SignUp other;
+      AskOptions other_options;
+    } accounts{market.accounts};
+    accounts.other = by_address;
+    accounts.other_options = as(ada).ask_options();
+    Market& m = market;
+    Market racing{m.ids,           m.request_keys, m.outbox,   accounts,     m.passwords,
+                  m.audit,         m.tickets,      m.shows,    m.allocation, m.rooms,
+                  m.orders,        m.payments,     m.declines, m.admission,  m.feed,
+                  m.subscriptions, m.holds,        m.ledger,   m.rules};
+    CHECK_FALSE(run(open_account({racing, ada, patience_ms}, name, by_id)));
+    CHECK(run(task_of(market.accounts, &AccountService::account_of, by_id.user))->state.closed);
+    CHECK(run(find_account(as(ada), name)).value().state.user == by_address.user);
+  }
 }
 
 }  // namespace use_cases_test

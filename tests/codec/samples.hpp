@@ -141,7 +141,7 @@ inline Samples<Account> samples(const Account*) {
       {"account_updated", Account::Updated{Account::Change::set_password, "new", sample_time}},
       {"account_details_set", Account::DetailsSet{"zoë@example.com", "Zoë@example.com", "hash"}},
       {"account_details_erased", Account::DetailsErased{sample_time}},
-      {"account_contact_kept", Account::ContactKept{sample_buyer, sample_time, sample_deadline}}};
+      {"account_closing_finished", Account::ClosingFinished{sample_time}}};
 }
 
 inline Samples<Seller> samples(const Seller*) {
@@ -360,8 +360,7 @@ inline CommandSamples<Account> command_samples(const Account*) {
           {"account_sign_out", Account::SignOut{sample_seller, 300}},
           {"account_update",
            Account::Update{sample_seller, Account::Change::set_password, "old", "new"}},
-          {"account_keep_contact",
-           Account::KeepContact{sample_buyer, "zoë@example.com", sample_deadline}},
+          {"account_finish_closing", Account::FinishClosing{true}},
           {"account_remind", Account::Remind{}}};
 }
 

@@ -63,6 +63,22 @@ class OneNode(ErasureCase):
         self.assertNotEqual(self.sign_up(email).id, ann.id)
         self.assertIsNone(self.current_user(ann))
 
+    def test_a_ticket_that_waits_in_the_outbox_is_mailed_before_the_address_is_erased(self):
+        quick = {"auth.sign_out_delay_max": "100ms"}
+        self.start(quick | {"mail.starttls": "always"})  # the server offers no TLS
+        ann, ben = self.sign_up(rare_address()), self.sign_up("ben@example.com")
+        self.buy(ann, ticketId=self.offer(ben))
+        self.close(ann)
+        self.assertEqual((self.sign_in(ann), self.current_user(ann)), (400, None))
+        found = self.admin("POST", "lookups", query=ann.id, reason="check")
+        self.assertNotIn(ann.email, found.text)
+        self.kill()
+        self.program.run("verify", "data")
+        self.start(quick)
+        [mail] = self.mails(ann)
+        self.assertTrue(mail.subject.startswith("Your ticket") and mail.pdf)
+        self.wait_until_erased(ann, "data")
+
     def test_an_erasure_that_a_crash_interrupts_ends_after_the_next_start(self):
         self.start()
         ann = self.sign_up(rare_address())
@@ -111,7 +127,7 @@ class OneNode(ErasureCase):
 
 class Cluster(ErasureCase):
     def test_every_replica_erases_also_one_that_was_away_and_they_still_agree(self):
-        nodes = self.start_cluster({"backup.kept_max": "1"})
+        nodes = self.start_cluster({"backup.kept_max": "1", "auth.sign_out_delay_max": "200ms"})
         ann = self.sign_up(rare_address())
         for data in ("node1", "node2", "node3"):
             eventually("the replica", lambda data=data: traces_of(ann.email, self.folder / data))

@@ -46,20 +46,31 @@ TEST_CASE("a registered account keeps its address and password hashes only in er
   CHECK(given<Account>({begun, Account::DetailsSet{}}).state().closed);
 }
 
-TEST_CASE("a contact is erased when its time is over") {
-  const Account::ContactKept kept{alice, 1'000, 9'000};
-  const Account::DetailsSet details{"alice@example.com", "alice@example.com", ""};
-  const Account::KeepContact keep{alice, "alice@example.com", 9'000};
-  given_nothing<Account>()
-      .when(keep, 1'000)
-      .then({kept, details})
-      .then_reminders({{ReminderName::erase, 9'000}});
-  given<Account>({kept, details}).when(Account::Remind{}, 8'999).then({});
-  given<Account>({kept, details})
-      .when(Account::Remind{}, 9'000)
-      .then({Account::DetailsErased{9'000}})
-      .then_reminders({});
-  given<Account>({signed_up}).when(keep, 2'000).then_rejected(Rejection::email_in_use);
+TEST_CASE(
+    "a closing keeps the address until it is checked, and is checked after its grace period") {
+  const Account::SignedUp begun{alice, "", "", 1'000, std::uint64_t{3}};
+  const Account::DetailsSet details{"alice@example.com", "Alice@example.com", "scrypt$1"};
+  Account::Update close{alice, Account::Change::close, "scrypt$1"};
+  close.grace_ms = 6'000;
+  const Account::Updated closed{Account::Change::close, "", 2'000, TimeMs{8'000}};
+  given<Account>({begun, details})
+      .when(close, 2'000)
+      .then({closed, Account::SignedOut{alice, 2'000, 2'000}})
+      .then_reminders({{ReminderName::closing, 8'000}});
+  const auto closing = given<Account>({begun, details, closed});
+  CHECK(closing.state().closing.value().email == "Alice@example.com");
+  CHECK(closing.state().password_hash.empty());
+
+  const Account::DetailsErased erased{3'000};
+  const Account::ClosingFinished finished{3'000};
+  closing.when(Account::FinishClosing{false}, 3'000)
+      .then({erased})
+      .then_reminders({{ReminderName::closing, 8'000}});
+  closing.when(Account::FinishClosing{true}, 3'000).then({erased, finished}).then_reminders({});
+  const auto checked = given<Account>({begun, details, closed, erased});
+  checked.when(Account::FinishClosing{true}, 3'000).then({finished});
+  CHECK(checked.state() == given<Account>({begun, Account::DetailsSet{}, closed, erased}).state());
+  given<Account>({begun, details}).when(Account::FinishClosing{true}, 3'000).then({});
 }
 
 TEST_CASE("an e-mail that has an account has it for good") {

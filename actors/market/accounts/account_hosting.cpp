@@ -3,9 +3,11 @@
 #include <algorithm>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/options.hpp"
 #include "actors/market/outbox/mail_batch.hpp"
 #include "actors/runtime/codec/forms.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
+#include "actors/runtime/outbox.hpp"
 
 namespace usher {
 
@@ -17,8 +19,15 @@ std::vector<ViewRow> Hosted<AuditEntry>::rows(const AuditId& id, const AuditEntr
 
 std::string slot_prefix(Slot slot) { return ByteWriter{}.u16(slot).take(); }
 
-std::vector<ViewRow> Hosted<Account>::rows(const AccountKey& key, const Account::State& account) {
-  if (!key.id() || account.contact_until) return {};
+RequestKeyId sign_up_place(Slot slot, std::uint64_t number) {
+  const std::string name = ByteWriter{}.u16(slot).raw("signup").u64(number).take();
+  RequestKeyId place;
+  std::copy_n(name.begin(), place.bytes.size(), place.bytes.begin());
+  return place;
+}
+
+std::vector<ViewRow> Hosted<Account>::rows(const AccountKey& key, const Account::State&) {
+  if (!key.id()) return {};
   return {{View::accounts_by_slot, slot_prefix(slot_of(key)) + key.text}};
 }
 
@@ -27,10 +36,7 @@ void Hosted<Account>::derive_births(const AccountKey& key, Version, const Accoun
                                     Derived& out) {
   const auto* signed_up = std::get_if<Account::SignedUp>(&event);
   if (!signed_up || !signed_up->place) return;
-  const std::string name =
-      ByteWriter{}.u16(slot_of(key)).raw("signup").u64(*signed_up->place).take();
-  RequestKeyId place;
-  std::copy_n(name.begin(), place.bytes.size(), place.bytes.begin());
+  const RequestKeyId place = sign_up_place(slot_of(key), *signed_up->place);
   const RequestKey::Event claimed =
       RequestKey::Claimed{{}, key.id().value_or(OrderId{}).bytes(), signed_up->at};
   out.births.push_back(
@@ -60,6 +66,10 @@ void Hosted<Account>::attach(const AttachContext& context, const AccountKey&, co
     if (is(Account::Change::set_password))
       mail.add({.kind = MailKind::password_changed, .to = after.user});
   }
+}
+
+void Hosted<Account>::perform(const Outbox& outbox, const AccountKey& key, const Account::Effect&) {
+  static_cast<const MarketGauges&>(outbox.runtime().gauges).check_closing(key);
 }
 
 bool Hosted<Account>::is_repeatable(const Account::Command& command) {

@@ -12,6 +12,8 @@ namespace usher {
 
 // The prefix of a slot's rows in View::accounts_by_slot.
 [[nodiscard]] std::string slot_prefix(Slot slot);
+// What a sign-up claims (Account::Registration).
+[[nodiscard]] RequestKeyId sign_up_place(Slot slot, std::uint64_t number);
 
 template <>
 struct Hosted<Account> : HostedPlainly<Account> {
@@ -25,6 +27,7 @@ struct Hosted<Account> : HostedPlainly<Account> {
   static void attach(const AttachContext& context, const AccountKey&, const Account::State*,
                      const std::vector<Account::Event>& events, const Account::State& after,
                      Derived& out);
+  static void perform(const Outbox& outbox, const AccountKey& key, const Account::Effect&);
 };
 
 template <>

@@ -1,6 +1,8 @@
 #include "actors/market/accounts/registration.hpp"
 
+#include "actors/market/accounts/account_hosting.hpp"
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/once.hpp"
 
 namespace usher {
 namespace registration {
@@ -20,6 +22,39 @@ Task<AddressHolder> holder_of(Invocation call, Email address) {
   co_return co_await task_of(accounts, &AccountService::holder_of, address);
 }
 
+// Nodes learn of cluster version 13 at different times, so one may name an account by its address
+// while another names one by its id. Each looks for the other kind after its own write. At least
+// one of them finds it, and closes its account again.
+Task<Seen<Account>> withdraw(Invocation call, AccountKey key, Account::SignUp sign_up) {
+  const Account::Command close =
+      Account::Update{sign_up.user, Account::Change::close, sign_up.password_hash};
+  const auto closed =
+      co_await task_of(call.market.accounts, &AccountService::ask, key, close, call.ask_options());
+  if (!closed) co_return closed;
+  co_return failed_with(Failure::unavailable);
+}
+
+Task<Seen<Account>> open_by_address(Invocation call, Email address, Account::SignUp sign_up) {
+  auto opened = co_await task_of(call.market.accounts, &AccountService::ask, address, sign_up,
+                                 call.ask_options());
+  if (!opened) co_return opened;
+  const RequestKeyId first = sign_up_place(slot_of_text(address.text), 0);
+  const auto claimed =
+      co_await task_of(call.market.request_keys, &RequestKeys::get, first, call.deadline());
+  if (!claimed) co_return opened;
+  co_return co_await withdraw(call, address, sign_up);
+}
+
+Task<Seen<Account>> open_by_id(Invocation call, Email address, Account::SignUp sign_up) {
+  AccountService& accounts = call.market.accounts;
+  auto opened =
+      co_await task_of(accounts, &AccountService::ask, sign_up.user, sign_up, call.ask_options());
+  if (!opened) co_return opened;
+  const auto old = co_await task_of(accounts, &AccountService::get, address, call.deadline());
+  if (!old || old->state->closed) co_return opened;
+  co_return co_await withdraw(call, sign_up.user, sign_up);
+}
+
 }  // namespace
 }  // namespace registration
 
@@ -31,17 +66,14 @@ Task<AccountRow> find_account(Invocation call, Email address) {
 }
 
 Task<Seen<Account>> open_account(Invocation call, Email address, Account::SignUp sign_up) {
-  AccountService& accounts = call.market.accounts;
   if (!all_nodes_read_release_0_4())
-    co_return co_await task_of(accounts, &AccountService::ask, address, sign_up,
-                               call.ask_options());
+    co_return co_await registration::open_by_address(call, address, sign_up);
   for (int attempt = 0; attempt < registration::attempts_max; ++attempt) {
     const auto holder = co_await registration::holder_of(call, address);
     if (!holder) co_return tl::unexpected{holder.error()};
     if (holder->account) co_return rejected_as(Rejection::email_in_use);
     sign_up.registration = Account::Registration{address.text, holder->accounts_in_slot};
-    auto opened =
-        co_await task_of(accounts, &AccountService::ask, sign_up.user, sign_up, call.ask_options());
+    auto opened = co_await registration::open_by_id(call, address, sign_up);
     if (opened || !is(opened.error(), Rejection::already_exists)) co_return opened;
   }
   co_return failed_with(Failure::unavailable);

@@ -79,7 +79,7 @@ enum class RecordType : std::uint16_t {
   order_payment_adopted = 210,
   account_details_set = 211,
   account_details_erased = 212,
-  account_contact_kept = 213,
+  account_closing_finished = 213,
 };
 
 // Each row has an aggregate, its key, the first letter of its streams, and its record types in the
@@ -107,7 +107,7 @@ using ShopStreams = StreamTable<
     StreamRow<struct Account, struct AccountKey, 'a', RecordType::account_signed_up,
               RecordType::account_signed_out, RecordType::account_updated,
               RecordType::account_details_set, RecordType::account_details_erased,
-              RecordType::account_contact_kept>,
+              RecordType::account_closing_finished>,
     StreamRow<struct Mail, Id<struct MailTag>, 'm', RecordType::mail_queued,
               RecordType::mail_deferred, RecordType::mail_finished, RecordType::mail_requeued>,
     StreamRow<struct AuditEntry, Id<struct AuditTag>, 'u', RecordType::audit_recorded>,
@@ -201,6 +201,7 @@ struct QueryNumber {
     audit_entries = 43,
     failed_mail = 44,
     address_holder = 45,
+    ticket_mail = 46,
     month_totals = 50,
     unpaid_payees = 51,
     unopened_orders = 52,

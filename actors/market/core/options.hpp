@@ -1,11 +1,14 @@
 // What the shop adds to the settings and figures of the runtime.
 #pragma once
 
+#include <functional>
+
 #include "actors/market/core/shop_rules.hpp"
 #include "actors/runtime/runtime.hpp"
 
 namespace usher {
 
+struct AccountKey;
 class RunningTotals;
 class StockCache;
 
@@ -58,6 +61,7 @@ struct MarketGauges : Gauges {
   std::atomic<std::uint64_t> inventory_bytes{0};
   StockCache* stocks = nullptr;     // for the allocators; set before the node starts
   RunningTotals* totals = nullptr;  // likewise
+  std::function<void(const AccountKey&)> check_closing;  // likewise, for accounts
 };
 
 }  // namespace usher

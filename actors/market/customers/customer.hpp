@@ -1,4 +1,4 @@
-// Use cases that concern everything that the shop stores under one user id.
+// Everything that the shop stores under one user id.
 #pragma once
 
 #include <optional>
@@ -25,10 +25,5 @@ struct Holdings {
 
 // `page.after` is Holdings::next of the page before.
 Task<Holdings> holdings_of(Invocation call, UserId user, PageRequest page);
-
-// Ends the account's resales, withdraws its listings and leaves its waiting lists first, so an
-// interrupted call can be repeated. Rejections: account_in_use while other people depend on the
-// account, and not_owner if its password has changed since `account` was read.
-Task<Seen<Account>> close_account(Invocation call, AccountRow account);
 
 }  // namespace usher

@@ -20,14 +20,14 @@ enum class ReminderName : std::uint8_t {
   show_work = 20,     // a show was cancelled: go on until all its orders are refunded
   follow_up = 21,     // a show has changed: go on until its tickets and orders have followed
   pay_reseller = 10,  // a ticket was resold: tell the reseller's order until it has recorded that
-  erase = 11,         // personal data has reached the end of its retention
+  closing = 11,       // an account was closed: check it until nothing needs its address
 };
 
 // The event that sets such a reminder sets off its effect too, so the reminder is for the second
 // time and those after it.
 [[nodiscard]] constexpr bool repeats_an_effect(ReminderName name) {
   return name != ReminderName::expire && name != ReminderName::recheck &&
-         name != ReminderName::release && name != ReminderName::erase;
+         name != ReminderName::release && name != ReminderName::closing;
 }
 
 // Money of somebody's is at stake until it is cleared: its time is since when.

@@ -13,9 +13,6 @@ namespace usher {
 namespace recovery {
 namespace {
 
-// A bank may return the refund, or decide an appeal, months later.
-constexpr DurationMs contact_retention_ms = DurationMs{90} * 86'400'000;
-
 bool names_this_shop(const UnknownPayment& unknown) {
   return unknown.has_order || unknown.has_buyer || unknown.has_payee;
 }
@@ -25,13 +22,6 @@ Task<AdminResult<std::string>> cancel_intent(Invocation call, const std::string&
                                  [admin = call.market.ledger.gateway().admin(), intent] {
                                    return admin->cancel_lost_intent(intent);
                                  });
-}
-
-// A buyer whose account is lost too is mailed as a contact, which is named after the order.
-std::optional<UserId> contact_of(const UnknownPayment& lost) {
-  const PaymentOrigin& origin = lost.record.origin.value();
-  if (lost.has_order || lost.has_buyer || origin.address.empty()) return std::nullopt;
-  return UserId{origin.order.value().hex()};
 }
 
 Order::Command adoption_of(const UnknownPayment& lost, PaymentMode mode) {
@@ -65,13 +55,6 @@ Task<Seen<Order>> adopt(Invocation call, PaymentMode mode, UnknownPayment lost, 
       co_return rejected_as(Rejection::stale_version);
     options.if_version = order->version;
   }
-  if (const auto contact = contact_of(lost)) {
-    const Account::Command keep = Account::KeepContact{*contact, charge.origin.value().address,
-                                                       call.market.now() + contact_retention_ms};
-    const auto kept = co_await task_of(call.market.accounts, &AccountService::ask, *contact, keep,
-                                       call.ask_options());
-    if (!kept) co_return tl::unexpected{kept.error()};
-  }
   const Order::Command command = adoption_of(lost, mode);
   co_return co_await task_of(call.market.orders, &OrderService::ask, id, command, options);
 }
@@ -81,7 +64,8 @@ std::string outcome_of_adoption(const UnknownPayment& lost, const Order::State& 
   if (sale && sale->id == lost.record.payment) return "; it now pays for its order";
   const std::string text = lost.has_order ? "; its order cannot use it any more" : " and its order";
   if (lost.kept == Money{}) return text + "; it has already gone back to the buyer";
-  const bool is_told = lost.has_order || lost.has_buyer || contact_of(lost);
+  const bool is_told =
+      lost.has_order || lost.has_buyer || !lost.record.origin.value().address.empty();
   return text + "; it is being refunded" +
          (is_told ? "" : ", but its buyer is unknown and was not told");
 }

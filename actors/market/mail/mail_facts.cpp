@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "actors/market/admission/admission_service.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/sales/order_service.hpp"
 
@@ -18,9 +19,7 @@ bool names_a_ticket(MailKind kind) {
 }
 
 bool carries_tickets(MailKind kind) {
-  return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
-         kind == MailKind::show_changed || kind == MailKind::resale_undone ||
-         kind == MailKind::ticket_reinstated;
+  return delivers_tickets(kind) || kind == MailKind::show_changed;
 }
 
 std::optional<ShowId> show_of_mail(MailKind kind, const OrderId& about, const Order::State* order) {
@@ -44,6 +43,11 @@ OrderNow order_now(const Order::State& order) {
     now.places = order.places();
     now.valid = order.is_called_off ? 0 : now.places - order.returns.size();
   }
+  // An adopted payment has no token. Its buyer got the tickets before a restore ended the order.
+  const auto is_adopted = [](const Order::Payment& each) { return each.token.empty(); };
+  if (order.status == Order::Status::cancelled &&
+      std::any_of(order.payments.begin(), order.payments.end(), is_adopted))
+    now.places = order.places();
   for (const TicketReturn& returned : order.returns)
     if (returned.void_reason) now.void_reason = *returned.void_reason;
   return now;
@@ -88,7 +92,13 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   if (tickets) facts.tickets = *std::move(tickets);
   const bool gives_back =
       request.kind == MailKind::resale_undone || request.kind == MailKind::ticket_reinstated;
-  if (gives_back && facts.tickets.empty()) facts.overtaken = Overtaken::otherwise;
+  if (!gives_back || !facts.tickets.empty()) co_return facts;
+  const auto pass = co_await task_of(call.market.admission, &AdmissionService::pass_of,
+                                     std::get<TicketId>(id), request.to, call.deadline());
+  if (!pass && std::holds_alternative<Failure>(pass.error().why))
+    co_return tl::unexpected{pass.error()};
+  // A gift still belongs to its holder while its code is withheld.
+  if (!pass || pass->status != Pass::Status::unconfirmed) facts.overtaken = Overtaken::otherwise;
   co_return facts;
 }
 

@@ -11,6 +11,7 @@
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/domain/price_text.hpp"
 #include "actors/market/mail/mail_texts.hpp"
+#include "actors/market/mail/recipient.hpp"
 #include "base/log/log.hpp"
 
 namespace usher {
@@ -47,18 +48,6 @@ bool is_failed_attempt(const Mail::Command& result) {
   const auto* deferred = std::get_if<Mail::Defer>(&result);
   return deferred != nullptr && deferred->error != Mail::over_limit &&
          deferred->error != awaits_shard;
-}
-
-// A buyer whose account a restore has lost is kept as a contact, which is named after the order.
-Task<AccountRow> recipient_of(Invocation call, MailRequest request) {
-  AccountService& accounts = call.market.accounts;
-  auto account = co_await task_of(accounts, &AccountService::account_of, request.to);
-  const bool is_for_buyer = request.kind == MailKind::payment_returned ||
-                            request.kind == MailKind::refund ||
-                            request.kind == MailKind::refund_returned;
-  if (account || !is(account.error(), Rejection::not_found) || !is_for_buyer) co_return account;
-  const UserId contact{request.about};
-  co_return co_await task_of(accounts, &AccountService::account_of, contact);
 }
 
 TimeMs mailer_steady_ms() {
@@ -207,19 +196,19 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   if (now - mail.state.queued_at >= Mail::lifetime_ms ||
       (request.until != 0 && now >= request.until))
     co_return failed(MailOutcome::expired, mail.state.error);
-  const auto account = co_await on_loop(recipient_of(call_, request));
-  if (!account && !is(account.error(), Rejection::not_found))
-    co_return tl::unexpected{account.error()};
-  if (!account || account->state.closed) co_return finished(MailOutcome::obsolete);
-  const auto address = smtp_address(account->state.email);
+  const auto recipient = co_await on_loop(recipient_of(call_, request));
+  if (!recipient && is(recipient.error(), Rejection::not_found))
+    co_return finished(MailOutcome::obsolete);
+  if (!recipient) co_return tl::unexpected{recipient.error()};
+  const auto address = smtp_address(recipient->email);
   if (!address) co_return failed(MailOutcome::rejected, "The address cannot be used with SMTP");
   const auto facts = co_await on_loop(facts_for(call_, request, options_.currency));
   if (!facts) co_return tl::unexpected{facts.error()};
-  const Email name = address_of(*account);
-  if (!budget_.take(name.text, account->state.confirmed, request.kind, mailer_steady_ms()))
+  const Email& name = recipient->name;
+  if (!budget_.take(name.text, recipient->account.confirmed, request.kind, mailer_steady_ms()))
     co_return limited(request.kind);
 
-  MailMessage message = compose(mail, account->state, *address, *facts);
+  MailMessage message = compose(mail, recipient->account, *address, *facts);
   using Result = std::optional<MailError>;
   Task<Result> delivering{[&](const Callback<Result>& done) {
     asio::post(workers_, [&, done] { done(deliver(std::move(message), facts->tickets)); });

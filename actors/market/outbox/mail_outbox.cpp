@@ -44,6 +44,22 @@ struct FailedMail {
   }
 };
 
+struct TicketMail {
+  static constexpr QueryId id = QueryNumber::ticket_mail;
+  using Item = MailRow;
+  UserId to;
+
+  ListPlan plan(const Runtime& runtime) const { return {runtime.lists, to.text, 1}; }
+  Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
+    const RowQuery query{static_cast<std::uint8_t>(View::outbox), {}, {}};
+    return read_view_page<Mail, Item>(
+        runtime.journal, query, {1, {}}, scan, [] { return false; },
+        [this](const MailRow& row) {
+          return row.state.request.to == to && delivers_tickets(row.state.request.kind);
+        });
+  }
+};
+
 // One row for each shard that has mail.
 struct OutboxSizes {
   static constexpr QueryId id = QueryNumber::outbox_sizes;
@@ -72,8 +88,8 @@ struct OutboxSizes {
 }  // namespace outbox_query
 
 MailOutbox::MailOutbox(RemoteQueries& queries) : queries_(queries) {
-  define_lists<outbox_query::OutboxLane, outbox_query::OutboxSizes, outbox_query::FailedMail>(
-      queries, queries.runtime());
+  define_lists<outbox_query::OutboxLane, outbox_query::OutboxSizes, outbox_query::FailedMail,
+               outbox_query::TicketMail>(queries, queries.runtime());
 }
 
 void MailOutbox::ask(MailId id, Mail::Command command, AskOptions options,
@@ -104,6 +120,15 @@ void MailOutbox::failed(PageRequest page, Callback<Page<MailRow>> done) const {
   if (!all_nodes_read_release_0_4()) return done(Page<MailRow>{});
   run_list(queries_, queries_.runtime(), outbox_query::FailedMail{std::move(page)},
            std::move(done));
+}
+
+void MailOutbox::has_tickets_for(UserId user, Callback<bool> done) const {
+  if (!all_nodes_read_release_0_4()) return done(awaits_upgrade());
+  auto any = [done = std::move(done)](const Answered<Page<MailRow>>& page) {
+    if (!page) return done(tl::unexpected(page.error()));
+    done(!page->rows.empty());
+  };
+  run_list(queries_, queries_.runtime(), outbox_query::TicketMail{std::move(user)}, std::move(any));
 }
 
 void MailOutbox::size(Callback<std::uint64_t> done) const {

@@ -8,6 +8,7 @@
 #include "actors/market/accounts/audit_log.hpp"
 #include "actors/market/accounts/caf_passwords.hpp"
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/customers/closing.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/remote_log.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
@@ -117,6 +118,7 @@ struct Node::Impl {
         ledger(queries, totals, parts.gateway) {
     gauges.stocks = &stocks;
     gauges.totals = &totals;
+    gauges.check_closing = std::bind_front(&Impl::check_closing, this);
     gauges.delivery.log = &remote_log;
     node.outside(gateway);
   }
@@ -137,6 +139,12 @@ struct Node::Impl {
     accounts->account_of(user, [done = std::move(done)](const Answered<AccountRow>& account) {
       done(account ? account->state.email : std::string{});
     });
+  }
+
+  // The account's reminder repeats a check that fails.
+  void check_closing(const AccountKey& key) {
+    constexpr DurationMs step_ms = 10'000;
+    finish_closing({market, Principal::the_operator(), step_ms}, key)([](const auto&) {});
   }
 
   using Listener = std::function<void(std::vector<FeedRecord>)>;

@@ -18,20 +18,21 @@ Account::Decision handle(const Account::State* account, const Account::SignUp& s
       {}};
 }
 
-Account::Decision handle(const Account::State* account, const Account::KeepContact& keep,
+Account::Decision handle(const Account::State* account, const Account::FinishClosing& finish,
                          TimeMs now) {
-  if (account && !account->contact_until) return reject(Rejection::email_in_use);
-  return Accepted<Account::Event, Account::Effect>{
-      {Account::ContactKept{keep.user, now, keep.until},
-       Account::DetailsSet{keep.email, keep.email, {}}},
-      {}};
+  if (!account) return reject(Rejection::not_found);
+  Accepted<Account::Event, Account::Effect> accepted;
+  if (!account->closing) return accepted;
+  if (!account->closing->email.empty()) accepted.events.emplace_back(Account::DetailsErased{now});
+  if (finish.is_after_grace) accepted.events.emplace_back(Account::ClosingFinished{now});
+  return accepted;
 }
 
-Account::Decision handle(const Account::State* account, const Account::Remind&, TimeMs now) {
+Account::Decision handle(const Account::State* account, const Account::Remind&, TimeMs) {
   if (!account) return reject(Rejection::not_found);
-  if (!account->contact_until || account->closed || now < *account->contact_until)
-    return Accepted<Account::Event, Account::Effect>{};
-  return Accepted<Account::Event, Account::Effect>{{Account::DetailsErased{now}}, {}};
+  Accepted<Account::Event, Account::Effect> accepted;
+  if (account->closing) accepted.effects.emplace_back();
+  return accepted;
 }
 
 // Sessions may be ahead of their account, which has come back from a backup: the one that asks, and
@@ -85,12 +86,14 @@ Account::Decision handle(const Account::State* account, const Account::Update& u
   Accepted<Account::Event, Account::Effect> accepted;
   if (!has_effect(*account, update.change, now)) return accepted;
   const bool is_erasable = account->address.has_value();
-  accepted.events.emplace_back(
-      Account::Updated{update.change, is_erasable ? "" : update.new_hash, now});
+  Account::Updated updated{update.change, is_erasable ? "" : update.new_hash, now};
+  if (update.change == Change::close && update.grace_ms)
+    updated.grace_until = now + *update.grace_ms;
+  accepted.events.emplace_back(std::move(updated));
   if (is_erasable && update.change == Change::set_password)
     accepted.events.emplace_back(
         Account::DetailsSet{*account->address, account->email, update.new_hash});
-  if (is_erasable && update.change == Change::close)
+  if (is_erasable && update.change == Change::close && !update.grace_ms)
     accepted.events.emplace_back(Account::DetailsErased{now});
   if (needs_password || update.change == Change::block) {
     const auto version = std::max(account->session_version + 1, static_cast<std::uint64_t>(now));
@@ -106,10 +109,15 @@ void note_link(std::vector<TimeMs>& times, TimeMs at) {
 
 void close(Account::State& account) {
   account.closed = account.was_closed = true;
-  account.confirmed = false;
   account.email.clear();
   account.password_hash.clear();
   account.address.reset();
+}
+
+void forget_address(Account::State& account) {
+  close(account);
+  account.confirmed = false;
+  if (account.closing) account.closing->email.clear();
 }
 
 void apply(Account::State& account, const Account::Updated& e) {
@@ -129,22 +137,23 @@ void apply(Account::State& account, const Account::Updated& e) {
       account.blocked = e.change == Account::Change::block;
       break;
     case Account::Change::close:
+      if (!e.grace_until) return forget_address(account);
+      account.closing = Account::Closing{*e.grace_until, account.email};
       close(account);
   }
 }
 // A backup can end between the erased event and the closing. The account is then closed too.
 void apply(Account::State& account, const Account::DetailsSet& e) {
-  if (e.address.empty()) return close(account);
+  if (e.address.empty()) return forget_address(account);
   account.address = e.address;
   account.email = e.email;
   account.password_hash = e.password_hash;
   account.closed = account.was_closed = false;
 }
-void apply(Account::State& account, const Account::DetailsErased&) { close(account); }
-void apply(Account::State& account, const Account::ContactKept& e) {
-  account.user = e.user;
-  account.created_at = e.at;
-  account.contact_until = e.until;
+void apply(Account::State& account, const Account::DetailsErased&) { forget_address(account); }
+void apply(Account::State& account, const Account::ClosingFinished&) {
+  forget_address(account);
+  account.closing.reset();
 }
 // In a stream that is named by the address, the link limits outlast a closed account.
 void apply(Account::State& account, const Account::SignedUp& e) {
@@ -152,7 +161,8 @@ void apply(Account::State& account, const Account::SignedUp& e) {
   account.email = e.email;
   account.password_hash = e.password_hash;
   account.created_at = e.at;
-  account.closed = false;
+  account.closed = account.confirmed = false;
+  account.closing.reset();
 }
 void apply(Account::State& account, const Account::SignedOut& e) {
   account.session_version = e.session_version;
@@ -171,8 +181,8 @@ Account::State Account::evolve(const State* state, const Event& event) {
 }
 
 std::vector<Reminder> Account::reminders(const State& state) {
-  if (!state.contact_until || state.closed) return {};
-  return {{ReminderName::erase, *state.contact_until}};
+  if (!state.closing) return {};
+  return {{ReminderName::closing, state.closing->grace_until}};
 }
 
 }  // namespace usher

@@ -88,22 +88,23 @@ struct Account {
     std::string checked_hash = {};
     std::string new_hash = {};
     AddedField<bool, 13> by_operator = {};  // true or empty: it may close a blocked account
+    // For close: how long requests of the account's sessions may still take effect. Without it,
+    // the address is erased at once.
+    AddedField<DurationMs, 13> grace_ms = {};
     bool operator==(const Update&) const = default;
   };
-  // An address to send mail to until it is erased. Nobody can sign in with it or look it up.
-  struct KeepContact {
+  // The sender has found nothing on sale, and no ticket that has yet to be mailed.
+  struct FinishClosing {
     static constexpr std::uint16_t since = 13;
-    UserId user;
-    std::string email;
-    TimeMs until = 0;
-    bool operator==(const KeepContact&) const = default;
+    bool is_after_grace = false;  // otherwise the address is erased, but another check follows
+    bool operator==(const FinishClosing&) const = default;
   };
   struct Remind {
     static constexpr std::uint16_t since = 13;
-    ReminderName name = ReminderName::erase;
+    ReminderName name = ReminderName::closing;
     bool operator==(const Remind&) const = default;
   };
-  using Command = std::variant<SignUp, SignOut, Update, KeepContact, Remind>;
+  using Command = std::variant<SignUp, SignOut, Update, FinishClosing, Remind>;
 
   struct SignedUp {
     UserId user;
@@ -123,6 +124,7 @@ struct Account {
     Change change = Change::confirm_address;
     std::string new_hash;
     TimeMs at = 0;
+    AddedField<TimeMs, 13> grace_until = {};  // of close
     bool operator==(const Updated&) const = default;
   };
   struct DetailsSet {
@@ -137,14 +139,18 @@ struct Account {
     TimeMs at = 0;
     bool operator==(const DetailsErased&) const = default;
   };
-  struct ContactKept {
-    UserId user;
+  struct ClosingFinished {
     TimeMs at = 0;
-    TimeMs until = 0;
-    bool operator==(const ContactKept&) const = default;
+    bool operator==(const ClosingFinished&) const = default;
   };
-  using Event = std::variant<SignedUp, SignedOut, Updated, DetailsSet, DetailsErased, ContactKept>;
+  using Event =
+      std::variant<SignedUp, SignedOut, Updated, DetailsSet, DetailsErased, ClosingFinished>;
 
+  struct Closing {
+    TimeMs grace_until = 0;
+    std::string email;  // only for mail that delivers tickets; empty once it is erased
+    bool operator==(const Closing&) const = default;
+  };
   struct State {
     UserId user;
     std::string email;
@@ -157,13 +163,16 @@ struct Account {
     bool was_closed = false;  // also after such a sign-up
     std::vector<TimeMs> confirmations_requested = {};  // the last links_max of each
     std::vector<TimeMs> resets_requested = {};
-    AddedField<std::string, 13> address = {};   // normalised, if DetailsSet has given it
-    AddedField<TimeMs, 13> contact_until = {};  // only of a contact
+    AddedField<std::string, 13> address = {};  // normalised, if DetailsSet has given it
+    AddedField<Closing, 13> closing = {};      // from the closing until its last check
     bool operator==(const State&) const = default;
     [[nodiscard]] bool is_active() const { return !blocked && !closed; }
   };
 
-  using Effect = std::monostate;
+  struct CheckClosing {  // answered by FinishClosing
+    bool operator==(const CheckClosing&) const = default;
+  };
+  using Effect = CheckClosing;
   using Decision = Decided<Event, Effect>;
 
   // A second sign-up: email_in_use. Whoever is somebody else's session: not_found.

@@ -64,6 +64,12 @@ constexpr MailKind last_of(MailKind) { return MailKind::ticket_reinstated; }
          kind == MailKind::ticket_voided || kind >= MailKind::resale_undone;
 }
 
+// Its recipient may have no other copy of the ticket, so it is still sent to a closed account.
+[[nodiscard]] constexpr bool delivers_tickets(MailKind kind) {
+  return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
+         kind == MailKind::resale_undone || kind == MailKind::ticket_reinstated;
+}
+
 struct MailRequest {
   MailKind kind = MailKind::confirmation;
   UserId to = {};

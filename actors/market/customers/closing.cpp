@@ -1,0 +1,97 @@
+#include "actors/market/customers/closing.hpp"
+
+#include <utility>
+
+#include "actors/market/core/codec.hpp"
+#include "actors/market/customers/activity.hpp"
+#include "actors/market/customers/blocking.hpp"
+#include "actors/market/outbox/mail_outbox.hpp"
+
+namespace usher {
+namespace account_closing {
+namespace {
+
+constexpr const char* reserved_ticket =
+    "A buyer has reserved one of your tickets. Try again when that order has ended";
+
+activity::Step require_ended(Invocation /*call*/, UserId /*buyer*/, OrderRow order) {
+  if (order.state.has_ended()) co_return std::monostate{};
+  co_return rejected_as(Rejection::account_in_use, "Pay or cancel your open orders first");
+}
+
+activity::Step require_unreserved(Invocation /*call*/, UserId /*seller*/, TicketRow ticket) {
+  if (!ticket.state.hold || ticket.state.sale()) co_return std::monostate{};
+  co_return rejected_as(Rejection::account_in_use, reserved_ticket);
+}
+
+activity::Step require_over(Invocation /*call*/, UserId /*seller*/, ShowSummary show) {
+  if (!show.is_upcoming) co_return std::monostate{};
+  co_return rejected_as(Rejection::account_in_use,
+                        "Cancel your upcoming shows first, or wait until they have taken place");
+}
+
+activity::Step withdraw_listing(Invocation call, UserId seller, TicketRow ticket) {
+  if (!ticket.state.is_unsold()) co_return std::monostate{};
+  const Ticket::Command withdraw = Ticket::Withdraw{std::move(seller)};
+  co_return co_await activity::change_ticket(call, ticket.id, withdraw);
+}
+
+activity::Step end_resale(Invocation call, UserId holder, TicketRow ticket) {
+  if (!activity::is_offered_by(ticket.state, holder)) co_return std::monostate{};
+  if (ticket.state.hold) co_return rejected_as(Rejection::account_in_use, reserved_ticket);
+  const Ticket::Command end = Ticket::EndResale{std::move(holder)};
+  co_return co_await activity::change_ticket(call, ticket.id, end);
+}
+
+// A payment and its mail are one commit, so the orders are read before the outbox.
+activity::Step require_delivered(Invocation call, UserId user) {
+  const auto ended = co_await activity::each_order(call, user, require_ended);
+  if (!ended) co_return ended;
+  const auto waits = co_await task_of(call.market.outbox, &MailOutbox::has_tickets_for, user);
+  if (!waits) co_return tl::unexpected{waits.error()};
+  if (*waits) co_return rejected_as(Rejection::account_in_use);
+  co_return std::monostate{};
+}
+
+}  // namespace
+}  // namespace account_closing
+
+Task<Seen<Account>> close_account(Invocation call, AccountRow account, DurationMs grace_ms) {
+  if (!may(call.caller, Action::close_account, account.state.user))
+    co_return rejected_as(Rejection::not_owner);
+  if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
+  const UserId user = account.state.user;
+  auto done = co_await activity::each_order(call, user, account_closing::require_ended);
+  if (done) done = co_await activity::each_listing(call, user, account_closing::require_unreserved);
+  if (done) done = co_await activity::each_show(call, user, account_closing::require_over);
+  if (done) done = co_await activity::each_held_ticket(call, user, account_closing::end_resale);
+  if (done) done = co_await activity::each_listing(call, user, account_closing::withdraw_listing);
+  if (done) done = co_await activity::leave_waiting_lists(call, user);
+  if (!done) co_return tl::unexpected{done.error()};
+
+  Account::Update close{user, Account::Change::close, account.state.password_hash};
+  if (call.caller.is_operator) close.by_operator = true;
+  if (all_nodes_read_release_0_4()) close.grace_ms = grace_ms;
+  auto closed = co_await task_of(call.market.accounts, &AccountService::ask, account.id, close,
+                                 call.ask_options());
+  if (!closed && std::holds_alternative<Rejection>(closed.error().why))
+    co_return rejected_as(Rejection::not_owner);
+  co_return closed;
+}
+
+Task<Seen<Account>> finish_closing(Invocation call, AccountKey key) {
+  AccountService& accounts = call.market.accounts;
+  const auto account = co_await task_of(accounts, &AccountService::get, key, call.deadline());
+  if (!account || !account->state->closing) co_return account;
+  const Account::State& state = *account->state;
+  const DurationMs past_grace_ms = call.market.now() - state.closing->grace_until;
+  auto done = co_await stop_late_activity(call, state.user);
+  // The address does not outlast the mail, even if nothing works off the outbox.
+  if (done && !state.closing->email.empty() && past_grace_ms < Mail::lifetime_ms)
+    done = co_await account_closing::require_delivered(call, state.user);
+  if (!done) co_return tl::unexpected{done.error()};
+  const Account::Command finish = Account::FinishClosing{past_grace_ms >= 0};
+  co_return co_await task_of(accounts, &AccountService::ask, key, finish, call.ask_options());
+}
+
+}  // namespace usher

@@ -1,0 +1,22 @@
+// Whom a mail goes to. A request names only a user, so no mail record contains an address.
+#pragma once
+
+#include <string>
+
+#include "actors/market/accounts/account_service.hpp"
+#include "actors/market/core/task.hpp"
+#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+struct Recipient {
+  std::string email;
+  Email name;              // the normalised address
+  Account::State account;  // empty if a restore has lost it
+};
+
+// Rejected as not_found if nobody is to get the mail any more.
+Task<Recipient> recipient_of(Invocation call, MailRequest request);
+
+}  // namespace usher
