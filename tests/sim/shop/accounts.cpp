@@ -3,7 +3,7 @@
 
 #include "actors/market/accounts/registration.hpp"
 #include "actors/market/customers/blocking.hpp"
-#include "actors/market/customers/customer.hpp"
+#include "actors/market/customers/closing.hpp"
 #include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {
@@ -62,7 +62,7 @@ Story close_an_account(Shop& shop) {
   Person& person = shop.any_person();
   if (!std::exchange(person.is_active, false)) co_return Done{};
   const auto account = co_await shop.client.call(person.id, request::find_account, person.id);
-  co_await shop.client.call(person.id, close_account, account.value());
+  co_await shop.client.call(person.id, close_account, account.value(), Client::step_ms);
   const auto after = co_await shop.client.call(person.id, request::find_account, person.id);
   person.is_active = !after.value().state.closed;
   if (!person.is_active) shop.count("account closed");

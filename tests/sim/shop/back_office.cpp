@@ -26,7 +26,7 @@ Story send_mail(Shop& shop) {
     if (!shop.sent_mails.emplace(row.id, mail).second) continue;
     shop.client.start(mark_sent(shop, row.id));
     shop.count("mail " + std::string{name_of(mail.kind)});
-    if (mail.kind == MailKind::waiting_list_offer)
+    if (mail.kind == MailKind::waiting_list_offer && !shop.restored)
       shop.client.start(check_out(shop, OrderId::parse(mail.about).value()));
   }
   co_return Done{};

@@ -42,7 +42,7 @@ GatewayReply Bank::perform(const Order::GatewayCall& call) {
 GatewayReport Bank::execute(const Order::GatewayCall& call) {
   const bool is_refund = call.endpoint == GatewayEndpoint::create_refund;
   if (!is_refund && call.endpoint != GatewayEndpoint::reverse_transfer)
-    return ModelGateway::execute(call);
+    return execute_with_metadata(call);
   Entry& entry = ledger.at(call.payment.id);
   const std::string key =
       is_refund ? call.refund.hex()
@@ -81,7 +81,7 @@ bool Bank::reverse_up_to(Entry& entry, Money total) {
 GatewayReport Bank::create_refund(Entry& entry, const Order::GatewayCall& call) {
   for (const RefundReport& refund : entry.refunds)
     if (refund.id == call.refund) return RefundsReport{{refund}};
-  if (!entry.disputes.empty() && entry.disputes.back().status == Dispute::Status::open)
+  if (std::ranges::any_of(entry.disputes, is_withdrawn, &Dispute::status))
     return RefusalReport{"charge_disputed"};
   if (call.amount.minor > entry.kept()) return RefusalReport{"charge_already_refunded"};
   if (call.payment.find_refund(call.refund)->reverses_transfer &&

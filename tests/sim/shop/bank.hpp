@@ -20,11 +20,6 @@ using Cents = std::int64_t;
 
 class Bank final : public ModelGateway, public GatewayAdmin {
  public:
-  struct Payout {
-    std::string account;
-    Transfer transfer;
-  };
-
   Bank(test::Dice& dice, std::function<TimeMs()> now) : ModelGateway(dice), now_(std::move(now)) {}
 
   // ---- what the shop calls
@@ -34,7 +29,7 @@ class Bank final : public ModelGateway, public GatewayAdmin {
   AdminResult<bool> is_account_ready(const std::string&) override { return true; }
   AdminResult<std::string> onboarding_link(const std::string&, const std::string&) override;
   AdminResult<std::string> dashboard_link(const std::string&) override;
-  AdminResult<GatewayPage> list(GatewayRecord::Kind, TimeMs, const std::string&) override;
+  AdminResult<GatewayPage> list(GatewayRecord::Kind kind, TimeMs, const std::string&) override;
   AdminResult<Transfer> create_transfer(const UserId& payee, const std::string& account,
                                         const PayoutStep& step) override;
   AdminResult<Transfer> reverse_transfer(const PayoutStep& step) override;
@@ -46,7 +41,10 @@ class Bank final : public ModelGateway, public GatewayAdmin {
   void decide_dispute(const PaymentId& payment, Dispute::Status status);  // the latest one
   void pay_out(const UserId& payee);  // moves the balance to the payee's bank, out of reach
   void pay_back(const UserId& payee);
-  void top_up(Cents amount);  // the shop's own money
+  void forget_refusals() { refused_keys_.clear(); }  // as Stripe does after a day
+  void top_up(Cents amount);                         // the shop's own money
+
+  bool loses_payout_replies = false;
 
   // ---- balances
   [[nodiscard]] Cents shop_balance() const { return shop_ - topped_up_; }
@@ -58,7 +56,7 @@ class Bank final : public ModelGateway, public GatewayAdmin {
   // ---- what happened
   std::map<PaymentId, TimeMs> captured_at;
   std::set<RefundId> asked_refunds;
-  std::vector<Payout> payouts;
+  std::vector<GatewayPayout> payouts;
   std::function<void(const std::string&)> count = [](const std::string&) {};
   // Called after the money has moved.
   std::function<void(const Entry&)> on_refund = [](const Entry&) {};
@@ -69,10 +67,17 @@ class Bank final : public ModelGateway, public GatewayAdmin {
     Cents balance = 0;
     Cents paid_out = 0;
   };
+  struct Metadata {
+    PaymentOrigin origin;
+    TimeMs created_at = 0;
+  };
   using RefundAt = std::pair<PaymentId, std::size_t>;
 
   GatewayReport execute(const Order::GatewayCall& call) override;
   void on_captured(const PaymentId& payment) override;
+  // Runs a call that moves no money, and keeps what it writes into the metadata.
+  GatewayReport execute_with_metadata(const Order::GatewayCall& call);
+  void add_records(const Entry& entry, std::vector<GatewayRecord>& records) const;
   GatewayReport create_refund(Entry& entry, const Order::GatewayCall& call);
   void send_refund(const RefundAt& at, bool may_bounce);
   void set_refund_status(const RefundAt& at, Refund::Status status);
@@ -88,6 +93,7 @@ class Bank final : public ModelGateway, public GatewayAdmin {
   bool is_performing_ = false;  // otherwise a call is a late one
   std::map<std::string, PayeeAccount> accounts_;
   std::map<OrderId, Cents> cards_;
+  std::map<PaymentId, Metadata> metadata_;
   std::vector<RefundAt> unfunded_;
   std::set<RefundAt> undecided_;
   std::set<std::string> refused_keys_;

@@ -26,10 +26,6 @@ AdminResult<std::string> Bank::dashboard_link(const std::string&) {
   return admin_failure("the model has no pages");
 }
 
-AdminResult<GatewayPage> Bank::list(GatewayRecord::Kind, TimeMs, const std::string&) {
-  return admin_failure("the model is not reconciled");
-}
-
 AdminResult<Transfer> Bank::take_step(const PayoutId& step,
                                       const std::function<AdminResult<Transfer>()>& work) {
   const auto once = [this, step, work] {
@@ -42,7 +38,8 @@ AdminResult<Transfer> Bank::take_step(const PayoutId& step,
     finish_later([once] { static_cast<void>(once()); });
   if (fault == Fault::late || fault == Fault::request_lost) return admin_failure("no answer");
   auto result = once();
-  if (fault == Fault::reply_lost) return admin_failure("the reply was lost");
+  if (fault == Fault::reply_lost || loses_payout_replies)
+    return admin_failure("the reply was lost");
   return result;
 }
 
@@ -57,7 +54,7 @@ AdminResult<Transfer> Bank::create_transfer(const UserId& payee, const std::stri
     shop_ -= step.amount.minor;
     accounts_[account].balance += step.amount.minor;
     const std::string reference = "tr_" + std::to_string(payouts.size());
-    payouts.push_back({account, {reference, step.id, mode(), step.amount, {}, now_()}});
+    payouts.push_back({payee, account, {reference, step.id, mode(), step.amount, {}, now_()}});
     on_transfer(payee, step.id);
     return payouts.back().transfer;
   });
@@ -65,9 +62,10 @@ AdminResult<Transfer> Bank::create_transfer(const UserId& payee, const std::stri
 
 AdminResult<Transfer> Bank::reverse_transfer(const PayoutStep& step) {
   return take_step(step.id, [this, step]() -> AdminResult<Transfer> {
-    Payout& payout = *std::find_if(payouts.begin(), payouts.end(), [&](const Payout& each) {
-      return each.transfer.reference == step.reverses.value().reference;
-    });
+    GatewayPayout& payout =
+        *std::find_if(payouts.begin(), payouts.end(), [&](const GatewayPayout& each) {
+          return each.transfer.reference == step.reverses.value().reference;
+        });
     Transfer& transfer = payout.transfer;
     Cents& balance = accounts_[payout.account].balance;
     if (step.amount.minor > std::min(balance, transfer.amount.minor - transfer.reversed.minor)) {
@@ -85,7 +83,7 @@ AdminResult<Transfer> Bank::reverse_transfer(const PayoutStep& step) {
 AdminResult<std::vector<Transfer>> Bank::transfers_to(const UserId& payee, TimeMs since) {
   if (draw_fault() == Fault::reply_lost) return admin_failure("the reply was lost");
   std::vector<Transfer> found;
-  for (const Payout& payout : payouts)
+  for (const GatewayPayout& payout : payouts)
     if (payout.account == account_of(payee) && payout.transfer.at > since)
       found.push_back(payout.transfer);
   return found;

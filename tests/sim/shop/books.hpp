@@ -44,6 +44,7 @@ struct Seat {
   UserId holder;
   std::vector<CodeId> codes;  // all that it has had; only the last one admits
   bool is_used = false;
+  bool was_used = false;     // even if that was undone
   bool is_reserved = false;  // by the buyer of a resale, whose payment may still succeed
 };
 
@@ -53,6 +54,7 @@ struct Line {
   Seat* seat = nullptr;
   Cents asking_price = 0;  // whenever this line is offered for resale
   Sale* resale = nullptr;
+  bool was_resold = false;    // even if that was undone
   bool is_refunded = false;   // by name
   bool is_voided = false;     // with a reason, and without a refund
   bool has_ended = false;     // it admits nobody
@@ -71,9 +73,11 @@ struct Sale {
   UserId reseller = {};
 
   bool is_paid = false;
+  TimeMs paid_at = 0;                     // when the buyer was told
   std::optional<PaymentId> payment = {};  // none if it is free
   Cents refunded_amounts = 0;             // that name no ticket
   Cents paid_by_hand = 0;                 // by the operator, outside the gateway
+  bool is_lost = false;                   // by a restore, and then not paid
   bool is_released = false;
   bool is_advanced = false;
   Cents frozen = 0;  // by a dispute that the shop has known of since `frozen_at`
@@ -119,6 +123,7 @@ class JudgesBooks {
   void follow_money(Sale& sale);  // after a refund by amount, or news from the bank
   void undo_unpaid_resales(Seat& seat);
   [[nodiscard]] static bool admits(const Seat& seat);
+  [[nodiscard]] bool is_all_returned(const Sale& sale) const;
 
   // ---- money (entitlements.cpp)
   [[nodiscard]] Entitlements entitlements(const Sale& sale) const;
@@ -139,7 +144,6 @@ class JudgesBooks {
  private:
   void follow_late_win(Sale& sale, Line& line);
   void end(Sale& sale, Line& line) const;
-  [[nodiscard]] bool is_all_returned(const Sale& sale) const;
   [[nodiscard]] Cents due_to_buyer(const Sale& sale) const;
   [[nodiscard]] Cents staying(const Sale& sale) const;
 

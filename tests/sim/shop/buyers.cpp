@@ -56,6 +56,7 @@ Story meet_challenge(Shop& shop, Sale& sale, PaymentId payment) {
 
 void complete(Shop& shop, Sale& sale, std::optional<PaymentId> payment) {
   shop.books.complete(sale, payment);
+  sale.paid_at = shop.now();
   if (!sale.earlier) shop.first_sales.push_back(&sale);
   shop.count(sale.earlier ? "resold" : payment ? "sold" : "free");
   std::string lines;

@@ -51,7 +51,7 @@ Story scan(Shop& shop, Seat& seat, CodeId code) {
   const std::string& story = shop.notes[sale.first().id];
   shop.expect(is_valid || sale.is_cancelled(), "door", "a void code admitted" + story);
   shop.expect(!seat.is_used, "door", "a ticket admitted twice" + story);
-  seat.is_used = true;
+  seat.is_used = seat.was_used = true;
   co_return Done{};
 }
 

@@ -32,6 +32,7 @@ void JudgesBooks::complete(Sale& sale, std::optional<PaymentId> payment) {
     if (sale.earlier) {
       Line& before = sale.earlier->line_of(line.ticket);
       before.resale = &sale;
+      before.was_resold = true;
       line.seat = before.seat;
     } else {
       line.seat = &seats.emplace_back(Seat{line.ticket, {}, {}, {}});

@@ -22,6 +22,14 @@ void compare_parties(Shop& shop, Finding& difference);
 // Adds the orders whose money the shop and the bank do not have at rest.
 Story explain(Shop& shop, Finding& difference);
 
+// ---- judge_restore.cpp
+// Takes out of the books what a restore to that time has lost for good.
+Story forget_lost_sales(Shop& shop, TimeMs until);
+void watch_restored_refunds(Shop& shop);
+Story compare_restored_tickets(Shop& shop);
+// `unreturned` are the charges that had not gone back in full before the restore.
+void expect_mail_for_lost_sales(Shop& shop, const std::set<PaymentId>& unreturned);
+
 // ---- judge_payouts.cpp
 // Checks every refund and transfer at the moment when its money moves.
 void watch_payouts(Shop& shop);

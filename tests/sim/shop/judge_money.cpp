@@ -23,9 +23,12 @@ Expected expected_of(Shop& shop) {
     const Bank::Entry& charge = shop.bank.ledger.at(payment);
     const Sale& sale = shop.books.sales.at(charge.order);
     const Returned gone = returned_of(charge);
-    const bool is_sale = sale.payment == payment;
-    const Cents debt =
-        is_sale ? shop.books.owed_to_buyer(sale) : charge.intent.amount.minor - gone.refunded;
+    const bool is_sale = sale.is_paid && sale.payment == payment;
+    const Cents by_hand = sale.payment == payment ? sale.paid_by_hand : 0;
+    const Cents debt = is_sale
+                           ? shop.books.owed_to_buyer(sale)
+                           : charge.intent.amount.minor - gone.refunded - gone.unasked() - by_hand;
+    expected.shop.add(other_refunds, -by_hand);
     expected.shop.add(charges, charge.intent.amount.minor);
     expected.shop.add(refunds, -gone.refunded - gone.dashboard);
     expected.shop.add(disputes, -gone.lost - gone.open);
@@ -35,7 +38,6 @@ Expected expected_of(Shop& shop) {
     if (gone.open != 0) expected.disputed.insert(sale.id);
     if (!is_sale) continue;
     const Entitlements due = shop.books.entitlements(sale);
-    expected.shop.add(other_refunds, -sale.paid_by_hand);
     expected.shop.add(commission, -due.commission);
     expected.payees[sale.payee] += due.payee;
   }
@@ -112,9 +114,13 @@ Story explain(Shop& shop, Finding& difference) {
       if (!shop.bank.captured_at.contains(payment.id)) continue;
       const Balances posted = balances_of(row.state, payment);
       const Money reversed = shop.bank.ledger.at(payment.id).reversed;
-      if (posted[owed] == 0 && posted[receivable] == 0 && reversed == reversed_of(payment))
-        continue;
       Sale& sale = shop.books.sales.at(row.id);
+      const bool is_suspect =
+          difference.what.find("of order " + row.id.hex()) != std::string::npos ||
+          shop.bank.paid_with_card(row.id) < sale.paid_by_hand;
+      if (posted[owed] == 0 && posted[receivable] == 0 && reversed == reversed_of(payment) &&
+          !is_suspect && !row.state.is_unsettled(payment, ReminderName::refund))
+        continue;
       difference.what += "\nOrder " + row.id.hex() + " of payee " + sale.payee.text +
                          ", of which the bank has reversed " + std::to_string(reversed.minor) +
                          ":" + describe_payment(payment) + shop.notes[sale.first().id];

@@ -166,16 +166,16 @@ void compare_mail(Shop& shop) {
 }
 
 void expect_no_reminders(Shop& shop) {
-  for (const NodeNumber node : nodes_in(shop.cluster.running())) {
-    const Journal& journal = *shop.cluster.at(node).journal;
-    for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
-      if (shop.cluster.leader_of(shard) != node) continue;  // a replica may still be copying
-      const auto left = journal.read_reminders(shard, {}, std::numeric_limits<TimeMs>::max(), 1);
-      for (const ReminderKey& key : left.value())
-        shop.expect(
-            false, "reminders",
-            "reminder " + std::to_string(key.name) + " of " + to_hex(key.stream) + " is left");
-    }
+  for (ShardNumber shard = 0; shard < MovingCluster::shard_count; ++shard) {
+    const NodeNumber leader = shop.cluster.leader_of(shard);  // a replica may still be copying
+    if (!shop.restored && leader == 0) continue;
+    const Journal& journal =
+        shop.restored ? shop.restored->journal() : *shop.cluster.at(leader).journal;
+    const auto left = journal.read_reminders(shard, {}, std::numeric_limits<TimeMs>::max(), 1);
+    for (const ReminderKey& key : left.value())
+      shop.expect(
+          false, "reminders",
+          "reminder " + std::to_string(key.name) + " of " + to_hex(key.stream) + " is left");
   }
 }
 

@@ -1,6 +1,7 @@
 // What the simulated people do. Each function is a story that runs beside all the others.
 #pragma once
 
+#include "actors/market/ledger/reconciliation_report.hpp"
 #include "tests/sim/shop/shop.hpp"
 
 namespace usher::sim::shop {
@@ -34,6 +35,12 @@ Story deliver_webhook(Shop& shop);
 Story pay_payees(Shop& shop);
 Story instruct_about_show(Shop& shop);
 
+// ---- recovery.cpp: what the manual tells the operator to do after a restore
+Story repeat_cancellations(Shop& shop);
+Story lift_restored_blocks(Shop& shop);
+// Lets time pass until the run has ended.
+ReconciliationStatus reconcile_restored_shop(Shop& shop);
+
 // ---- episodes.cpp
 // Does one thing with a sale, or races two, and then compares its tickets with the books. A first
 // sale and its resales have one episode at a time, so that the judge knows the order of events.
@@ -47,7 +54,7 @@ Story refund_amount(Shop& shop, Sale& sale);
 Story void_tickets(Shop& shop, Sale& sale);
 Story refund_at_the_door(Shop& shop, Sale& sale);
 Story press_for_debt(Shop& shop, Sale& sale);
-Story resume_refunds(Shop& shop, Sale& sale);  // that the shop has given up
+Story resume_refunds(Shop& shop, Sale& sale);  // that the shop cannot send by itself
 Story release_early(Shop& shop, Sale& sale);
 Story pay_debt_by_hand(Shop& shop, Sale& sale);
 [[nodiscard]] RefundRequest refund_request(Shop& shop, const Sale& sale,

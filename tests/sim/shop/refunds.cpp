@@ -69,6 +69,7 @@ Story ask_for_refund(Shop& shop, Sale& sale, RefundRequest request, bool& is_gra
     }
     is_granted = request.void_reason ? order.has_value() : refund && !refund->is_refused();
     if (refund && refund->failure == refund_not_covered) shop.count("refund not covered");
+    if (refund && !is_granted) shop.refused_refunds.emplace(request.id, request);
     shop.note(sale, describe(request) + (is_granted ? " granted" : " not granted"));
     co_return Done{};
   }
@@ -144,6 +145,13 @@ Story press_for_debt(Shop& shop, Sale& sale) {
 Story resume_refunds(Shop& shop, Sale& sale) {
   constexpr std::ptrdiff_t bounces_max = 3;
   if (!sale.payment || shop.books.owed_to_buyer(sale) == 0) co_return Done{};
+  if (shop.books.returned(sale).lost > 0) {
+    while (shop.books.owed_to_buyer(sale) > 0) {
+      co_await pay_debt_by_hand(shop, sale);
+      co_await shop.client.sleep(100);
+    }
+    co_return Done{};
+  }
   const auto& refunds = shop.bank.ledger.at(*sale.payment).refunds;
   if (std::ranges::count(refunds, Refund::Status::failed, &RefundReport::status) >= bounces_max)
     co_await advance_debt(shop, sale);
@@ -165,6 +173,9 @@ Story pay_debt_by_hand(Shop& shop, Sale& sale) {
   const auto order =
       co_await shop.client.call(the_operator, request::change_order, sale.id, verdict);
   if (!order) co_return Done{};
+  const Dispute* dispute = latest_dispute(shop, sale);
+  shop.expect(!dispute || dispute->status > Dispute::Status::open, "parties",
+              "a buyer was paid by hand during a dispute" + shop.notes[sale.first().id]);
   sale.paid_by_hand += shop.books.owed_to_buyer(sale);
   shop.note(sale, "paid by hand");
   shop.count("paid by hand");

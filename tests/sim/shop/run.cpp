@@ -11,6 +11,7 @@ namespace {
 
 constexpr int trading_ticks = 600;
 constexpr DurationMs patience_ms = 90'000;
+constexpr DurationMs retry_round_ms = 2'500;  // every reminder is repeated within this time
 constexpr DurationMs day_ms = 86'400'000;
 
 struct Activity {
@@ -26,16 +27,10 @@ constexpr std::array activities{Activity{go_shopping, 3},          Activity{play
                                 Activity{close_an_account, 250},   Activity{take_ticket_down, 200},
                                 Activity{instruct_about_show, 900}};
 
-void tick(Shop& shop) {
-  if (shop.dice.below(12) < shop.bank.unfinished()) shop.bank.finish_something();
-  shop.client.run_what_is_due();
-  shop.cluster.pass(MovingCluster::tick_ms);
-}
-
 bool has_ended(const Shop& shop) { return shop.cluster.findings.any(); }
 
 void pass(Shop& shop, DurationMs ms) {
-  for (; ms > 0 && !has_ended(shop); ms -= MovingCluster::tick_ms) tick(shop);
+  for (; ms > 0 && !has_ended(shop); ms -= MovingCluster::tick_ms) shop.tick();
 }
 
 void await_stories(Shop& shop) {
@@ -47,7 +42,7 @@ void await_stories(Shop& shop) {
         if (sale->is_busy) busy += shop.notes[sale->id];
       shop.expect(false, "progress", "somebody never got an answer" + busy);
     }
-    tick(shop);
+    shop.tick();
   }
 }
 
@@ -74,6 +69,10 @@ void disturb(Shop& shop) {
   } else if (choice == 3) {
     const auto what = dice.one_in(2) ? NodeChange::What::drain : NodeChange::What::undrain;
     cluster.submit(leader, {what, 2});
+  } else if (choice == 4 && dice.one_in(2)) {
+    const auto other = static_cast<NodeNumber>(leader % cluster.running().count() + 1);
+    cluster.crash(ReplicaSet{}.set(leader).set(other), dice.between(1'000, 3'000));
+    shop.count("two nodes down");
   }
 }
 
@@ -93,7 +92,7 @@ void trade(Shop& shop) {
     if (dice.one_in(15)) shop.bank.pay_out(payee);
     if (dice.one_in(60)) shop.bank.pay_back(payee);
     if (dice.one_in(20) && shop.bank.lacks_funds()) shop.bank.top_up(5'000);
-    tick(shop);
+    shop.tick();
   }
   shop.is_open = false;
   shop.bank.faults_one_in = 0;
@@ -119,8 +118,8 @@ void catch_up(Shop& shop) {
 void audit(Shop& shop, bool is_final) {
   Finding difference;
   for (int round = 0; round < 5 && !has_ended(shop); ++round) {
-    if (is_final) shop.cluster.jump(day_ms);
-    pass(shop, 2'500);
+    if (is_final) shop.jump(day_ms);
+    pass(shop, retry_round_ms);
     await(shop, pay_payees(shop));
     difference = {};
     await(shop, compare_ledger(shop, difference));
@@ -128,17 +127,15 @@ void audit(Shop& shop, bool is_final) {
     if (difference.check.empty()) return;
   }
   await(shop, explain(shop, difference));
-  shop.expect(false, difference.check, difference.what);
+  shop.expect(false, difference.check,
+              (shop.restored ? "after the restore, " : "") + difference.what);
 }
 
 // Disputes are decided, blocks are lifted, and payees have money again.
 void remove_obstacles(Shop& shop) {
   for (auto& [id, sale] : shop.books.sales) {
     if (!sale.payment || shop.books.owed_to_buyer(sale) <= 0 || !shop.dice.one_in(4)) continue;
-    // As the manual says, not while the buyer's bank may return the money too.
-    const Dispute* dispute = latest_dispute(shop, sale);
-    if (!dispute || dispute->status > Dispute::Status::open)
-      await(shop, pay_debt_by_hand(shop, sale));
+    await(shop, pay_debt_by_hand(shop, sale));
   }
   for (bool has_decided = true; std::exchange(has_decided, false) && !has_ended(shop);) {
     for (auto& [id, sale] : shop.books.sales) {
@@ -165,16 +162,72 @@ void judge_tickets(Shop& shop) {
   await(shop, compare_availability(shop));
   await(shop, try_every_code(shop));
   compare_mail(shop);
-  pass(shop, 500);
+  pass(shop, retry_round_ms);
   expect_no_reminders(shop);
 }
 
 // Offers to the waiting list follow each other until the sale has ended.
 void close_sales(Shop& shop) {
-  shop.cluster.jump(60'000);
+  shop.jump(60'000);
   pass(shop, 1'000);
   await(shop, send_mail(shop));
   catch_up(shop);
+}
+
+std::string first_difference(const ReconciliationStatus& status) {
+  if (status.state != ReconciliationStatus::State::done) return status.error;
+  if (status.restore_pending) return "refunds and payouts still wait";
+  if (status.differences.empty()) return {};
+  const PaymentDifference& first = status.differences.front();
+  return std::string{first.kind} + " of " + first.gateway_id + ": " + first.detail;
+}
+
+// The first reconciliation meets the gateway's faults, so it may have to be repeated.
+void recover(Shop& shop) {
+  shop.bank.faults_one_in = shop.dice.one_in(2) ? 8 : 0;
+  const bool cancels_first = !shop.dice.one_in(4);
+  pass(shop, shop.dice.between(0, 3'000));
+  if (cancels_first) await(shop, repeat_cancellations(shop));
+  const ReconciliationStatus first = reconcile_restored_shop(shop);
+  shop.bank.faults_one_in = 0;
+  if (first.restore_pending) shop.count("reconciliation repeated");
+  if (first.restore_pending || first.state != ReconciliationStatus::State::done) {
+    const ReconciliationStatus second = reconcile_restored_shop(shop);
+    shop.expect(second.state == ReconciliationStatus::State::done && !second.restore_pending,
+                "restore", first_difference(second));
+  }
+  if (!cancels_first) await(shop, repeat_cancellations(shop));
+  await(shop, lift_restored_blocks(shop));
+}
+
+// Every disk is lost, and one node goes on from a moment of the trading.
+void survive_disaster(Shop& shop, std::shared_ptr<MemoryDisk> disk, TimeMs until, TimeMs now) {
+  std::set<PaymentId> unreturned;
+  for (const auto& [id, sale] : shop.books.sales)
+    if (sale.payment && shop.bank.paid_with_card(id) > sale.paid_by_hand)
+      unreturned.insert(*sale.payment);
+  watch_restored_refunds(shop);
+  shop.bank.forget_refusals();
+  shop.restored.emplace(shop.seed, std::move(disk), MovingCluster::Tenant{&shop.bank, shop.options},
+                        now);
+  shop.client.run_what_is_due();
+  recover(shop);
+  await(shop, forget_lost_sales(shop, until));
+  for (auto& [id, sale] : shop.books.sales) shop.client.start(resume_refunds(shop, sale));
+  await_stories(shop);
+  if (!has_ended(shop)) catch_up(shop);
+  audit(shop, /*is_final=*/true);
+  await(shop, compare_restored_tickets(shop));
+  shop.sent_mails.clear();
+  await(shop, send_mail(shop));
+  expect_mail_for_lost_sales(shop, unreturned);
+  if (has_ended(shop)) return;
+  Finding left{"restore", first_difference(reconcile_restored_shop(shop))};
+  if (!left.what.empty()) await(shop, explain(shop, left));
+  shop.expect(left.what.empty(), left.check, "a later reconciliation finds: " + left.what);
+  pass(shop, retry_round_ms);
+  expect_no_reminders(shop);
+  shop.restored->stop_and_verify(shop.cluster.findings);
 }
 
 Outcome play_seed(Seed seed) {
@@ -182,6 +235,8 @@ Outcome play_seed(Seed seed) {
   watch_payouts(shop);
   shop.client.run_what_is_due();
   await(shop, sign_everybody_up(shop));
+  const TimeMs until =
+      shop.now() + shop.dice.between(3'000, trading_ticks * MovingCluster::tick_ms);
   if (!has_ended(shop)) trade(shop);
   close_sales(shop);
   audit(shop, /*is_final=*/false);
@@ -190,7 +245,9 @@ Outcome play_seed(Seed seed) {
   if (!has_ended(shop)) judge_tickets(shop);
 
   const auto nodes = nodes_in(shop.cluster.running());
+  const auto backup = has_ended(shop) ? nullptr : restore_until(shop.cluster, until);
   if (!has_ended(shop)) shop.cluster.finish();
+  if (!has_ended(shop)) survive_disaster(shop, backup, until, shop.now() + 1'000);
   if (shop.cluster.oracle.returns > 0) shop.count("shard moved back");
   Outcome outcome{shop.cluster.findings.first(), shop.counts, shop.cluster.trace_hash(), {}};
   for (const NodeNumber node : nodes) outcome.disks.push_back(shop.cluster.at(node).disk);

@@ -14,7 +14,7 @@ PayoutMode payout_mode_of(Seed seed) {
   return modes[seed % modes.size()];
 }
 
-MovingCluster::Tenant tenant_of(Seed seed, Bank& bank) {
+MarketOptions options_of(Seed seed) {
   MarketOptions options;
   options.attaches = true;  // mail
   options.reminder_tick_ms = 250;
@@ -28,8 +28,12 @@ MovingCluster::Tenant tenant_of(Seed seed, Bank& bank) {
   options.recover_from_memory = seed % 3 != 1;
   if (seed % 5 == 0) options.idle_actors_max = 1;
   if (seed % 7 == 0) options.active_aggregates_max = 24;
+  return options;
+}
+
+MovingCluster::Tenant tenant_of(Seed seed, Bank& bank) {
   if (seed % 3 == 2) bank.rate_limits = {25, 100};
-  return {&bank, options};
+  return {&bank, options_of(seed)};
 }
 
 }  // namespace
@@ -40,11 +44,20 @@ Shop::Shop(Seed from)
       dice(~seed),
       bank(dice, [this] { return now(); }),
       books(bank, payout_mode_of(seed)),
-      client({[this] { return now(); }, [this] { return cluster.market(); },
+      client({[this] { return now(); }, [this] { return market(); },
               [this](const std::string& what) { count(what); }}),
+      options(options_of(seed)),
       cluster(seed, node_count, MoveMutant::none, tenant_of(seed, bank)) {
   bank.steady_ms = [this] { return now(); };
   bank.count = [this](const std::string& what) { count(what); };
+}
+
+void Shop::jump(DurationMs ms) { restored ? restored->jump(ms) : cluster.jump(ms); }
+
+void Shop::tick() {
+  if (dice.below(12) < bank.unfinished()) bank.finish_something();
+  client.run_what_is_due();
+  restored ? restored->pass(MovingCluster::tick_ms) : cluster.pass(MovingCluster::tick_ms);
 }
 
 Person& Shop::person(const UserId& id) {

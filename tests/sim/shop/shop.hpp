@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,6 +12,7 @@
 #include "tests/sim/shop/books.hpp"
 #include "tests/sim/shop/client.hpp"
 #include "tests/sim/shop/requests.hpp"
+#include "tests/sim/shop/restored_node.hpp"
 
 namespace usher::sim::shop {
 
@@ -35,7 +37,12 @@ struct Listed {
 struct Shop {
   explicit Shop(Seed from);
 
-  [[nodiscard]] TimeMs now() const { return cluster.now(); }
+  // These four reach the restored node, once there is one.
+  [[nodiscard]] TimeMs now() const { return restored ? restored->now() : cluster.now(); }
+  [[nodiscard]] Market* market() { return restored ? &restored->market() : cluster.market(); }
+  void jump(DurationMs ms);
+  void tick();
+
   [[nodiscard]] Person& any_person() { return people[dice.below(people.size())]; }
   [[nodiscard]] Person& person(const UserId& id);
   template <class AnId>
@@ -58,10 +65,13 @@ struct Shop {
   std::vector<Person> people;  // the sellers come first
   std::map<TicketId, Listed> listings;
   std::vector<Sale*> first_sales;  // that are paid
+  std::map<RefundId, RefundRequest> refused_refunds;
   std::map<MailId, MailRequest> sent_mails;
   std::map<OrderId, std::string> notes;  // by first sale
   Client client;
+  const MarketOptions options;
   MovingCluster cluster;
+  std::optional<RestoredNode> restored;
 };
 
 }  // namespace usher::sim::shop

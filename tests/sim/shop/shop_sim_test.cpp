@@ -21,7 +21,8 @@ using test::Seed;
 // Those with underscores are rejections.
 const std::vector<std::string> counted_cases{
     // the cluster
-    "leader crashed", "leader isolated", "shard moved back",
+    "leader crashed", "leader isolated", "two nodes down", "shard moved back", "sale lost",
+    "resale lost",
     // orders and payments
     "sold", "free", "sold_out", "no_seats_together", "buyer_limit", "ticket_reserved",
     "mail waiting_list_offer", "challenge abandoned", "late money",

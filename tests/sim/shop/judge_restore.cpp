@@ -1,0 +1,119 @@
+// What a restored and reconciled shop owes, by the table "After a restore" in docs/ledger.md. The
+// bank still has every refund and dispute, so the books only lose the sales that were too late.
+#include <algorithm>
+
+#include "tests/sim/shop/judge.hpp"
+
+namespace usher::sim::shop {
+namespace {
+
+void forget(Shop& shop, Sale& sale) {
+  shop.count(sale.earlier ? "resale lost" : "sale lost");
+  shop.note(sale, "lost by the restore");
+  sale.is_paid = false;
+  sale.is_lost = true;
+  if (!sale.earlier) return;
+  Line& line = sale.earlier->line_of(sale.lines.front().ticket);
+  if (line.resale != &sale) return;
+  line.resale = nullptr;
+  // The reseller has had a part of the price back, and gets the rest.
+  if (shop.books.mode == PayoutMode::off) line.is_refunded = true;
+}
+
+// Its payment had come too late, and was refunded. The restored shop still waited for it.
+void revive(Shop& shop, Sale& sale, const PaymentId& payment) {
+  shop.note(sale, "completed after the restore");
+  sale.is_paid = true;
+  sale.payment = payment;
+  sale.refunded_amounts = sale.total();
+  if (!sale.earlier || shop.books.mode != PayoutMode::off) return;
+  sale.earlier->line_of(sale.lines.front().ticket).resale = &sale;
+}
+
+bool has_gone_back(const Shop& shop, const Sale& sale, const Line& line) {
+  return sale.is_cancelled() || shop.books.is_all_returned(sale) ||
+         (line.price > 0 && (line.is_refunded || line.is_passed_on));
+}
+
+// Without payouts a resold ticket never returns to its reseller.
+bool stays_resold(const Shop& shop, const Line& line) {
+  if (!line.resale) return false;
+  const Line& next = line.resale->lines.front();
+  return shop.books.mode == PayoutMode::off || !has_gone_back(shop, *line.resale, next) ||
+         stays_resold(shop, next);
+}
+
+// Empty if it depends on what the restore has lost without a trace at the bank: a void, an
+// admission or its undoing, or the return of a free ticket.
+std::optional<bool> is_held_by(const Shop& shop, const Sale& sale, const Line& line) {
+  if (!sale.is_paid || has_gone_back(shop, sale, line) || stays_resold(shop, line)) return false;
+  if (line.was_resold && line.seat->was_used) return std::nullopt;
+  if (line.is_voided || (line.price == 0 && line.has_ended)) return std::nullopt;
+  return true;
+}
+
+}  // namespace
+
+// An order whose payment was under way at that time may be completed or refunded.
+Story forget_lost_sales(Shop& shop, TimeMs until) {
+  for (auto& [id, sale] : shop.books.sales) {
+    const auto order = co_await shop.client.call(the_operator, request::read_order, id);
+    const Order::Payment* paid = order ? order->state->captured_payment() : nullptr;
+    if (paid && !sale.is_paid && shop.bank.captured_at.contains(paid->id))
+      revive(shop, sale, paid->id);
+    if (paid || !sale.is_paid) continue;
+    shop.expect(sale.paid_at > until, "restore", "the earlier sale " + id.hex() + " is lost");
+    forget(shop, sale);
+  }
+  co_return Done{};
+}
+
+// The backup may have a request that was refused later. It is granted if it succeeds now.
+void watch_restored_refunds(Shop& shop) {
+  shop.bank.on_transfer = [](const UserId&, const PayoutId&) {};
+  shop.bank.on_refund = [&shop](const Bank::Entry& charge) {
+    const auto refused = shop.refused_refunds.find(charge.refunds.back().id);
+    if (refused == shop.refused_refunds.end()) return;
+    const RefundRequest& request = refused->second;
+    Sale& sale = shop.books.sales.at(charge.order);
+    shop.note(sale, "a refused refund is sent after the restore");
+    if (request.amount) sale.refunded_amounts += request.amount->minor;
+    for (const std::uint64_t line : charge.refunds.back().purpose.value().lines)
+      sale.lines.at(line).is_refunded = true;
+  };
+}
+
+Story compare_restored_tickets(Shop& shop) {
+  for (auto& [id, sale] : shop.books.sales)
+    for (const Line& line : sale.lines) {
+      const auto read = co_await shop.client.call(the_operator, request::read_ticket, line.ticket);
+      const bool is_held = read && read->state->valid_code() && read->state->sale()->order == id;
+      shop.expect(is_held == is_held_by(shop, sale, line).value_or(is_held), "holders",
+                  "order " + id.hex() + (is_held ? " still has" : " does not have") + " ticket " +
+                      line.ticket.hex() + shop.notes[sale.first().id]);
+    }
+  co_return Done{};
+}
+
+// If the backup has the unpaid order, the usual mail about a refund tells its buyer.
+void expect_mail_for_lost_sales(Shop& shop, const std::set<PaymentId>& unreturned) {
+  const auto count = [&](MailKind kind, const UserId& to, const std::string& about) {
+    return std::ranges::count_if(shop.sent_mails, [&](const auto& sent) {
+      return sent.second.kind == kind && sent.second.to == to && sent.second.about == about;
+    });
+  };
+  for (auto& [id, sale] : shop.books.sales) {
+    if (sale.is_paid || !sale.payment) continue;
+    const std::string story = " of the lost order " + id.hex() + shop.notes[sale.first().id];
+    const auto losses = count(MailKind::payment_returned, sale.buyer, id.hex());
+    const bool is_told = losses == 1 || count(MailKind::refund, sale.buyer, id.hex()) > 0;
+    shop.expect(losses <= 1 && (is_told || !unreturned.contains(*sale.payment)), "mail",
+                "there is not one mail to the buyer" + story);
+    if (sale.earlier && shop.books.mode != PayoutMode::off)
+      shop.expect(
+          count(MailKind::resale_undone, sale.reseller, sale.lines.front().ticket.hex()) > 0,
+          "mail", "there is no mail to the reseller" + story);
+  }
+}
+
+}  // namespace usher::sim::shop

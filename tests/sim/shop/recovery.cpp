@@ -1,0 +1,33 @@
+// The operator's work on a restored shop.
+#include <atomic>
+
+#include "actors/market/ledger/reconciliation_run.hpp"
+#include "tests/sim/shop/people.hpp"
+
+namespace usher::sim::shop {
+
+Story repeat_cancellations(Shop& shop) {
+  for (const ShowFacts& show : shop.books.shows) {
+    if (!show.is_cancelled) continue;
+    const Show::Command cancel = Show::MoveTo{show.seller, Show::Stage::cancelled};
+    co_await shop.client.call(show.seller, request::change_show, show.id, cancel);
+  }
+  co_return Done{};
+}
+
+Story lift_restored_blocks(Shop& shop) {
+  for (const Person& person : shop.people) {
+    const Account::Command lift = Account::Update{person.id, Account::Change::unblock};
+    co_await shop.client.call(the_operator, request::change_account, person.id, lift);
+  }
+  co_return Done{};
+}
+
+ReconciliationStatus reconcile_restored_shop(Shop& shop) {
+  constexpr DurationMs window_ms = DurationMs{30} * 86'400'000;
+  const std::atomic<bool> stopping{false};
+  return reconcile({*shop.market(), shop.bank, usd, window_ms, RunStarter::operator_of_only_copy,
+                    stopping, [](const ReconciliationStatus&) {}, [&shop] { shop.tick(); }});
+}
+
+}  // namespace usher::sim::shop
