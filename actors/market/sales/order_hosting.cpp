@@ -60,7 +60,6 @@ void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& bef
   const auto about = [&](MailKind kind, Money amount) {
     return MailRequest{kind, after.buyer, id.hex(), after.ticket.title, amount};
   };
-  std::optional<Money> sent;
   for (const Order::Payment& payment : after.payments) {
     const Order::Payment* earlier = before.find_payment(payment.id);
     for (const Refund& refund : payment.refunds) {
@@ -68,20 +67,16 @@ void tell_of_refunds(MailBatch& mail, const OrderId& id, const Order::State& bef
       // Only a payment with books is refunded again.
       const bool is_news =
           old ? !old->has_bounced() : !after.is_lost && unsent_debt(after, payment) != Money{};
-      if (payment.books && refund.has_bounced() && is_news)
+      if (payment.books && refund.has_bounced() && is_news &&
+          balances_of(after, payment)[LedgerAccount::owed] != 0)
         mail.add(about(MailKind::refund_returned, refund.amount));
       if (!is_on_its_way(&refund) || is_on_its_way(old) || is_announced(after, payment, refund))
         continue;
-      if (refund.origin == Refund::Origin::manual) {
-        MailRequest request = about(MailKind::refund, refund.amount);
-        if (payment.books) request.by_operator = true;
-        mail.add(std::move(request));
-      } else {
-        sent = Money{sent.value_or(Money{}).minor + refund.amount.minor};
-      }
+      MailRequest request = about(MailKind::refund, refund.amount);
+      if (refund.origin == Refund::Origin::manual && payment.books) request.by_operator = true;
+      mail.add(std::move(request));
     }
   }
-  if (sent) mail.add(about(MailKind::refund, *sent));
 }
 
 void tell_of_loss(MailBatch& mail, const OrderId& id, const LostOrder& lost, const UserId& payee) {

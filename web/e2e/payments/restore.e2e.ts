@@ -218,6 +218,21 @@ test.each(['the refund', 'the bounce'])('a buyer who was paid in another way is 
   expect((await shop.reconcile()).output).not.toContain('gateway=');
 });
 
+test('a payment by hand during a dispute is recorded only on request, and no refund follows it', async () => {
+  const shop = await openShop({ settings: payoutSettings('held') });
+  const { first, buy, places, cancelShow } = await Parties.gather(shop);
+  const { id, intent } = await buy(first, places(1));
+  shop.stripe.ledger.openDispute(intent);
+  await expect.poll(() => shop.operator.ok<unknown[]>('GET', '/api/admin/ledger/disputes')).toHaveLength(1);
+  await cancelShow();
+  await expect.poll(() => shop.operator.ok<unknown[]>('GET', '/api/admin/ledger/debts')).toHaveLength(1);
+  const path = `/api/admin/payments/${intent.metadata.payment}/settle`;
+  const verdict = { orderId: id, verdict: 'refunded', note: 'By bank' };
+  await expect(shop.operator.ok('POST', path, verdict)).rejects.toThrow('despiteDispute');
+  await shop.operator.ok('POST', path, { ...verdict, despiteDispute: true });
+  expect(await booksOf(shop)).toMatchObject({ owed: 0 });
+});
+
 test.each(['before', 'after'])('the buyer of a lost order who is paid in another way %s a restore is never paid again', async (moment) => {
   const shop = await openShop();
   const restore = await shop.backUp();

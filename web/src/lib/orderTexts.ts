@@ -74,7 +74,7 @@ export const orderTexts = {
     show: 'See the show',
     offer: 'It is your turn on the waiting list. When the time runs out, the offer goes to the next person.',
     accept: 'Accept for free',
-    showCancelled: { title: 'The show is cancelled', body: 'Anything you paid goes back to your card.' },
+    showCancelled: { title: 'The show is cancelled', body: 'Anything you paid goes back to you.' },
     resold: { title: 'Resold', body: 'Your code is no longer valid.' },
   },
 

@@ -116,7 +116,8 @@ test.each([[false, 1], [true, 2]])('payment in another way (whole show: %s) is r
   open();
   await propose(/^Record as paid in/, isForShow);
   await agree();
-  await screen.findByText(/^Recorded as paid/);
+  const outcome = await screen.findByText(/^Recorded as paid/);
+  expect(outcome.textContent?.includes(`under way: ${debts[2]?.orderId}.`)).toBe(isForShow);
   expect(posted()).toEqual(debts.slice(0, count).map(({ paymentId, orderId }) => [`/api/admin/payments/${paymentId}/settle`, { orderId, verdict: 'refunded', note: 'Agreed' }, 'Bearer secret']));
 });
 

@@ -48,7 +48,8 @@ function DecisionForm({ decision, payment, amount, token, onDone }: Props & { de
   const { submit, one, all: forShow, consequence, yes, done } = words[decision];
   async function run({ reason = '' }: Record<string, string>): Promise<void> {
     try {
-      onDone(done(await decide({ decision, payment, isForShow, reason: reason.trim() }, token)));
+      const { count, skipped } = await decide({ decision, payment, isForShow, reason: reason.trim() }, token);
+      onDone(skipped.length > 0 ? `${done(count)} ${words.record.skipped(skipped)}` : done(count));
     } finally {
       void client.invalidateQueries({ queryKey: keys.orders });
     }

@@ -59,17 +59,25 @@ interface Decided {
   reason: string;
 }
 
-/** Resolves to the number of orders that the decision was applied to. It can be repeated after a failure. */
-export async function decide({ decision, payment, isForShow, reason }: Decided, bearer: string): Promise<number> {
+interface Outcome {
+  /** The number of orders that the decision was applied to. */
+  count: number;
+  /** The orders that owe money, but cannot be recorded as paid now. */
+  skipped: string[];
+}
+
+/** It can be repeated after a failure. */
+export async function decide({ decision, payment, isForShow, reason }: Decided, bearer: string): Promise<Outcome> {
   const post = <T>(path: string, body: object): Promise<T> => once<T>(`${decision}:${path}`, `/api/admin/${path}`, body, by(bearer));
   if (decision === 'record') {
-    const isOpenDebt = (debt: Debt): boolean => debt.showId === payment.showId && isPayable(debt);
-    const debts = isForShow ? (await sendForAll<Debt>('/api/admin/ledger/debts', by(bearer))).filter(isOpenDebt) : [payment];
+    const all = isForShow ? await sendForAll<Debt>('/api/admin/ledger/debts', by(bearer)) : [];
+    const ofShow = all.filter((debt) => debt.showId === payment.showId && debt.owed > 0);
+    const debts = isForShow ? ofShow.filter(isPayable) : [payment];
     for (const { paymentId, orderId } of debts) await post(`payments/${paymentId}/settle`, { orderId, verdict: 'refunded', note: reason });
-    return debts.length;
+    return { count: debts.length, skipped: ofShow.filter((debt) => !isPayable(debt)).map(({ orderId }) => orderId) };
   }
   const body = { instruction: decision, reason };
-  if (isForShow) return (await post<{ changed: number }>(`shows/${payment.showId}/instructions`, body)).changed;
+  if (isForShow) return { count: (await post<{ changed: number }>(`shows/${payment.showId}/instructions`, body)).changed, skipped: [] };
   await post(`orders/${payment.orderId}/instructions`, body);
-  return 1;
+  return { count: 1, skipped: [] };
 }

@@ -113,10 +113,12 @@ export const words = {
       open: 'Record as paid in another way…',
       submit: 'Record as paid',
       one: (amount: string): string => `Has the buyer received ${amount} in another way?`,
-      all: 'Have all of this show’s buyers received what they are owed in another way?',
+      all: 'Have all of this show’s buyers received what they are owed in another way? Leave out those with a dispute or a refund under way.',
       consequence: `The debt ends, and no refund is sent for it. ${final}`,
       yes: 'Yes, it was paid',
       done: (count: number): string => `Recorded as paid: ${orders(count)}.`,
+      skipped: (ids: string[]): string =>
+        `Not recorded, because of a dispute or a refund that is under way: ${ids.join(', ')}. These buyers may still get the money on their card.`,
     },
     accept: {
       open: 'End the review…',
