@@ -4,7 +4,7 @@ import signal
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-from program import eventually
+from program import OPERATOR, eventually
 from shop_case import PASSWORD, ShopCase, User
 from traces import files_with, rare_address, traces_of
 
@@ -78,6 +78,39 @@ class OneNode(ErasureCase):
         [mail] = self.mails(ann)
         self.assertTrue(mail.subject.startswith("Your ticket") and mail.pdf)
         self.wait_until_erased(ann, "data")
+
+    def test_a_withheld_gift_has_to_be_fetched_before_a_closing(self):
+        self.start({"tickets.transfer_needs_confirmation": "true"})
+        ann, ben, seller = (self.sign_up(f"{name}@example.com") for name in ("ann", "ben", "sam"))
+        ticket = self.offer(seller)
+        self.buy(ann, ticketId=ticket)
+        eventually("the transfer", lambda: self.node.call(
+            "POST", f"/api/tickets/{ticket}/transfer", {"email": ben.email},
+            ann.session).status < 300)
+        refusal = self.node.call("DELETE", "/api/users/me", {"password": PASSWORD}, ben.session, 409)
+        self.assertIn("Confirm your address", refusal.text)
+        self.node.call("POST", "/api/users/confirmation/complete", {"token": self.token(ben, "Confirm")})
+        self.close(ben)
+
+    def test_the_operator_is_told_of_a_ticket_that_returns_to_a_closed_account(self):
+        self.start({"payments.connect": "true"})
+        ann, ben, seller = (self.sign_up(f"{name}@example.com") for name in ("ann", "ben", "sam"))
+        for payee in (ann, seller):
+            self.node.post("/api/seller/onboarding",
+                           {"returnUrl": f"http://127.0.0.1:{self.node.port}/sales"},
+                           payee.session, 200)
+        ticket = self.offer(seller)
+        self.buy(ann, ticketId=ticket)
+        eventually("the offer", lambda: self.node.call(
+            "POST", f"/api/tickets/{ticket}/resale", {"price": 10}, ann.session).status < 300)
+        resale = self.buy(ben, ticketId=ticket)
+        self.drain()
+        self.close(ann)
+        self.node.post(f"/api/orders/{resale}/refunds", {}, OPERATOR)
+        eventually("the failed mail", lambda: self.outbox()["failed"])
+        [failed] = self.outbox()["failed"]
+        self.assertEqual(failed["kind"], "resale_undone")
+        self.assertIn("Refund its order", failed["error"])
 
     def test_an_erasure_that_a_crash_interrupts_ends_after_the_next_start(self):
         self.start()

@@ -71,6 +71,17 @@ TEST_CASE(
   checked.when(Account::FinishClosing{true}, 3'000).then({finished});
   CHECK(checked.state() == given<Account>({begun, Account::DetailsSet{}, closed, erased}).state());
   given<Account>({begun, details}).when(Account::FinishClosing{true}, 3'000).then({});
+
+  SUBCASE("a history that ends before the closing of an erased account has it checked at once") {
+    given<Account>({begun, Account::DetailsSet{}})
+        .when(Account::FinishClosing{false}, 3'000)
+        .then({})
+        .then_reminders({{ReminderName::closing, 1'000}});
+  }
+  SUBCASE("a rewrite gives the address back for the mail, and leaves the account closed") {
+    const Account::DetailsSet kept{details.address, details.email, ""};
+    CHECK(given<Account>({begun, closed, kept}).state() == closing.state());
+  }
 }
 
 TEST_CASE("an e-mail that has an account has it for good") {

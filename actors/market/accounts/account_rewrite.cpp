@@ -66,9 +66,9 @@ std::vector<StreamAppend> AccountRewrite::details() const {
   std::vector<StreamAppend> appends;
   for (const auto& [address, stream] : streams_) {
     const Account::State& account = stream.account;
-    if (stream.first == 0 || account.closed) continue;
-    const Account::Event details =
-        Account::DetailsSet{address.text, account.email, account.password_hash};
+    const std::string& email = account.closing ? account.closing->email : account.email;
+    if (stream.first == 0 || (account.closed && email.empty())) continue;
+    const Account::Event details = Account::DetailsSet{address.text, email, account.password_hash};
     appends.push_back(
         {stream_of(AccountKey{account.user}), stream.last - stream.first + 1, {encode(details)}});
   }

@@ -21,7 +21,8 @@ class AccountRewrite {
   // Removes addresses, their unkeyed hashes and password hashes, and gives each user who has had an
   // address a stream of their own. Takes the records in the order of their streams.
   [[nodiscard]] tl::expected<void, std::string> rewrite(Record& record);
-  // Afterwards: the erasable events that give the open accounts their details back.
+  // Afterwards: the erasable events that give the accounts their details back, unless a closing
+  // has erased them.
   [[nodiscard]] std::vector<StreamAppend> details() const;
 
  private:

@@ -137,7 +137,8 @@ class Service final : public AdmissionService {
     const auto with_account = [=](const AccountRow& account) {
       std::vector<Pass> shown = passes;
       for (Pass& pass : shown) {
-        if (account.state.confirmed || !is_gift(pass)) continue;
+        // Only the mail to its address shows the codes of a closed account.
+        if (account.state.confirmed || account.state.closed || !is_gift(pass)) continue;
         pass.code = pass.reference = "";
         pass.status = Pass::Status::unconfirmed;
       }

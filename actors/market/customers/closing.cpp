@@ -16,7 +16,20 @@ constexpr const char* reserved_ticket =
 
 activity::Step require_ended(Invocation /*call*/, UserId /*buyer*/, OrderRow order) {
   if (order.state.has_ended()) co_return std::monostate{};
-  co_return rejected_as(Rejection::account_in_use, "Pay or cancel your open orders first");
+  const bool is_paying = order.state.status == Order::Status::awaiting_payment;
+  co_return rejected_as(Rejection::account_in_use,
+                        is_paying ? "A payment of yours is under way. Try again when it has ended"
+                                  : "Pay or cancel your open orders first");
+}
+
+// Its code is withheld, so nobody could use it after the closing.
+activity::Step require_no_gift(Invocation /*call*/, UserId holder, TicketRow ticket) {
+  const Ticket::State& state = ticket.state;
+  if (!state.valid_code() || state.admission || !state.sale()->transferred ||
+      state.sale()->holder != holder)
+    co_return std::monostate{};
+  co_return rejected_as(Rejection::account_in_use,
+                        "You have received a ticket. Confirm your address and download it first");
 }
 
 activity::Step require_unreserved(Invocation /*call*/, UserId /*seller*/, TicketRow ticket) {
@@ -64,6 +77,9 @@ Task<Seen<Account>> close_account(Invocation call, AccountRow account, DurationM
   auto done = co_await activity::each_order(call, user, account_closing::require_ended);
   if (done) done = co_await activity::each_listing(call, user, account_closing::require_unreserved);
   if (done) done = co_await activity::each_show(call, user, account_closing::require_over);
+  if (done && call.market.rules.transfer_needs_confirmation && !account.state.confirmed &&
+      !call.caller.is_operator)
+    done = co_await activity::each_held_ticket(call, user, account_closing::require_no_gift);
   if (done) done = co_await activity::each_held_ticket(call, user, account_closing::end_resale);
   if (done) done = co_await activity::each_listing(call, user, account_closing::withdraw_listing);
   if (done) done = co_await activity::leave_waiting_lists(call, user);

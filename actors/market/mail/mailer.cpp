@@ -34,7 +34,7 @@ Mail::Command limited(MailKind kind) {
   return finished(MailOutcome::suppressed);
 }
 
-constexpr std::string_view awaits_shard = "The account or the tickets are unavailable";
+constexpr std::string_view awaits_shard = "The account, the tickets or Stripe are unavailable";
 
 Mail::Command unread(const Refusal& refusal) {
   if (refusal.why == decltype(Refusal::why){Failure::unavailable})
@@ -200,10 +200,14 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   if (!recipient && is(recipient.error(), Rejection::not_found))
     co_return finished(MailOutcome::obsolete);
   if (!recipient) co_return tl::unexpected{recipient.error()};
-  const auto address = smtp_address(recipient->email);
-  if (!address) co_return failed(MailOutcome::rejected, "The address cannot be used with SMTP");
   const auto facts = co_await on_loop(facts_for(call_, request, options_.currency));
   if (!facts) co_return tl::unexpected{facts.error()};
+  if (recipient->email.empty() && facts->tickets.empty()) co_return finished(MailOutcome::obsolete);
+  if (recipient->email.empty())
+    co_return failed(MailOutcome::rejected,
+                     "The account is closed, so nobody has this ticket. Refund its order");
+  const auto address = smtp_address(recipient->email);
+  if (!address) co_return failed(MailOutcome::rejected, "The address cannot be used with SMTP");
   const Email& name = recipient->name;
   if (!budget_.take(name.text, recipient->account.confirmed, request.kind, mailer_steady_ms()))
     co_return limited(request.kind);

@@ -47,8 +47,8 @@ Task<Recipient> recipient_of(Invocation call, MailRequest request) {
   if (!found) co_return tl::unexpected{found.error()};
   const Account::State& account = found->state;
   if (!account.closed) co_return Recipient{account.email, address_of(*found), account};
+  if (!delivers_tickets(request.kind)) co_return rejected_as(Rejection::not_found);
   const std::string email = account.closing ? account.closing->email : "";
-  if (email.empty() || !delivers_tickets(request.kind)) co_return rejected_as(Rejection::not_found);
   co_return Recipient{email, {email}, account};
 }
 

@@ -11,7 +11,7 @@
 namespace usher {
 
 struct Recipient {
-  std::string email;
+  std::string email;       // empty if a closing has erased it
   Email name;              // the normalised address
   Account::State account;  // empty if a restore has lost it
 };

@@ -1,6 +1,7 @@
 // The words of signing in, up and out (see texts.ts).
 export const accountTexts = {
   account: {
+    closed: 'Your account is closed.',
     signInTitle: 'Welcome back',
     signUpTitle: 'Come on in',
     signInLead: 'Sign in to buy and sell.',

@@ -137,18 +137,26 @@ void apply(Account::State& account, const Account::Updated& e) {
       account.blocked = e.change == Account::Change::block;
       break;
     case Account::Change::close:
+      account.closing.reset();
       if (!e.grace_until) return forget_address(account);
       account.closing = Account::Closing{*e.grace_until, account.email};
       close(account);
   }
 }
-// A backup can end between the erased event and the closing. The account is then closed too.
+// A history can end between the erased event and the closing. The account is then closed too, and
+// what it has on sale is stopped. An offline rewrite gives a closed account its address back.
 void apply(Account::State& account, const Account::DetailsSet& e) {
-  if (e.address.empty()) return forget_address(account);
+  if (e.address.empty()) {
+    account.closing = Account::Closing{account.created_at, {}};
+    return forget_address(account);
+  }
+  if (account.closing) {
+    account.closing->email = e.email;
+    return;
+  }
   account.address = e.address;
   account.email = e.email;
   account.password_hash = e.password_hash;
-  account.closed = account.was_closed = false;
 }
 void apply(Account::State& account, const Account::DetailsErased&) { forget_address(account); }
 void apply(Account::State& account, const Account::ClosingFinished&) {

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { Notice } from '@/components/Notice';
 import { Page, PageHead, Panel } from '@/components/Page';
 import { AccountForm, type AccountMode } from '@/features/accounts/AccountForm';
 import { ForgotLink } from '@/features/accounts/Recovery';
@@ -19,6 +20,7 @@ export function AccountPage({ mode }: { mode: AccountMode }) {
   return (
     <Page title={mode === 'signin' ? words.signIn : words.signUp} narrow>
       <PageHead title={title} lead={mode === 'signin' ? words.signInLead : words.signUpLead} />
+      {search.has('closed') && !user && <Notice title={words.closed} />}
       <Panel>
         <AccountForm mode={mode} returnTo={to} />
       </Panel>

@@ -3,6 +3,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { CommandForm } from '@/components/CommandForm';
 import { Page, PageHead, Section } from '@/components/Page';
+import { accountTexts } from '@/lib/accountTexts';
 import { announce } from '@/lib/announce';
 import { send } from '@/lib/api';
 import type { components } from '@/lib/api-types';
@@ -26,9 +27,9 @@ export function Settings(): ReactNode {
   });
   const close = async (body: Record<string, string>): Promise<void> => {
     await send('DELETE', '/api/users/me', { body });
-    navigate('/');
+    navigate('/auth/signup?closed');
     becomes(client, null);
-    announce(words.close.done);
+    announce(accountTexts.account.closed);
   };
   return (
     <Page title={words.title} narrow>

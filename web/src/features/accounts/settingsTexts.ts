@@ -13,10 +13,9 @@ export const words = {
   data: { title: 'Your data', body: 'Your account, orders, payments, listings and shows, as a JSON file.', action: 'Download your data', done: 'The file is complete.' },
   close: {
     title: 'Close the account',
-    body: 'This cannot be undone. Your address and password are deleted, while records of your orders and sales remain. Unsold listings are withdrawn. Tickets that you hold stay valid, but you can no longer open them here, so download them first.',
+    body: 'This cannot be undone. Your address and password are deleted, while records of your orders and sales remain. Unsold listings are withdrawn. Tickets that you hold stay valid, but you can no longer open them here, so download them first. You get no more mail, not even if a show is moved or cancelled, or a resale of yours is undone.',
     password: 'Password, to confirm',
     action: 'Close account for good',
-    done: 'Your account is closed.',
   },
   forgot: {
     title: 'Forgot your password?',
