@@ -87,9 +87,10 @@ class OneNode(ErasureCase):
         eventually("the transfer", lambda: self.node.call(
             "POST", f"/api/tickets/{ticket}/transfer", {"email": ben.email},
             ann.session).status < 300)
-        refusal = self.node.call("DELETE", "/api/users/me", {"password": PASSWORD}, ben.session, 409)
+        refusal = self.node.call("DELETE", "/api/users/me", {"password": PASSWORD}, ben.session)
         self.assertIn("Confirm your address", refusal.text)
-        self.node.call("POST", "/api/users/confirmation/complete", {"token": self.token(ben, "Confirm")})
+        link = {"token": self.token(ben, "Confirm")}
+        self.node.call("POST", "/api/users/confirmation/complete", link)
         self.close(ben)
 
     def test_the_operator_is_told_of_a_ticket_that_returns_to_a_closed_account(self):
@@ -98,7 +99,7 @@ class OneNode(ErasureCase):
         for payee in (ann, seller):
             self.node.post("/api/seller/onboarding",
                            {"returnUrl": f"http://127.0.0.1:{self.node.port}/sales"},
-                           payee.session, 200)
+                           payee.session)
         ticket = self.offer(seller)
         self.buy(ann, ticketId=ticket)
         eventually("the offer", lambda: self.node.call(

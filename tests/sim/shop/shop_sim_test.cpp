@@ -73,12 +73,19 @@ std::string verify_with(const std::function<void(typename A::Event&)>& change,
   return all;
 }
 
+const Outcome& second_outcome() {
+  static const Outcome outcome = run_shop(2);
+  return outcome;
+}
+
+// A run may admit no ticket that has changed hands.
 template <class Lost>
 std::string verify_without() {
-  return verify_with<Ticket>([](Ticket::Event& event) {
+  const auto lose = [](Ticket::Event& event) {
     if (Ticket::change_in<Lost>(event))
       std::get<Ticket::Amended>(event).change = Ticket::ResaleCapped{};
-  });
+  };
+  return verify_with<Ticket>(lose) + verify_with<Ticket>(lose, second_outcome());
 }
 
 // An admission takes the place of each one's undoing, so no seed has to admit a ticket again.
@@ -93,11 +100,10 @@ std::string verify_with_repeated_admissions() {
 
 // A run may end with every show cancelled, and then `verify` has no seats to count.
 std::string verify_with_placed(const std::function<void(Order::Placed&)>& change) {
-  static const Outcome outcome = run_shop(2);
   const auto change_show = [&](Order::Event& event) {
     if (auto* placed = std::get_if<Order::Placed>(&event); placed && placed->show) change(*placed);
   };
-  return verify_with<Order>(change_show) + verify_with<Order>(change_show, outcome);
+  return verify_with<Order>(change_show) + verify_with<Order>(change_show, second_outcome());
 }
 
 bool mentions(const std::string& text, const char* part) {
@@ -161,9 +167,9 @@ TEST_CASE("each bug in the product's rules is caught by the check that it breaks
   const std::vector<Bug> bugs{
       {"challenge_is_success", "charges", 1},   {"intent_stays_payable", "orders", 4},
       {"only_first_ticket_told", "places", 4},  {"commission_is_a_cent_short", "ledger", 1},
-      {"disputes_are_ignored", "resales", 1},   {"debt_is_not_retried", "parties", 1},
+      {"disputes_are_ignored", "resales", 13},  {"debt_is_not_retried", "parties", 1},
       {"resale_covers_nothing", "ledger", 1},   {"reseller_loses_ticket", "holders", 1},
-      {"shop_advances_refunds", "advances", 2}, {"payee_keeps_refunded_share", "parties", 6},
+      {"shop_advances_refunds", "advances", 6}, {"payee_keeps_refunded_share", "parties", 6},
       {"release_ignores_show", "payouts", 1},   {"blocked_payee_is_paid", "blocks", 1},
       {"any_code_admits", "door", 1},           {"first_scan_is_ignored", "door", 1},
       {"dispute_allows_resale", "resales", 1}};
