@@ -69,7 +69,7 @@ lint() {
   shellcheck --shell=bash deploy/usher.bash-completion
   case "${1:-}" in
     --quick)
-      lint_new
+      USHER_ANALYZER_NODES=2000 lint_new
       return
       ;;
     --core)

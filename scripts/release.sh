@@ -21,7 +21,10 @@ need_test_programs() {  # some tests are skipped without these
   build_listener
 }
 
-step_lint() { lint --core; }
+step_lint() {
+  lint --new
+  lint --core
+}
 
 step_tsan() {
   build tsan

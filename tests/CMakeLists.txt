@@ -73,7 +73,7 @@ target_sources(cli_tests PRIVATE ${CMAKE_SOURCE_DIR}/server/certificate.cpp
                ${CMAKE_SOURCE_DIR}/server/bookkeeper.cpp ${CMAKE_SOURCE_DIR}/server/ledger_figures.cpp
                ${CMAKE_SOURCE_DIR}/server/sales.cpp ${CMAKE_SOURCE_DIR}/server/settings.cpp
                ${CMAKE_SOURCE_DIR}/server/told_settings.cpp ${CMAKE_SOURCE_DIR}/cli/cluster/wholeness.cpp)
-usher_tests(tidy TIMEOUT 120 LINK usher_flags)
+usher_tests(tidy COMPUTES TIMEOUT 120 LINK usher_flags)
 
 if(TARGET usher_raft)
   # The product's Raft library plus consensus/raft/stay.go.

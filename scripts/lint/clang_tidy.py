@@ -1,5 +1,6 @@
 """Runs clang-tidy on many files as one translation unit: most of its time goes to headers."""
 import json
+import os
 import re
 import shlex
 import shutil
@@ -14,8 +15,9 @@ ENTRY_POINT = re.compile(r"\bint (main|LLVMFuzzerTestOneInput)\(")
 # These cannot share a unit with the rest of their folder. The shop's codec rejects the partial
 # lists that the runtime has, and the runtime's tests define an application of their own.
 SEPARATE = {"actors/market": "shop", "actors/runtime/codec": "shop", "tests/runtime": "counters"}
-# A tenth of the analyzer's usual depth takes a quarter of the time.
-ANALYZER_DEPTH = ["-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000"]
+# A tenth of the analyzer's usual depth takes a quarter of the time. The quick lint sets less.
+ANALYZER_NODES = os.environ.get("USHER_ANALYZER_NODES", "20000")
+ANALYZER_DEPTH = ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={ANALYZER_NODES}"]
 
 
 def units_of(files: list[Path]) -> list[list[Path]]:

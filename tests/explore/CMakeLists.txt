@@ -12,6 +12,9 @@ foreach(race aba.cpp deadlock.cpp double_expiry.cpp double_refund.cpp lost_updat
 endforeach()
 add_library(usher_races OBJECT stage.cpp ${races})
 target_link_libraries(usher_races PUBLIC usher_explore)
+# They are small, so most of their compile time goes to this header.
+target_precompile_headers(usher_races PRIVATE stage.hpp)
+target_compile_options(usher_races PRIVATE ${compiled_quickly})
 
 add_executable(usher-explore main.cpp node.cpp $<TARGET_OBJECTS:usher_races>)
 target_link_libraries(usher-explore PRIVATE usher_explore usher_simulation dep_cli)
