@@ -169,7 +169,7 @@ paths:
       tags: [users]
       operationId: closeAccount
       summary: Close the account, withdraw its unsold listings and leave its waiting lists.
-      description: Refused while it has an open order, a reserved listing or an upcoming show.
+      description: Refused while it has an open order, a reserved listing, an upcoming show, or a received ticket whose code is withheld.
       security: [{session: []}, {bearer: []}]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}

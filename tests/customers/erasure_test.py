@@ -89,6 +89,7 @@ class OneNode(ErasureCase):
             ann.session).status < 300)
         refusal = self.node.call("DELETE", "/api/users/me", {"password": PASSWORD}, ben.session)
         self.assertIn("Confirm your address", refusal.text)
+        self.admin("POST", f"accounts/{ben.id}/close", 409, reason="By letter")
         link = {"token": self.token(ben, "Confirm")}
         self.node.call("POST", "/api/users/confirmation/complete", link)
         self.close(ben)

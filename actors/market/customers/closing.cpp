@@ -77,8 +77,7 @@ Task<Seen<Account>> close_account(Invocation call, AccountRow account, DurationM
   auto done = co_await activity::each_order(call, user, account_closing::require_ended);
   if (done) done = co_await activity::each_listing(call, user, account_closing::require_unreserved);
   if (done) done = co_await activity::each_show(call, user, account_closing::require_over);
-  if (done && call.market.rules.transfer_needs_confirmation && !account.state.confirmed &&
-      !call.caller.is_operator)
+  if (done && call.market.rules.transfer_needs_confirmation && !account.state.confirmed)
     done = co_await activity::each_held_ticket(call, user, account_closing::require_no_gift);
   if (done) done = co_await activity::each_held_ticket(call, user, account_closing::end_resale);
   if (done) done = co_await activity::each_listing(call, user, account_closing::withdraw_listing);

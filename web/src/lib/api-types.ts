@@ -82,7 +82,7 @@ export interface paths {
         post?: never;
         /**
          * Close the account, withdraw its unsold listings and leave its waiting lists.
-         * @description Refused while it has an open order, a reserved listing or an upcoming show.
+         * @description Refused while it has an open order, a reserved listing, an upcoming show, or a received ticket whose code is withheld.
          */
         delete: operations["closeAccount"];
         options?: never;
