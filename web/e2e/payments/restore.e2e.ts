@@ -26,6 +26,8 @@ async function openInbox() {
   return { inbox, mail: Object.fromEntries(inbox.args().flatMap((argument) => (argument === '--set' ? [] : [argument.split('=')]))) as Settings };
 }
 
+const addressOf = async ({ caller }: Parties['first']) => (await caller.ok<{ currentUser: CurrentUser }>('GET', '/api/users/currentuser')).currentUser.email ?? '';
+
 describe.each(['held', 'direct'] as const)('with payouts %s', (mode) => {
   test('later payments are adopted or refunded, later refunds reach their tickets, and no payout is repeated', async () => {
     const { inbox, mail } = await openInbox();
@@ -275,19 +277,24 @@ test('of two lost payments for one order, the one that was not refunded buys the
 });
 
 test('a show that is cancelled again after a restore does not pay a buyer who was paid in another way', async () => {
-  const shop = await openShop({ settings: payoutSettings('held') });
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
   const { first, seller, buy, showId } = await Parties.gather(shop, 20);
+  const address = await addressOf(first);
   const bought = await buy(first);
   const restore = await shop.backUp();
   const cancel = () => seller.caller.ok('POST', `/api/shows/${showId}/cancel`);
   await cancel();
   await expect.poll(() => shop.stripe.ledger.kept(bought.id)).toBe(0);
   await settleReturned(shop, bought);
+  await inbox.take(address, /^Your refund is delayed/);
   shop.stripe.forgetIdempotencyKeys();
   await restore();
   await cancel();
   await expect.poll(bought.sale).toMatchObject({ refunded: 20, owed: 0 });
   await recover(shop);
+  await expect.poll(() => shop.operator.ok('GET', '/api/admin/mail')).toMatchObject({ waiting: 0 });
+  expect(inbox.subjectsFor(address).filter((subject) => subject.includes('delayed'))).toEqual([]);
   expect(shop.stripe.ledger.refunds.size).toBe(1);
   expect((await shop.reconcile()).output).not.toContain('gateway=');
 });
@@ -297,7 +304,6 @@ test('people are told of a returned refund and a lost resale, and get no void ti
   const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
   const { ledger } = shop.stripe;
   const { first, second, seller, order, pay, buy } = await Parties.gather(shop);
-  const addressOf = async ({ caller }: typeof first) => (await caller.ok<{ currentUser: CurrentUser }>('GET', '/api/users/currentuser')).currentUser.email ?? '';
   const [resold, returned] = [await buy(first), await order(second)];
   const restore = await shop.backUp();
   await pay(second, returned);
@@ -396,7 +402,8 @@ test('a buyer whose account is lost also hears of a returned refund, and of its 
 });
 
 test('a show is cancelled again after a restore, although its first cancellation had less to refund', async () => {
-  const shop = await openShop({ settings: payoutSettings('held') });
+  const { inbox, mail } = await openInbox();
+  const shop = await openShop({ settings: { ...payoutSettings('held'), ...mail } });
   const { first, seller, buy, places, cancelShow, balances } = await Parties.gather(shop);
   const pair = await buy(first, places(2));
   const restore = await shop.backUp();
@@ -410,4 +417,8 @@ test('a show is cancelled again after a restore, although its first cancellation
   await expect.poll(() => booksOf(shop)).toMatchObject({ owed: 0 });
   expect(balances()).toEqual([0, 0, 0, 0]);
   await expectBooksAgree(shop);
+  const address = await addressOf(first);
+  await expect.poll(() => shop.operator.ok('GET', '/api/admin/mail')).toMatchObject({ waiting: 0 });
+  do expect((await inbox.take(address, /^Refund/)).text).toMatch(/^100\.00 USD/);
+  while (inbox.subjectsFor(address).some((subject) => subject.startsWith('Refund')));
 });

@@ -97,10 +97,10 @@ void observe_returns(OrderChange& change, const Order::Observe& observed);
 // The operator has returned what a failed refund left owed.
 [[nodiscard]] Order::Decision settle_owed_refund(const Order::State& order,
                                                  const Order::OperatorSettled& verdict);
-// Their total, if the gateway does not have it yet.
+// The call that notes their total, if the gateway does not have it yet.
 [[nodiscard]] std::optional<Order::GatewayCall> other_refunds_to_note(
     const Order::State& order, const Order::Payment& payment);
-// `noted` is the total at the gateway. Whatever the order lacks of it is recorded again.
+// `report` has the total at the gateway. Whatever the order lacks of it is recorded again.
 void observe_other_refunds(OrderChange& change, const RefundsReport& report,
                            bool are_refunds_listed);
 
