@@ -31,9 +31,9 @@ MarketOptions options_of(Seed seed) {
   return options;
 }
 
-MovingCluster::Tenant tenant_of(Seed seed, Bank& bank) {
+MovingCluster::Tenant tenant_of(Seed seed, Bank& bank, const MarketOptions& options) {
   if (seed % 3 == 2) bank.rate_limits = {25, 100};
-  return {&bank, options_of(seed)};
+  return {&bank, options};
 }
 
 }  // namespace
@@ -47,7 +47,7 @@ Shop::Shop(Seed from)
       client({[this] { return now(); }, [this] { return market(); },
               [this](const std::string& what) { count(what); }}),
       options(options_of(seed)),
-      cluster(seed, node_count, MoveMutant::none, tenant_of(seed, bank)) {
+      cluster(seed, node_count, MoveMutant::none, tenant_of(seed, bank, options)) {
   bank.steady_ms = [this] { return now(); };
   bank.count = [this](const std::string& what) { count(what); };
 }

@@ -76,15 +76,17 @@ void credit_proceeds(OrderChange& change) {
   if (due > 0) edit_books(change, [due](Books& edited) { edited.credited.minor += due; });
 }
 
+void fail_refund(OrderChange& change, Refund refund, std::string_view reason) {
+  refund.awaits_cover.reset();
+  refund.status = Refund::Status::failed;
+  refund.failure = reason;
+  change.record<Order::RefundChanged>(std::move(refund));
+}
+
 template <class Which>
 void fail_waiting_refunds(OrderChange& change, Which which) {
-  for (Refund refund : std::vector<Refund>{change.payment().refunds}) {
-    if (!refund.awaits_cover || !which(refund)) continue;
-    refund.awaits_cover.reset();
-    refund.status = Refund::Status::failed;
-    refund.failure = refund_not_covered;
-    change.record<Order::RefundChanged>(std::move(refund));
-  }
+  for (const Refund& refund : std::vector<Refund>{change.payment().refunds})
+    if (refund.awaits_cover && which(refund)) fail_refund(change, refund, refund_not_covered);
 }
 
 void send_waiting_refunds(OrderChange& change) {
@@ -241,12 +243,8 @@ bool would_overpay(const OrderChange& change) {
 
 void fail_open_requests(OrderChange& change, std::string_view reason) {
   withdraw_waiting_refunds(change);
-  for (Refund refund : std::vector<Refund>{change.payment().refunds}) {
-    if (refund.status != Refund::Status::requested) continue;
-    refund.status = Refund::Status::failed;
-    refund.failure = reason;
-    change.record<Order::RefundChanged>(std::move(refund));
-  }
+  for (const Refund& refund : std::vector<Refund>{change.payment().refunds})
+    if (refund.status == Refund::Status::requested) book_rules::fail_refund(change, refund, reason);
 }
 
 void observe_refused_reversal(OrderChange& change) {
