@@ -122,7 +122,7 @@ test('two offline scanners lose no scan across a reload, a 503 and a lost respon
 
   await (await Purchase.paid(shop, { seller, buyer })).refund();
   await seller.ok('POST', '/api/tickets', { title: 'Spare', price: 5 });
-  await north.goto('/my-tickets');
+  await north.goto('/selling');
   await press(north.page, 'Withdraw: Spare');
   await press(north.page, 'Withdraw the listing');
   await sees(north.page, /^Withdrawn$/);

@@ -137,7 +137,7 @@ test('the list goes on for as long as there are tickets, each of them once', asy
 test('whoever sells more tickets than the node lists at once sees all of them, newest first', async () => {
   const [ada, client] = await patient.signedIn('ada');
   for (let i = 1; i <= 25; ++i) await client.sell(`Box ${i}`, 5);
-  await ada.goto('/my-tickets');
+  await ada.goto('/selling');
   await ada.page.getByRole('heading', { name: 'Box 25' }).waitFor();
   const titles = await ada.page.getByRole('article').getByRole('heading').allTextContents();
   expect(titles).toEqual(Array.from({ length: 25 }, (_, i) => `Box ${25 - i}`));

@@ -7,7 +7,7 @@ const house = withNode();
 
 async function atTheDoor(token: string) {
   const operator = await house.visitor();
-  await operator.goto('/operator');
+  await operator.goto('/operator?tab=engine');
   await operator.page.getByLabel('Operator token').fill(token);
   await operator.page.getByRole('button', { name: 'Open' }).click();
   return operator;
@@ -18,6 +18,8 @@ test('the control room: live charts and every event', async () => {
   for (const chart of ['Requests', 'Mean latency', 'Group commit', 'Active actors', 'Commands in mailboxes', 'Reminders due', 'Shards']) {
     await page.getByRole('listitem', { name: new RegExp(`^${chart}: .* now`) }).waitFor();
   }
+  await page.getByRole('link', { name: 'Events' }).click();
+  await page.getByRole('button', { name: 'Pause' }).waitFor();
   const client = await house.person();
   const ticket = await client.sell('Seen by the Operator', 7);
   await client.order(ticket.id);
@@ -34,5 +36,6 @@ test('the control room: live charts and every event', async () => {
 test('a wrong operator token stays outside', async () => {
   const { page } = await atTheDoor('guess');
   await page.getByText('The node does not accept this token.').waitFor();
+  await page.getByRole('link', { name: 'Events' }).click();
   expect(await page.getByRole('region', { name: 'Event feed' }).count()).toBe(0);
 });

@@ -38,7 +38,7 @@ test('long, right-to-left and emoji titles are there in full: list, ticket, paym
     const order = await client.order(ticket.id);
     for (const viewport of [{ width: 1280, height: 900 }, { width: 320, height: 640 }]) {
       await ada.page.setViewportSize(viewport);
-      for (const path of ['/', `/tickets/${own.id}`, `/orders/${order.id}`, '/my-tickets', `/tickets/${own.id}/edit`]) {
+      for (const path of ['/', `/tickets/${own.id}`, `/orders/${order.id}`, '/my-tickets', '/selling', `/tickets/${own.id}/edit`]) {
         await ada.goto(path);
         await ada.page.getByRole('heading', { name: title }).first().waitFor();
         expect([path, viewport.width, await cut(ada.page, title)]).toEqual([path, viewport.width, []]);
@@ -63,9 +63,9 @@ test('a stamp is never over the title', async () => {
   let stamps = 0;
   for (const viewport of [{ width: 1280, height: 900 }, { width: 800, height: 900 }, { width: 320, height: 640 }]) {
     await ada.page.setViewportSize(viewport);
-    for (const path of [...orders, '/my-tickets']) {
+    for (const path of [...orders, '/my-tickets', '/selling']) {
       await ada.goto(path);
-      await ada.page.locator('article p[data-tone]').nth(path === '/my-tickets' ? 7 : 0).waitFor();
+      await ada.page.locator('article p[data-tone]').nth(orders.includes(path) ? 0 : 3).waitFor();
       const seen = await ada.page.evaluate(() =>
         [...document.querySelectorAll('article')].map((article) => {
           const stamp = article.querySelector('p[data-tone]')?.getBoundingClientRect();
@@ -171,7 +171,7 @@ test('with letters of twice the size no page is wider than its window', async ()
   const wide: string[] = [];
   for (const width of [640, 360]) {
     await ada.page.setViewportSize({ width, height: 800 });
-    for (const path of ['/', `/tickets/${ticket.id}`, `/tickets/${ticket.id}/edit`, `/orders/${order.id}`, '/my-tickets', '/auth/signin']) {
+    for (const path of ['/', `/tickets/${ticket.id}`, `/tickets/${ticket.id}/edit`, `/orders/${order.id}`, '/my-tickets', '/selling', '/auth/signin']) {
       await ada.goto(path);
       await ada.page.getByRole('heading', { level: 1 }).waitFor();
       const beyond = await ada.page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);

@@ -9,6 +9,7 @@ test('sign up, sell, and see it listed', async () => {
   const ada = await house.visitor();
   await ada.signUpByForm();
   await ada.page.getByRole('link', { name: 'Sell', exact: true }).click();
+  await ada.page.getByRole('link', { name: 'Sell a ticket' }).click();
   await ada.page.getByLabel('What is it for?').fill('Opera about a Lighthouse');
   await ada.page.getByLabel('Price', { exact: true }).fill('19.99');
   await ada.page.getByRole('button', { name: 'List it for sale' }).click();

@@ -172,7 +172,7 @@ test('a buyer who holds the last places is led to the order, and then to resale 
   await inspect(page, 'shows-held');
   expect(await page.getByRole('link', { name: 'Go to the order' }).getAttribute('href')).toBe(`/orders/${order.id}`);
   await api.send('POST', '/api/payments', { orderId: order.id, token: 'tok_visa' });
-  for (const path of ['/my-tickets', '/tickets/new']) {
+  for (const path of ['/selling', '/tickets/new']) {
     await buyer.goto(path);
     await page.getByRole('link', { name: 'Resell one of my tickets' }).click();
     await page.waitForURL('**/wallet');

@@ -66,7 +66,7 @@ async function buy(buyer: Caller, what: object): Promise<Order> {
 const places = (showId: string, quantity: number) => ({ showId, items: [{ category: 'Floor', quantity }] });
 
 async function openControlRoom(operator: Visitor): Promise<void> {
-  await operator.goto('/operator');
+  await operator.goto('/operator?tab=money');
   await operator.page.getByLabel('Operator token').fill(operator_token);
   await press(operator.page, 'Open');
 }

@@ -109,6 +109,10 @@ export async function everyPage(house: House): Promise<Tour> {
     await page.getByLabel('Operator token').fill(token);
     await page.getByRole('button', { name: 'Open' }).click();
   };
+  const operatorTab = (tab: string, then: (page: Page) => Promise<unknown>): Place => ({
+    name: `control-room-${tab}`, who: 'stranger', path: `/operator?tab=${tab}`, shows: 'Operator token',
+    then: (page) => openControlRoom(page, operator_token).then(() => then(page)),
+  });
 
   const places: Place[] = [
     { name: 'list', who: 'stranger', path: '/', shows: 'Two Ghosts and a' },
@@ -163,8 +167,9 @@ export async function everyPage(house: House): Promise<Tour> {
       },
     },
     { name: 'edit-locked', who: 'ada', path: `/tickets/${mineHeld.id}/edit`, shows: 'It is on hold or sold' },
-    { name: 'my-tickets', who: 'ada', path: '/my-tickets', shows: /^Sold on/ },
-    { name: 'my-tickets-empty', who: 'newcomer', path: '/my-tickets', shows: 'You are not selling anything yet' },
+    { name: 'my-tickets', who: 'ada', path: '/my-tickets', shows: 'Opera about a Lighthouse' },
+    { name: 'listings', who: 'ada', path: '/selling', shows: /^Sold on/ },
+    { name: 'listings-empty', who: 'newcomer', path: '/selling', shows: 'You are not selling anything yet' },
     { name: 'orders', who: 'ada', path: '/orders', shows: 'Hamlet on Ice' },
     { name: 'orders-empty', who: 'newcomer', path: '/orders', shows: 'No orders yet' },
     { name: 'order-open', who: 'ada', path: `/orders/${open.id}`, shows: 'What happened' },
@@ -202,15 +207,17 @@ export async function everyPage(house: House): Promise<Tour> {
         await page.getByRole('button', { name: 'Try again' }).waitFor();
       },
     },
-    {
-      name: 'control-room', who: 'stranger', path: '/operator', shows: 'Operator token',
-      then: async (page) => {
-        await openControlRoom(page, operator_token);
-        await page.getByRole('listitem').filter({ hasText: 'Active actors' }).waitFor();
-        await traffic(seller);
-        await page.getByRole('listitem').filter({ hasText: 'payment:created' }).first().waitFor();
-      },
-    },
+    operatorTab('engine', async (page) => {
+      await page.getByRole('listitem').filter({ hasText: 'Active actors' }).waitFor();
+      await traffic(seller, 3);
+    }),
+    operatorTab('events', async (page) => {
+      await page.getByRole('button', { name: 'From the beginning' }).click();
+      await page.getByRole('listitem').filter({ hasText: 'payment:created' }).first().waitFor();
+    }),
+    operatorTab('money', (page) => page.getByText('No dispute is open.').waitFor()),
+    operatorTab('support', (page) => page.getByText('No actions so far.').waitFor()),
+    operatorTab('mail', (page) => page.getByText('Outgoing mail').waitFor()),
   ];
 
   const visitors = { stranger, ada, newcomer };
@@ -230,7 +237,7 @@ export async function everyPage(house: House): Promise<Tour> {
 }
 
 /** Some seconds of selling and buying, so that there is something to see on charts. */
-async function traffic(client: Client, seconds = 6): Promise<void> {
+async function traffic(client: Client, seconds: number): Promise<void> {
   for (let second = 0; second < seconds; ++second) {
     const until = Date.now() + 1_000;
     const wanted = 5 + 20 * Math.abs(Math.sin(second));

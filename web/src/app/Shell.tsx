@@ -1,4 +1,4 @@
-// The frame of every page: brand, places, who is signed in, house lights, and how the line is.
+// The frame of every page: brand, navigation, who is signed in, house lights, and how the line is.
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
@@ -9,17 +9,19 @@ import { useLiveState } from '@/lib/liveState';
 import { Link, navigate, useLocation, wayIn } from '@/lib/router';
 import { useConfig, useCurrentUser } from '@/lib/session';
 import { texts } from '@/lib/texts';
-import { BrandMark, LightsIcon, OrdersIcon, SellingIcon, ShowsIcon, SignInIcon, TicketIcon } from './Icons';
+import { BrandMark, LightsIcon } from './Icons';
+import { AreaBar, BuyerNavigation } from './Navigation';
+import type { Area, Route } from './routes';
 import css from './Shell.module.css';
 import { useTheme } from './theme';
 import { useFocusKept, useFocusOnNavigation } from './useFocus';
 
-export function Shell({ notice, children }: { notice: ReactNode; children: ReactNode }) {
+export function Shell({ routes, area, notice, children }: { routes: Route[]; area: Area; notice: ReactNode; children: ReactNode }) {
   const { path } = useLocation();
   useFocusOnNavigation(path);
   useFocusKept();
   return (
-    <div className={css.shell}>
+    <div className={css.shell} data-area={area}>
       <div>
         <a className={css.skip} href="#content">
           {texts.nav.skip}
@@ -30,9 +32,11 @@ export function Shell({ notice, children }: { notice: ReactNode; children: React
               <BrandMark />
               {texts.brand}
             </Link>
-            <Places path={path} />
+            {area === 'buyer' && <BuyerNavigation routes={routes} />}
             <Account />
           </div>
+          {area === 'organiser' && <AreaBar routes={routes} area={area} name={texts.nav.organiser} />}
+          {area === 'operator' && <AreaBar routes={routes} area={area} name="Operator" />}
         </header>
         <LineBanner />
         <Announcer />
@@ -43,28 +47,6 @@ export function Shell({ notice, children }: { notice: ReactNode; children: React
       </main>
       <Footer />
     </div>
-  );
-}
-
-function Places({ path }: { path: string }) {
-  const user = useCurrentUser();
-  const places = [
-    { to: '/', name: texts.nav.tickets, icon: <TicketIcon /> },
-    { to: '/shows', name: texts.nav.shows, icon: <ShowsIcon /> },
-    { to: '/tickets/new', name: texts.nav.sell, icon: <SellingIcon /> },
-    user
-      ? { to: '/my-tickets', name: texts.nav.mine, icon: <OrdersIcon /> }
-      : { to: wayIn(), name: texts.nav.signIn, icon: <SignInIcon /> },
-  ];
-  return (
-    <nav className={css.nav} aria-label={texts.nav.label}>
-      {places.map(({ to, name, icon }) => (
-        <Link key={to} to={to} aria-current={path === to.split('?')[0] ? 'page' : undefined}>
-          {icon}
-          {name}
-        </Link>
-      ))}
-    </nav>
   );
 }
 

@@ -2,13 +2,12 @@
 export const mineTexts = {
   mine: {
     title: 'My tickets',
-    lead: 'What you have bought, and what you are selling.',
+    lead: 'What you have bought, and what was given to you.',
     toPay: 'Waiting for payment',
     bought: 'Bought',
-    selling: 'Selling',
-    sales: 'Sales and payouts',
+    selling: 'Listings',
+    sellingLead: 'The single tickets that you sell and have sold.',
     codes: 'Ticket codes',
-    door: 'Check-in',
     received: 'Given to you',
     allOrders: 'All my orders',
     nothingBought: 'You have not bought a ticket yet',

@@ -1,7 +1,6 @@
 // The words of the operator's page (see texts.ts).
 export const operatorTexts = {
   title: 'Control room',
-  lead: 'What this node is doing, second by second.',
   token: 'Operator token',
   tokenHint: 'The node’s USHER_OPERATOR_TOKEN. It is kept in this tab only.',
   open: 'Open',

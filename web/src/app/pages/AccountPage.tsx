@@ -7,7 +7,10 @@ import { Link, Redirect, safeReturn, useLocation, wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
 import { accountTexts } from '@/lib/accountTexts';
 
-export function AccountPage({ mode }: { mode: AccountMode }) {
+export const SignInPage = () => <AccountPage mode="signin" />;
+export const SignUpPage = () => <AccountPage mode="signup" />;
+
+function AccountPage({ mode }: { mode: AccountMode }) {
   const { search } = useLocation();
   const to = safeReturn(search.get('to'));
   const user = useCurrentUser();

@@ -1,5 +1,5 @@
 // Signing in, up and out: one piece of script, fetched when the browser has nothing better to do.
-export { AccountPage } from './AccountPage';
+export { SignInPage, SignUpPage } from './AccountPage';
 export { SignOutPage } from './SignOutPage';
 export { SettingsPage } from './SettingsPage';
 export { ConfirmPage, ForgotPage, ResetPage } from '@/features/accounts/Recovery';

@@ -29,7 +29,7 @@ test('the seller of a show sees its holds, and ends one after a confirmation', a
 test('the seller of a listing ends its hold', async () => {
   const order = server.addOrder(server.addTicket({ userId: 'ada' }), { userId: 'ben' });
   answer(server, `DELETE /api/orders/${order.id}/hold`, undefined, 204);
-  const { user } = openPage('/my-tickets', server);
+  const { user } = openPage('/selling', server);
   await user.click(await button('End the hold: Concert'));
   await user.click(await button('Cancel the buyer’s order'));
   await waitFor(() => expect(server.requests('DELETE').map(({ path }) => path)).toEqual([`/api/orders/${order.id}/hold`]));
@@ -58,7 +58,7 @@ test.each([
 
 test('a withdrawal that waits for a hold is not reported as done', async () => {
   answer(server, `DELETE /api/tickets/${server.addTicket({ userId: 'ada' }).id}`, {}, 202);
-  const { user } = openPage('/my-tickets', server);
+  const { user } = openPage('/selling', server);
   await user.click(await button('Withdraw: Concert'));
   await user.click(await button('Withdraw the listing'));
   await screen.findByText(/It is withdrawn when the hold ends/);

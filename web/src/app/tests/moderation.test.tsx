@@ -6,6 +6,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { createQueryClient } from '@/app/boot';
 import { OperatorHolds } from '@/features/holds/Holds';
 import { Moderation } from '@/features/moderation/Moderation';
+import { Outbox } from '@/features/moderation/Outbox';
 import { FakeServer, newId } from '@/testing/fakeServer';
 import { answer } from '@/testing/shows';
 
@@ -24,6 +25,7 @@ function open(): void {
       <Moderation token="secret">
         <OperatorHolds token="secret" />
       </Moderation>
+      <Outbox token="secret" />
     </QueryClientProvider>,
   );
 }

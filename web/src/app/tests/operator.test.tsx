@@ -47,7 +47,7 @@ function controlRoom(told: string[] = [], cluster?: object, gauges: Gauges = {})
     return Response.json(stats);
   };
   vi.stubGlobal('fetch', (input: string, init?: RequestInit) => Promise.resolve(answer(input, init)));
-  const page = openPage('/operator', server, { config });
+  const page = openPage('/operator?tab=engine', server, { config });
   return page;
 }
 
@@ -58,20 +58,32 @@ async function enter(text: string, told?: string[], cluster?: object, gauges?: G
   return page;
 }
 
+async function enterEvents(told?: string[], gauges?: Gauges) {
+  const page = await enter(token, told, undefined, gauges);
+  await page.user.click(screen.getByRole('link', { name: 'Events' }));
+  return page;
+}
+
 test('a wrong token stays outside', async () => {
   await enter('guess');
   expect(await screen.findByText('The node does not accept this token.')).toBeInTheDocument();
 });
 
 test('charts show what happens per second, from running totals', async () => {
-  await enter(token);
+  const { user } = await enter(token);
   expect(await screen.findByRole('listitem', { name: /^Requests: 50 \/s now/ })).toBeInTheDocument();
   expect(screen.getByRole('listitem', { name: /^Active actors: 1\d/ })).toBeInTheDocument();
   expect(sessionStorage.getItem('usher:operator-token')).toBe(JSON.stringify(token));
+
+  // Another tab has no charts, and they are back at once, because their samples were kept.
+  await user.click(screen.getByRole('link', { name: 'Support' }));
+  expect(screen.queryByRole('listitem', { name: /^Requests/ })).not.toBeInTheDocument();
+  await user.click(screen.getByRole('link', { name: 'Engine' }));
+  screen.getByRole('listitem', { name: /^Requests/ });
 });
 
 test('the feed shows every event and can be filtered', async () => {
-  const { user } = await enter(token);
+  const { user } = await enterEvents();
   expect(await screen.findByText(/title Opera/)).toBeInTheDocument();
   await user.click(screen.getByRole('checkbox', { name: 'ticket:created' }));
   expect(screen.queryByText(/title Opera/)).not.toBeInTheDocument();
@@ -120,7 +132,7 @@ test('zones are shown, who has no vote, and which zone must not be lost', async 
 
 test('a dead letter is sent again, and dismissed', async () => {
   const told: string[] = [];
-  const { user } = await enter(token, told);
+  const { user } = await enterEvents(told);
   const letters = within(await screen.findByRole('region', { name: 'Dead letters of orders / replica' }));
   expect(await letters.findByText('Delivery failed 10 times')).toBeInTheDocument();
   await user.click(letters.getByRole('button', { name: 'Send again' }));
@@ -136,7 +148,7 @@ test('a dead letter is sent again, and dismissed', async () => {
 
 test("a dead letter of the operator's own subscription is of no service", async () => {
   const told: string[] = [];
-  const { user } = await enter(token, told, undefined, { usher_subscription_letters: 1 });
+  const { user } = await enterEvents(told, { usher_subscription_letters: 1 });
   const letters = within(await screen.findByRole('region', { name: 'Dead letters of own' }));
   await user.click(await letters.findByRole('button', { name: 'Dismiss' }));
   expect(told).toEqual(['/api/subscriptions/own/letters/settle {"event":"7-12"}']);

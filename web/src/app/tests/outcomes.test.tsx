@@ -198,7 +198,7 @@ test('my tickets are all there, also those of which the server gives only so man
   const rest = { Link: '</api/tickets/mine?limit=200&after=oldest>; rel="next"' };
   server.failNext('GET /api/tickets/mine', { status: 200, body: [first], headers: rest });
   server.failNext('GET /api/tickets/mine', { status: 200, body: [second] });
-  openPage('/my-tickets', server);
+  openPage('/selling', server);
   await screen.findByRole('heading', { name: 'Newest' });
   expect(screen.getByRole('heading', { name: 'Oldest' })).toBeInTheDocument();
   expect(server.requests('GET /api/tickets/mine')[1]?.query.get('after')).toBe('oldest');
@@ -214,10 +214,13 @@ test('my tickets: what I bought and what I sell stand apart', async () => {
   const { user } = openPage('/', server, { tickets: { rows: [], next: null } });
   await user.click(screen.getByRole('link', { name: 'My tickets' }));
   await screen.findByRole('heading', { name: 'Bought One' });
-  await screen.findByRole('heading', { name: 'Sold by Me' });
   const section = (name: string) => screen.getByRole('region', { name });
   const titles = (name: string) => [...section(name).querySelectorAll('article h2')].map((heading) => heading.textContent);
   expect(titles('Waiting for payment')).toEqual(['Unpaid One']);
   expect(titles('Bought')).toEqual(['Bought One']);
-  expect(titles('Selling')).toEqual(['Sold by Me']);
+  expect(screen.queryByText('Sold by Me')).not.toBeInTheDocument();
+  await user.click(screen.getByRole('link', { name: 'Sell' }));
+  await user.click(screen.getByRole('link', { name: 'Listings' }));
+  await screen.findByRole('heading', { name: 'Sold by Me' });
+  expect(screen.getAllByRole('article')).toHaveLength(1);
 });

@@ -146,7 +146,7 @@ test('the operator finds a sale by its address and refunds it with the operator 
   const { orderId } = sold();
   serve('/api/admin/stats', { serverTime: new Date().toISOString(), figures: [], routes: [] });
   sessionStorage.setItem('usher:operator-token', '"secret"');
-  const { user } = openPage('/operator', server);
+  const { user } = openPage('/operator?tab=money', server);
   const panel = within(await screen.findByRole('region', { name: 'Payments' }));
   await user.type(panel.getByLabelText('Order ID'), '/orders/{Enter}');
   await panel.findByText('An order ID has 24 hexadecimal digits.');

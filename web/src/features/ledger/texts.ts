@@ -90,7 +90,7 @@ export const words = {
     frozen: 'A dispute holds money back.',
     limit: (time: string): string => `It reaches the holding limit on ${time}.`,
     nearsLimit: 'Held money nears the holding limit',
-    nearsLimitBody: 'Stripe limits how long a shop may hold a payee’s money. Release it early, or refund it. See “Held money” below.',
+    nearsLimitBody: 'Stripe limits how long a shop may hold a payee’s money. Release it early, or refund it. See “Held money” on the Money tab.',
   },
 
   decision: {

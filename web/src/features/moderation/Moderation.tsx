@@ -1,4 +1,4 @@
-// The operator's look-ups, blocks and takedowns, with the audit log and the mail outbox.
+// The operator's look-ups, blocks and takedowns, with the audit log.
 import { type ReactNode, useState } from 'react';
 import { CommandForm } from '@/components/CommandForm';
 import { Section } from '@/components/Page';
@@ -9,7 +9,6 @@ import { idIn } from '@/lib/idIn';
 import { occasionText } from '@/lib/occasion';
 import { instantAtVenue } from '@/lib/venueTime';
 import css from './moderation.module.css';
-import { Outbox } from './Outbox';
 import { Row } from './Row';
 import { words } from './texts';
 import { useAdmin } from './useAdmin';
@@ -100,7 +99,6 @@ export function Moderation({ token, children }: { token: string; children?: Reac
           ))}
         </ul>
       </Section>
-      <Outbox token={token} />
     </div>
   );
 }

@@ -7,6 +7,12 @@ export interface Sample {
   stats: Stats;
 }
 
+/** The samples of the node that is shown, oldest first. */
+export interface Readings {
+  samples: Sample[];
+  latest: Sample;
+}
+
 export const samples_max = 120;
 
 export interface Chart {

@@ -9,6 +9,7 @@ export const showTexts = {
     title: 'Shows',
     lead: 'Pick a date, choose your seats, and pay once.',
     mine: 'My shows',
+    mineLead: 'Create a show to sell many seats for one date, or sell a single ticket.',
     create: 'Create a show',
     search: 'Search shows',
     from: 'From',

@@ -5,7 +5,7 @@ import { OwnStatements } from '@/features/ledger/Statements';
 import { Payouts } from '@/features/sales/Payouts';
 import { SellerSales } from '@/features/sales/SellerSales';
 import { payoutTexts } from '@/lib/payoutTexts';
-import { SignedIn } from './SignedIn';
+import { SignedIn } from '../SignedIn';
 
 export function SalesPage(): ReactNode {
   return (

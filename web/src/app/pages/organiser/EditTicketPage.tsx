@@ -1,7 +1,7 @@
 import { Page, PageHead } from '@/components/Page';
 import { EditTicket } from '@/features/tickets/EditTicket';
 import { sellingTexts } from '@/lib/sellingTexts';
-import { SignedIn } from './SignedIn';
+import { SignedIn } from '../SignedIn';
 
 export function EditTicketPage({ id }: { id: string }) {
   return (

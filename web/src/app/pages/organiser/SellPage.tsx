@@ -5,7 +5,7 @@ import { showTexts } from '@/features/shows/texts';
 import { SellTicket } from '@/features/tickets/SellTicket';
 import { Link } from '@/lib/router';
 import { sellingTexts } from '@/lib/sellingTexts';
-import { SignedIn } from './SignedIn';
+import { SignedIn } from '../SignedIn';
 
 export function SellPage() {
   return (

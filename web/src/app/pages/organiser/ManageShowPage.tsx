@@ -11,7 +11,7 @@ import { sellerTexts } from '@/features/shows/seller/texts';
 import { ShowFrame } from '@/features/shows/ShowFrame';
 import { Link, Redirect } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
-import { SignedIn } from './SignedIn';
+import { SignedIn } from '../SignedIn';
 
 const links = ({ id, status }: Show) => (
   <>
@@ -20,21 +20,24 @@ const links = ({ id, status }: Show) => (
   </>
 );
 
-/** Without an id it creates a show. */
-export function ManageShowPage({ id }: { id?: string }) {
+export function NewShowPage() {
   return (
     <SignedIn>
-      {id ? (
-        <ShowFrame id={id} links={links}>
-          {(show) => <Controls show={show} />}
-        </ShowFrame>
-      ) : (
-        <Page title={sellerTexts.create.title}>
-          <PageHead {...sellerTexts.create} />
-          <Payouts />
-          <ShowForm />
-        </Page>
-      )}
+      <Page title={sellerTexts.create.title}>
+        <PageHead title={sellerTexts.create.title} lead={sellerTexts.create.lead} />
+        <Payouts />
+        <ShowForm />
+      </Page>
+    </SignedIn>
+  );
+}
+
+export function ManageShowPage({ id }: { id: string }) {
+  return (
+    <SignedIn>
+      <ShowFrame id={id} links={links}>
+        {(show) => <Controls show={show} />}
+      </ShowFrame>
     </SignedIn>
   );
 }

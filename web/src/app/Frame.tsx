@@ -1,0 +1,40 @@
+// Shows the page of the current address in its area, with what has changed around it.
+import { Suspense, useSyncExternalStore } from 'react';
+import { TicketSkeletons } from '@/components/Page';
+import { areListsIncomplete, watchLists } from '@/lib/incomplete';
+import { LiveContext } from '@/lib/liveState';
+import { useLocation } from '@/lib/router';
+import { CrashBoundary } from './CrashBoundary';
+import { later } from './later';
+import { resolve, type Route } from './routes';
+import { Shell } from './Shell';
+import { useLiveFeed } from './useLiveFeed';
+import { useWhoIsHere } from './useWhoIsHere';
+
+const IncompleteNotice = later(() => import('./IncompleteNotice'), 'IncompleteNotice');
+const SessionNotice = later(() => import('./SessionNotice'), 'SessionNotice');
+
+export function Frame({ routes }: { routes: Route[] }) {
+  const { turn, elsewhere } = useWhoIsHere();
+  const live = useLiveFeed();
+  const { path } = useLocation();
+  const { area, Page, id } = resolve(routes, path);
+  const isIncomplete = useSyncExternalStore(watchLists, areListsIncomplete);
+  const news = (elsewhere !== undefined || isIncomplete) && (
+    <Suspense fallback={null}>
+      {elsewhere !== undefined && <SessionNotice key={`${turn} ${elsewhere?.id}`} who={elsewhere} />}
+      {isIncomplete && <IncompleteNotice />}
+    </Suspense>
+  );
+  return (
+    <LiveContext value={live}>
+      <Shell routes={routes} area={area} notice={news}>
+        <CrashBoundary key={`${turn} ${path}`}>
+          <Suspense fallback={<TicketSkeletons count={1} />}>
+            <Page id={id} />
+          </Suspense>
+        </CrashBoundary>
+      </Shell>
+    </LiveContext>
+  );
+}

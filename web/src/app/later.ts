@@ -1,0 +1,19 @@
+// A component whose script is loaded when it is first shown.
+import { type ComponentType, lazy } from 'react';
+import { patiently } from '@/lib/patiently';
+
+const reloaded = 'reloaded'; // the state of a place in the browser's history that was loaded again
+
+// Somebody has just gone to a page that may be in the newer build alone. Once: while the nodes of a cluster
+// are upgraded, the next one that is asked may have the older build.
+function reloadOnce(error: unknown): Promise<never> {
+  if (window.history.state === reloaded) throw error;
+  window.history.replaceState(reloaded, '');
+  window.location.reload();
+  return new Promise(() => undefined);
+}
+
+/** The component that the script exports as `name`. */
+export function later<Script, Name extends keyof Script>(load: () => Promise<Script>, name: Name): Script[Name] {
+  return lazy(async () => ({ default: (await patiently(load).catch(reloadOnce))[name] as ComponentType })) as Script[Name];
+}

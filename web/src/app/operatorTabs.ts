@@ -1,0 +1,17 @@
+// The tabs of the control room. They share one path, so that the page stays mounted and its charts keep their samples.
+import type { Place } from './routes';
+
+const labels = { support: 'Support', money: 'Money', mail: 'Mail', events: 'Events', engine: 'Engine' };
+
+export type OperatorTab = keyof typeof labels;
+
+export function tabIn(search: URLSearchParams): OperatorTab {
+  const tab = search.get('tab') ?? '';
+  return Object.hasOwn(labels, tab) ? (tab as OperatorTab) : 'support';
+}
+
+export const operator_places: Place[] = Object.entries(labels).map(([tab, label], rank) => ({
+  rank,
+  label,
+  to: () => (tab === 'support' ? '/operator' : `/operator?tab=${tab}`),
+}));

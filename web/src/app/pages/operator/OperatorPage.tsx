@@ -1,0 +1,47 @@
+import type { ReactNode } from 'react';
+import { Page, PageHead } from '@/components/Page';
+import { OperatorHolds } from '@/features/holds/Holds';
+import { LedgerNotices, OperatorLedger } from '@/features/ledger/OperatorLedger';
+import { Moderation } from '@/features/moderation/Moderation';
+import { Outbox } from '@/features/moderation/Outbox';
+import { ControlRoom } from '@/features/operator/ControlRoom';
+import { Engine } from '@/features/operator/Engine';
+import { Events } from '@/features/operator/Events';
+import type { Readings } from '@/features/operator/samples';
+import { OperatorPayments } from '@/features/sales/OperatorPayments';
+import { operatorTexts } from '@/lib/operatorTexts';
+import { useLocation } from '@/lib/router';
+import { type OperatorTab, tabIn } from '../../operatorTabs';
+
+const tabs: Record<OperatorTab, { lead: string; content: (token: string, readings: Readings) => ReactNode }> = {
+  support: {
+    lead: 'Accounts, listings, shows and holds, with the audit log.',
+    content: (token) => (
+      <Moderation token={token}>
+        <OperatorHolds token={token} />
+      </Moderation>
+    ),
+  },
+  money: {
+    lead: 'The shop’s books, debts, disputes and payouts.',
+    content: (token) => (
+      <>
+        <OperatorLedger token={token} />
+        <OperatorPayments token={token} />
+      </>
+    ),
+  },
+  mail: { lead: 'Mail that waits to be sent, and mail that has failed.', content: (token) => <Outbox token={token} /> },
+  events: { lead: 'What is committed, and who subscribes to it.', content: (token, { latest }) => <Events token={token} stats={latest.stats} /> },
+  engine: { lead: 'What this node is doing, second by second.', content: (token, readings) => <Engine token={token} {...readings} /> },
+};
+
+export function OperatorPage() {
+  const { lead, content } = tabs[tabIn(useLocation().search)];
+  return (
+    <Page title={operatorTexts.title}>
+      <PageHead title={operatorTexts.title} lead={lead} />
+      <ControlRoom notices={(token) => <LedgerNotices token={token} />}>{content}</ControlRoom>
+    </Page>
+  );
+}

@@ -1,0 +1,33 @@
+// The navigation model: every page belongs to one area, and may have places in that area's navigation.
+import type { ComponentType } from 'react';
+import { match } from '@/lib/router';
+import { NotFoundPage } from './pages/NotFoundPage';
+
+export type Area = 'buyer' | 'organiser' | 'operator';
+
+export interface Place {
+  rank: number; // its position in the navigation, lowest first
+  label: string;
+  icon?: ComponentType; // for the buyer's bar on a phone
+  only?: 'users' | 'guests';
+  to?: () => string; // if the link needs more than the route's pattern
+}
+
+/** `id` is the part of the path that the pattern calls `:id`. */
+type Page = ComponentType<{ id: string }>;
+
+export type Route = [pattern: string, area: Area, page: Page, ...places: Place[]];
+
+export function resolve(routes: Route[], path: string): { area: Area; Page: Page; id: string } {
+  for (const [pattern, area, Page] of routes) {
+    const params = match(pattern, path);
+    if (params) return { area, Page, id: params.id ?? '' };
+  }
+  return { area: 'buyer', Page: NotFoundPage, id: '' };
+}
+
+export function placesIn(routes: Route[], wanted: Area): (Place & { href: string })[] {
+  return routes
+    .flatMap(([pattern, area, , ...places]) => (area === wanted ? places.map((place) => ({ ...place, href: place.to?.() ?? pattern })) : []))
+    .sort((a, b) => a.rank - b.rank);
+}
