@@ -27,6 +27,8 @@ endif()
 set(compiled_quickly $<$<CONFIG:Release>:-O0>)
 
 # usher_tests(FOLDER [COMPUTES] TIMEOUT seconds LINK libs... [APART files...])
+# A TIMEOUT only detects a hang. Five tests and the linter share two processors, so make it at least
+# ten times the test's CPU time.
 # COMPUTES: its tests are optimised. APART: those that define something outside their namespace.
 function(usher_tests folder)
   cmake_parse_arguments(arg "COMPUTES" "TIMEOUT" "LINK;APART" ${ARGN})
@@ -45,15 +47,15 @@ endfunction()
 
 usher_tests(base TIMEOUT 60 LINK usher_base usher_log dep_json)
 usher_tests(domain COMPUTES TIMEOUT 60 LINK usher_domain)
-usher_tests(codec TIMEOUT 60 LINK usher_codec)
-usher_tests(persistence COMPUTES TIMEOUT 300 LINK usher_persistence)
+usher_tests(codec TIMEOUT 180 LINK usher_codec)
+usher_tests(persistence COMPUTES TIMEOUT 900 LINK usher_persistence)
 usher_tests(config TIMEOUT 60 LINK usher_config)
 # No application is linked: the runtime stands alone.
 usher_tests(runtime TIMEOUT 120 LINK usher_runtime
             APART runtime/slips_test.cpp runtime/worker_pool_failures_test.cpp)
 usher_tests(links TIMEOUT 600 LINK usher_links)
-usher_tests(models COMPUTES TIMEOUT 300 LINK usher_links)
-usher_tests(actors TIMEOUT 300 LINK usher_actors dep_httplib APART actors/start_test.cpp)
+usher_tests(models COMPUTES TIMEOUT 600 LINK usher_links)
+usher_tests(actors TIMEOUT 600 LINK usher_actors dep_httplib APART actors/start_test.cpp)
 usher_tests(search TIMEOUT 120 LINK usher_actors)
 usher_tests(shows TIMEOUT 300 LINK usher_actors)
 add_subdirectory(shows)
@@ -73,7 +75,7 @@ target_sources(cli_tests PRIVATE ${CMAKE_SOURCE_DIR}/server/certificate.cpp
                ${CMAKE_SOURCE_DIR}/server/bookkeeper.cpp ${CMAKE_SOURCE_DIR}/server/ledger_figures.cpp
                ${CMAKE_SOURCE_DIR}/server/sales.cpp ${CMAKE_SOURCE_DIR}/server/settings.cpp
                ${CMAKE_SOURCE_DIR}/server/told_settings.cpp ${CMAKE_SOURCE_DIR}/cli/cluster/wholeness.cpp)
-usher_tests(tidy COMPUTES TIMEOUT 120 LINK usher_flags)
+usher_tests(tidy COMPUTES TIMEOUT 360 LINK usher_flags)
 
 if(TARGET usher_raft)
   # The product's Raft library plus consensus/raft/stay.go.

@@ -27,7 +27,7 @@ endfunction()
 
 integration(contract TIMEOUT 180 SOURCES contract_users_test.cpp contract_tickets_test.cpp
             contract_orders_test.cpp contract_feed_test.cpp contract_http_test.cpp)
-integration(course TIMEOUT 240 SOURCES course_test.cpp course_profile_test.cpp)
+integration(course TIMEOUT 360 SOURCES course_test.cpp course_profile_test.cpp)
 integration(crash TIMEOUT 300 SOURCES crash_test.cpp)
 integration(operator TIMEOUT 300 SOURCES operator_test.cpp operator_backup_test.cpp
             operator_command_test.cpp operator_folders_test.cpp operator_log_test.cpp
@@ -37,7 +37,7 @@ integration(operator TIMEOUT 300 SOURCES operator_test.cpp operator_backup_test.
 usher_add_test(integration_operator_folders integration_operator TIMEOUT 300
                ARGS "--source-file=*operator_folders*")
 integration(linearizability TIMEOUT 180 SOURCES linearizability.cpp linearizability_test.cpp)
-integration(scarce TIMEOUT 180 SOURCES scarce_test.cpp)
+integration(scarce TIMEOUT 360 SOURCES scarce_test.cpp)
 target_compile_definitions(integration_scarce PRIVATE
                            USHER_FAULTY_IO="$<TARGET_FILE:usher_faulty_io>")
 add_dependencies(integration_scarce usher_faulty_io)
@@ -100,7 +100,7 @@ integration(text TIMEOUT 300 SOURCES text_test.cpp)
 integration(own_writes TIMEOUT 480 SOURCES own_writes_test.cpp)
 integration(listener TIMEOUT 180 SOURCES listener_test.cpp)
 if(TARGET usher-nats)
-  integration(nats TIMEOUT 300 SOURCES nats_test.cpp)
+  integration(nats TIMEOUT 600 SOURCES nats_test.cpp)
   target_link_libraries(integration_nats PRIVATE dep_nats)
   target_compile_definitions(integration_nats PRIVATE USHER_NATS="$<TARGET_FILE:usher-nats>")
   add_dependencies(integration_nats usher-nats)

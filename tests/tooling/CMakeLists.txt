@@ -26,7 +26,7 @@ add_custom_target(tooling DEPENDS usher)  # for ./dev test tooling
 tooling_test(installed install_test.py Installed 120)
 tooling_test(manual install_test.py Manual 60)
 tooling_test(find_package install_test.py FindPackage 900)
-tooling_test(fetch_content_configure install_test.py FetchContentConfigure 120)
+tooling_test(fetch_content_configure install_test.py FetchContentConfigure 300)
 tooling_test(fetch_content install_test.py FetchContent 3600)
 tooling_test(lint lint_test.py Lint 300)
 tooling_test(scripts scripts_test.py Scripts 60)
