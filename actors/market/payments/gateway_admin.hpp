@@ -158,7 +158,8 @@ class GatewayAdmin {
   }
   // PaymentOrigin::address of a charge.
   [[nodiscard]] virtual AdminResult<std::string> buyer_address(const std::string& /*charge*/) {
-    return std::string{};
+    return tl::unexpected{
+        AdminFailure{"this gateway keeps no addresses", AdminFailure::Kind::rejected}};
   }
   // The number of malformed replies to these calls so far. Does not block.
   [[nodiscard]] virtual std::uint64_t anomalies() const { return 0; }
