@@ -163,6 +163,12 @@ groups:
         annotations:
           summary: "The proceeds of {{ $value }} orders will reach Stripe's holding limit before their release"
           action: "GET /api/admin/ledger/held marks them. Give the instruction `release`, or refund the buyers."
+      - alert: UsherTicketsStranded
+        expr: max by (job) (usher_tickets_stranded) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} tickets came back to accounts that are closed"
+          action: "GET /api/admin/ledger/stranded lists them. Refund each ticket, because its holder cannot reach it."
       - alert: UsherOrdersUnderReview
         expr: max by (job) (usher_ledger_orders_under_review) > 0
         labels: {severity: ticket}

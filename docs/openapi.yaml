@@ -3234,6 +3234,29 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
+  /api/admin/ledger/stranded:
+    get:
+      tags: [operations]
+      operationId: listStrandedTickets
+      summary: Valid tickets that came back to a closed account, the oldest first.
+      description: A ticket leaves the list when it is refunded or voided, or when its order gets the instruction `accept`.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/StrandedTicket'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
   /api/admin/ledger/entries:
     get:
       tags: [operations]
@@ -5080,6 +5103,15 @@ components:
             releaseAt: {type: string, format: date-time, description: Absent if it is released and only a dispute or a review holds it back.}
             limitAt: {type: string, format: date-time, description: When it reaches `payments.holding_limit`.}
             nearsLimit: {type: boolean, description: "Five sixths of the limit have passed, and it will not be released before `limitAt`."}
+    StrandedTicket:
+      allOf:
+        - {$ref: '#/components/schemas/LedgerPayment'}
+        - type: object
+          required: [ticketId, holderId, since]
+          properties:
+            ticketId: {$ref: '#/components/schemas/Id'}
+            holderId: {type: string, description: The closed account. It is not the buyer if the ticket was a gift.}
+            since: {type: string, format: date-time}
     LedgerEntry:
       type: object
       required: [at, mode, cause, currency, postings]
@@ -5105,7 +5137,7 @@ components:
           description: >-
             `pay` sends what the buyer is owed now, from the shop's own money if necessary.
             `release` releases held proceeds early. `accept` ends a review, so that the order is
-            treated like any other.
+            treated like any other, and takes its tickets off the list of stranded ones.
         reason: {type: string, maxLength: 1000}
     SellerAccount:
       type: object

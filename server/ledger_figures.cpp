@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "actors/market/domain/sales/handbacks.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "http/routes/ledger/overview.hpp"
 
@@ -44,6 +45,14 @@ Task<LedgerFigures> read_ledger_figures(Invocation call, http::HoldingLimit limi
   });
   const auto counted = co_await disputes;
   if (!counted) co_return tl::unexpected{counted.error()};
+
+  auto stranded = http::visit_money_list(call, MoneyList::stranded, [&](const Order::State& order) {
+    if (books_of(order.captured_payment()->mode()) == mode)
+      figures.stranded_tickets += stranded_tickets(order).size();
+    return true;
+  });
+  const auto listed = co_await stranded;
+  if (!listed) co_return tl::unexpected{listed.error()};
 
   // The oldest come first, so the first that is not near the limit ends the search.
   auto held = http::visit_money_list(call, MoneyList::held, [&](const Order::State& order) {
@@ -94,6 +103,8 @@ void add_ledger_figures(std::vector<http::Figure>& figures, const LedgerFigures&
   gauge("usher_held_near_limit",
         "Orders whose proceeds near the holding limit and will not be released before it",
         ledger.held_near_limit);
+  gauge("usher_tickets_stranded", "Valid tickets that came back to a closed account",
+        ledger.stranded_tickets);
   gauge("usher_ledger_orders_under_review",
         "Orders of an earlier release that wait for the operator's instruction",
         ledger.under_review);

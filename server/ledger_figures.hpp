@@ -20,6 +20,7 @@ struct LedgerFigures {
   std::optional<TimeMs> dispute_deadline;  // the next one
   DurationMs oldest_held_ms = 0;
   std::size_t held_near_limit = 0;
+  std::size_t stranded_tickets = 0;
   std::size_t under_review = 0;
   std::size_t unopened = 0;
   bool awaits_reconciliation = false;

@@ -344,6 +344,8 @@ inline CommandSamples<Order> command_samples(const Order*) {
       {"order_note_cover", Order::NoteCover{{sample_ticket, Money{4}}}},
       {"order_note_standing", Order::NoteStanding{{Money{5}, true, false}}},
       {"order_reinstate", Order::Reinstate{sample_ticket}},
+      {"order_note_handback", Order::NoteHandback{sample_ticket, sample_buyer}},
+      {"order_note_holder", Order::NoteHolder{sample_buyer, true}},
       {"order_undo_resale", Order::UndoResale{sample_ticket}},
       {"order_follow_show_end", Order::FollowShowEnd{sample_time}},
       {"order_finish_clearing", Order::FinishClearing{}},

@@ -350,6 +350,7 @@ tests:
       - {series: 'usher_disputes_open{job="usher", instance="a"}', values: '0x5 2x10'}
       - {series: 'usher_dispute_deadline_seconds{job="usher", instance="a"}', values: '259800x30'}
       - {series: 'usher_held_near_limit{job="usher", instance="a"}', values: '0x5 40x10'}
+      - {series: 'usher_tickets_stranded{job="usher", instance="a"}', values: '0x5 2x10'}
       - {series: 'usher_ledger_orders_under_review{job="usher", instance="a"}', values: '0x5 3x10'}
       - {series: 'usher_ledger_orders_unopened{job="usher", instance="a"}', values: '0x5 7x370'}
       - {series: 'usher_ledger_awaits_reconciliation{job="usher", instance="a"}', values: '0x5 1x70'}
@@ -398,6 +399,14 @@ tests:
             exp_annotations:
               summary: "The proceeds of 40 orders will reach Stripe's holding limit before their release"
               action: "GET /api/admin/ledger/held marks them. Give the instruction `release`, or refund the buyers."
+      - {eval_time: 4m, alertname: UsherTicketsStranded, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UsherTicketsStranded
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: usher}
+            exp_annotations:
+              summary: "2 tickets came back to accounts that are closed"
+              action: "GET /api/admin/ledger/stranded lists them. Refund each ticket, because its holder cannot reach it."
       - {eval_time: 4m, alertname: UsherOrdersUnderReview, exp_alerts: []}
       - eval_time: 10m
         alertname: UsherOrdersUnderReview

@@ -11,9 +11,13 @@ using namespace usher::test;
 
 namespace {
 
-const std::vector<std::string> operator_reads{
-    "/api/admin/ledger",      "/api/admin/ledger/debts",   "/api/admin/ledger/disputes",
-    "/api/admin/ledger/held", "/api/admin/ledger/entries", "/api/admin/accounts/ada/statements"};
+const std::vector<std::string> operator_reads{"/api/admin/ledger",
+                                              "/api/admin/ledger/debts",
+                                              "/api/admin/ledger/disputes",
+                                              "/api/admin/ledger/held",
+                                              "/api/admin/ledger/stranded",
+                                              "/api/admin/ledger/entries",
+                                              "/api/admin/accounts/ada/statements"};
 const Json release{{"instruction", "release"}, {"reason", "A guarantee"}};
 
 http::RouteOptions with_connect() {

@@ -75,6 +75,18 @@ class WithPayouts:
         self.assertEqual(self.sale(first)["items"][0]["status"], "resold")
         self.assertEqual(self.mails(self.ann, "Your ticket is back"), [])
 
+    def test_undoing_the_scan_returns_a_refunded_resale_to_the_reseller(self):
+        first, second = self.resale(second_card="laterDispute")
+        self.assert_holder(second, self.ben)
+        self.charge_back(second)
+        self.settles_at(lambda: self.seller.scan(second), "410 ticket_void")
+        for _ in range(2):
+            self.seller.does("DELETE", f"check-ins/{second['id']}")
+        mail = self.only_mail(self.ann, "Your ticket is back")
+        self.assertEqual(codes_in(mail.pdf), [self.ann.pass_of(first)["code"]])
+        self.assert_results(-100, 0, 95, 5)
+        self.assert_holder(first, self.ann)
+
     def test_the_proceeds_of_a_resale_cover_the_resellers_chargeback(self):
         first, second = self.resale(first_card="laterDispute")
         self.charge_back(first)
@@ -132,6 +144,37 @@ class HeldPayouts(WithPayouts, LedgerShop):
 
 class DirectPayouts(WithPayouts, LedgerShop):
     settings, sends_mail = DIRECT, True
+
+
+class ClosedReseller(LedgerShop):
+    """The shop sends no mail, so the list is the only trace."""
+    settings = HELD
+
+    def undo_resale(self, closes):
+        [first] = self.book(self.ann)
+        second = self.resell(first, self.ann, self.ben, 60)
+        if closes:
+            self.ann.close_account()
+        self.operator.refund(second)
+        return first
+
+    def holders(self, ticket):
+        return [(row["ticketId"], row["holderId"]) for row in self.listed("stranded", ticket)]
+
+    def test_a_ticket_that_returns_to_a_closed_account_is_listed_until_it_is_refunded(self):
+        reachable = self.undo_resale(closes=False)
+        stranded = self.undo_resale(closes=True)
+        self.settles_at(lambda: self.holders(stranded), [(stranded["id"], self.ann.id)])
+        self.operator.refund(stranded)
+        self.settles_at(lambda: self.sale(stranded)["refunded"], 100)
+        self.assertEqual(self.holders(stranded), [])
+        self.assertEqual(self.holders(reachable), [])
+
+    def test_the_operator_can_settle_the_claim_in_another_way(self):
+        stranded = self.undo_resale(closes=True)
+        self.settles_at(lambda: len(self.holders(stranded)), 1)
+        self.instruct(stranded, "accept")
+        self.assertEqual((self.holders(stranded), self.sale(stranded)["refunded"]), ([], 0))
 
 
 class WithoutPayouts(LedgerShop):

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "actors/market/core/rows.hpp"
+#include "actors/market/domain/sales/handbacks.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "base/bytes.hpp"
 
@@ -36,6 +37,8 @@ void add_money_rows(const OrderId& id, const Order::State& order, std::vector<Vi
         (payee_owes || (may_be_at_risk && share_at_risk(order, payment) != Money{})))
       add(MoneyList::of_payee, payment.at);
   }
+  if (const auto stranded = stranded_tickets(order); !stranded.empty())
+    times[money_prefix(MoneyList::stranded, {})] = stranded.front().at;
   for (const auto& [prefix, at] : times)
     rows.push_back(
         {View::money_lists, ByteWriter{}.raw(prefix).sorted_i64(at).raw(raw_key(id)).take()});

@@ -17,8 +17,9 @@ enum class MoneyList : std::uint8_t {
   disputes = 2,  // open ones and inquiries, by the deadline for the answer
   held = 3,      // proceeds that are not released, by the time of the payment
   of_payee = 4,  // the payee owes money, or has released money at risk
+  stranded = 5,  // a ticket came back to a closed account
 };
-constexpr MoneyList last_of(MoneyList) { return MoneyList::of_payee; }
+constexpr MoneyList last_of(MoneyList) { return MoneyList::stranded; }
 
 [[nodiscard]] std::string money_prefix(MoneyList list, const UserId& payee);
 void add_money_rows(const OrderId& id, const Order::State& order, std::vector<ViewRow>& rows);

@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "actors/market/core/shop_rules.hpp"
+#include "actors/market/domain/ids.hpp"
 #include "actors/runtime/runtime.hpp"
 
 namespace usher {
@@ -61,7 +62,8 @@ struct MarketGauges : Gauges {
   std::atomic<std::uint64_t> inventory_bytes{0};
   StockCache* stocks = nullptr;     // for the allocators; set before the node starts
   RunningTotals* totals = nullptr;  // likewise
-  std::function<void(const AccountKey&)> check_closing;  // likewise, for accounts
+  std::function<void(const AccountKey&)> check_closing;             // likewise, for accounts
+  std::function<void(const OrderId&, const UserId&)> check_holder;  // and for orders
 };
 
 }  // namespace usher

@@ -6,6 +6,7 @@
 #include "actors/market/customers/activity.hpp"
 #include "actors/market/customers/blocking.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
+#include "actors/market/sales/order_service.hpp"
 
 namespace usher {
 namespace account_closing {
@@ -107,6 +108,17 @@ Task<Seen<Account>> finish_closing(Invocation call, AccountKey key) {
   if (!done) co_return tl::unexpected{done.error()};
   const Account::Command finish = Account::FinishClosing{past_grace_ms >= 0};
   co_return co_await task_of(accounts, &AccountService::ask, key, finish, call.ask_options());
+}
+
+Task<Seen<Order>> check_holder(Invocation call, OrderId order, UserId holder) {
+  const auto account = co_await task_of(call.market.accounts, &AccountService::account_of, holder);
+  if (!account && !is(account.error(), Rejection::not_found))
+    co_return tl::unexpected{account.error()};
+  // An account is missing if a restore has lost it, or if its address has a new user.
+  const bool is_closed = account ? account->state.closed : OrderId::parse(holder.text).has_value();
+  const Order::Command note = Order::NoteHolder{holder, is_closed};
+  co_return co_await task_of(call.market.orders, &OrderService::ask, order, note,
+                             call.ask_options());
 }
 
 }  // namespace usher

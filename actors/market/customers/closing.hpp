@@ -3,6 +3,7 @@
 
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/core/task.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {
@@ -17,5 +18,8 @@ Task<Seen<Account>> close_account(Invocation call, AccountRow account, DurationM
 // Rejected as account_in_use while a payment is in flight or a ticket has yet to be mailed. Call it
 // within the grace period only if no node accepts the account's sessions any more.
 Task<Seen<Account>> finish_closing(Invocation call, AccountKey key);
+
+// Tells the order whether the holder of a ticket that came back has closed the account.
+Task<Seen<Order>> check_holder(Invocation call, OrderId order, UserId holder);
 
 }  // namespace usher

@@ -21,13 +21,15 @@ enum class ReminderName : std::uint8_t {
   follow_up = 21,     // a show has changed: go on until its tickets and orders have followed
   pay_reseller = 10,  // a ticket was resold: tell the reseller's order until it has recorded that
   closing = 11,       // an account was closed: check it until nothing needs its address
+  check_holders = 12,  // a ticket came back: find out whether its holder still has an account
 };
 
 // The event that sets such a reminder sets off its effect too, so the reminder is for the second
 // time and those after it.
 [[nodiscard]] constexpr bool repeats_an_effect(ReminderName name) {
   return name != ReminderName::expire && name != ReminderName::recheck &&
-         name != ReminderName::release && name != ReminderName::closing;
+         name != ReminderName::release && name != ReminderName::closing &&
+         name != ReminderName::check_holders;
 }
 
 // Money of somebody's is at stake until it is cleared: its time is since when.

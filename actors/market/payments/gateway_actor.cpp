@@ -234,6 +234,7 @@ class Gateway {
   void on(const OrderId&, const Order::TellTicket&) {}  // not the gateway's
   void on(const OrderId&, const Order::TellSeats&) {}
   void on(const OrderId&, const Order::AskClearing&) {}
+  void on(const OrderId&, const Order::CheckHolder&) {}
   void on(const OrderId&, const Order::GatewayCall&) {}  // the scheduler's
 
   void ask_for(Question question) {

@@ -12,7 +12,7 @@ static constexpr Order::PaymentStatus last_of(Order::PaymentStatus) {
   return Order::PaymentStatus::written_off;
 }
 static constexpr Order::Verdict last_of(Order::Verdict) { return Order::Verdict::refunded; }
-static constexpr ReminderName last_of(ReminderName) { return ReminderName::release; }
+static constexpr ReminderName last_of(ReminderName) { return ReminderName::check_holders; }
 static constexpr Order::Instruction last_of(Order::Instruction) {
   return Order::Instruction::accept;
 }

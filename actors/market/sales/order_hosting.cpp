@@ -3,6 +3,7 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
+#include "actors/market/core/options.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/outbox/mail_batch.hpp"
@@ -180,6 +181,9 @@ void Hosted<Order>::perform(const Outbox& outbox, const OrderId& id, const Order
     return outbox.tell_here<Allocator>({tell->show}, Allocator::Settle{id, *tell});
   if (const auto* due = std::get_if<Order::AskClearing>(&effect))
     return outbox.tell_here<Allocator>({due->clearer}, Allocator::Clear{id});
+  if (const auto* check = std::get_if<Order::CheckHolder>(&effect))
+    return static_cast<const MarketGauges&>(outbox.runtime().gauges)
+        .check_holder(id, check->holder);
   AskGateway ask{id, effect};
   if (auto* charge = std::get_if<Order::ChargeCard>(&ask.request)) charge->order = id;
   if (auto* look = std::get_if<Order::LookUp>(&ask.request)) look->charge.order = id;

@@ -119,6 +119,7 @@ struct Node::Impl {
     gauges.stocks = &stocks;
     gauges.totals = &totals;
     gauges.check_closing = std::bind_front(&Impl::check_closing, this);
+    gauges.check_holder = std::bind_front(&Impl::look_up_holder, this);
     gauges.delivery.log = &remote_log;
     node.outside(gateway);
   }
@@ -141,10 +142,16 @@ struct Node::Impl {
     });
   }
 
-  // The account's reminder repeats a check that fails.
-  void check_closing(const AccountKey& key) {
+  // A reminder repeats each of these if it fails.
+  [[nodiscard]] Invocation background_call() {
     constexpr DurationMs step_ms = 10'000;
-    finish_closing({market, Principal::the_operator(), step_ms}, key)([](const auto&) {});
+    return {market, Principal::the_operator(), step_ms};
+  }
+  void check_closing(const AccountKey& key) {
+    finish_closing(background_call(), key)([](const auto&) {});
+  }
+  void look_up_holder(const OrderId& order, const UserId& holder) {
+    check_holder(background_call(), order, holder)([](const auto&) {});
   }
 
   using Listener = std::function<void(std::vector<FeedRecord>)>;

@@ -11,10 +11,11 @@ namespace usher {
 
 std::vector<ReminderRule> TicketShop::reminder_rules(const MarketOptions& options) {
   std::vector<ReminderRule> rules;
-  for (const auto name : {ReminderName::expire, ReminderName::settle, ReminderName::tell_ticket,
-                          ReminderName::refund, ReminderName::look_up, ReminderName::show_work,
-                          ReminderName::poll, ReminderName::recheck, ReminderName::follow_up,
-                          ReminderName::clear, ReminderName::release, ReminderName::closing}) {
+  for (const auto name :
+       {ReminderName::expire, ReminderName::settle, ReminderName::tell_ticket, ReminderName::refund,
+        ReminderName::look_up, ReminderName::show_work, ReminderName::poll, ReminderName::recheck,
+        ReminderName::follow_up, ReminderName::clear, ReminderName::release, ReminderName::closing,
+        ReminderName::check_holders}) {
     const bool settles = name == ReminderName::settle || name == ReminderName::poll;
     rules.push_back({name, repeats_an_effect(name),
                      settles ? options.settle_retry_ms_min : options.reminder_retry_ms_min,

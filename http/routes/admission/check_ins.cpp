@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "actors/market/admission/ticket_code.hpp"
+#include "actors/market/admission/undo_admission.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/shows/local_time.hpp"
@@ -12,6 +13,7 @@
 #include "http/routes/admission/access.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/occasions.hpp"
+#include "http/routes/preconditions.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/admission_view.hpp"
@@ -215,11 +217,15 @@ asio::awaitable<Response> undo(Context& context, const Request& request) {
   const auto id = TicketId::parse(request.path_param("id"));
   if (!id) co_return not_found();
   const Ticket::UndoCheckIn command{link->staff, *scan};
-  auto asking = amend_as_asked(context, request, *id, command);
+  auto judging = required_version<Ticket>(context, request, context.market.tickets, *id);
+  const auto version = co_await std::move(judging);
+  if (!version) co_return version.error();
+  auto asking =
+      result_of(undo_admission(context.call_by(link->staff.seller), *id, command, *version));
   const auto ticket = co_await std::move(asking);
-  if (!ticket && ticket.error().status == 404)
-    co_return refused_at_door(rejected_as(Rejection::not_found).value());
-  co_return ticket ? no_content() : ticket.error();
+  if (!ticket && is(ticket.error(), Rejection::not_found))
+    co_return refused_at_door(ticket.error());
+  co_return ticket ? no_content() : problem(ticket.error());
 }
 
 // The list of one show leaves its facts out of the rows.

@@ -28,7 +28,7 @@ asio::awaitable<Response> get_ledger(Context& context, const Request& request) {
   co_return private_json(200, overview_json(*overview, context.options.currency()));
 }
 
-// GET /api/admin/ledger/{debts,disputes,held}?limit&after  ->  200 | 400 | 401 | 410 | 503
+// GET /api/admin/ledger/{debts,disputes,held,stranded}  ->  200 | 400 | 401 | 410 | 503
 asio::awaitable<Response> get_list(MoneyList list, std::string_view path, Context& context,
                                    const Request& request) {
   if (!is_operator(context.options.auth, request)) co_return not_authorized();
@@ -111,6 +111,7 @@ void add_ledger_routes(Routes& routes) {
   add_list(MoneyList::debts, "/api/admin/ledger/debts");
   add_list(MoneyList::disputes, "/api/admin/ledger/disputes");
   add_list(MoneyList::held, "/api/admin/ledger/held");
+  add_list(MoneyList::stranded, "/api/admin/ledger/stranded");
   routes.on("GET", "/api/admin/ledger", ledger_routes::get_ledger)
       .on("GET", ledger_routes::entries_path, ledger_routes::list_entries);
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "actors/market/domain/sales/handbacks.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "http/front/json.hpp"
@@ -120,6 +121,15 @@ struct PaymentRows {
     }
   }
 
+  void write_stranded() const {
+    if (row.state.captured_payment() != &payment) return;
+    for (const Handback& each : stranded_tickets(row.state)) {
+      begin_row();
+      json.field("ticketId", each.ticket.hex()).field("holderId", each.holder.text);
+      json.field("since", iso_time(each.at)).end_object();
+    }
+  }
+
   void write_held(HoldingLimit limit, TimeMs now) const {
     const Order::State& order = row.state;
     const Money held{-balances_of(order, payment)[LedgerAccount::held]};
@@ -206,6 +216,7 @@ std::string money_list_json(MoneyList list, const std::vector<OrderRow>& orders,
         if (list == MoneyList::debts) rows.write_debt();
         if (list == MoneyList::disputes) rows.write_open_disputes();
         if (list == MoneyList::held) rows.write_held(limit, now);
+        if (list == MoneyList::stranded) rows.write_stranded();
       }
     });
   });

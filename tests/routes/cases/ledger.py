@@ -72,6 +72,17 @@ def list_held_proceeds(shop):
     return list_with(shop, "held", {"orderId": shop.large_sale[2], "nearsLimit": False})
 
 
+def list_stranded_tickets(shop):
+    shop = shop.with_payouts
+    reseller, ticket = shop.held_ticket()
+    shop.onboard(reseller)
+    shop.node.post(f"/api/tickets/{ticket['id']}/resale", {"price": 20}, reseller.session, 200)
+    resale = shop.buy(shop.user(), ticketId=ticket["id"])
+    shop.admin("POST", f"accounts/{reseller.id}/close", reason=REASON)
+    shop.node.post(f"/api/orders/{resale}/refunds", {}, OPERATOR)
+    return list_with(shop, "stranded", {"ticketId": ticket["id"], "holderId": reseller.id})
+
+
 def list_ledger_entries(shop):
     order = shop.large_sale[2]
     return Call(shop, OPERATOR, wanted=includes({"orderId": order, "cause": "payment"}))

@@ -65,7 +65,9 @@ Story close_an_account(Shop& shop) {
   co_await shop.client.call(person.id, close_account, account.value(), Client::step_ms);
   const auto after = co_await shop.client.call(person.id, request::find_account, person.id);
   person.is_active = !after.value().state.closed;
-  if (!person.is_active) shop.count("account closed");
+  if (person.is_active) co_return Done{};
+  shop.count("account closed");
+  shop.closed_accounts.insert(person.id);
   co_return Done{};
 }
 

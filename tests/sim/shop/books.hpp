@@ -44,8 +44,10 @@ struct Seat {
   UserId holder;
   std::vector<CodeId> codes;  // all that it has had; only the last one admits
   bool is_used = false;
-  bool was_used = false;     // even if that was undone
-  bool is_reserved = false;  // by the buyer of a resale, whose payment may still succeed
+  bool was_used = false;       // even if that was undone
+  bool is_reserved = false;    // by the buyer of a resale, whose payment may still succeed
+  bool has_come_back = false;  // in the present episode, by an undone resale or a late win
+  bool is_stranded = false;    // its holder's account was closed by then
 };
 
 struct Line {
@@ -58,7 +60,7 @@ struct Line {
   bool is_refunded = false;   // by name
   bool is_voided = false;     // with a reason, and without a refund
   bool has_ended = false;     // it admits nobody
-  bool goes_back = false;     // to the reseller, as soon as it is not reserved
+  bool goes_back = false;     // to the reseller, as soon as it is neither reserved nor used
   bool is_passed_on = false;  // it has gone back, so the buyer keeps the price after an appeal
 };
 

@@ -72,8 +72,12 @@ Story await_refunds(Shop& shop, Sale& sale) {
 Story play(Shop& shop, Sale& sale, Episode episode) {
   Sale& first = sale.first();
   first.is_busy = true;
+  const std::set<UserId> closed_before = shop.closed_accounts;
   const auto played = co_await episode(shop, sale);
   if (!played) co_return played;
+  for (const Line& line : first.lines)
+    if (std::exchange(line.seat->has_come_back, false))
+      line.seat->is_stranded = closed_before.contains(line.seat->holder);
   const std::vector<Sale*> family = first.family;
   for (Sale* each : family) co_await await_refunds(shop, *each);
   co_await compare_holders(shop, first);

@@ -1,4 +1,5 @@
 // The door, and gifts.
+#include "actors/market/admission/undo_admission.hpp"
 #include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {
@@ -22,18 +23,27 @@ Story give(Shop& shop, Seat& seat) {
   co_return Done{};
 }
 
+// Sometimes the ticket has been refunded since.
 Story undo_scan(Shop& shop, Seat& seat) {
-  const UserId seller = seat.chain.front()->payee;
-  const Ticket::Command undo = Ticket::UndoCheckIn{{seller}};
-  co_await shop.client.call(seller, request::change_ticket, seat.ticket, undo);
-  seat.is_used = false;
+  if (!JudgesBooks::admits(seat)) shop.count("scan of a void ticket undone");
   shop.note(*seat.chain.back(), "scan of " + seat.ticket.hex() + " undone");
+  co_await take_scan_back(shop, seat);
+  seat.is_used = false;
+  shop.books.undo_unpaid_resales(seat);
   co_return Done{};
 }
 
 }  // namespace
 
 Line& any_line(Shop& shop, Sale& sale) { return sale.lines[shop.dice.below(sale.lines.size())]; }
+
+Story take_scan_back(Shop& shop, const Seat& seat) {
+  const UserId seller = seat.chain.front()->payee;
+  const Ticket::UndoCheckIn undo{{seller}};
+  const std::optional<Version> any_version;
+  co_await shop.client.call(seller, undo_admission, seat.ticket, undo, any_version);
+  co_return Done{};
+}
 
 // A scan that is repeated after a refund is rejected, so the ticket says whether it admitted.
 Story scan(Shop& shop, Seat& seat, CodeId code) {
@@ -58,7 +68,7 @@ Story scan(Shop& shop, Seat& seat, CodeId code) {
 // Two people come with codes of one ticket.
 Story come_to_the_door(Shop& shop, Sale& sale) {
   Seat& seat = *any_line(shop, sale).seat;
-  if (seat.is_used && JudgesBooks::admits(seat)) co_return co_await undo_scan(shop, seat);
+  if (seat.is_used) co_return co_await undo_scan(shop, seat);
   const CodeId one = shop.dice.any_of(seat.codes);
   const CodeId other = shop.dice.any_of(seat.codes);
   Story race = shop.client.both(scan(shop, seat, one), scan(shop, seat, other));

@@ -95,7 +95,8 @@ void JudgesBooks::follow_late_win(Sale& sale, Line& line) {
   if (!line.has_ended || line.is_refunded || line.is_voided || line.is_passed_on ||
       is_all_returned(sale))
     return;
-  line.has_ended = false;
+  line.has_ended = line.goes_back = false;
+  line.seat->has_come_back = true;
   if (!line.seat->is_used)
     ++mails[{MailKind::ticket_reinstated, line.seat->holder, line.ticket.hex()}];
 }
@@ -105,10 +106,12 @@ void JudgesBooks::undo_unpaid_resales(Seat& seat) {
     Sale& last = *seat.chain.back();
     Line& line = last.line_of(seat.ticket);
     if (last.is_cancelled()) return;
-    if (!std::exchange(line.goes_back, false) || seat.is_used) return follow_late_win(last, line);
+    if (!line.goes_back || seat.is_used) return follow_late_win(last, line);
+    line.goes_back = false;
     line.is_passed_on = true;
     seat.chain.pop_back();
     seat.holder = last.reseller;
+    seat.has_come_back = true;
     seat.codes.emplace_back();  // the holder reads the new one from the shop
 
     Sale& earlier = *last.earlier;

@@ -11,6 +11,7 @@ Story compare_holders(Shop& shop, Sale& first);
 Story try_every_code(Shop& shop);
 Story compare_orders(Shop& shop);
 Story compare_availability(Shop& shop);
+Story compare_stranded_tickets(Shop& shop);
 void compare_mail(Shop& shop);
 void expect_no_reminders(Shop& shop);
 

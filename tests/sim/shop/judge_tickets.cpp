@@ -3,6 +3,7 @@
 #include <limits>
 #include <set>
 
+#include "actors/market/domain/sales/handbacks.hpp"
 #include "tests/sim/shop/judge.hpp"
 
 namespace usher::sim::shop {
@@ -145,6 +146,26 @@ Story compare_availability(Shop& shop) {
     shop.expect(show.is_cancelled || counts.sold == sold, "places",
                 "the allocator counts " + std::to_string(counts.sold) + " sold instead of " +
                     std::to_string(sold));
+  }
+  co_return Done{};
+}
+
+Story compare_stranded_tickets(Shop& shop) {
+  const auto page =
+      co_await shop.client.call(the_operator, request::money_list, MoneyList::stranded);
+  std::set<TicketId> listed;
+  for (const OrderRow& row : page.value().rows)
+    for (const Handback& each : stranded_tickets(row.state)) {
+      listed.insert(each.ticket);
+      shop.expect(shop.closed_accounts.contains(each.holder), "lists",
+                  "ticket " + each.ticket.hex() + " is listed although its holder has an account");
+    }
+  for (const Seat& seat : shop.books.seats) {
+    if (!seat.is_stranded || seat.was_used || !JudgesBooks::admits(seat)) continue;
+    shop.count("stranded");
+    shop.expect(listed.contains(seat.ticket), "lists",
+                "the operator is not shown the stranded ticket " + seat.ticket.hex() +
+                    shop.notes[seat.chain.front()->id]);
   }
   co_return Done{};
 }

@@ -38,6 +38,7 @@ Story instruct_about_show(Shop& shop);
 // ---- recovery.cpp: what the manual tells the operator to do after a restore
 Story repeat_cancellations(Shop& shop);
 Story lift_restored_blocks(Shop& shop);
+Story undo_restored_scans(Shop& shop);
 // Lets time pass until the run has ended.
 ReconciliationStatus reconcile_restored_shop(Shop& shop);
 
@@ -73,6 +74,7 @@ Story tell_shop(Shop& shop, Sale& sale, SyncTopic topic);
 Story come_to_the_door(Shop& shop, Sale& sale);
 Story transfer_ticket(Shop& shop, Sale& sale);
 Story scan(Shop& shop, Seat& seat, CodeId code);
+Story take_scan_back(Shop& shop, const Seat& seat);  // leaves the books to the caller
 Story resell(Shop& shop, Sale& sale);
 [[nodiscard]] Line& any_line(Shop& shop, Sale& sale);
 

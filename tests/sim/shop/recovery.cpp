@@ -1,5 +1,6 @@
 // The operator's work on a restored shop.
 #include <atomic>
+#include <set>
 
 #include "actors/market/ledger/reconciliation_run.hpp"
 #include "tests/sim/shop/people.hpp"
@@ -20,6 +21,15 @@ Story lift_restored_blocks(Shop& shop) {
     const Account::Command lift = Account::Update{person.id, Account::Change::unblock};
     co_await shop.client.call(the_operator, request::change_account, person.id, lift);
   }
+  co_return Done{};
+}
+
+Story undo_restored_scans(Shop& shop) {
+  std::set<TicketId> used;
+  for (const Seat& seat : shop.books.seats)
+    if (seat.is_used) used.insert(seat.ticket);
+  for (const Seat& seat : shop.books.seats)
+    if (seat.was_used && !used.contains(seat.ticket)) co_await take_scan_back(shop, seat);
   co_return Done{};
 }
 

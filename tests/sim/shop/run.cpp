@@ -160,6 +160,7 @@ void judge_tickets(Shop& shop) {
   await_stories(shop);
   await(shop, compare_orders(shop));
   await(shop, compare_availability(shop));
+  await(shop, compare_stranded_tickets(shop));
   await(shop, try_every_code(shop));
   compare_mail(shop);
   pass(shop, retry_round_ms);
@@ -198,6 +199,7 @@ void recover(Shop& shop) {
   }
   if (!cancels_first) await(shop, repeat_cancellations(shop));
   await(shop, lift_restored_blocks(shop));
+  await(shop, undo_restored_scans(shop));
 }
 
 // Every disk is lost, and one node goes on from a moment of the trading.

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -63,6 +64,7 @@ struct Shop {
   Bank bank;
   JudgesBooks books;
   std::vector<Person> people;  // the sellers come first
+  std::set<UserId> closed_accounts;
   std::map<TicketId, Listed> listings;
   std::vector<Sale*> first_sales;  // that are paid
   std::map<RefundId, RefundRequest> refused_refunds;

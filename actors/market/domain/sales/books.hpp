@@ -35,6 +35,16 @@ struct ResaleStanding {
   bool operator==(const ResaleStanding&) const = default;
 };
 
+// A ticket that came back without its holder doing anything: a resale was undone, or a chargeback
+// reversed. It is kept until the holder is known to have an open account.
+struct Handback {
+  TicketId ticket;
+  UserId holder;
+  TimeMs at = 0;
+  bool is_stranded = false;  // the account is closed, so the holder has a claim instead
+  bool operator==(const Handback&) const = default;
+};
+
 struct Books {
   UserId payee = {};  // may be empty for a standalone ticket in a shop without payouts
   std::optional<PayoutHold> hold = {};
@@ -50,6 +60,7 @@ struct Books {
   // So much of the refunds that were paid in another way is noted at the gateway, where a restore
   // cannot lose it.
   AddedField<Money, 13> noted_other_refunds = {};
+  AddedField<std::vector<Handback>, 13> handbacks = {};  // never an empty list
   bool operator==(const Books&) const = default;
 };
 

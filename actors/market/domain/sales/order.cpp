@@ -6,6 +6,7 @@
 
 #include "actors/market/domain/permission.hpp"
 #include "actors/market/domain/sales/decline.hpp"
+#include "actors/market/domain/sales/handbacks.hpp"
 #include "actors/market/domain/sales/order_calls.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
@@ -324,6 +325,13 @@ Order::Decision give_back(const Order::State& order) {
   return accept({}, std::move(effects));
 }
 
+Order::Decision check_holders(const Order::State& order) {
+  Effects effects;
+  for (const Handback& each : unchecked_handbacks(order))
+    effects.emplace_back(Order::CheckHolder{each.holder});
+  return accept({}, std::move(effects));
+}
+
 Order::Decision on_reminder(const Order::State& order, ReminderName name, TimeMs now) {
   switch (name) {
     case ReminderName::expire:
@@ -339,6 +347,8 @@ Order::Decision on_reminder(const Order::State& order, ReminderName name, TimeMs
     case ReminderName::clear:
     case ReminderName::release:
       return accept({}, {Order::AskClearing{order.clearer()}});
+    case ReminderName::check_holders:
+      return check_holders(order);
     default:
       return accept({});
   }
@@ -742,6 +752,8 @@ std::vector<Reminder> Order::reminders(const State& state) {
   if (const Payment* paid = state.captured_payment(); paid && paid->books && paid->books->clear_at)
     wanted.push_back({ReminderName::clear, *paid->books->clear_at});
   if (const auto due = state.release_at()) wanted.push_back({ReminderName::release, *due});
+  if (const auto unchecked = unchecked_handbacks(state); !unchecked.empty())
+    wanted.push_back({ReminderName::check_holders, unchecked.front().at});
   return wanted;
 }
 

@@ -240,7 +240,7 @@ struct Order {
   enum class Instruction : std::uint8_t {
     pay = 1,      // try the refund now, from the shop's own money if need be
     release = 2,  // release the proceeds now
-    accept = 3,   // end the review, and treat the order like any other
+    accept = 3,   // end the review, or the claim for a stranded ticket
   };
   struct Instruct {  // by the operator
     static constexpr std::uint16_t since = 13;
@@ -265,11 +265,23 @@ struct Order {
     TicketId ticket;
     bool operator==(const Reinstate&) const = default;
   };
+  struct NoteHandback {  // only from the allocator
+    static constexpr std::uint16_t since = 13;
+    TicketId ticket;
+    UserId holder;
+    bool operator==(const NoteHandback&) const = default;
+  };
+  struct NoteHolder {
+    static constexpr std::uint16_t since = 13;
+    UserId holder;
+    bool is_closed = false;
+    bool operator==(const NoteHolder&) const = default;
+  };
   using Command = std::variant<StartPayment, SettlePayment, SettleRefund, SettleByOperator, Cancel,
                                Remind, LetGo, Observe, RequestRefund, ChargeNotFound, Place,
                                NoteResale, CallOff, EndHold, LimitDeadline, TellOfChange, OpenBooks,
                                NoteCover, NoteStanding, UndoResale, FollowShowEnd, FinishClearing,
-                               Offset, Instruct, AdoptPayment, Reinstate>;
+                               Offset, Instruct, AdoptPayment, Reinstate, NoteHandback, NoteHolder>;
 
   // ---- events: each names the buyer, so that the feed can be filtered by one record
   // decide() sets each `entry`, if the payment has books and the event changes its position.
@@ -573,8 +585,12 @@ struct Order {
     ShowId clearer;
     bool operator==(const AskClearing&) const = default;
   };
-  using Effect =
-      std::variant<ChargeCard, LookUp, GiveBack, TellTicket, GatewayCall, TellSeats, AskClearing>;
+  struct CheckHolder {  // of a Handback; answered by NoteHolder
+    UserId holder;
+    bool operator==(const CheckHolder&) const = default;
+  };
+  using Effect = std::variant<ChargeCard, LookUp, GiveBack, TellTicket, GatewayCall, TellSeats,
+                              AskClearing, CheckHolder>;
   using Decision = Decided<Event, Effect>;
 
   // `state` is null before the first event. Then all commands that do not make an order get

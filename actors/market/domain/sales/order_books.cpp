@@ -33,6 +33,13 @@ Order::Decision edit_books_of_sale(const Order::State& order, TimeMs now, Edit e
   return change.finish();
 }
 
+template <class Predicate>
+void drop_handbacks(Books& books, Predicate is_dropped) {
+  if (!books.handbacks) return;
+  std::erase_if(*books.handbacks, is_dropped);
+  if (books.handbacks->empty()) books.handbacks.reset();
+}
+
 // Whatever the order's tickets and their other sales depend on.
 struct ChainFacts {
   std::vector<std::optional<Ticket::Restriction>> restrictions;
@@ -315,6 +322,27 @@ Order::Decision decide_books(const Order::State& order, const Order::Reinstate& 
   return change.finish();
 }
 
+Order::Decision decide_books(const Order::State& order, const Order::NoteHandback& note,
+                             TimeMs now) {
+  return book_rules::edit_books_of_sale(order, now, [&](Books& books) {
+    book_rules::drop_handbacks(books,
+                               [&](const Handback& each) { return each.ticket == note.ticket; });
+    if (!books.handbacks) books.handbacks.emplace();
+    books.handbacks->push_back({note.ticket, note.holder, now});
+  });
+}
+
+Order::Decision decide_books(const Order::State& order, const Order::NoteHolder& note, TimeMs now) {
+  return book_rules::edit_books_of_sale(order, now, [&](Books& books) {
+    if (!books.handbacks) return;
+    for (Handback& each : *books.handbacks)
+      if (each.holder == note.holder && note.is_closed) each.is_stranded = true;
+    book_rules::drop_handbacks(books, [&](const Handback& each) {
+      return each.holder == note.holder && !each.is_stranded;
+    });
+  });
+}
+
 Order::Decision decide_books(const Order::State& order, const Order::FollowShowEnd& show,
                              TimeMs now) {
   return book_rules::edit_books_of_sale(order, now, [&](Books& books) {
@@ -359,6 +387,8 @@ Order::Decision decide_books(const Order::State& order, const Order::Instruct& t
         return;
       }
       if (told.instruction == pay && !owes) return;
+      if (told.instruction == accept)
+        book_rules::drop_handbacks(books, [](const Handback& each) { return each.is_stranded; });
       if (books.needs_review && is_sale) books.clear_at = now;
       books.needs_review = false;
       books.is_advanced = books.is_advanced || told.instruction == pay;

@@ -132,6 +132,8 @@ Order::Decision decide_books(const Order::State&, const Order::NoteCover&, TimeM
 Order::Decision decide_books(const Order::State&, const Order::NoteStanding&, TimeMs);
 Order::Decision decide_books(const Order::State&, const Order::UndoResale&, TimeMs);
 Order::Decision decide_books(const Order::State&, const Order::Reinstate&, TimeMs);
+Order::Decision decide_books(const Order::State&, const Order::NoteHandback&, TimeMs);
+Order::Decision decide_books(const Order::State&, const Order::NoteHolder&, TimeMs);
 Order::Decision decide_books(const Order::State&, const Order::FollowShowEnd&, TimeMs);
 Order::Decision decide_books(const Order::State&, const Order::FinishClearing&, TimeMs);
 Order::Decision decide_books(const Order::State&, const Order::Offset&, TimeMs);

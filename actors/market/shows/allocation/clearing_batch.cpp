@@ -175,6 +175,7 @@ bool ClearingBatch::undo_unpaid_resales(const TicketId& id) {
     stage(id,
           Ticket::UndoResale{reseller, reseller != earlier->buyer, restriction_of(*earlier, id)});
     INVARIANT(ticket(id)->resales.size() < now->resales.size());
+    if (!earlier->find_return(id)) stage(link.from, Order::NoteHandback{id, reseller});
   }
 }
 
@@ -188,6 +189,8 @@ bool ClearingBatch::reinstate(const TicketId& id) {
   // In this order, because the first sets a reminder that the second clears.
   stage(sale, Order::Reinstate{id});
   stage(id, Ticket::Reinstate{paid->buyer, paid->ended_at, paid->find_return(id)->at});
+  if (!now->admission)
+    stage(sale, Order::NoteHandback{id, now->sale()->holder.value_or(paid->buyer)});
   return true;
 }
 

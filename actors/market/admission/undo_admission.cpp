@@ -1,0 +1,30 @@
+#include "actors/market/admission/undo_admission.hpp"
+
+#include "actors/market/core/codec.hpp"
+#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/sales/clearing.hpp"
+#include "actors/market/sales/order_service.hpp"
+
+namespace usher {
+
+Task<Seen<Ticket>> undo_admission(Invocation call, TicketId id, Ticket::UndoCheckIn undo,
+                                  std::optional<Version> if_version) {
+  if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
+  const Ticket::Command command = std::move(undo);
+  const AskOptions options{call.deadline(), if_version};
+  auto ticket = co_await task_of(call.market.tickets, &TicketService::ask, id, command, options);
+  if (!ticket || !all_nodes_read_release_0_4()) co_return ticket;
+  const Ticket::State& state = *ticket->state;
+  const Ticket::Hold* sale = state.sale();
+  if (!sale || state.admission || state.resales.empty()) co_return ticket;
+  const auto order =
+      co_await task_of(call.market.orders, &OrderService::get, sale->order, call.deadline());
+  if (!order) co_return failed_with(Failure::unknown);
+  if (!order->state->find_return(id)) co_return ticket;
+  const auto cleared =
+      co_await clear_order(call.market, order->state->clearer(), sale->order, call.deadline());
+  if (!cleared) co_return failed_with(Failure::unknown);
+  co_return ticket;
+}
+
+}  // namespace usher
