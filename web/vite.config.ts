@@ -1,13 +1,15 @@
+import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { catalogues, chunkName } from './scripts/catalogues';
 import { offlineWorker } from './scripts/offlineWorker';
 import { precompress } from './scripts/precompress';
 import { reactModules } from './scripts/reactModules';
 
-// `blocking="render"`: the browser paints nothing until the script has drawn the first view, so the
-// page never flashes empty, in the wrong theme or signed out.
+// `blocking="render"`: the browser paints nothing until the script has run, so the page never flashes
+// in the wrong theme.
 function paintOnce(): Plugin {
   return {
     name: 'paint-once',
@@ -20,8 +22,14 @@ function paintOnce(): Plugin {
   };
 }
 
-export default defineConfig({
-  plugins: [react(), reactModules(), paintOnce(), offlineWorker(), precompress()],
+// Babel is slow, so only files with messages pass through it. Outside development a message's text is
+// left to the catalogues.
+const macros = (file: string, mode: string) => ({
+  plugins: existsSync(file) && /@lingui\/\w+\/macro/.test(readFileSync(file, 'utf8')) ? [['@lingui/babel-plugin-lingui-macro', { stripMessageField: mode !== 'development' }]] : [],
+});
+
+export default defineConfig(({ mode }) => ({
+  plugins: [react({ babel: (id) => macros(id.replace(/\?.*/, ''), mode) }), catalogues(), reactModules(), paintOnce(), offlineWorker(), precompress()],
   css: { modules: { generateScopedName: '[hash:base64:5]' } },
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
   build: {
@@ -42,7 +50,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0, // the Content-Security-Policy allows no data: fonts
     reportCompressedSize: false,
-    rollupOptions: { output: { experimentalMinChunkSize: 700 } }, // bytes; a smaller file costs more than it saves
+    rollupOptions: { output: { chunkFileNames: chunkName, experimentalMinChunkSize: 700 } }, // bytes; a smaller file costs more than it saves
   },
   server: {
     proxy: { '/api': process.env.USHER_URL ?? 'http://127.0.0.1:3000' },
@@ -53,6 +61,7 @@ export default defineConfig({
     setupFiles: ['src/testing/setup.ts'],
     css: { modules: { classNameStrategy: 'non-scoped' } },
     restoreMocks: true,
+    maxWorkers: '100%', // the tests often wait for timers, so no core is kept free
     testTimeout: 60_000,
   },
-});
+}));

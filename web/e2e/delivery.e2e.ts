@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { withNode } from './support/house';
 
-const script_bytes_max = 100_000; // gzip, of everything that a shop page loads
+const script_bytes_max = 120_000; // gzip, of everything that a buyer's page loads, with its messages
 const worker_bytes_max = 2_000; // of the worker that all tabs of a browser share
 
 // As it is sent: what is very small is not compressed.
@@ -80,23 +80,35 @@ test('assets are hashed, compressed and kept for ever; the page itself is not', 
   }
 });
 
-test('a shop page loads less than 100 KB of compressed script', async () => {
-  const [ada, client] = await house.signedIn('ada');
+test('a buyer’s page loads less than 120 KB of compressed script, also in German, whose messages are the longest', async () => {
+  const [ada, client] = await house.signedIn('ada', { locale: 'de-DE' });
   const order = await client.order((await client.sell('Weighed', 5)).id);
+  const paid = await client.order((await client.sell('Paid for', 5)).id);
+  await client.pay(paid.id);
   await client.sell('Left over', 5);
   await ada.page.addInitScript(() => (window.requestIdleCallback = () => 0)); // not what comes later
-  const ticket = await (await house.person()).sell('Weighed, too', 5);
-  for (const path of ['/', `/tickets/${ticket.id}`, `/orders/${order.id}`]) {
+  const seller = await house.person();
+  const ticket = await seller.sell('Weighed, too', 5);
+  const show = await seller.send('POST', '/api/shows', { title: 'Gala', venue: 'Hall', startsAt: '2047-06-14T19:30', timeZone: 'UTC', categories: [{ name: 'Floor', price: 5, capacity: 9 }] });
+  await seller.send('POST', `/api/shows/${show.id}/publish`);
+  const pages: [path: string, ...texts: string[]][] = [
+    ['/', 'Left over'],
+    [`/tickets/${ticket.id}`, 'Eingestellt für'],
+    [`/shows/${show.id}`, 'Freie Platzwahl'],
+    [`/orders/${order.id}`, 'Testkarte wählen'],
+    [`/orders/${paid.id}`, 'Einlassnummer', 'Es gehört Ihnen', 'Testzahlung'],
+  ];
+  for (const [path, ...texts] of pages) {
     await ada.goto(path);
-    await ada.page.getByRole(path.startsWith('/orders') ? 'timer' : 'article').first().waitFor();
-    if (path.startsWith('/tickets')) await ada.page.getByText('Listed for').waitFor();
+    for (const text of texts) await ada.page.getByText(text).first().waitFor();
     const scripts = await ada.page.evaluate(() =>
       performance.getEntriesByType('resource').map((entry) => entry.name).filter((name) => name.endsWith('.js')),
     );
     const names = new Set(scripts.map((script) => new URL(script).pathname));
     const bytes = [...names].reduce((sum, name) => sum + weightOf(`dist${name}`), 0);
     expect(scripts.length).toBeGreaterThan(0);
-    expect(scripts.some((script) => script.includes('Operator'))).toBe(false);
+    expect(scripts.some((script) => /Operator|organiser|messages\.en\./.test(script))).toBe(false);
+    if (process.env.WEIGHTS) console.info(path, bytes);
     expect(bytes, `${path} ${[...names].join(' ')}`).toBeLessThan(script_bytes_max);
   }
   const worker = readdirSync('dist/assets').find((name) => /^feedWorker-.*\.js$/.test(name));

@@ -85,7 +85,7 @@ async function load(rate: number) {
     watch('longtask', (entry) => seen.longTasks.push(entry.duration));
     watch('layout-shift', (entry) => (seen.shift += (entry as PerformanceEntry & { value: number }).value));
     watch('largest-contentful-paint', (entry) => (seen.largest = entry.startTime));
-    watch('paint', () => (seen.ticketsAtPaint ||= document.querySelectorAll('article').length));
+    watch('paint', ({ name }) => name === 'first-contentful-paint' && (seen.ticketsAtPaint = document.querySelectorAll('article').length));
   });
   await visitor.goto('/');
   await visitor.page.waitForTimeout(1_500);

@@ -1,9 +1,11 @@
 // Which page an address shows, in which area, and under which name in that area's navigation.
+import { i18n } from '@lingui/core';
+import { msg } from '@lingui/core/macro';
+import { I18nProvider } from '@lingui/react';
 import { type QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { Suspense } from 'react';
 import { patiently } from '@/lib/patiently';
 import { wayIn } from '@/lib/router';
-import { texts } from '@/lib/texts';
 import { CrashBoundary } from './CrashBoundary';
 import { Frame } from './Frame';
 import { OrdersIcon, ShowsIcon, SignInIcon, TicketIcon } from './Icons';
@@ -24,18 +26,18 @@ const manage = () => import('./pages/organiser/ManageShowPage');
 
 // The first pattern that fits wins. http/routes/page.cpp lists the same patterns in the same order.
 const routes: Route[] = [
-  ['/', 'buyer', ListPage, { rank: 1, label: texts.nav.tickets, icon: TicketIcon }],
+  ['/', 'buyer', ListPage, { rank: 1, label: msg`For sale`, icon: TicketIcon }],
   ['/tickets/new', 'organiser', later(selling, 'SellPage')],
   ['/tickets/:id', 'buyer', later(ticket, 'TicketPage')],
   ['/tickets/:id/edit', 'organiser', later(selling, 'EditTicketPage')],
-  ['/my-tickets', 'buyer', later(mine, 'MyTicketsPage'), { rank: 3, label: texts.nav.mine, icon: OrdersIcon, only: 'users' }],
-  ['/selling', 'organiser', later(selling, 'ListingsPage'), { rank: 2, label: texts.nav.listings }],
-  ['/sales', 'organiser', later(() => import('./pages/organiser/SalesPage'), 'SalesPage'), { rank: 3, label: texts.nav.sales }],
+  ['/my-tickets', 'buyer', later(mine, 'MyTicketsPage'), { rank: 3, label: msg`My tickets`, icon: OrdersIcon, only: 'users' }],
+  ['/selling', 'organiser', later(selling, 'ListingsPage'), { rank: 2, label: msg`Listings` }],
+  ['/sales', 'organiser', later(() => import('./pages/organiser/SalesPage'), 'SalesPage'), { rank: 3, label: msg`Sales` }],
   ['/wallet', 'buyer', later(() => import('./pages/WalletPage'), 'WalletPage')],
-  ['/door', 'organiser', later(() => import('./pages/organiser/DoorPage'), 'DoorPage'), { rank: 4, label: texts.nav.door }],
+  ['/door', 'organiser', later(() => import('./pages/organiser/DoorPage'), 'DoorPage'), { rank: 4, label: msg`Check-in` }],
   ['/orders', 'buyer', later(mine, 'MyOrdersPage')],
   ['/orders/:id', 'buyer', later(order, 'OrderPage')],
-  ['/auth/signin', 'buyer', later(account, 'SignInPage'), { rank: 3, label: texts.nav.signIn, icon: SignInIcon, only: 'guests', to: wayIn }],
+  ['/auth/signin', 'buyer', later(account, 'SignInPage'), { rank: 3, label: msg`Sign in`, icon: SignInIcon, only: 'guests', to: wayIn }],
   ['/auth/signup', 'buyer', later(account, 'SignUpPage')],
   ['/auth/signout', 'buyer', later(account, 'SignOutPage')],
   ['/operator', 'operator', later(() => import('./pages/operator/OperatorPage'), 'OperatorPage'), ...operator_places],
@@ -43,9 +45,9 @@ const routes: Route[] = [
   ['/auth/forgot', 'buyer', later(account, 'ForgotPage')],
   ['/auth/reset', 'buyer', later(account, 'ResetPage')],
   ['/auth/confirm', 'buyer', later(account, 'ConfirmPage')],
-  ['/shows', 'buyer', later(() => import('./pages/ShowsPage'), 'ShowsPage'), { rank: 2, label: texts.nav.shows, icon: ShowsIcon }],
+  ['/shows', 'buyer', later(() => import('./pages/ShowsPage'), 'ShowsPage'), { rank: 2, label: msg`Shows`, icon: ShowsIcon }],
   ['/shows/new', 'organiser', later(manage, 'NewShowPage')],
-  ['/shows/mine', 'organiser', later(() => import('./pages/organiser/MyShowsPage'), 'MyShowsPage'), { rank: 1, label: texts.nav.myShows }],
+  ['/shows/mine', 'organiser', later(() => import('./pages/organiser/MyShowsPage'), 'MyShowsPage'), { rank: 1, label: msg`My shows` }],
   ['/shows/:id', 'buyer', later(() => import('./pages/ShowPage'), 'ShowPage')],
   ['/shows/:id/manage', 'organiser', later(manage, 'ManageShowPage')],
 ];
@@ -53,11 +55,13 @@ const routes: Route[] = [
 export function App({ client }: { client: QueryClient }) {
   return (
     <QueryClientProvider client={client}>
-      <CrashBoundary>
-        <Suspense fallback={null}>
-          <Frame routes={routes} />
-        </Suspense>
-      </CrashBoundary>
+      <I18nProvider i18n={i18n}>
+        <CrashBoundary>
+          <Suspense fallback={null}>
+            <Frame routes={routes} />
+          </Suspense>
+        </CrashBoundary>
+      </I18nProvider>
     </QueryClientProvider>
   );
 }

@@ -1,7 +1,9 @@
 // Shows the page of the current address in its area, with what has changed around it.
-import { Suspense, useSyncExternalStore } from 'react';
+import { useLingui } from '@lingui/react';
+import { Fragment, type ReactNode, Suspense, useSyncExternalStore } from 'react';
 import { TicketSkeletons } from '@/components/Page';
 import { areListsIncomplete, watchLists } from '@/lib/incomplete';
+import { loadOrganiserMessages } from '@/lib/language';
 import { LiveContext } from '@/lib/liveState';
 import { useLocation } from '@/lib/router';
 import { CrashBoundary } from './CrashBoundary';
@@ -14,11 +16,16 @@ import { useWhoIsHere } from './useWhoIsHere';
 const IncompleteNotice = later(() => import('./IncompleteNotice'), 'IncompleteNotice');
 const SessionNotice = later(() => import('./SessionNotice'), 'SessionNotice');
 
+// Shows its children once the rest of the catalogue is here. The operator's pages share parts with the organiser's.
+const WithAllMessages = later(() => loadOrganiserMessages().then(() => ({ Loaded: ({ children }: { children: ReactNode }) => children })), 'Loaded');
+
 export function Frame({ routes }: { routes: Route[] }) {
+  useLingui(); // another language renders everything below again, and keeps what was typed
   const { turn, elsewhere } = useWhoIsHere();
   const live = useLiveFeed();
   const { path } = useLocation();
   const { area, Page, id } = resolve(routes, path);
+  const Messages = area === 'buyer' ? Fragment : WithAllMessages;
   const isIncomplete = useSyncExternalStore(watchLists, areListsIncomplete);
   const news = (elsewhere !== undefined || isIncomplete) && (
     <Suspense fallback={null}>
@@ -31,7 +38,9 @@ export function Frame({ routes }: { routes: Route[] }) {
       <Shell routes={routes} area={area} notice={news}>
         <CrashBoundary key={`${turn} ${path}`}>
           <Suspense fallback={<TicketSkeletons count={1} />}>
-            <Page id={id} />
+            <Messages>
+              <Page id={id} />
+            </Messages>
           </Suspense>
         </CrashBoundary>
       </Shell>

@@ -1,10 +1,10 @@
 // Shown during an outage of some shards. It asks until the lists are whole, and then reloads them.
+import { t } from '@lingui/core/macro';
 import { useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useEffect } from 'react';
 import { Notice } from '@/components/Notice';
 import { send } from '@/lib/api';
 import { areListsIncomplete } from '@/lib/incomplete';
-import { outageTexts } from '@/lib/outageTexts';
 
 const probe_ms = 10_000;
 
@@ -18,8 +18,8 @@ export function IncompleteNotice(): ReactNode {
     };
   }, [client]);
   return (
-    <Notice tone="wait" title={outageTexts.title}>
-      {outageTexts.body}
+    <Notice tone="wait" title={t`Some shows and tickets are missing`}>
+      {t`A part of the shop cannot be reached, so lists are incomplete. Your account may be affected too. The rest will appear by itself.`}
     </Notice>
   );
 }

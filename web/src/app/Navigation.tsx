@@ -1,8 +1,9 @@
 // The navigation of each area, and the ways between them.
+import { i18n } from '@lingui/core';
+import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { Link, useLocation } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
-import { texts } from '@/lib/texts';
 import { SellingIcon } from './Icons';
 import { type Area, placesIn, type Route } from './routes';
 import css from './Shell.module.css';
@@ -19,7 +20,7 @@ function Places({ routes, area }: { routes: Route[]; area: Area }) {
     .map(({ href, label, icon: Icon }) => (
       <Link key={href} to={href} aria-current={isCurrent(href) ? 'page' : undefined}>
         {Icon && <Icon />}
-        <span>{label}</span>
+        <span>{typeof label === 'string' ? label : i18n._(label)}</span>
       </Link>
     ));
 }
@@ -27,11 +28,11 @@ function Places({ routes, area }: { routes: Route[]; area: Area }) {
 /** It stands in the header, and on a phone at the thumb. Its last link is the way into the organiser's area. */
 export function BuyerNavigation({ routes }: { routes: Route[] }) {
   return (
-    <nav className={css.nav} aria-label={texts.nav.label}>
+    <nav className={css.nav} aria-label={t`Main`}>
       <Places routes={routes} area="buyer" />
       <Link to={placesIn(routes, 'organiser')[0]?.href ?? '/'} className={css.sell}>
         <SellingIcon />
-        <span>{texts.nav.sell}</span>
+        <span>{t`Sell`}</span>
       </Link>
     </nav>
   );
@@ -56,7 +57,7 @@ export function AreaBar({ routes, area, name, switcher }: AreaBarProps) {
       <nav className={css.tabs} aria-label={name}>
         <Places routes={routes} area={area} />
       </nav>
-      <Link to="/">{texts.nav.back}</Link>
+      <Link to="/">{t`Back to the shop`}</Link>
     </div>
   );
 }

@@ -1,4 +1,5 @@
 // The frame of every page: brand, navigation, who is signed in, house lights, and how the line is.
+import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
@@ -8,8 +9,8 @@ import { isTransient } from '@/lib/api';
 import { useLiveState } from '@/lib/liveState';
 import { Link, navigate, useLocation, wayIn } from '@/lib/router';
 import { useConfig, useCurrentUser } from '@/lib/session';
-import { texts } from '@/lib/texts';
 import { BrandMark, LightsIcon } from './Icons';
+import { LanguageChoice } from './LanguageChoice';
 import { AreaBar, BuyerNavigation } from './Navigation';
 import type { Area, Route } from './routes';
 import css from './Shell.module.css';
@@ -24,24 +25,24 @@ export function Shell({ routes, area, notice, children }: { routes: Route[]; are
     <div className={css.shell} data-area={area}>
       <div>
         <a className={css.skip} href="#content">
-          {texts.nav.skip}
+          {t`Skip to the content`}
         </a>
         <header className={css.header}>
           <div className={`${css.inner} ${css.top}`}>
-            <Link to="/" className={css.brand} aria-label={texts.nav.home}>
+            <Link to="/" className={css.brand} aria-label={t`Usher: tickets for sale`}>
               <BrandMark />
-              {texts.brand}
+              Usher
             </Link>
             {area === 'buyer' && <BuyerNavigation routes={routes} />}
             <Account />
           </div>
-          {area === 'organiser' && <AreaBar routes={routes} area={area} name={texts.nav.organiser} />}
+          {area === 'organiser' && <AreaBar routes={routes} area={area} name={t`Organiser`} />}
           {area === 'operator' && <AreaBar routes={routes} area={area} name="Operator" />}
         </header>
         <LineBanner />
         <Announcer />
       </div>
-      <main id="content" tabIndex={-1} className={`${css.inner} ${css.main}`}>
+      <main id="content" lang={area === 'operator' ? 'en' : undefined} tabIndex={-1} className={`${css.inner} ${css.main}`}>
         {notice}
         {children}
       </main>
@@ -57,7 +58,7 @@ function Account() {
     mutationFn: () => leave(client),
     onSuccess: () => {
       navigate('/');
-      announce(texts.session.signedOut);
+      announce(t`You have been signed out`);
     },
     // That page says so, and tries again; but not for whoever else it is by now.
     onError: (error) => isTransient(error) && navigate('/auth/signout'),
@@ -69,25 +70,25 @@ function Account() {
         type="button"
         className={css.icon}
         onClick={toggle}
-        aria-label={theme === 'dark' ? texts.nav.lightsOn : texts.nav.lightsOff}
-        title={texts.nav.lights}
+        aria-label={theme === 'dark' ? t`Turn the house lights on` : t`Turn the house lights off`}
+        title={t`House lights`}
       >
         <LightsIcon on={theme === 'light'} />
       </button>
       {user && (
         <>
-          <Link to="/account" className={css.email} title={texts.nav.signedInAs(user.email ?? user.id)} dir="auto">
+          <Link to="/account" className={css.email} title={t`Signed in as ${{ email: user.email ?? user.id }}`} dir="auto">
             {user.email}
           </Link>
           <Button busy={signOut.isPending} onClick={() => signOut.mutate()}>
-            {texts.nav.signOut}
+            {t`Sign out`}
           </Button>
         </>
       )}
       {user === null && (
         <span className={css.wideOnly}>
           <ButtonLink look="primary" to={wayIn('signup')}>
-            {texts.nav.signUp}
+            {t`Sign up`}
           </ButtonLink>
         </span>
       )}
@@ -121,7 +122,7 @@ function LineBanner() {
     return () => clearTimeout(timer);
   }, [live]);
 
-  const text = shown === 'none' ? '' : texts.live[shown];
+  const text = shown === 'none' ? '' : shown === 'away' ? t`Live updates have stopped. What you see may be out of date; it will catch up by itself.` : t`Reconnected, and up to date.`;
   return (
     <div className={css.banner} data-tone={shown === 'back' ? 'good' : 'plain'} role="status">
       {text && (
@@ -152,14 +153,15 @@ function Footer() {
   return (
     <footer className={css.footer}>
       <div className={css.inner}>
-        <p>{texts.nav.footer}</p>
-        {gateway === 'sandbox' && <p>{texts.nav.sandbox}</p>}
+        <p>{t`No ticket is ever sold twice.`}</p>
+        {gateway === 'sandbox' && <p>{t`Sandbox: pretend cards, no real money.`}</p>}
         <p>
-          <Link to="/account">{texts.nav.account}</Link>
+          <Link to="/account">{t`Your account`}</Link>
         </p>
         <p>
-          <Link to="/operator">{texts.nav.operator}</Link>
+          <Link to="/operator">{t`Control room`}</Link>
         </p>
+        <LanguageChoice />
       </div>
     </footer>
   );

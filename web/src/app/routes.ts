@@ -1,4 +1,5 @@
 // The navigation model: every page belongs to one area, and may have places in that area's navigation.
+import type { MessageDescriptor } from '@lingui/core';
 import type { ComponentType } from 'react';
 import { match } from '@/lib/router';
 import { NotFoundPage } from './pages/NotFoundPage';
@@ -7,7 +8,7 @@ export type Area = 'buyer' | 'organiser' | 'operator';
 
 export interface Place {
   rank: number; // its position in the navigation, lowest first
-  label: string;
+  label: MessageDescriptor | string; // the operator's are plain English
   icon?: ComponentType; // for the buyer's bar on a phone
   only?: 'users' | 'guests';
   to?: () => string; // if the link needs more than the route's pattern

@@ -1,7 +1,7 @@
+import { t } from '@lingui/core/macro';
 import type { ComponentProps, ReactNode } from 'react';
 import { useLiveState } from '@/lib/liveState';
 import { Link } from '@/lib/router';
-import { texts } from '@/lib/texts';
 import css from './controls.module.css';
 
 export type ButtonLook = 'primary' | 'plain' | 'danger' | 'stamped' | 'quiet';
@@ -24,7 +24,7 @@ export function Button({ look = 'plain', busy = false, wide, className, children
       {...rest}
     >
       {busy && <span className={css.spinner} aria-hidden="true" />}
-      <span>{busy && isAway ? texts.live.waiting : children}</span>
+      <span>{busy && isAway ? t`Waiting for the connection` : children}</span>
     </button>
   );
 }

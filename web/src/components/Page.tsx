@@ -1,17 +1,15 @@
 // What every page is made of: a heading, panels, and its states without content.
+import { t } from '@lingui/core/macro';
 import { type ReactNode, useId, useLayoutEffect } from 'react';
-import { hasStatus, isTransient } from '@/lib/api';
-import { useDocumentTitle } from '@/lib/documentTitle';
+import { errorEntries, hasStatus, isTransient } from '@/lib/api';
+import { setDocumentTitle, useDocumentTitle } from '@/lib/documentTitle';
 import { wayIn } from '@/lib/router';
-import { texts } from '@/lib/texts';
 import { Button, ButtonLink } from './Button';
 import { Notice } from './Notice';
 import css from './Page.module.css';
 
 export function Page({ title, narrow, children }: { title: string; narrow?: boolean; children: ReactNode }) {
-  useLayoutEffect(() => {
-    document.title = texts.documentTitle(title);
-  }, [title]);
+  useLayoutEffect(() => setDocumentTitle(title), [title]);
   return <div className={narrow ? `${css.page} ${css.narrow}` : css.page}>{children}</div>;
 }
 
@@ -109,39 +107,39 @@ export function NothingHere() {
   return (
     <Empty
       page
-      name={texts.notFound.title}
-      title={texts.notFound.title}
+      name={t`No such seat`}
+      title={t`No such seat`}
       action={
         <ButtonLink look="primary" to="/">
-          {texts.notFound.action}
+          {t`See what is for sale`}
         </ButtonLink>
       }
     >
-      {texts.notFound.body}
+      {t`There is nothing at this address. It may have been mistyped.`}
     </Empty>
   );
 }
 
 function NotYours() {
   return (
-    <Empty page name={texts.errors.notYours} title={texts.errors.notYours} action={<ButtonLink to={wayIn()}>{texts.errors.otherAccount}</ButtonLink>}>
-      {texts.errors.notYoursBody}
+    <Empty page name={t`This belongs to someone else`} title={t`This belongs to someone else`} action={<ButtonLink to={wayIn()}>{t`Sign in with another account`}</ButtonLink>}>
+      {t`It is under another account, or you have been signed out.`}
     </Empty>
   );
 }
 
 /** A list or thing that could not be had. What may pass by itself is asked for again by itself. */
 export function LoadFailure({ error, retry }: { error: unknown; retry: () => void }) {
-  if (isTransient(error)) return <Notice tone="wait" title={texts.errors.loadingAgain} />;
+  if (isTransient(error)) return <Notice tone="wait" title={t`The box office is not answering at the moment. We’ll keep trying.`} />;
   if (hasStatus(error, 404)) return <NothingHere />;
   if (hasStatus(error, 401)) return <NotYours />;
   return (
     <Notice
       tone="bad"
-      title={texts.errors.notLoaded}
-      actions={<Button onClick={retry}>{texts.errors.tryAgain}</Button>}
+      title={t`This could not be loaded.`}
+      actions={<Button onClick={retry}>{t`Try again`}</Button>}
     >
-      {error instanceof Error ? error.message : null}
+      {errorEntries(error)[0]?.message}
     </Notice>
   );
 }

@@ -1,15 +1,31 @@
 // A sale's refunds, disputes, debt and lost tickets, and whether it was a test.
+import { t } from '@lingui/core/macro';
+import { Trans } from '@lingui/react/macro';
 import type { ReactNode } from 'react';
 import { formatDateTime, money } from '@/lib/format';
-import { saleTexts } from '@/lib/saleTexts';
 import type { Refund, Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import css from './SaleStatus.module.css';
+import { disputeStates, refundStates } from '@/lib/saleStates';
+
+const owedReasons = () => ({
+  underWay: t`The refund is under way, and has not been sent yet.`,
+  awaitsCover: t`It is sent as soon as the seller’s money covers it, or when the operator pays it.`,
+  unsent: t`It could not be sent yet. The debt is recorded, and the operator can see it. The shop will try again.`,
+});
+
+const refundSources = () => ({
+  seller: t`by the seller`,
+  operator: t`by the operator`,
+  holder: t`given back by its holder`,
+  gateway: t`at the payment provider`,
+  automatic: t`automatically`,
+});
 
 // The shop repeats a refund that failed. Only the latest of its own attempts is of interest.
 const isSuperseded = ({ source, status }: Refund, index: number, all: Refund[]): boolean => source === 'automatic' && status === 'failed' && index < all.length - 1;
 
-function whyOwed({ refunds }: Sale): keyof typeof saleTexts.owedBecause {
+function whyOwed({ refunds }: Sale): keyof ReturnType<typeof owedReasons> {
   if (refunds.some(({ awaitsCover }) => awaitsCover)) return 'awaitsCover';
   return refunds.some(({ status }) => status === 'requested' || status === 'pending') ? 'underWay' : 'unsent';
 }
@@ -18,32 +34,37 @@ export function SaleStatus({ sale, isBuyer = false }: { sale: Sale; isBuyer?: bo
   const currency = useCurrency();
   const refunds = sale.refunds.filter((...each) => !isSuperseded(...each));
   const voided = sale.items.filter(({ voidReason }) => voidReason !== undefined);
-  const undone = sale.items.some(({ toReseller }) => toReseller) ? saleTexts.undone : isBuyer && sale.items.some(({ resaleUndone, status }) => resaleUndone && status === 'valid') && saleTexts.cameBack;
+  const undone = sale.items.some(({ toReseller }) => toReseller)
+    ? { title: t`The resale was undone`, body: t`Its payment went back, so the ticket returns to the reseller with a new code, unless it was used.` }
+    : isBuyer && sale.items.some(({ resaleUndone, status }) => resaleUndone && status === 'valid') &&
+      { title: t`Your resale was undone`, body: t`Its buyer’s payment went back, so you are not paid for it. The ticket has come back with a new code.` };
   return (
     <ul className={css.states} aria-live="polite">
-      {sale.test && <li>{saleTexts.test}</li>}
+      {sale.test && <li>{t`Test payment: no real money moved`}</li>}
       {refunds.map(({ id, status, amount, source, createdAt, reason, inAnotherWay }) => (
         <li key={id + createdAt} data-status={status}>
-          <strong>{amount === 0 ? saleTexts.returned : `${saleTexts.refund[status]}: ${money(amount, currency)}`}</strong>
-          <p>{`${formatDateTime(new Date(createdAt))}, ${inAnotherWay ? saleTexts.inAnotherWay : saleTexts.source[source]}`}</p>
-          {reason && <p>{reason === 'not_covered' ? saleTexts.notCovered : reason.replaceAll('_', ' ')}</p>}
+          <strong>{amount === 0 ? t`Returned, with nothing to refund` : `${refundStates()[status]}: ${money(amount, currency)}`}</strong>
+          <p>{`${formatDateTime(new Date(createdAt))}, ${inAnotherWay ? t`paid by the shop in another way, not to the card` : refundSources()[source]}`}</p>
+          {reason && <p>{reason === 'not_covered' ? t`The seller’s money did not cover it, so nothing was sent.` : reason.replaceAll('_', ' ')}</p>}
         </li>
       ))}
       {sale.disputes.map(({ id, status, amount, answerBy }) => (
         <li key={id} data-status={status}>
-          <strong>{`${saleTexts.dispute[status]}: ${money(amount, currency)}`}</strong>
-          {answerBy && !isBuyer && (status === 'open' || status === 'inquiry') && <p>{saleTexts.answerBy(formatDateTime(new Date(answerBy)))}</p>}
+          <strong>{`${disputeStates()[status]}: ${money(amount, currency)}`}</strong>
+          {answerBy && !isBuyer && (status === 'open' || status === 'inquiry') && <p>{t`The shop’s evidence is due by ${{ time: formatDateTime(new Date(answerBy)) }}.`}</p>}
         </li>
       ))}
       {voided.map(({ ticketId, title, voidReason }) => (
         <li key={ticketId} data-status="failed">
           <strong>
-            {saleTexts.voided}
-            <bdi>{title}</bdi>
+            <Trans>
+              Voided without a refund: <bdi>{title}</bdi>
+            </Trans>
           </strong>
           <p>
-            {saleTexts.reason}
-            <bdi>{voidReason}</bdi>
+            <Trans>
+              Reason: <bdi>{voidReason}</bdi>
+            </Trans>
           </p>
         </li>
       ))}
@@ -55,8 +76,8 @@ export function SaleStatus({ sale, isBuyer = false }: { sale: Sale; isBuyer?: bo
       )}
       {sale.owed > 0 && (
         <li data-status={whyOwed(sale) === 'unsent' ? 'failed' : 'pending'}>
-          <strong>{saleTexts[isBuyer ? 'owedToYou' : 'owed'](money(sale.owed, currency))}</strong>
-          <p>{saleTexts.owedBecause[whyOwed(sale)]}</p>
+          <strong>{isBuyer ? t`${{ amount: money(sale.owed, currency) }} is still owed to you` : t`${{ amount: money(sale.owed, currency) }} is still owed to the buyer`}</strong>
+          <p>{owedReasons()[whyOwed(sale)]}</p>
         </li>
       )}
     </ul>

@@ -1,9 +1,9 @@
 // A ticket as paper: the picture, the title, and a stub with the price behind a perforation.
+import { t } from '@lingui/core/macro';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { moneyParts, serial } from '@/lib/format';
 import { Link } from '@/lib/router';
 import { useCurrency } from '@/lib/session';
-import { texts } from '@/lib/texts';
 import { Artwork } from './Artwork';
 import { stockOf } from './seed';
 import css from './TicketPaper.module.css';
@@ -48,8 +48,8 @@ export function TicketPaper(props: Props) {
           </div>
           <div className={css.face}>
             <p className={css.micro}>
-              <span>{note ?? texts.ticket.admit}</span>
-              <span className={css.serial}>{texts.ticket.serial(serial(id))}</span>
+              <span>{note ?? t`Admit one`}</span>
+              <span className={css.serial}>{t`Nº ${{ text: serial(id) }}`}</span>
             </p>
             <Heading
               className={css.title}

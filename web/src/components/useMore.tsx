@@ -1,6 +1,6 @@
 // Shows a long list that is already here a piece at a time.
+import { t } from '@lingui/core/macro';
 import { type ReactNode, useState } from 'react';
-import { texts } from '@/lib/texts';
 import { Button } from './Button';
 import { outcomeProps } from './Notice';
 
@@ -11,10 +11,10 @@ export function useMore<T>(rows: T[]): { shown: T[]; more: ReactNode } {
   const more =
     rows.length > count ? (
       <div>
-        <Button onClick={() => setCount(count + piece)}>{texts.list.more}</Button>
+        <Button onClick={() => setCount(count + piece)}>{t`Show more`}</Button>
       </div>
     ) : (
-      count > piece && <p {...outcomeProps}>{texts.list.end}</p>
+      count > piece && <p {...outcomeProps}>{t`That is all there is.`}</p>
     );
   return { shown: rows.slice(0, count), more };
 }

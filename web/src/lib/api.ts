@@ -1,10 +1,11 @@
 // The one way to the server. Every failure is one of two errors: ApiError (the server answered) and
 // Unreachable (it did not, so whether a command happened is not known).
+import { t } from '@lingui/core/macro';
 import { actsFor } from './actsFor';
 import { durationText } from './format';
 import type { ErrorEntry } from './schema';
 import { noteCompleteness } from './incomplete';
-import { texts } from './texts';
+import { reasonText } from './reasons';
 
 export class ApiError extends Error {
   constructor(
@@ -12,7 +13,7 @@ export class ApiError extends Error {
     readonly errors: ErrorEntry[],
     readonly retryAfterMs: number, // 0: it does not say
   ) {
-    super(errors[0]?.message ?? texts.errors.unknown);
+    super(errors[0]?.message ?? t`Something went wrong here.`);
   }
 }
 
@@ -45,10 +46,10 @@ export const isStale = (error: unknown): error is ApiError => isRefusal(error, '
 
 /** What a person is told, one entry for each thing that is wrong. */
 export function errorEntries(error: unknown): ErrorEntry[] {
-  if (error instanceof ApiError && !isTransient(error)) return error.errors;
-  if (hasStatus(error, 429) && error.retryAfterMs) return [{ message: texts.errors.tooOften(durationText(error.retryAfterMs)) }];
-  if (isTransient(error)) return [{ message: texts.errors.unreachable }];
-  return [{ message: error instanceof Error ? error.message : texts.errors.unknown }];
+  if (error instanceof ApiError && !isTransient(error)) return error.errors.map((entry) => ({ ...entry, message: reasonText(entry) }));
+  if (hasStatus(error, 429) && error.retryAfterMs) return [{ message: t`Too many attempts. Try again in ${{ wait: durationText(error.retryAfterMs) }}.` }];
+  if (isTransient(error)) return [{ message: t`The box office did not answer. Try again: it will only count once.` }];
+  return [{ message: error instanceof Error ? error.message : t`Something went wrong here.` }];
 }
 
 export interface Answer<T> {
@@ -158,7 +159,7 @@ function parse(text: string): unknown {
 
 function apiError(response: Response, body: unknown): ApiError {
   const { errors } = (body ?? {}) as { errors?: ErrorEntry[] };
-  const entries = Array.isArray(errors) && errors.length > 0 ? errors : [{ message: texts.errors.unknown }];
+  const entries = Array.isArray(errors) && errors.length > 0 ? errors : [{ message: t`Something went wrong here.` }];
   return new ApiError(response.status, entries, Number(response.headers.get('Retry-After')) * 1000 || 0);
 }
 

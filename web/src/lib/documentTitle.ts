@@ -1,10 +1,13 @@
 // What the browser's tab says. A page's own (components/Page.tsx) is set first, in a layout effect:
 // a part of the page that knows better comes after it.
 import { useEffect } from 'react';
-import { texts } from './texts';
+
+export function setDocumentTitle(title: string): void {
+  document.title = `${title} · Usher`;
+}
 
 export function useDocumentTitle(title: string | null | undefined): void {
   useEffect(() => {
-    if (title) document.title = texts.documentTitle(title);
+    if (title) setDocumentTitle(title);
   }, [title]);
 }

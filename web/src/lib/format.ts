@@ -1,5 +1,8 @@
-// Money and time as people read them, by the browser's own rules for this language.
-export const language = document.documentElement.lang || 'en';
+// Money and time as people read them, by the browser's own rules for the reader's language and region.
+import { i18n } from '@lingui/core';
+
+/** Such as "de-CH". */
+export const locale = (): string => i18n.locales?.[0] ?? 'en';
 
 /** What prices are in. How many decimals it has is the server's word: browsers do not agree on all. */
 export interface Currency {
@@ -7,22 +10,17 @@ export interface Currency {
   decimals: number; // 2 for most, 0 for yen, 3 for dinars
 }
 
-const moneyFormats = new Map<string, Intl.NumberFormat>();
+const number_formats = new Map<string, Intl.NumberFormat>(); // they are slow to make
 
-function moneyFormat({ code, decimals }: Currency): Intl.NumberFormat {
-  const key = `${code} ${decimals}`;
-  let format = moneyFormats.get(key);
-  if (!format) {
-    format = new Intl.NumberFormat(language, {
-      style: 'currency',
-      currency: code.toUpperCase(),
-      minimumFractionDigits: decimals,
-      maximumFractionDigits: decimals,
-    });
-    moneyFormats.set(key, format);
-  }
+function numberFormat(options: Intl.NumberFormatOptions = {}): Intl.NumberFormat {
+  const key = JSON.stringify([locale(), options]);
+  const format = number_formats.get(key) ?? new Intl.NumberFormat(locale(), options);
+  number_formats.set(key, format);
   return format;
 }
+
+const moneyFormat = ({ code, decimals }: Currency): Intl.NumberFormat =>
+  numberFormat({ style: 'currency', currency: code.toUpperCase(), minimumFractionDigits: decimals, maximumFractionDigits: decimals });
 
 export function money(amount: number, currency: Currency): string {
   return moneyFormat(currency).format(amount);
@@ -33,17 +31,14 @@ export function moneyParts(amount: number, currency: Currency): { type: string; 
   return moneyFormat(currency).formatToParts(amount);
 }
 
-const dateTime = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' });
-const timeOnly = new Intl.DateTimeFormat(language, { timeStyle: 'short' });
-const count = new Intl.NumberFormat(language);
-
-export const formatDateTime = (at: Date) => dateTime.format(at);
-export const formatCount = (n: number) => count.format(n);
+export const formatDateTime = (at: Date) => i18n.date(at, { dateStyle: 'medium', timeStyle: 'short' });
+export const formatCount = (n: number) => numberFormat().format(n);
+export const hasDecimalComma = (): boolean => formatCount(0.5).includes(',');
 
 export const day_ms = 86_400_000;
 
 /** When something happens: the time, and the day unless it is within some hours. */
-export const formatSoon = (at: Date) => (at.getTime() - Date.now() > day_ms / 2 ? dateTime : timeOnly).format(at);
+export const formatSoon = (at: Date) => (at.getTime() - Date.now() > day_ms / 2 ? formatDateTime(at) : i18n.date(at, { timeStyle: 'short' }));
 
 /** 0:07, 14:05, 1:02:03, then days. Rounded up: "0:00" only when nothing is left. */
 export function clockText(ms: number): string {
@@ -68,7 +63,7 @@ export function durationText(ms: number): string {
   // The largest of which there are two, so that none is said too roughly.
   const [unit, length] = units.find(([, each]) => seconds >= 2 * each) ?? ['second', 1];
   const value = Math.round(seconds / length);
-  return new Intl.NumberFormat(language, { style: 'unit', unit, unitDisplay: 'long' }).format(value);
+  return numberFormat({ style: 'unit', unit, unitDisplay: 'long' }).format(value);
 }
 
 /** The serial number printed on a ticket: the random end of its id, in groups. */
@@ -76,3 +71,6 @@ export function serial(id: string): string {
   const tail = id.slice(-9).toUpperCase();
   return `${tail.slice(0, 3)} ${tail.slice(3, 6)} ${tail.slice(6)}`;
 }
+
+/** A user's text inside a sentence, so that it keeps its own direction of writing. */
+export const isolated = (text: string): string => `\u2068${text}\u2069`;

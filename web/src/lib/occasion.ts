@@ -1,4 +1,4 @@
-import type { Occasion } from './schema';
+import { dateAndVenue, type Dated } from './venueTime';
 
-/** The date and venue that stand beside a show's title. The date is in the venue's zone. */
-export const occasionText = (show: Pick<Occasion, 'when' | 'venue'> | undefined): string | undefined => show && [show.when, show.venue].filter(Boolean).join(' · ');
+/** The date and venue of an order, a sale or a ticket, if it belongs to a show. */
+export const occasionText = (show: Dated | undefined): string | undefined => show && dateAndVenue(show);

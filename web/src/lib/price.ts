@@ -1,5 +1,5 @@
 // What people type as a price.
-import type { Currency } from './format';
+import { type Currency, hasDecimalComma } from './format';
 
 function nameOf({ code }: Currency, currencyDisplay: 'narrowSymbol' | 'name', amount: number): string {
   const format = new Intl.NumberFormat(undefined, { style: 'currency', currency: code, currencyDisplay, maximumFractionDigits: 0 });
@@ -21,6 +21,7 @@ function marksOf(currency: Currency): string[] {
  * A price as people type it, as the server reads it: "20" becomes "20.00", "1,5" is one and a half,
  * "1,234", "1 234" and "$1,234.50" are thousands, as are "1.234,50" and India's "1,23,456"; "20,-" and
  * "20/-" are 20, ".50" is half of one, and "١٢" is 12.
+ * For a reader who writes a decimal comma, point and comma change places: "1.500" is thousands.
  * Null: no price, one in another currency, or one that could be read in two ways.
  */
 export function readPrice(text: string, currency: Currency): string | null {
@@ -29,7 +30,8 @@ export function readPrice(text: string, currency: Currency): string | null {
     .reduce(without, western(text).trim())
     .replace(/(?<=[.,]) ?[-–—]+$/, '00')
     .replace(/[:/] ?[-–—=]+$/, '')
-    .replace(/[\s'’_]/g, ' ');
+    .replace(/[\s'’_]/g, ' ')
+    .replace(/[.,]/g, asInEnglish);
   if (decimals === 3 && /^[1-9]\d{0,2},\d{3}$/.test(bare)) return null; // thousands in Kuwait, a fraction in Tunis
   for (const [group, point] of [[',', '.'], ['.', ','], [' ', '.'], [' ', ',']] as const) {
     const [whole = '', fraction, ...more] = bare.split(point);
@@ -43,8 +45,13 @@ export function readPrice(text: string, currency: Currency): string | null {
   return null;
 }
 
-/** What stands in the field once it was left: the price as it was read, or what was typed. */
+/** What is sent: the price as it was read, or what was typed, which the server then refuses. */
 export const tidyPrice = (text: string, currency: Currency) => readPrice(text, currency) ?? text.trim();
+
+/** A price in the server's form ("12.50") as it stands in the reader's field ("12,50"). */
+export const inField = (price: string): string => (hasDecimalComma() ? price.replace('.', ',') : price);
+
+const asInEnglish = (sign: string): string => (hasDecimalComma() ? (sign === ',' ? '.' : ',') : sign);
 
 // Not at all, in threes, or as in India: in twos before the last three.
 const isGrouped = (groups: string[]) => /^(\d+|[1-9]\d{0,2}(,\d{3})+|[1-9]\d?(,\d\d)+,\d{3})$/.test(groups.join());

@@ -32,6 +32,7 @@ export type Config = Schemas['Config'];
 export type Stats = Schemas['Stats'];
 export type Cluster = Schemas['Cluster'];
 export type DeadLetter = Schemas['DeadLetter'];
+export type ErrorCode = Schemas['ErrorCode'];
 export type ErrorEntry = Schemas['Errors']['errors'][number] & { code?: string };
 export type InitialState = Schemas['InitialState'];
 export type FeedEvent = Schemas['Event'];

@@ -20,10 +20,13 @@ const cache_prefix = 'usher-page-';
 const cache_name = cache_prefix + BUILD_ID;
 const shell = '/wallet';
 const network_ms_max = 4_000; // a crowded venue has a signal and no throughput
+const language = new URL(self.location.href).searchParams.get('language') ?? 'en';
+
+const isNeeded = (name: string): boolean => !name.startsWith('assets/messages.') || name.startsWith(`assets/messages.${language}.`);
 
 async function install(): Promise<void> {
   const cache = await caches.open(cache_name);
-  await cache.addAll(BUILD_FILES.map((name) => `/${name}`));
+  await cache.addAll(BUILD_FILES.filter(isNeeded).map((name) => `/${name}`));
   const page = await fetch(shell, { credentials: 'omit' });
   const html = await page.clone().text();
   // During an upgrade it may come from another build. The browser installs again later.

@@ -1,6 +1,15 @@
-// Times of a show as the venue's clock has them. The format is the server's, so that the page agrees
-// with mail, PDFs and error messages: "Fri 14 Jun 2047, 19:30 (Asia/Kolkata)".
-const wallClock = (local: string): string => new Date(`${local.slice(0, 16)}Z`).toUTCString().replace(/, (.+) (\d\d:\d\d):.*/, ' $1, $2');
+// Times of a show as the venue's clock has them. In English the format is the server's, so that the page
+// agrees with mail, PDFs and error messages: "Fri 14 Jun 2047, 19:30 (Asia/Kolkata)".
+import { i18n } from '@lingui/core';
+import { t } from '@lingui/core/macro';
+
+function wallClock(local: string): string {
+  const format = new Intl.DateTimeFormat(i18n.locale, { weekday: 'short', day: '2-digit', month: 'short', year: 'numeric', timeZone: 'UTC' });
+  const parts = format.formatToParts(new Date(`${local.slice(0, 10)}T00:00Z`));
+  const { weekday = '', day = '', month = '', year = '' } = Object.fromEntries(parts.map(({ type, value }) => [type, value]));
+  const time = local.slice(11, 16);
+  return t`${weekday} ${day} ${month} ${year}, ${time}`;
+}
 
 /** A local time from the server as it stands, whatever the browser knows about that zone. */
 export const venueTime = (local: string, zone: string): string => `${wallClock(local)} (${zone})`;
@@ -25,4 +34,5 @@ export interface Dated {
   venue: string;
 }
 
+/** The date and venue that stand beside a show's title. */
 export const dateAndVenue = ({ startsAt, timeZone, venue }: Dated): string => [venueTime(startsAt, timeZone), venue].filter(Boolean).join(' · ');

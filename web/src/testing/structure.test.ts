@@ -3,8 +3,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { getCatalogs } from '@lingui/cli/api';
+import { getConfig } from '@lingui/conf';
+import { compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
 import openapiTS, { astToString } from 'openapi-typescript';
-import { expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { readCatalogue } from '../../scripts/catalogues';
+
+type Catalogue = Awaited<ReturnType<typeof readCatalogue>>;
 
 const src = resolve('src');
 const files = readdirSync(src, { recursive: true, encoding: 'utf8' }).filter((file) => /\.tsx?$/.test(file));
@@ -51,11 +57,47 @@ test('the node knows every address of the page', () => {
   expect(routes.filter((pattern) => !node.includes(`"${pattern}"`))).toEqual([]);
 });
 
-test('words for people are in texts.ts, not in components', () => {
+test('words for people are messages, except in the operator’s area', () => {
+  const operators = /operator|moderation|ledger\/(Decisions|PaymentLists)/i;
+  const bare_text = /(?:[^=]>\s*|\b(?:label|title|hint|lead|placeholder|done)=")([A-Z][a-z]+(?: [a-z’]+)*[^<>{}"(),;]*)[<"]/g;
   const wrong: string[] = [];
-  for (const file of files.filter((name) => name.endsWith('.tsx') && !/\.test\.|^testing/.test(name))) {
-    const source = readFileSync(join(src, file), 'utf8').replace(/\/\*[\s\S]*?\*\/|\/\/.*$/gm, '');
-    for (const [, text = ''] of source.matchAll(/[^=]>\s*([A-Z][a-z]+(?: [a-z’]+)+[^<>{}]*)</g)) wrong.push(`${file}: ${text}`);
+  for (const file of files.filter((name) => name.endsWith('.tsx') && !/\.test\.|^testing/.test(name) && !operators.test(name))) {
+    const source = readFileSync(join(src, file), 'utf8').replace(/\/\*[\s\S]*?\*\/|\/\/.*$|<Trans>[\s\S]*?<\/Trans>/gm, '');
+    for (const [, text = ''] of source.matchAll(bare_text)) if (text.trim() !== 'Usher') wrong.push(`${file}: ${text}`);
   }
   expect(wrong).toEqual([]);
+});
+
+describe('the catalogues', async () => {
+  const catalogues = await Promise.all(readdirSync('src/locales').map(async (name) => [name, await readCatalogue(`src/locales/${name}`)] as const));
+  let extracted: Catalogue = {};
+  beforeAll(async () => {
+    const [catalogue] = await getCatalogs(getConfig());
+    const withMessages = files.map((file) => `src/${file}`).filter((file) => /@lingui\/\w+\/macro'/.test(readFileSync(file, 'utf8')));
+    extracted = (await catalogue?.collect({ files: withMessages })) as Catalogue;
+  }, 60_000);
+
+  // The sources of a message decide which part of the catalogue has it.
+  const uses = (catalogue: Catalogue) => Object.values(catalogue).flatMap(({ message, context, origin = [] }) => origin.map(([file]) => `${file}: ${message} ${context ?? ''}`));
+  const without = (some: string[], others: string[]) => some.filter((each) => !others.includes(each));
+
+  /** The names of a message's values, and its tags. */
+  function placeholders(message: string): string[] {
+    const namesIn = (part: unknown): string[] =>
+      (part as (string | [string, string?, unknown?])[]).flatMap((token) => {
+        if (typeof token === 'string') return token.match(/<\/?\d+\/?>/g) ?? [];
+        const [name, kind = '', choices] = token;
+        return [`${name} ${kind}`, ...Object.values(choices ?? {}).filter(Array.isArray).flatMap(namesIn)];
+      });
+    return [...new Set(namesIn(compileMessageOrThrow(message)))].sort();
+  }
+
+  test.each(catalogues)('%s has the messages of the sources, and no others (npm run messages)', (_name, catalogue) => {
+    expect({ missing: without(uses(extracted), uses(catalogue)), unused: without(uses(catalogue), uses(extracted)) }).toEqual({ missing: [], unused: [] });
+  });
+
+  test.each(catalogues)('%s translates every message, with the same placeholders', (_name, catalogue) => {
+    const wrong = Object.values(catalogue).filter(({ message = '', translation }) => !translation || placeholders(translation).join() !== placeholders(message).join());
+    expect(wrong.map(({ message, translation }) => [message, translation])).toEqual([]);
+  });
 });

@@ -1,3 +1,4 @@
+import { t } from '@lingui/core/macro';
 import { useState } from 'react';
 import { Notice } from '@/components/Notice';
 import { Page, PageHead, Panel } from '@/components/Page';
@@ -5,7 +6,6 @@ import { AccountForm, type AccountMode } from '@/features/accounts/AccountForm';
 import { ForgotLink } from '@/features/accounts/Recovery';
 import { Link, Redirect, safeReturn, useLocation, wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
-import { accountTexts } from '@/lib/accountTexts';
 
 export const SignInPage = () => <AccountPage mode="signin" />;
 export const SignUpPage = () => <AccountPage mode="signup" />;
@@ -15,21 +15,20 @@ function AccountPage({ mode }: { mode: AccountMode }) {
   const to = safeReturn(search.get('to'));
   const user = useCurrentUser();
   const [first] = useState(user);
-  const words = accountTexts.account;
   const other = mode === 'signin' ? 'signup' : 'signin';
-  const title = mode === 'signin' ? words.signInTitle : words.signUpTitle;
+  const title = mode === 'signin' ? t`Welcome back` : t`Come on in`;
   // With another tab. Whoever was here before wants another account.
   if (first === null && user) return <Redirect to={to} />;
   return (
-    <Page title={mode === 'signin' ? words.signIn : words.signUp} narrow>
-      <PageHead title={title} lead={mode === 'signin' ? words.signInLead : words.signUpLead} />
-      {search.has('closed') && !user && <Notice title={words.closed} />}
+    <Page title={mode === 'signin' ? t`Sign in` : t`Sign up`} narrow>
+      <PageHead title={title} lead={mode === 'signin' ? t`Sign in to buy and sell.` : t`An e-mail address and a password are all you need to buy and sell.`} />
+      {search.has('closed') && !user && <Notice title={t`Your account is closed.`} />}
       <Panel>
         <AccountForm mode={mode} returnTo={to} />
       </Panel>
       <p>
-        {mode === 'signin' ? words.noAccount : words.haveAccount}{' '}
-        <Link to={wayIn(other)}>{mode === 'signin' ? words.signUp : words.signIn}</Link>
+        {mode === 'signin' ? t`New here?` : t`Been here before?`}{' '}
+        <Link to={wayIn(other)}>{mode === 'signin' ? t`Sign up` : t`Sign in`}</Link>
       </p>
       {mode === 'signin' && <ForgotLink />}
     </Page>

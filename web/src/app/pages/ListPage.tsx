@@ -1,3 +1,4 @@
+import { t } from '@lingui/core/macro';
 import { useCallback, useMemo } from 'react';
 import { LiveDot } from '@/components/LiveDot';
 import { Page, PageHead } from '@/components/Page';
@@ -5,13 +6,13 @@ import { ListToolbar } from '@/features/tickets/ListToolbar';
 import { TicketGrid } from '@/features/tickets/TicketGrid';
 import { default_search, type TicketSearch, type TicketSort } from '@/lib/keys';
 import { navigate, useLocation } from '@/lib/router';
-import { texts } from '@/lib/texts';
+import { sortNames } from '@/features/tickets/ListToolbar';
 
 export function ListPage() {
   const { search: address } = useLocation();
   const q = address.get('q') ?? default_search.q;
   const given = address.get('sort') ?? '';
-  const sort = Object.hasOwn(texts.list.sorts, given) ? (given as TicketSort) : default_search.sort;
+  const sort = Object.hasOwn(sortNames(), given) ? (given as TicketSort) : default_search.sort;
   const search = useMemo<TicketSearch>(() => ({ q, sort }), [q, sort]);
 
   const change = useCallback((next: TicketSearch) => {
@@ -23,8 +24,8 @@ export function ListPage() {
   }, []);
 
   return (
-    <Page title={q ? texts.list.titleFor(q) : texts.list.title}>
-      <PageHead title={texts.list.title} lead={texts.list.lead}>
+    <Page title={q ? t`“${q}”: tickets for sale` : t`Tickets for sale`}>
+      <PageHead title={t`Tickets for sale`} lead={t`Straight from the people who have them.`}>
         <LiveDot />
       </PageHead>
       <ListToolbar search={search} onChange={change} />

@@ -1,23 +1,23 @@
+import { t } from '@lingui/core/macro';
 import { ButtonLink } from '@/components/Button';
 import { Page, PageHead, Section } from '@/components/Page';
 import { ReceivedTickets } from '@/features/admission/Passes';
 import { MyOrders, OrdersToPay } from '@/features/orders/MyOrders';
 import { Link } from '@/lib/router';
-import { mineTexts } from '@/lib/mineTexts';
 import { SignedIn } from './SignedIn';
 
 export function MyTicketsPage() {
   return (
     <SignedIn>
-      <Page title={mineTexts.mine.title}>
-        <PageHead title={mineTexts.mine.title} lead={mineTexts.mine.lead}>
+      <Page title={t`My tickets`}>
+        <PageHead title={t`My tickets`} lead={t`What you have bought, and what was given to you.`}>
           <ButtonLink look="primary" to="/wallet">
-            {mineTexts.mine.codes}
+            {t`Ticket codes`}
           </ButtonLink>
         </PageHead>
         <OrdersToPay />
-        <ReceivedTickets title={mineTexts.mine.received} />
-        <Section title={mineTexts.mine.bought} beside={<Link to="/orders">{mineTexts.mine.allOrders}</Link>}>
+        <ReceivedTickets title={t`Given to you`} />
+        <Section title={t`Bought`} beside={<Link to="/orders">{t`All my orders`}</Link>}>
           <MyOrders only="complete" />
         </Section>
       </Page>

@@ -1,9 +1,9 @@
+import { t } from '@lingui/core/macro';
 import { NothingHere, Page } from '@/components/Page';
-import { texts } from '@/lib/texts';
 
 export function NotFoundPage() {
   return (
-    <Page title={texts.notFound.title}>
+    <Page title={t`No such seat`}>
       <NothingHere />
     </Page>
   );

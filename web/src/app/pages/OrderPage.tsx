@@ -1,7 +1,7 @@
+import { t } from '@lingui/core/macro';
 import { lazy } from 'react';
 import { Page } from '@/components/Page';
 import { OrderView } from '@/features/orders/OrderView';
-import { orderTexts } from '@/lib/orderTexts';
 import { patiently } from '@/lib/patiently';
 import { SignedIn } from './SignedIn';
 
@@ -10,7 +10,7 @@ const OrderTickets = lazy(async () => ({ default: (await patiently(() => import(
 export function OrderPage({ id }: { id: string }) {
   return (
     <SignedIn>
-      <Page title={orderTexts.order.title}>
+      <Page title={t`Order`}>
         <OrderView id={id} codes={(order, onLoaded) => <OrderTickets orderId={id} version={order.version} onLoaded={onLoaded} />} />
       </Page>
     </SignedIn>

@@ -1,3 +1,4 @@
+import { plural, t } from '@lingui/core/macro';
 import { useQuery } from '@tanstack/react-query';
 import { ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
@@ -7,23 +8,21 @@ import { useAvailability } from '@/features/shows/availability';
 import { BuyTickets } from '@/features/shows/BuyTickets';
 import { ShowFrame } from '@/features/shows/ShowFrame';
 import css from '@/features/shows/shows.module.css';
-import { showTexts } from '@/features/shows/texts';
 import { WaitingList } from '@/features/waitingList/WaitingList';
 import { WaitingRoom } from '@/features/waitingRoom/WaitingRoom';
 import { Link } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
 import { venueTime } from '@/lib/venueTime';
-
-const words = showTexts.page;
+import { showStates } from '@/features/shows/states';
 
 export function ShowPage({ id }: { id: string }) {
   const user = useCurrentUser();
   const links = (show: Show) => (
     <>
       <a href={`/api/shows/${id}/calendar.ics`} download>
-        {words.calendar}
+        {t`Add to calendar`}
       </a>
-      {user?.id === show.userId && <Link to={`/shows/${id}/manage`}>{words.manage}</Link>}
+      {user?.id === show.userId && <Link to={`/shows/${id}/manage`}>{t`Manage this show`}</Link>}
     </>
   );
   return (
@@ -38,7 +37,7 @@ function Sale({ show }: { show: Show }) {
   const { status } = show;
   const isSelling = status === 'on_sale' || status === 'scheduled';
   const soldOut = show.categories.filter((category, i) => hasPlaces(category) && (live?.categories[i] ?? category.available) === 0);
-  const about = [show.description, show.organizer && words.by(show.organizer)].filter(Boolean).join('\n');
+  const about = [show.description, show.organizer && t`Presented by ${{ organizer: show.organizer }}`].filter(Boolean).join('\n');
   const tickets = (isSelling || status === 'draft') && (
     <>
       <BuyTickets show={show} />
@@ -53,8 +52,10 @@ function Sale({ show }: { show: Show }) {
         </p>
       )}
       {status !== 'on_sale' && (
-        <Notice tone="wait" title={showTexts.status[status]}>
-          {status === 'scheduled' && show.saleOpensAt ? words.opens(venueTime(show.saleOpensAt, show.timeZone)) : status === 'cancelled' && (show.takenDown ? words.takenDown : words.cancelled)}
+        <Notice tone="wait" title={showStates()[status]}>
+          {status === 'scheduled' && show.saleOpensAt
+            ? t`The sale opens on ${{ when: venueTime(show.saleOpensAt, show.timeZone) }}.`
+            : status === 'cancelled' && (show.takenDown ? t`The operator has taken this show down. Only you can still open this page, and all buyers are refunded.` : t`All buyers are refunded.`)}
         </Notice>
       )}
       {status === 'on_sale' && soldOut.length > 0 && <OwnHolds showId={show.id} />}
@@ -70,8 +71,8 @@ function OwnHolds({ showId }: { showId: string }) {
   return orders
     .filter((order) => order.showId === showId && !order.offer && (order.status === 'created' || order.status === 'awaiting:payment'))
     .map(({ id, tickets }) => (
-      <Notice key={id} tone="good" title={words.held(tickets?.length ?? 1)} actions={<ButtonLink to={`/orders/${id}`}>{words.toOrder}</ButtonLink>}>
-        {words.heldBody}
+      <Notice key={id} tone="good" title={t`You are holding ${plural({ count: tickets?.length ?? 1 }, { one: '# ticket', other: '# tickets' })}`} actions={<ButtonLink to={`/orders/${id}`}>{t`Go to the order`}</ButtonLink>}>
+        {t`They are yours once you pay. Nobody else can buy them meanwhile, so they do not count as available below.`}
       </Notice>
     ));
 }

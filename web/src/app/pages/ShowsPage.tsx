@@ -1,11 +1,11 @@
+import { t } from '@lingui/core/macro';
 import { Page, PageHead } from '@/components/Page';
 import { ShowSearch } from '@/features/shows/ShowList';
-import { showTexts } from '@/features/shows/texts';
 
 export function ShowsPage() {
   return (
-    <Page title={showTexts.list.title}>
-      <PageHead title={showTexts.list.title} lead={showTexts.list.lead} />
+    <Page title={t`Shows`}>
+      <PageHead title={t`Shows`} lead={t`Pick a date, choose your seats, and pay once.`} />
       <ShowSearch />
     </Page>
   );

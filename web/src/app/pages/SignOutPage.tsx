@@ -1,5 +1,6 @@
 // A plain link that signs out, as the course's client has it. Whoever leaves a shared computer has to
 // know that they have not been signed out.
+import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
@@ -9,8 +10,6 @@ import { leave } from '@/features/accounts/api';
 import { isTransient } from '@/lib/api';
 import type { CurrentUser } from '@/lib/schema';
 import { useCurrentUser } from '@/lib/session';
-import { accountTexts } from '@/lib/accountTexts';
-import { texts } from '@/lib/texts';
 
 const done = 'signed out'; // the state of a place in the browser's history that has done its work
 
@@ -31,12 +30,12 @@ export function SignOutPage() {
     mutate();
   }, [mutate, leaving]);
   if (user === undefined) return null;
-  const toList = <ButtonLink to="/">{texts.notFound.action}</ButtonLink>;
+  const toList = <ButtonLink to="/">{t`See what is for sale`}</ButtonLink>;
   if (!user) {
     return (
-      <Page title={texts.nav.signOut}>
-        <Empty page name={accountTexts.account.signedOut} title={accountTexts.account.signedOut} action={toList}>
-          {accountTexts.account.signedOutBody}
+      <Page title={t`Sign out`}>
+        <Empty page name={t`You are signed out`} title={t`You are signed out`} action={toList}>
+          {t`See you at the next show.`}
         </Empty>
       </Page>
     );
@@ -44,26 +43,26 @@ export function SignOutPage() {
   const name = user.email ?? user.id;
   if (isPending || (isIdle && leaving)) {
     return (
-      <Page title={texts.nav.signOut}>
-        <Empty page name={texts.nav.signOut} title={accountTexts.account.signingOut(name)} action={toList} />
+      <Page title={t`Sign out`}>
+        <Empty page name={t`Sign out`} title={t`Signing out ${{ email: name }}`} action={toList} />
       </Page>
     );
   }
   const hasFailed = isTransient(error); // refused for good: it is somebody else by now
   return (
-    <Page title={texts.nav.signOut} narrow>
-      <PageHead title={texts.nav.signOut} />
+    <Page title={t`Sign out`} narrow>
+      <PageHead title={t`Sign out`} />
       <Notice
         tone={hasFailed ? 'bad' : 'plain'}
         outcome
-        title={hasFailed ? accountTexts.account.stillSignedIn(name) : texts.nav.signedInAs(name)}
+        title={hasFailed ? t`You are still signed in as ${{ email: name }}` : t`Signed in as ${{ email: name }}`}
         actions={
           <Button look="primary" onClick={() => mutate()}>
-            {hasFailed ? texts.errors.tryAgain : texts.nav.signOut}
+            {hasFailed ? t`Try again` : t`Sign out`}
           </Button>
         }
       >
-        {hasFailed && accountTexts.account.stillSignedInBody}
+        {hasFailed && t`The box office did not answer. Try again before you leave this computer.`}
       </Notice>
     </Page>
   );

@@ -1,3 +1,4 @@
+import { t } from '@lingui/core/macro';
 import { useQuery } from '@tanstack/react-query';
 import { ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
@@ -12,15 +13,13 @@ import { money } from '@/lib/format';
 import { settle } from '@/lib/intent';
 import type { Order, Ticket } from '@/lib/schema';
 import { useCurrency, useCurrentUser } from '@/lib/session';
-import { ticketTexts } from '@/lib/ticketTexts';
-import { texts } from '@/lib/texts';
 import css from './pages.module.css';
 
 export function TicketPage({ id }: { id: string }) {
   const buy = useBuyTicket();
   const title = useQuery(ticketQuery(id)).data?.title;
   return (
-    <Page title={title ?? ticketTexts.ticketPage.title}>
+    <Page title={title ?? t`Ticket`}>
       <TicketDetails
         id={id}
         action={(ticket) => <BuyButton ticket={ticket} buy={buy} />}
@@ -47,9 +46,14 @@ interface Props {
 function Situation({ ticket, state, buy }: Props) {
   const order = useOwnOrder(ticket);
   const price = money(ticket.price, useCurrency());
-  const { open, ...spoken } = ticketTexts.ticketPage.spoken;
-  const unavailable = ticket.status === 'suspended' ? ticketTexts.ticketPage.suspended : spoken.void;
-  const news = { open: open(price), taken: null, ...spoken, void: unavailable }[state.is === 'sold' && state.wasKept ? 'kept' : state.is];
+  const unavailable = ticket.status === 'suspended' ? t`It is not for sale at the moment.` : t`It is no longer available.`;
+  const news = {
+    open: t`For sale for ${price}.`,
+    taken: null,
+    held: t`A buyer has it on hold.`,
+    sold: state.is === 'sold' && state.wasKept ? t`It is no longer for sale.` : t`It has been sold.`,
+    void: unavailable,
+  }[state.is];
   useAnnounced(order === null && !buy.isPending ? news : null); // what others do under one's eyes
   if (state.is === 'void') return <Notice title={unavailable} />;
   return (
@@ -68,34 +72,34 @@ function Standing({ ticket, state, order }: { ticket: Ticket; state: TicketState
       <Notice
         outcome
         tone={bought ? 'good' : 'wait'}
-        title={bought ? ticketTexts.ticketPage.soldToYou : ticketTexts.ticketPage.heldByYou}
+        title={bought ? t`You bought this ticket` : t`On hold for you`}
         actions={
           <ButtonLink look="primary" to={`/orders/${order.id}`}>
-            {ticketTexts.ticketPage.toOrder}
+            {t`Go to my order`}
           </ButtonLink>
         }
       >
-        {bought ? null : ticketTexts.ticketPage.heldByYouBody}
+        {bought ? null : t`You have an open order for this ticket.`}
       </Notice>
     );
   }
   if (state.is === 'held') return <HeldNotice since={state.since} isResale={ticket.status === 'on_resale'} />;
-  if (state.is === 'sold') return user?.id === ticket.userId ? <Notice tone="good" title={ticketTexts.ticketPage.soldByYou} /> : <SoldNotice wasKept={state.wasKept} />;
-  if (ticket.status === 'on_resale') return <Notice>{ticketTexts.ticketPage.resale}</Notice>;
+  if (state.is === 'sold') return user?.id === ticket.userId ? <Notice tone="good" title={t`You sold this ticket`} /> : <SoldNotice wasKept={state.wasKept} />;
+  if (ticket.status === 'on_resale') return <Notice>{t`Resale: the buyer gets a new code, and the old one stops working.`}</Notice>;
   if (state.is === 'open' && user?.id === ticket.userId) {
     return (
       <Notice
-        title={texts.ticket.yours}
+        title={t`Your ticket`}
         actions={
           <>
-            <ButtonLink to={`/tickets/${ticket.id}/edit`}>{ticketTexts.ticketPage.edit}</ButtonLink>
+            <ButtonLink to={`/tickets/${ticket.id}/edit`}>{t`Change title or price`}</ButtonLink>
             <ButtonLink to={`/tickets/new?${new URLSearchParams({ title: ticket.title, price: `${ticket.price}` })}`} onClick={() => settle('sell')}>
-              {ticketTexts.ticketPage.another}
+              {t`Sell another like it`}
             </ButtonLink>
           </>
         }
       >
-        {ticketTexts.ticketPage.own}
+        {t`It is for sale. You can change it until somebody has it on hold.`}
       </Notice>
     );
   }

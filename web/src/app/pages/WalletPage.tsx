@@ -1,7 +1,7 @@
+import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { Page, PageHead } from '@/components/Page';
 import { Wallet } from '@/features/admission/Passes';
-import { passTexts } from '@/lib/admissionTexts';
 import { Redirect, wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
 
@@ -9,8 +9,8 @@ import { useCurrentUser } from '@/lib/session';
 export function WalletPage(): ReactNode {
   if (useCurrentUser() === null) return <Redirect to={wayIn()} />;
   return (
-    <Page title={passTexts.title}>
-      <PageHead title={passTexts.title} lead={passTexts.lead} />
+    <Page title={t`Ticket codes`}>
+      <PageHead title={t`Ticket codes`} lead={t`Show a code at the door. Once opened, this page works without a connection.`} />
       <Wallet />
     </Page>
   );

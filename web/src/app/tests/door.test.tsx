@@ -2,7 +2,7 @@
 import { screen, waitFor } from '@testing-library/react';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { Door } from '@/features/admission/door';
-import { doorTexts } from '@/lib/admissionTexts';
+import { loadOrganiserMessages } from '@/lib/language';
 import { FakeServer, newId } from '@/testing/fakeServer';
 import { openPage } from '@/testing/openPage';
 import { addShow, answer, occasion } from '@/testing/shows';
@@ -12,6 +12,7 @@ beforeEach(() => {
   server = new FakeServer();
   server.user = { id: 'ada', email: 'ada@example.com' };
 });
+beforeEach(loadOrganiserMessages);
 
 const button = (name: string | RegExp) => screen.findByRole('button', { name });
 
@@ -121,5 +122,5 @@ test('a ticket whose refund is under way is not offered for admission, and is re
   const door = new Door(show.id, undefined);
   await door.sync();
   server.failNext('POST /api/check-ins', 'unreachable');
-  expect(await door.check({ ticketId: ticket.id, codeId: ticket.codeId }, 'North')).toMatchObject({ state: 'refused', reason: doorTexts.reasons.beingRefunded, isUncertain: true });
+  expect(await door.check({ ticketId: ticket.id, codeId: ticket.codeId }, 'North')).toMatchObject({ state: 'refused', reason: 'A refund of the ticket is under way, so it does not admit', isUncertain: true });
 });

@@ -6,10 +6,13 @@ import { beforeEach, expect, test } from 'vitest';
 import { createQueryClient } from '@/app/boot';
 import { LedgerNotices, OperatorLedger } from '@/features/ledger/OperatorLedger';
 import { formatDateTime } from '@/lib/format';
+import { loadOrganiserMessages } from '@/lib/language';
 import type { Debt, HeldProceeds, Ledger, LedgerPayment } from '@/lib/schema';
 import { config, FakeServer, newId } from '@/testing/fakeServer';
 import { cellsOf, statementOf } from '@/testing/ledger';
 import { answer } from '@/testing/shows';
+
+beforeEach(loadOrganiserMessages);
 
 const at = '2047-06-01T12:00:00.000Z';
 const time = formatDateTime(new Date(at)).replace(/\s/g, ' ');

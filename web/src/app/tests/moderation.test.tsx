@@ -7,8 +7,11 @@ import { createQueryClient } from '@/app/boot';
 import { OperatorHolds } from '@/features/holds/Holds';
 import { Moderation } from '@/features/moderation/Moderation';
 import { Outbox } from '@/features/moderation/Outbox';
+import { loadOrganiserMessages } from '@/lib/language';
 import { FakeServer, newId } from '@/testing/fakeServer';
 import { answer } from '@/testing/shows';
+
+beforeEach(loadOrganiserMessages);
 
 const at = '2047-06-01T12:00:00.000Z';
 const user = userEvent.setup();

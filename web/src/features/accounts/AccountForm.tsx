@@ -1,4 +1,5 @@
 // Sign in and sign up: the same two fields.
+import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Button } from '@/components/Button';
@@ -9,8 +10,6 @@ import { announce } from '@/lib/announce';
 import { newKey } from '@/lib/intent';
 import { navigate } from '@/lib/router';
 import { useConfig } from '@/lib/session';
-import { accountTexts } from '@/lib/accountTexts';
-import { texts } from '@/lib/texts';
 import { type Credentials, enter } from './enter';
 
 export type AccountMode = 'signin' | 'signup';
@@ -26,16 +25,16 @@ export function AccountForm({ mode, returnTo }: { mode: AccountMode; returnTo: s
     setCredentials({ ...credentials, ...typed });
     setKey(newKey());
   };
-  const label = mode === 'signin' ? accountTexts.account.signIn : accountTexts.account.signUp;
+  const label = mode === 'signin' ? t`Sign in` : t`Sign up`;
   const goOn = () => {
     navigate(returnTo, { replace: true });
-    announce(texts.nav.signedInAs(credentials.email));
+    announce(t`Signed in as ${{ email: credentials.email }}`);
   };
   return (
     <Form onSubmit={() => submit.mutate(undefined, { onSuccess: goOn })} error={submit.error} label={label}>
       <ErrorNotice error={submit.error} fields={['email', 'password']} />
       <Field
-        label={accountTexts.account.email}
+        label={t`E-mail`}
         errors={fieldErrors(submit.error, 'email')}
         name="email"
         type="email"
@@ -46,9 +45,9 @@ export function AccountForm({ mode, returnTo }: { mode: AccountMode; returnTo: s
         onChange={(event) => change({ email: event.target.value.trim() })}
       />
       <Field
-        label={accountTexts.account.password}
+        label={t`Password`}
         hint={
-          mode === 'signup' && accountTexts.account.passwordHint(config.passwordLengthMin, config.passwordLengthMax)
+          mode === 'signup' && t`${{ min: config.passwordLengthMin }} to ${{ max: config.passwordLengthMax }} characters.`
         }
         errors={fieldErrors(submit.error, 'password')}
         name="password"
@@ -59,7 +58,7 @@ export function AccountForm({ mode, returnTo }: { mode: AccountMode; returnTo: s
       />
       <label>
         <input type="checkbox" checked={shown} onChange={(event) => setShown(event.target.checked)} />{' '}
-        {accountTexts.account.show}
+        {t`Show password`}
       </label>
       <Button look="primary" type="submit" wide busy={submit.isPending}>
         {label}

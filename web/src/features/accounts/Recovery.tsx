@@ -1,16 +1,15 @@
 // Resetting a password and confirming an address by a mailed link.
+import { t } from '@lingui/core/macro';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { type CommandField, CommandForm } from '@/components/CommandForm';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { Page, PageHead, Panel } from '@/components/Page';
-import { accountTexts } from '@/lib/accountTexts';
 import { announce } from '@/lib/announce';
 import { send } from '@/lib/api';
 import { Link, navigate } from '@/lib/router';
 import type { User } from '@/lib/schema';
 import { becomes, useConfig } from '@/lib/session';
-import { words } from './settingsTexts';
 
 const reset_path = '/api/users/password-reset';
 
@@ -27,28 +26,28 @@ export function useSendsMail(): boolean | undefined {
 
 export function useNewPasswordField(): CommandField {
   const { passwordLengthMin, passwordLengthMax } = useConfig();
-  const hint = accountTexts.account.passwordHint(passwordLengthMin, passwordLengthMax);
-  return { name: 'password', label: words.newPassword, hint, type: 'password', autoComplete: 'new-password' };
+  const hint = t`${{ min: passwordLengthMin }} to ${{ max: passwordLengthMax }} characters.`;
+  return { name: 'password', label: t`New password`, hint, type: 'password', autoComplete: 'new-password' };
 }
 
 export function ForgotLink(): ReactNode {
-  return useSendsMail() && <p><Link to="/auth/forgot">{words.forgot.title}</Link></p>;
+  return useSendsMail() && <p><Link to="/auth/forgot">{t`Forgot your password?`}</Link></p>;
 }
 
 export function ForgotPage(): ReactNode {
   const sendsMail = useSendsMail();
   return (
-    <Page title={words.forgot.title} narrow>
-      <PageHead title={words.forgot.title} />
+    <Page title={t`Forgot your password?`} narrow>
+      <PageHead title={t`Forgot your password?`} />
       {sendsMail === false ? (
-        <Notice>{words.forgot.unavailable}</Notice>
+        <Notice>{t`This shop sends no mail, so it cannot reset passwords.`}</Notice>
       ) : (
         <Panel>
           <CommandForm
-            label={words.forgot.action}
-            fields={[{ name: 'email', label: accountTexts.account.email, type: 'email', autoComplete: 'username' }]}
+            label={t`Send a reset link`}
+            fields={[{ name: 'email', label: t`E-mail`, type: 'email', autoComplete: 'username' }]}
             run={(body) => send('POST', reset_path, { body, actsFor: null })}
-            done={words.forgot.done}
+            done={t`If this address has an account, we have mailed it a link. The link works for one hour.`}
           />
         </Panel>
       )}
@@ -63,15 +62,15 @@ export function ResetPage(): ReactNode {
     const { data } = await send<User>('POST', `${reset_path}/complete`, { body: { ...values, token: linkToken() }, actsFor: null });
     becomes(client, data);
     navigate('/my-tickets', { replace: true });
-    announce(words.change.done);
+    announce(t`Your password is changed, and other devices are signed out.`);
   };
   return (
-    <Page title={words.reset.title} narrow>
-      <PageHead title={words.reset.title} />
+    <Page title={t`Choose a new password`} narrow>
+      <PageHead title={t`Choose a new password`} />
       <Panel>
-        <CommandForm label={words.reset.action} fields={[field]} run={reset} />
+        <CommandForm label={t`Set password`} fields={[field]} run={reset} />
       </Panel>
-      <p><Link to="/auth/forgot">{words.reset.again}</Link></p>
+      <p><Link to="/auth/forgot">{t`Request a new link`}</Link></p>
     </Page>
   );
 }
@@ -84,10 +83,10 @@ export function ConfirmPage(): ReactNode {
     staleTime: Infinity,
   });
   return (
-    <Page title={words.confirm.title} narrow>
-      <PageHead title={words.confirm.title} />
-      {isSuccess ? <Notice tone="good">{words.confirm.done}</Notice> : <ErrorNotice error={failureReason} />}
-      <p><Link to="/account">{words.title}</Link></p>
+    <Page title={t`Confirm your address`} narrow>
+      <PageHead title={t`Confirm your address`} />
+      {isSuccess ? <Notice tone="good">{t`Your address is confirmed.`}</Notice> : <ErrorNotice error={failureReason} />}
+      <p><Link to="/account">{t`Your account`}</Link></p>
     </Page>
   );
 }

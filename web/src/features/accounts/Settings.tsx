@@ -1,9 +1,9 @@
 // The signed-in user's account: address, password, data and closing.
+import { t } from '@lingui/core/macro';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { CommandForm } from '@/components/CommandForm';
 import { Page, PageHead, Section } from '@/components/Page';
-import { accountTexts } from '@/lib/accountTexts';
 import { announce } from '@/lib/announce';
 import { send } from '@/lib/api';
 import type { components } from '@/lib/api-types';
@@ -11,7 +11,6 @@ import { navigate } from '@/lib/router';
 import { becomes, useCurrentUser } from '@/lib/session';
 import { exportAccount } from './exportAccount';
 import { useNewPasswordField, useSendsMail } from './Recovery';
-import { words } from './settingsTexts';
 
 const current_password = { type: 'password', autoComplete: 'current-password' };
 
@@ -29,32 +28,32 @@ export function Settings(): ReactNode {
     await send('DELETE', '/api/users/me', { body });
     navigate('/auth/signup?closed');
     becomes(client, null);
-    announce(accountTexts.account.closed);
+    announce(t`Your account is closed.`);
   };
   return (
-    <Page title={words.title} narrow>
-      <PageHead title={words.title} lead={<bdi>{user?.email}</bdi>} />
+    <Page title={t`Your account`} narrow>
+      <PageHead title={t`Your account`} lead={<bdi>{user?.email}</bdi>} />
       {sendsMail && account?.confirmed === false && (
-        <Section title={words.confirm.title}>
-          <p>{words.confirm.needed}</p>
-          <CommandForm label={words.confirm.resend} look="plain" fields={[]} run={() => send('POST', '/api/users/confirmation')} done={words.confirm.sent} />
+        <Section title={t`Confirm your address`}>
+          <p>{t`Until you open the link that we mailed you, we send only a few mails a day, and tickets that are given to you may have no code.`}</p>
+          <CommandForm label={t`Send the link again`} look="plain" fields={[]} run={() => send('POST', '/api/users/confirmation')} done={t`Check your inbox. We send at most three links an hour.`} />
         </Section>
       )}
-      <Section title={words.change.title}>
+      <Section title={t`Password`}>
         <CommandForm
-          label={words.change.action}
-          fields={[{ name: 'currentPassword', label: words.currentPassword, ...current_password }, newPassword]}
+          label={t`Change password`}
+          fields={[{ name: 'currentPassword', label: t`Current password`, ...current_password }, newPassword]}
           run={(body) => send('POST', '/api/users/password', { body })}
-          done={words.change.done}
+          done={t`Your password is changed, and other devices are signed out.`}
         />
       </Section>
-      <Section title={words.data.title}>
-        <p>{words.data.body}</p>
-        <CommandForm label={words.data.action} look="plain" fields={[]} run={() => exportAccount(user?.id)} done={words.data.done} />
+      <Section title={t`Your data`}>
+        <p>{t`Your account, orders, payments, listings and shows, as a JSON file.`}</p>
+        <CommandForm label={t`Download your data`} look="plain" fields={[]} run={() => exportAccount(user?.id)} done={t`The file is complete.`} />
       </Section>
-      <Section title={words.close.title}>
-        <p>{words.close.body}</p>
-        <CommandForm label={words.close.action} look="danger" fields={[{ name: 'password', label: words.close.password, ...current_password }]} run={close} />
+      <Section title={t`Close the account`}>
+        <p>{t`This cannot be undone. Your address and password are deleted, while records of your orders and sales remain. Unsold listings are withdrawn. Tickets that you hold stay valid, but you can no longer open them here, so download them first. You get no more mail, not even if a show is moved or cancelled, or a resale of yours is undone.`}</p>
+        <CommandForm label={t`Close account for good`} look="danger" fields={[{ name: 'password', label: t`Password, to confirm`, ...current_password }]} run={close} />
       </Section>
     </Page>
   );

@@ -1,6 +1,6 @@
 // Signing in and up. Afterwards the cache holds nothing of the user before.
+import { t } from '@lingui/core/macro';
 import type { QueryClient } from '@tanstack/react-query';
-import { accountTexts } from '@/lib/accountTexts';
 import { command, send } from '@/lib/api';
 import type { CurrentUser, User } from '@/lib/schema';
 import { becomes } from '@/lib/session';
@@ -13,7 +13,7 @@ export interface Credentials {
 /** The key stands for these credentials: whoever got no answer and signs up again is the same. */
 export async function enter(client: QueryClient, how: 'signin' | 'signup', credentials: Credentials, idempotencyKey: string) {
   const user = await command<User>('POST', `/api/users/${how}`, { body: credentials, actsFor: null, idempotencyKey });
-  if (await isForgotten()) throw new Error(accountTexts.account.noCookie);
+  if (await isForgotten()) throw new Error(t`Your browser did not keep you signed in. Allow cookies for this site, and sign in again.`);
   becomes(client, { id: user.id, email: user.email });
 }
 

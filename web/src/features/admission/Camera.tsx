@@ -1,8 +1,8 @@
 // Reads QR codes from the rear camera.
+import { t } from '@lingui/core/macro';
 import jsQR from 'jsqr';
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { Notice } from '@/components/Notice';
-import { doorTexts } from '@/lib/admissionTexts';
 import css from './admission.module.css';
 
 const frame_ms = 150;
@@ -45,6 +45,6 @@ export function Camera({ onCode }: { onCode: (code: string) => void }): ReactNod
     watch().catch(() => setHasFailed(true));
     return () => void (isOn = false);
   }, []);
-  if (hasFailed) return <Notice tone="bad">{doorTexts.noCamera}</Notice>;
-  return <video ref={video} className={css.camera} aria-label={doorTexts.camera} autoPlay muted playsInline />;
+  if (hasFailed) return <Notice tone="bad">{t`The camera is not available. Allow it in the browser, and open this page over HTTPS.`}</Notice>;
+  return <video ref={video} className={css.camera} aria-label={t`Camera view`} autoPlay muted playsInline />;
 }

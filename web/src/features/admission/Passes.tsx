@@ -1,10 +1,10 @@
 // The tickets of one order, and all that the user holds.
+import { t } from '@lingui/core/macro';
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useEffect } from 'react';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { Empty, Section, TicketSkeletons } from '@/components/Page';
 import { useMore } from '@/components/useMore';
-import { passTexts } from '@/lib/admissionTexts';
 import { sendForAll } from '@/lib/api';
 import { areListsIncomplete } from '@/lib/incomplete';
 import { keys } from '@/lib/keys';
@@ -59,9 +59,9 @@ export function OrderTickets({ orderId, version, onLoaded }: { orderId: string; 
   const passes = data ?? savedPasses(user?.id).filter((pass) => pass.orderId === orderId);
   if (passes.length === 0) return <ErrorNotice error={failureReason} />;
   return (
-    <section className={css.stack} aria-label={passTexts.title}>
+    <section className={css.stack} aria-label={t`Ticket codes`}>
       <PassList passes={passes} />
-      {passes.filter((pass) => pass.code).length > 1 && <a href={`/api/orders/${orderId}/tickets.pdf`}>{passTexts.allPdf}</a>}
+      {passes.filter((pass) => pass.code).length > 1 && <a href={`/api/orders/${orderId}/tickets.pdf`}>{t`Download all as PDF`}</a>}
     </section>
   );
 }
@@ -85,8 +85,8 @@ export function Wallet(): ReactNode {
   if (!data && !isOffline && passes.length === 0) return <TicketSkeletons count={1} />;
   return (
     <>
-      {isOffline && <Notice tone="wait">{passTexts.offline}</Notice>}
-      {passes.length > 0 ? <PassList passes={passes} /> : <Empty title={isOffline ? passTexts.unreachable : passTexts.empty} />}
+      {isOffline && <Notice tone="wait">{t`These are the tickets saved on this device.`}</Notice>}
+      {passes.length > 0 ? <PassList passes={passes} /> : <Empty title={isOffline ? t`Your tickets cannot be loaded at the moment` : t`You have no tickets yet`} />}
     </>
   );
 }

@@ -1,4 +1,5 @@
 // The scanner: verdict, camera, hand scanner, look-up, conflicts and recent scans.
+import { plural, t } from '@lingui/core/macro';
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { Button } from '@/components/Button';
@@ -6,15 +7,25 @@ import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { Section } from '@/components/Page';
-import { doorTexts, passTexts } from '@/lib/admissionTexts';
 import { formatCount } from '@/lib/format';
+import { keepPageOffline } from '@/lib/offline';
 import type { DoorTicket } from '@/lib/schema';
 import { readStored, writeStored } from '@/lib/storage';
 import { dateAndVenue } from '@/lib/venueTime';
 import css from './admission.module.css';
 import { Camera } from './Camera';
 import { Door, isWaiting, pauseOf, randomId, type Scan, timeText } from './door';
-import { keepPageOffline } from './saved';
+
+const verdicts = () => ({
+  admitted: t`Admitted`,
+  queued: t`Admitted offline`,
+  refused: t`Refused`,
+  undone: t`Scan undone`,
+  undoing: t`Undone offline`,
+  conflict: t`Conflict`,
+});
+
+const ticketStates = () => ({ valid: t`Not checked in`, admitted: t`Checked in`, on_resale: t`Offered for resale`, void: t`Void` });
 
 const sync_ms = 3_000;
 const rows_shown = 10;
@@ -25,7 +36,7 @@ const admits = ({ state }: Scan): boolean => state === 'admitted' || state === '
 export function Scanner({ showId, token, change }: { showId: string | undefined; token: string | undefined; change: ReactNode }): ReactNode {
   const [door] = useState(() => new Door(showId, token));
   useSyncExternalStore(door.subscribe, door.revision);
-  const [device, setDevice] = useState(() => readStored<string>('local', device_storage) ?? doorTexts.defaultDevice(randomId().slice(0, 4)));
+  const [device, setDevice] = useState(() => readStored<string>('local', device_storage) ?? t`Scanner ${{ id: randomId().slice(0, 4) }}`);
   const [last, setLast] = useState<Scan>();
   const [hasCamera, setHasCamera] = useState(false);
   useEffect(() => writeStored('local', device_storage, device), [device]);
@@ -51,29 +62,29 @@ export function Scanner({ showId, token, change }: { showId: string | undefined;
       <div className={css.stack}>
         <div>
           <p className={css.name} dir="auto">
-            {showId ? list?.show?.title : doorTexts.choice.standalone}
+            {showId ? list?.show?.title : t`Tickets without a show`}
           </p>
           {list?.show && <p>{dateAndVenue(list.show)}</p>}
           {change}
         </div>
         <p className="soft">
-          <strong>{line === 'offline' ? doorTexts.offline : doorTexts.online}</strong>
-          {waiting > 0 && ` · ${doorTexts.waiting(waiting)}`} · {list ? doorTexts.list(formatCount(list.tickets.filter(({ status }) => status !== 'void').length), timeText(list.at)) : doorTexts.noList}
+          <strong>{line === 'offline' ? t`Offline` : t`Online`}</strong>
+          {waiting > 0 && ` · ${plural({ count: waiting }, { one: '# waiting to be sent', other: '# waiting to be sent' })}`} · {list ? t`Offline list: ${{ count: formatCount(list.tickets.filter(({ status }) => status !== 'void').length) }} sold, as of ${{ time: timeText(list.at) }}` : t`The offline list is not loaded yet`}
         </p>
-        {line === 'unauthorized' && <Notice tone="bad">{doorTexts.unauthorized}</Notice>}
+        {line === 'unauthorized' && <Notice tone="bad">{t`This link is revoked, or the session has ended. Waiting scans are kept on this device.`}</Notice>}
         {hasCamera && <Camera onCode={(code) => check({ code })} />}
         <div role="alert">{shown && <Verdict key={shown.scanId} scan={shown} undo={undo} admit={() => setLast(door.admitAnyway(shown))} />}</div>
         <Button look={hasCamera ? 'plain' : 'primary'} onClick={() => setHasCamera(!hasCamera)}>
-          {hasCamera ? doorTexts.cameraOff : doorTexts.cameraOn}
+          {hasCamera ? t`Stop the camera` : t`Use the camera`}
         </Button>
         <CodeInput onCode={(code) => check({ code })} />
       </div>
       {conflicts.length > 0 && (
-        <Section title={doorTexts.conflicts(conflicts.length)}>
+        <Section title={t`Conflicts (${{ count: conflicts.length }})`}>
           <ul className={css.rows}>
             {conflicts.map((scan) => (
-              <Row key={scan.scanId} lines={[scan.label ?? scan.ticketId, doorTexts.here(timeText(scan.at), scan.device), scan.reason]}>
-                <Button onClick={() => door.dismiss(scan)}>{doorTexts.dismiss}</Button>
+              <Row key={scan.scanId} lines={[scan.label ?? scan.ticketId, t`Admitted offline at ${{ time: timeText(scan.at) }} by ${{ device: scan.device }}`, scan.reason]}>
+                <Button onClick={() => door.dismiss(scan)}>{t`Dismiss`}</Button>
               </Row>
             ))}
           </ul>
@@ -81,17 +92,17 @@ export function Scanner({ showId, token, change }: { showId: string | undefined;
       )}
       <LookUp door={door} check={check} undo={undo} />
       {recent.length > 0 && (
-        <Section title={doorTexts.recent}>
+        <Section title={t`Recent scans`}>
           <ul className={css.rows}>
             {recent.map((scan) => (
               <Row key={scan.scanId} lines={[scan.label ?? scan.ticketId, timeText(scan.at)]}>
-                <Button onClick={() => undo(scan)}>{doorTexts.undo}</Button>
+                <Button onClick={() => undo(scan)}>{t`Undo`}</Button>
               </Row>
             ))}
           </ul>
         </Section>
       )}
-      <Field label={doorTexts.device} maxLength={60} value={device} onChange={(event) => setDevice(event.target.value)} />
+      <Field label={t`Name of this scanner`} maxLength={60} value={device} onChange={(event) => setDevice(event.target.value)} />
     </>
   );
 }
@@ -101,11 +112,11 @@ function Verdict({ scan, undo, admit }: { scan: Scan; undo: (scan: Scan) => void
   useEffect(() => void box.current?.scrollIntoView({ block: 'nearest' }), []);
   return (
     <div ref={box} className={css.verdict} data-state={scan.state}>
-      <p className={css.word}>{doorTexts.verdicts[scan.state]}</p>
+      <p className={css.word}>{verdicts()[scan.state]}</p>
       {scan.reason && <p>{scan.reason}</p>}
       {scan.label && <p dir="auto">{scan.label}</p>}
-      {admits(scan) && <Button onClick={() => undo(scan)}>{doorTexts.undo}</Button>}
-      {scan.isUncertain && <Button onClick={admit}>{doorTexts.anyway}</Button>}
+      {admits(scan) && <Button onClick={() => undo(scan)}>{t`Undo`}</Button>}
+      {scan.isUncertain && <Button onClick={admit}>{t`Admit anyway`}</Button>}
     </div>
   );
 }
@@ -130,9 +141,9 @@ function CodeInput({ onCode }: { onCode: (code: string) => void }): ReactNode {
   };
   return (
     <div ref={box} className={css.inline}>
-      <Form label={doorTexts.check} error={null} onSubmit={submit}>
-        <Field label={doorTexts.code} autoComplete="off" spellCheck={false} />
-        <Button type="submit">{doorTexts.check}</Button>
+      <Form label={t`Check`} error={null} onSubmit={submit}>
+        <Field label={t`Ticket code`} autoComplete="off" spellCheck={false} />
+        <Button type="submit">{t`Check`}</Button>
       </Form>
     </div>
   );
@@ -150,17 +161,19 @@ function LookUp({ door, check, undo }: { door: Door; check: (what: Parameters<Do
   };
   const scanOf = (ticket: DoorTicket): Scan => ({ scanId: ticket.scanId ?? '', ticketId: ticket.id, at: Date.parse(ticket.admittedAt ?? ''), device: ticket.device ?? '', state: 'admitted', label: door.labelOf(ticket) });
   return (
-    <Section title={doorTexts.lookUp}>
+    <Section title={t`Look up`}>
       <div className={css.inline}>
-        <Form label={doorTexts.lookUp} error={null} onSubmit={submit}>
-          <Field label={doorTexts.query} autoComplete="off" autoCapitalize="none" value={query} onChange={(event) => setQuery(event.target.value)} />
+        <Form label={t`Look up`} error={null} onSubmit={submit}>
+          <Field label={t`Door reference, e-mail, ticket number or seat`} autoComplete="off" autoCapitalize="none" value={query} onChange={(event) => setQuery(event.target.value)} />
           <Button type="submit" busy={isPending}>
-            {doorTexts.lookUp}
+            {t`Look up`}
           </Button>
         </Form>
       </div>
       <p className="soft" role="status">
-        {data?.length === 0 ? doorTexts.nothing : (data?.length ?? 0) > rows_shown ? doorTexts.more : doorTexts.queryHint}
+        {data?.length === 0
+          ? t`No ticket matches.`
+          : (data?.length ?? 0) > rows_shown ? t`More tickets match. Type more to narrow them down.` : t`Ask for the door reference on the ticket: only its holder knows it. Numbers and seats are not secret. E-mail needs a connection.`}
       </p>
       <ErrorNotice error={error} />
       <ul className={css.rows}>
@@ -168,9 +181,9 @@ function LookUp({ door, check, undo }: { door: Door; check: (what: Parameters<Do
           ?.slice(0, rows_shown)
           .map((ticket) => door.current(ticket))
           .map((ticket) => (
-            <Row key={ticket.id} lines={[door.labelOf(ticket), ticket.reference && passTexts.reference(ticket.reference), pauseOf(ticket) ?? doorTexts.states[ticket.status]]}>
-              {ticket.status === 'admitted' && <Button onClick={() => undo(scanOf(ticket))}>{doorTexts.undo}</Button>}
-              {(ticket.status === 'valid' || ticket.status === 'on_resale') && !pauseOf(ticket) && <Button onClick={() => check({ ticketId: ticket.id, codeId: ticket.codeId })}>{doorTexts.admit}</Button>}
+            <Row key={ticket.id} lines={[door.labelOf(ticket), ticket.reference && t`Door reference: ${{ reference: ticket.reference }}`, pauseOf(ticket) ?? ticketStates()[ticket.status]]}>
+              {ticket.status === 'admitted' && <Button onClick={() => undo(scanOf(ticket))}>{t`Undo`}</Button>}
+              {(ticket.status === 'valid' || ticket.status === 'on_resale') && !pauseOf(ticket) && <Button onClick={() => check({ ticketId: ticket.id, codeId: ticket.codeId })}>{t`Admit`}</Button>}
             </Row>
           ))}
       </ul>

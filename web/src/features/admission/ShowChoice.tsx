@@ -1,4 +1,5 @@
 // The general scanner first asks which show its door is for.
+import { t } from '@lingui/core/macro';
 import { keepPreviousData, useInfiniteQuery, useMutation } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useState } from 'react';
 import { Button } from '@/components/Button';
@@ -6,7 +7,6 @@ import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { Section } from '@/components/Page';
-import { doorTexts } from '@/lib/admissionTexts';
 import { hasStatus, send } from '@/lib/api';
 import type { components } from '@/lib/api-types';
 import { day_ms } from '@/lib/format';
@@ -29,7 +29,6 @@ interface Props {
   onChoose: (show: string) => void; // a show's ID, or "standalone"
 }
 
-const words = doorTexts.choice;
 const check_ms_max = 3_000;
 
 // Current and coming shows by date, then past ones.
@@ -73,27 +72,27 @@ export function ShowChoice({ token, skipsIfEmpty, onChoose }: Props): ReactNode 
     </Button>
   );
   return (
-    <Section title={words.title}>
+    <Section title={t`Which show is this door for?`}>
       {token && (
         <div className={css.inline}>
-          <Form label={words.search} error={null} onSubmit={() => setSearch(text.trim())}>
-            <Field type="search" label={words.search} maxLength={100} value={text} onChange={(event) => setText(event.target.value)} />
-            <Button type="submit">{words.find}</Button>
+          <Form label={t`Search shows`} error={null} onSubmit={() => setSearch(text.trim())}>
+            <Field type="search" label={t`Search shows`} maxLength={100} value={text} onChange={(event) => setText(event.target.value)} />
+            <Button type="submit">{t`Search`}</Button>
           </Form>
         </div>
       )}
-      {choose.isError && <Notice tone="bad">{words.notAllowed}</Notice>}
+      {choose.isError && <Notice tone="bad">{t`This link does not admit to that event, or it is revoked.`}</Notice>}
       <ErrorNotice error={list.failureReason} />
       <div className={css.choices}>
-        {isEmpty && <p className="soft">{words.none}</p>}
+        {isEmpty && <p className="soft">{t`No shows found.`}</p>}
         {last && option(last)}
         {shows?.map((show) => option({ id: show.id, label: `${show.title} · ${dateAndVenue(show)}` }))}
         {list.hasNextPage && (
           <Button look="quiet" busy={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
-            {words.more}
+            {t`Show more`}
           </Button>
         )}
-        {option({ id: 'standalone', label: words.standalone })}
+        {option({ id: 'standalone', label: t`Tickets without a show` })}
       </div>
     </Section>
   );

@@ -1,20 +1,34 @@
 // One scanner. Online, the server decides. Offline, the saved list decides, and the scan waits in
 // a stored queue until the server has given a definite answer. Its ID makes a repeat harmless.
-import { doorTexts, passTexts } from '@/lib/admissionTexts';
+import { t } from '@lingui/core/macro';
 import { hasStatus, isTransient, send } from '@/lib/api';
-import { serial } from '@/lib/format';
+import { locale, serial } from '@/lib/format';
 import { occasionText } from '@/lib/occasion';
+import { reasonText } from '@/lib/reasons';
 import type { DoorTicket, ErrorEntry, Ticket, TicketKeys } from '@/lib/schema';
+import { seatText } from '@/lib/seat';
 import { readStored, writeStored } from '@/lib/storage';
 import { dateAndVenue, type Dated } from '@/lib/venueTime';
 import { hex, readCode } from './code';
-import { seatText } from './saved';
+
+const refusals = () => ({
+  malformed: t`This is not a ticket code, or it is incomplete`,
+  foreign: t`This code was not signed with a key that this scanner knows`,
+  unchecked: t`The code cannot be checked now: the box office does not answer, and the offline list is not loaded`,
+  forged: t`The code’s signature is not valid`,
+  unknown: t`Not in the offline list: it is for another event, was refunded, or was sold later`,
+  replaced: t`The offline list has another code for this ticket: it was transferred, resold or replaced`,
+  beingResold: t`A buyer has its resale on hold, so it does not admit now`,
+  beingRefunded: t`A refund of the ticket is under way, so it does not admit`,
+  void: t`The ticket was refunded or cancelled`,
+  on_resale: t`The ticket is offered for resale, and may have been sold`,
+});
 
 export interface Scan {
   scanId: string;
   at: number;
   device: string;
-  state: keyof typeof doorTexts.verdicts;
+  state: 'admitted' | 'queued' | 'refused' | 'undone' | 'undoing' | 'conflict';
   code?: string; // absent after a look-up, and once the server has answered
   ticketId?: string;
   codeId?: string;
@@ -43,12 +57,14 @@ const settled_scans_kept = 20;
 const list_cache = 'usher-door';
 
 export const randomId = (): string => hex(crypto.getRandomValues(new Uint8Array(12)));
-export const timeText = (at: number | string): string => new Date(at).toLocaleString(undefined, { dateStyle: 'short', timeStyle: 'medium' });
+export const timeText = (at: number | string): string => new Date(at).toLocaleString(locale(), { dateStyle: 'short', timeStyle: 'medium' });
 export const isWaiting = ({ state }: Scan): boolean => state === 'queued' || state === 'undoing';
+
+const alreadyAdmitted = (time: string, device: string | undefined): string => (device ? t`Already admitted at ${time} by ${device}` : t`Already admitted at ${time}`);
 
 /** Why a ticket does not admit for now, although it may again later. */
 export const pauseOf = ({ beingRefunded, beingResold }: DoorTicket): string | undefined =>
-  beingRefunded ? doorTexts.reasons.beingRefunded : beingResold ? doorTexts.reasons.beingResold : undefined;
+  beingRefunded ? refusals().beingRefunded : beingResold ? refusals().beingResold : undefined;
 
 /** A token starts with its seller, so a new link takes over what a revoked one has stored. */
 export const doorOwner = (token: string | undefined): string => token?.slice(0, 29) ?? 'own';
@@ -87,7 +103,7 @@ export class Door {
   labelOf(ticket: DoorTicket): string {
     const category = this.list?.show?.categories[ticket.categoryIndex ?? -1]?.name;
     const date = occasionText(ticket.show) ?? (this.list?.show && dateAndVenue(this.list.show));
-    return [ticket.title, date, category, seatText(ticket), passTexts.number(serial(ticket.id))].filter(Boolean).join(' · ');
+    return [ticket.title, date, category, seatText(ticket), t`No. ${{ serial: serial(ticket.id) }}`].filter(Boolean).join(' · ');
   }
 
   /** The ticket with this device's later scans applied. */
@@ -166,13 +182,13 @@ export class Door {
 
   private async decide(scan: Scan): Promise<Scan> {
     const read = scan.code === undefined ? undefined : readCode(scan.code, []);
-    if (read?.fault === 'malformed') return { ...scan, state: 'refused', reason: doorTexts.reasons.malformed };
+    if (read?.fault === 'malformed') return { ...scan, state: 'refused', reason: refusals().malformed };
     const known = read ? { ...scan, ticketId: read.ticketId, codeId: read.codeId } : scan;
     const isPending = this.scans.some((earlier) => isWaiting(earlier) && earlier.ticketId === known.ticketId);
     const otherShow = await this.otherShowOf(known.ticketId ?? '');
-    if (otherShow) return { ...known, state: 'refused', reason: doorTexts.otherShow(otherShow) };
+    if (otherShow) return { ...known, state: 'refused', reason: t`The ticket is for another show: ${{ show: otherShow }}` };
     const reply = this.line === 'offline' || isPending ? null : await this.post(known);
-    if (this.line === 'unauthorized') return { ...known, state: 'refused', reason: doorTexts.unauthorized };
+    if (this.line === 'unauthorized') return { ...known, state: 'refused', reason: t`This link is revoked, or the session has ended. Waiting scans are kept on this device.` };
     const decided = reply ? this.answered(known, reply, 'refused') : this.decideOffline(known);
     return decided.state === 'refused' ? decided : this.store(decided);
   }
@@ -200,15 +216,15 @@ export class Door {
     const label = listed && this.labelOf(listed);
     const refuse = (reason: string, isUncertain = false): Scan => ({ ...scan, label, state: 'refused', reason, isUncertain });
     const fault = scan.code === undefined ? null : readCode(scan.code, this.list?.keys ?? []).fault;
-    if (fault === 'foreign' && !this.list) return refuse(doorTexts.reasons.unchecked, true);
-    if (fault) return refuse(doorTexts.reasons[fault], fault === 'foreign');
+    if (fault === 'foreign' && !this.list) return refuse(refusals().unchecked, true);
+    if (fault) return refuse(refusals()[fault], fault === 'foreign');
     const ticket = this.current(listed ?? { id: scan.ticketId ?? '', title: '', status: 'valid', orderId: '', codeId: '' });
-    if (ticket.status === 'admitted') return refuse(doorTexts.first(timeText(ticket.admittedAt ?? 0), ticket.device ?? ''));
-    if (!listed) return refuse(doorTexts.reasons.unknown, true);
-    if (ticket.codeId !== scan.codeId) return refuse(doorTexts.reasons.replaced, true);
+    if (ticket.status === 'admitted') return refuse(alreadyAdmitted(timeText(ticket.admittedAt ?? 0), ticket.device));
+    if (!listed) return refuse(refusals().unknown, true);
+    if (ticket.codeId !== scan.codeId) return refuse(refusals().replaced, true);
     const pause = pauseOf(ticket);
     if (pause) return refuse(pause, true);
-    if (ticket.status !== 'valid') return refuse(doorTexts.reasons[ticket.status], ticket.status === 'on_resale');
+    if (ticket.status !== 'valid') return refuse(refusals()[ticket.status], ticket.status === 'on_resale');
     return { ...scan, label };
   }
 
@@ -218,7 +234,7 @@ export class Door {
     const settled = { ...scan, code: undefined, label: ticket ? this.labelOf(ticket) : scan.label, settledAt: Date.now() };
     if (status === 201) return { ...settled, state: 'admitted' };
     if (status === 204) return { ...settled, state: 'undone' };
-    return { ...settled, state: otherwise, reason: body.admittedAt ? doorTexts.first(timeText(body.admittedAt), body.device ?? '') : body.errors?.[0]?.message };
+    return { ...settled, state: otherwise, reason: body.admittedAt ? alreadyAdmitted(timeText(body.admittedAt), body.device) : body.errors?.map(reasonText)[0] };
   }
 
   private async sendQueue(): Promise<void> {

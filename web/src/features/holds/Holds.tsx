@@ -1,4 +1,5 @@
 // The unpaid orders of a show, which its seller and the operator can end.
+import { plural, t } from '@lingui/core/macro';
 import { useInfiniteQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/Button';
@@ -12,13 +13,12 @@ import { formatDateTime } from '@/lib/format';
 import { idIn } from '@/lib/idIn';
 import { keys } from '@/lib/keys';
 import css from './holds.module.css';
-import { words } from './texts';
 
 type Hold = paths['/api/shows/{id}/holds']['get']['responses'][200]['content']['application/json'][number];
 
 const poll_ms = 10_000;
 const holds_per_page = 20;
-const reason_field = { name: 'reason', label: words.operator.reason, hint: words.operator.reasonHint, autoComplete: 'off' };
+const reasonField = () => ({ name: 'reason', label: t`Reason`, hint: t`Kept in the audit log.`, autoComplete: 'off' });
 
 /** With `bearer` it acts as the operator, who gives a reason. */
 function useEndHold(bearer?: string): (orderId: string, reason?: string) => Promise<void> {
@@ -34,7 +34,7 @@ function useEndHold(bearer?: string): (orderId: string, reason?: string) => Prom
 
 export function SellerHolds({ showId }: { showId: string }): ReactNode {
   return (
-    <Section title={words.title}>
+    <Section title={t`Unpaid holds`}>
       <HoldList showId={showId} />
     </Section>
   );
@@ -44,15 +44,15 @@ export function OperatorHolds({ token }: { token: string }): ReactNode {
   const [showId, setShowId] = useState<string>();
   const endHold = useEndHold(token);
   return (
-    <Section title={words.title}>
-      <CommandForm label={words.operator.list} look="plain" fields={[{ name: 'show', label: words.operator.show }]} run={({ show = '' }) => Promise.resolve(setShowId(idIn(show)))} />
+    <Section title={t`Unpaid holds`}>
+      <CommandForm label={t`List the holds`} look="plain" fields={[{ name: 'show', label: t`Show ID or link` }]} run={({ show = '' }) => Promise.resolve(setShowId(idIn(show)))} />
       {showId && <HoldList key={showId} showId={showId} bearer={token} />}
       <CommandForm
-        label={words.operator.end}
+        label={t`End the hold`}
         look="danger"
-        fields={[{ name: 'order', label: words.operator.order }, reason_field]}
+        fields={[{ name: 'order', label: t`ID or link of an unpaid order` }, reasonField()]}
         run={({ order = '', reason }) => endHold(idIn(order), reason)}
-        done={words.done}
+        done={t`The hold has ended.`}
       />
     </Section>
   );
@@ -69,7 +69,7 @@ function HoldList({ showId, bearer }: { showId: string; bearer?: string }): Reac
   });
   const holds = list.data?.pages.flatMap((page) => page.data);
   if (!holds) return <ErrorNotice error={list.failureReason} />;
-  if (holds.length === 0) return <p className="soft">{words.none}</p>;
+  if (holds.length === 0) return <p className="soft">{t`Nobody holds places without having paid.`}</p>;
   return (
     <>
       <ul className={css.holds}>
@@ -79,7 +79,7 @@ function HoldList({ showId, bearer }: { showId: string; bearer?: string }): Reac
       </ul>
       {list.hasNextPage && (
         <Button busy={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
-          {words.more}
+          {t`Show more`}
         </Button>
       )}
     </>
@@ -92,21 +92,21 @@ function HoldRow({ hold: { orderId, userId, quantity, expiresAt }, bearer }: { h
   const endHold = useEndHold(bearer);
   const end = async ({ reason }: Record<string, string>): Promise<void> => {
     await endHold(orderId, reason);
-    announce(words.done);
+    announce(t`The hold has ended.`);
   };
   return (
     <li>
       <p>
-        <span>{words.hold(quantity, formatDateTime(new Date(expiresAt)))}</span>
-        <small>{words.parties(orderId, userId)}</small>
+        <span>{t`${plural({ count: quantity }, { one: '# place', other: '# places' })} until ${{ until: formatDateTime(new Date(expiresAt)) }}`}</span>
+        <small>{t`Order ${{ order: orderId }} · Buyer ${{ user: userId }}`}</small>
       </p>
-      <Button aria-expanded={isOpen} aria-label={words.openFor(orderId)} onClick={() => setOpen(!isOpen)}>
-        {words.open}
+      <Button aria-expanded={isOpen} aria-label={t`End the hold of order ${{ order: orderId }}`} onClick={() => setOpen(!isOpen)}>
+        {t`End the hold…`}
       </Button>
       {isOpen && (
         <div className={css.confirm}>
-          <p>{words.about}</p>
-          <CommandForm label={words.submit} look="danger" fields={bearer ? [reason_field] : []} run={end} />
+          <p>{t`The unpaid order is cancelled, its places are released, and the buyer is told.`}</p>
+          <CommandForm label={t`Cancel this order`} look="danger" fields={bearer ? [reasonField()] : []} run={end} />
         </div>
       )}
     </li>

@@ -1,4 +1,5 @@
 // What the signed-in payee has been paid, and what is still to come. A shop without payouts shows nothing.
+import { t } from '@lingui/core/macro';
 import { useMutation } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Button } from '@/components/Button';
@@ -11,10 +12,12 @@ import { useConfig, useCurrency } from '@/lib/session';
 import { dashboardAddress, usePolled } from './api';
 import css from './ledger.module.css';
 import { Table } from './Table';
-import { words as all } from './texts';
 import { Unavailable } from './Unavailable';
 
-const words = all.balance;
+const balanceTitles = () => ({ live: t`Your balance`, test: t`Test balance (no real money)` });
+
+const amountNames = () => ({ held: t({ message: 'Held', context: 'money' }), due: t`Due`, paid: t`Paid out`, debt: t`Debt` });
+
 const when = (at: string): string => formatDateTime(new Date(at));
 
 export function Balance(): ReactNode {
@@ -29,19 +32,25 @@ function OwnBalance(): ReactNode {
   const [first = 'live', second] = modes;
   return (
     <>
-      <Section title={words.titles[first]}>
+      <Section title={balanceTitles()[first]}>
         <Amounts amounts={balance[first]} />
-        {payouts !== 'off' && <p className={css.small}>{payouts === 'held' ? words.held(durationText(payoutDelayMs)) : words.direct}</p>}
+        {payouts !== 'off' && (
+          <p className={css.small}>
+            {payouts === 'held'
+              ? t`Proceeds are held until ${{ delay: durationText(payoutDelayMs) }} after the show ends, or after the sale of a ticket without a show. They are then due, and go out with the next transfer.`
+              : t`Your share of each sale goes to your Stripe account with the payment.`}
+          </p>
+        )}
         {refusal && (
-          <Notice tone="wait" title={words.refused}>
-            <p>{words.refusal(when(refusal.at), refusal.reason)}</p>
-            <p>{words.refusedBody}</p>
+          <Notice tone="wait" title={t`Stripe refused the last payout or reversal`}>
+            <p>{`${when(refusal.at)}: ${refusal.reason}`}</p>
+            <p>{t`Whatever is still due or owed is tried again. Check in your Stripe dashboard whether your account needs attention.`}</p>
           </Notice>
         )}
         {transfers.length > 0 && <Transfers transfers={transfers} />}
       </Section>
       {second && (
-        <Section title={words.titles[second]}>
+        <Section title={balanceTitles()[second]}>
           <Amounts amounts={balance[second]} />
         </Section>
       )}
@@ -54,10 +63,10 @@ function Amounts({ amounts }: { amounts: SellerBalance['live'] }): ReactNode {
   const names = (['held', 'due', 'paid', 'debt'] as const).filter((name) => name !== 'debt' || amounts.debt > 0);
   return (
     <>
-      <Figures large figures={names.map((name) => [words.names[name], amounts[name]])} />
+      <Figures large figures={names.map((name) => [amountNames()[name], amounts[name]])} />
       {amounts.debt > 0 && (
-        <Notice tone="wait" title={words.debt(money(amounts.debt, currency))}>
-          {words.debtBody}
+        <Notice tone="wait" title={t`You owe the shop ${{ amount: money(amounts.debt, currency) }}`}>
+          {t`A sale was refunded or charged back after it had been paid out. The debt is taken from your Stripe balance or from your next proceeds.`}
         </Notice>
       )}
     </>
@@ -66,11 +75,11 @@ function Amounts({ amounts }: { amounts: SellerBalance['live'] }): ReactNode {
 
 function Transfers({ transfers }: Pick<SellerBalance, 'transfers'>): ReactNode {
   const currency = useCurrency();
-  const rows = transfers.map(({ id, amount, reversed, createdAt, test }) => [test ? words.test(when(createdAt)) : when(createdAt), money(amount, currency), money(reversed, currency), id]);
+  const rows = transfers.map(({ id, amount, reversed, createdAt, test }) => [test ? t`${{ text: when(createdAt) }} (test)` : when(createdAt), money(amount, currency), money(reversed, currency), id]);
   return (
     <div className={css.stack}>
-      <h3>{words.transfers}</h3>
-      <Table label={words.transfers} head={words.transferColumns} rows={rows} />
+      <h3>{t`Latest transfers`}</h3>
+      <Table label={t`Latest transfers`} head={[t`Date`, t`Amount`, t`Taken back`, t`Stripe ID`]} rows={rows} />
     </div>
   );
 }
@@ -81,7 +90,7 @@ export function DashboardLink(): ReactNode {
   return (
     <>
       <Button busy={link.isPending} onClick={() => link.mutate(undefined, { onSuccess: (url) => window.location.assign(url) })}>
-        {words.dashboard}
+        {t`Open your Stripe dashboard`}
       </Button>
       <ErrorNotice error={link.error} />
     </>

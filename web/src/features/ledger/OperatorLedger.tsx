@@ -14,8 +14,21 @@ import css from './ledger.module.css';
 import { Debts, Disputes, HeldMoney } from './PaymentLists';
 import { SellerStatements } from './Statements';
 import { monthText, Table } from './Table';
-import { words } from './texts';
 import { Unavailable } from './Unavailable';
+
+const mode_names = { live: 'Real money', test: 'Test money', sandbox: 'Sandbox money' };
+
+const result_names = { commission: 'Commission', gatewayCosts: 'Stripe’s fees', result: 'Result' };
+
+const balance_names = {
+  gateway: 'At Stripe',
+  held: 'Held for payees',
+  due: 'Due to payees',
+  owed: 'Owed to buyers',
+  debts: 'Owed by payees',
+  advanced: 'Of that, advanced',
+  disputed: 'In open disputes',
+};
 
 const ledger_path = '/api/admin/ledger';
 const balances = ['gateway', 'held', 'due', 'owed', 'debts', 'advanced', 'disputed'] as const;
@@ -28,13 +41,13 @@ export function LedgerNotices({ token }: { token: string }): ReactNode {
   return (
     <>
       {restoredAt && (
-        <Notice tone="bad" title={words.restore.title}>
-          {words.restore.body(formatDateTime(new Date(restoredAt)))}
+        <Notice tone="bad" title="No money moves until the shop is reconciled">
+          {`A backup was restored on ${formatDateTime(new Date(restoredAt))}. Refunds and payouts wait until “usher payments reconcile --original-stopped” has compared the shop with Stripe.`}
         </Notice>
       )}
       {held.some(({ nearsLimit }) => nearsLimit) && (
-        <Notice tone="wait" title={words.held.nearsLimit}>
-          {words.held.nearsLimitBody}
+        <Notice tone="wait" title="Held money nears the holding limit">
+          Stripe limits how long a shop may hold a payee’s money. Release it early, or refund it. See “Held money” on the Money tab.
         </Notice>
       )}
     </>
@@ -47,17 +60,17 @@ export function OperatorLedger({ token }: { token: string }): ReactNode {
   const { data: ledger, failureReason } = usePolled<Ledger>(ledger_path, token);
   return (
     <>
-      <Section title={words.books.title}>
+      <Section title="The shop’s books">
         <Unavailable error={failureReason} />
-        {ledger?.hasUnopenedBooks && <Notice tone="wait">{words.books.unopened}</Notice>}
-        {ledger?.truncated && <Notice>{words.books.truncated}</Notice>}
+        {ledger?.hasUnopenedBooks && <Notice tone="wait">Payments from before the upgrade are still being entered. The balances include them, but the lists below do not yet.</Notice>}
+        {ledger?.truncated && <Notice>There are so many debts that the advanced amount counts only the oldest.</Notice>}
         {ledger?.overpaid?.map(({ payeeId, amount }) => (
-          <Notice key={payeeId} tone="wait" title={words.payee(payeeId)}>
-            {words.books.overpaid(money(amount, currency))}
+          <Notice key={payeeId} tone="wait" title={`Payee\u00a0${payeeId}`}>
+            {`This payee owes ${money(amount, currency)} of a payout for sales that the restored backup does not have. Payout runs collect it.`}
           </Notice>
         ))}
         {ledger?.books.map((books) => <Books key={books.mode} books={books} />)}
-        {ledger && <p className={css.small}>{words.books.about}</p>}
+        {ledger && <p className={css.small}>Stripe’s fees are as of the last reconciliation. The amount at Stripe includes what Stripe has paid to the shop’s bank account.</p>}
       </Section>
       {ledger && (
         <div className={css.tools}>
@@ -76,27 +89,33 @@ export function OperatorLedger({ token }: { token: string }): ReactNode {
 
 function Books({ books }: { books: Ledger['books'][number] }): ReactNode {
   const currency = useCurrency();
-  const mode = words.modes[books.mode];
-  const head = [words.statements.month, words.statements.count, words.statements.columns.sales, ...results.map((name) => words.books.result[name])];
+  const mode = mode_names[books.mode];
+  const head = ['Month', 'Orders', 'Sales', ...results.map((name) => result_names[name])];
   const rows = books.months.map((month) => [monthText(month.month), formatCount(month.count), ...(['sales', ...results] as const).map((name) => money(month[name], currency))]);
   return (
     <div className={css.stack} role="group" aria-label={mode}>
       <h3>{mode}</h3>
-      <Figures large endsInSum figures={results.map((name) => [words.books.result[name], books[name]])} />
-      <Figures figures={balances.map((name) => [words.books.balances[name], books[name]])} />
-      {rows.length > 0 && <Table label={words.books.byMonth(mode)} head={head} rows={rows.reverse()} />}
+      <Figures large endsInSum figures={results.map((name) => [result_names[name], books[name]])} />
+      <Figures figures={balances.map((name) => [balance_names[name], books[name]])} />
+      {rows.length > 0 && <Table label={`${mode}: result by month`} head={head} rows={rows.reverse()} />}
     </div>
   );
 }
 
 function PayoutRun({ token }: { token: string }): ReactNode {
   const client = useQueryClient();
-  const { title, about, action, confirm, done } = words.payouts;
   const run = (): Promise<void> => runPayouts(token).finally(() => client.invalidateQueries({ queryKey: keys.orders }));
   return (
-    <Section title={title}>
-      <p className="soft">{about}</p>
-      <CommandForm label={action} look="plain" fields={[]} confirm={confirm} done={done} run={run} />
+    <Section title="Payouts">
+      <p className="soft">Payouts run at the interval payments.payout_every, unless that is 0s. A run collects the payees’ debts and transfers what is due. It releases no held money.</p>
+      <CommandForm
+        label="Run payouts now"
+        look="plain"
+        fields={[]}
+        confirm={{ question: 'Run payouts now?', consequence: 'Money is transferred to every payee who has a due balance.', yes: 'Yes, run them', no: 'Not now' }}
+        done="The payout run has finished."
+        run={run}
+      />
     </Section>
   );
 }

@@ -10,7 +10,6 @@ import { useCurrency } from '@/lib/session';
 import { type Decision, isPayable, isUnderWay, type PaymentPages, rowsOf, usePayments } from './api';
 import { Decisions } from './Decisions';
 import css from './ledger.module.css';
-import { words } from './texts';
 import { Unavailable } from './Unavailable';
 
 const when = (at: string): string => formatDateTime(new Date(at));
@@ -26,46 +25,48 @@ interface Description {
 
 export function Debts({ token }: { token: string }): ReactNode {
   const currency = useCurrency();
-  const { debts } = words;
   const describe = (debt: Debt): Description => ({
     key: debt.paymentId,
     sentences: [
-      debt.owed > 0 && debts.owed(money(debt.owed, currency)),
-      debt.awaitsCover && debts.awaitsCover,
-      isUnderWay(debt) && debts.underWay,
-      debt.owed > 0 && debt.disputeOpen && debts.disputeOpen,
-      debt.owed > 0 && debt.failure && debts.failed(readable(debt.failure)),
-      debt.payeeDebt > 0 && debts.payeeDebt(money(debt.payeeDebt, currency)),
-      debt.advanced > 0 && debts.advanced(money(debt.advanced, currency)),
+      debt.owed > 0 && `The buyer is owed ${money(debt.owed, currency)}.`,
+      debt.awaitsCover && 'The refund waits for the payee’s money.',
+      isUnderWay(debt) && 'The refund is under way.',
+      debt.owed > 0 && debt.disputeOpen && 'The buyer’s bank is deciding a dispute. Do not pay in another way until it has.',
+      debt.owed > 0 && debt.failure && `The last refund failed: ${readable(debt.failure)}.`,
+      debt.payeeDebt > 0 && `The payee owes ${money(debt.payeeDebt, currency)}.`,
+      debt.advanced > 0 && `The shop has advanced ${money(debt.advanced, currency)} of it.`,
     ],
-    warning: debt.needsReview && debts.review,
+    warning: debt.needsReview && 'Under review: its money had gone wrong before the upgrade, and none moves until you decide.',
     decisions: [...(isPayable(debt) ? (['pay', 'record'] as const) : []), ...(debt.needsReview ? (['accept'] as const) : [])],
     amount: debt.owed,
   });
-  return <PaymentList {...debts} pages={usePayments<Debt>('debts', token)} describe={describe} token={token} />;
+  return <PaymentList title="Debts and orders under review" none="Nobody is owed money, and no order needs a review." pages={usePayments<Debt>('debts', token)} describe={describe} token={token} />;
 }
 
 export function Disputes({ token }: { token: string }): ReactNode {
   const currency = useCurrency();
-  const { disputes } = words;
   const describe = ({ id, status, amount, reason, answerBy }: OpenDispute): Description => ({
     key: id,
-    sentences: [disputes.line(disputes.kinds[status === 'inquiry' ? 'inquiry' : 'dispute'], money(amount, currency), readable(reason)), disputes.lead],
-    warning: answerBy && disputes.answerBy(when(answerBy)),
+    sentences: [`${status === 'inquiry' ? 'Inquiry' : 'Dispute'} over ${money(amount, currency)}${reason && ` (${readable(reason)})`}.`, 'Submit evidence in Stripe’s dashboard.'],
+    warning: answerBy && `Answer by ${when(answerBy)}.`,
   });
-  return <PaymentList {...disputes} pages={usePayments<OpenDispute>('disputes', token)} describe={describe} token={token} />;
+  return <PaymentList title="Open disputes" none="No dispute is open." pages={usePayments<OpenDispute>('disputes', token)} describe={describe} token={token} />;
 }
 
 export function HeldMoney({ token }: { token: string }): ReactNode {
   const currency = useCurrency();
   const describe = ({ paymentId, held, releaseAt, frozen, nearsLimit, limitAt }: HeldProceeds): Description => ({
     key: paymentId,
-    sentences: [releaseAt ? words.held.until(money(held, currency), when(releaseAt)) : words.held.open(money(held, currency)), frozen && words.held.frozen, !nearsLimit && releaseAt !== undefined && releaseAt > limitAt && words.held.limit(when(limitAt))],
-    warning: nearsLimit && words.held.limit(when(limitAt)),
+    sentences: [
+      releaseAt ? `${money(held, currency)} is held until ${when(releaseAt)}.` : `${money(held, currency)} is held.`,
+      frozen && 'A dispute holds money back.',
+      !nearsLimit && releaseAt !== undefined && releaseAt > limitAt && `It reaches the holding limit on ${when(limitAt)}.`,
+    ],
+    warning: nearsLimit && `It reaches the holding limit on ${when(limitAt)}.`,
     decisions: releaseAt ? ['release'] : [],
     amount: held,
   });
-  return <PaymentList {...words.held} pages={usePayments<HeldProceeds>('held', token)} describe={describe} token={token} />;
+  return <PaymentList title="Held money" none="No money is held." pages={usePayments<HeldProceeds>('held', token)} describe={describe} token={token} />;
 }
 
 interface ListProps<Row> {
@@ -108,7 +109,7 @@ function PaymentList<Row extends LedgerPayment>({ title, none, pages, describe, 
       )}
       {pages.hasNextPage && (
         <Button busy={pages.isFetchingNextPage} onClick={() => void pages.fetchNextPage()}>
-          {words.more}
+          Show more
         </Button>
       )}
     </Section>
@@ -122,7 +123,7 @@ function Facts({ payment, sentences, warning }: { payment: LedgerPayment } & Pic
       <strong dir="auto">{title}</strong>
       <p>{sentences.filter(Boolean).join(' ')}</p>
       {warning && <p className={css.urgent}>{warning}</p>}
-      <small>{[test && words.test, words.paidAt(when(paidAt)), words.order(orderId), payeeId && words.payee(payeeId)].filter(Boolean).join(' · ')}</small>
+      <small>{[test && 'Test payment', `Paid ${when(paidAt)}`, `Order\u00a0${orderId}`, payeeId && `Payee\u00a0${payeeId}`].filter(Boolean).join(' · ')}</small>
     </div>
   );
 }

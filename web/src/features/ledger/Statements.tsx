@@ -1,4 +1,5 @@
 // A seller's statements by month, for the seller and for the operator.
+import { t } from '@lingui/core/macro';
 import { type ReactNode, useState } from 'react';
 import { CommandForm } from '@/components/CommandForm';
 import { Section } from '@/components/Page';
@@ -9,10 +10,22 @@ import { useCurrency } from '@/lib/session';
 import { usePolled } from './api';
 import css from './ledger.module.css';
 import { monthText, Table } from './Table';
-import { words as all } from './texts';
 import { Unavailable } from './Unavailable';
 
-const words = all.statements;
+const columnNames = () => ({
+  sales: t`Sales`,
+  fees: t`Fees`,
+  refunds: t`Refunds`,
+  disputes: t`Chargebacks`,
+  owed: t`Owed to buyers`,
+  covered: t`Resale cover`,
+  net: t`Net`,
+  paid: t`Paid out`,
+});
+
+const closingNames = () => ({ held: t`Held at the end`, due: t`Due at the end`, debt: t`Debt at the end` });
+
+const modeNames = () => ({ live: t`Real money`, test: t`Test money`, sandbox: t`Sandbox money` });
 
 interface Column {
   name: string;
@@ -21,16 +34,16 @@ interface Column {
 }
 
 const always_shown = ['sales', 'fees', 'refunds', 'net'];
-const columns: Column[] = [
+const columns = (): Column[] => [
   ...(['sales', 'fees', 'refunds', 'disputes', 'owed', 'covered', 'net', 'paid'] as const).map(
-    (field): Column => ({ name: words.columns[field], of: (month) => month[field], isAlwaysShown: always_shown.includes(field) }),
+    (field): Column => ({ name: columnNames()[field], of: (month) => month[field], isAlwaysShown: always_shown.includes(field) }),
   ),
-  ...(['held', 'due', 'debt'] as const).map((field): Column => ({ name: words.closing[field], of: ({ closing }) => closing[field] })),
+  ...(['held', 'due', 'debt'] as const).map((field): Column => ({ name: closingNames()[field], of: ({ closing }) => closing[field] })),
 ];
 
 export function OwnStatements(): ReactNode {
   return (
-    <Section title={words.title}>
+    <Section title={t`Statements`}>
       <Tables path="/api/seller/statements" />
     </Section>
   );
@@ -39,11 +52,11 @@ export function OwnStatements(): ReactNode {
 export function SellerStatements({ token }: { token: string }): ReactNode {
   const [sellerId, setSellerId] = useState<string>();
   return (
-    <Section title={words.ofSeller}>
+    <Section title={t`A seller’s statements`}>
       <div className={css.narrow}>
-        <CommandForm label={words.show} look="plain" fields={[{ name: 'seller', label: words.seller, autoComplete: 'off' }]} run={({ seller = '' }) => Promise.resolve(setSellerId(idIn(seller)))} />
+        <CommandForm label={t`Show statements`} look="plain" fields={[{ name: 'seller', label: t`Seller’s user ID`, autoComplete: 'off' }]} run={({ seller = '' }) => Promise.resolve(setSellerId(idIn(seller)))} />
       </div>
-      {sellerId && <p>{all.payee(sellerId)}</p>}
+      {sellerId && <p>{t`Payee\u00a0${{ id: sellerId }}`}</p>}
       {sellerId && <Tables path={`/api/admin/accounts/${sellerId}/statements`} bearer={token} />}
     </Section>
   );
@@ -55,11 +68,11 @@ function Tables({ path, bearer }: { path: string; bearer?: string }): ReactNode 
   const modes = (['live', 'test'] as const).filter((mode) => data[mode].length > 0);
   return (
     <>
-      <p className={css.small}>{modes.length > 0 ? words.lead : words.none}</p>
+      <p className={css.small}>{modes.length > 0 ? t`An amount counts in the month (UTC) in which it was posted, so a later refund does not change an earlier statement.` : t`There are no statements yet.`}</p>
       {modes.map((mode) => (
         <div key={mode} className={css.stack}>
-          {modes.includes('test') && <h3>{all.modes[mode]}</h3>}
-          <Months label={words.of(all.modes[mode])} months={data[mode]} />
+          {modes.includes('test') && <h3>{modeNames()[mode]}</h3>}
+          <Months label={t`${{ mode: modeNames()[mode] }}: statements`} months={data[mode]} />
         </div>
       ))}
     </>
@@ -68,7 +81,7 @@ function Tables({ path, bearer }: { path: string; bearer?: string }): ReactNode 
 
 function Months({ label, months }: { label: string; months: Statement[] }): ReactNode {
   const currency = useCurrency();
-  const shown = columns.filter(({ of, isAlwaysShown }) => isAlwaysShown || months.some((month) => of(month) !== 0));
+  const shown = columns().filter(({ of, isAlwaysShown }) => isAlwaysShown || months.some((month) => of(month) !== 0));
   const rows = months.map((month) => [monthText(month.month), formatCount(month.count), ...shown.map(({ of }) => money(of(month), currency))]);
-  return <Table label={label} head={[words.month, words.count, ...shown.map(({ name }) => name)]} rows={rows.reverse()} />;
+  return <Table label={label} head={[t`Month`, t`Orders`, ...shown.map(({ name }) => name)]} rows={rows.reverse()} />;
 }

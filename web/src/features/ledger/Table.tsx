@@ -1,12 +1,10 @@
 // A table of figures. The first cell of each row names it.
 import type { ReactNode } from 'react';
-import { language } from '@/lib/format';
+import { locale } from '@/lib/format';
 import css from './ledger.module.css';
 
-const months = new Intl.DateTimeFormat(language, { month: 'long', year: 'numeric', timeZone: 'UTC' });
-
 /** "2047-06" becomes "June 2047". */
-export const monthText = (month: string): string => months.format(new Date(`${month}-01T00:00:00Z`));
+export const monthText = (month: string): string => new Date(`${month}-01T00:00:00Z`).toLocaleDateString(locale(), { month: 'long', year: 'numeric', timeZone: 'UTC' });
 
 export function Table({ label, head, rows }: { label: string; head: string[]; rows: string[][] }): ReactNode {
   return (

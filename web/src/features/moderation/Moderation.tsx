@@ -10,13 +10,29 @@ import { occasionText } from '@/lib/occasion';
 import { instantAtVenue } from '@/lib/venueTime';
 import css from './moderation.module.css';
 import { Row } from './Row';
-import { words } from './texts';
 import { useAdmin } from './useAdmin';
+
+const audit_actions = {
+  view_order: 'Viewed order',
+  view_account: 'Viewed account',
+  block: 'Blocked',
+  unblock: 'Unblocked',
+  take_down: 'Took down',
+  cancel_show: 'Cancelled show',
+  take_down_show: 'Took down show',
+  end_hold: 'Ended hold',
+  pay_debt: 'Instructed to pay debts',
+  release_payout: 'Instructed to release held money',
+  close_account: 'Closed account',
+  accept_opening: 'Instructed to end a review',
+};
+
+const standings = { closed: 'Closed', blocked: 'Blocked', active: 'Active' };
 
 type Schemas = components['schemas'];
 type Values = Record<string, string>;
 
-const reason_field = { name: 'reason', label: words.reason, hint: words.reasonHint, autoComplete: 'off' };
+const reason_field = { name: 'reason', label: 'Reason', hint: 'Kept in the audit log.', autoComplete: 'off' };
 const when = (at: string): string => formatDateTime(new Date(at));
 
 /** `children` are further tools, which stand before the audit log. */
@@ -51,51 +67,51 @@ export function Moderation({ token, children }: { token: string; children?: Reac
 
   return (
     <div className={css.tools}>
-      <Section title={words.lookUp.title}>
-        <CommandForm label={words.lookUp.action} look="plain" fields={[{ name: 'query', label: words.lookUp.query }, reason_field]} run={lookUp} />
+      <Section title="Accounts and orders">
+        <CommandForm label="Look up" look="plain" fields={[{ name: 'query', label: 'Address, or ID of a user or an order' }, reason_field]} run={lookUp} />
         {found && <Found data={found} />}
-        {account?.blocked && <p className="soft">{words.stopped}</p>}
+        {account?.blocked && <p className="soft">Its shows are stopped and its listings suspended. Its resales, holds, waiting-list places and staff links have ended. Sold tickets stay valid. Unblocking puts the listings back on sale; the seller resumes the shows.</p>}
         {account && !account.closed && (
-          <CommandForm label={account.blocked ? words.unblock : words.block} look="danger" fields={[reason_field]} run={toggleBlock} />
+          <CommandForm label={account.blocked ? 'Unblock account' : 'Block account'} look="danger" fields={[reason_field]} run={toggleBlock} />
         )}
       </Section>
-      <Section title={words.takeDown.title}>
+      <Section title="Take a listing down">
         <CommandForm
-          label={words.takeDown.action}
+          label="Take down"
           look="danger"
-          fields={[{ name: 'ticket', label: words.takeDown.ticket }, reason_field]}
+          fields={[{ name: 'ticket', label: 'Ticket ID or link' }, reason_field]}
           run={takeDown}
-          confirm={words.takeDown.confirm}
-          done={words.takeDown.done}
+          confirm={{ question: 'Take this listing down for good?', consequence: 'Nobody can buy it, and its title is hidden. This cannot be undone.', yes: 'Yes, take it down', no: 'Keep the listing' }}
+          done="The listing is taken down, and its title is hidden."
         />
       </Section>
-      <Section title={words.cancelShow.title}>
+      <Section title="Cancel a show">
         <CommandForm
-          label={words.cancelShow.action}
+          label="Cancel and refund"
           look="danger"
-          fields={[{ name: 'show', label: words.cancelShow.show }, reason_field]}
+          fields={[{ name: 'show', label: 'Show ID or link' }, reason_field]}
           run={cancelShow}
-          confirm={words.cancelShow.confirm}
-          done={words.cancelShow.done}
+          confirm={{ question: 'Cancel this show for good?', consequence: 'Every ticket becomes void, and every buyer is refunded. This cannot be undone.', yes: 'Yes, cancel it', no: 'Keep the show' }}
+          done="The show is cancelled, and its buyers are being refunded."
         />
       </Section>
-      <Section title={words.takeShowDown.title}>
-        <p className="soft">{words.takeShowDown.about}</p>
+      <Section title="Take a show down">
+        <p className="soft">This cancels the show, refunds its buyers and hides its text. It cannot be undone.</p>
         <CommandForm
-          label={words.takeShowDown.action}
+          label="Take the show down"
           look="danger"
-          fields={[{ name: 'show', label: words.cancelShow.show }, reason_field]}
+          fields={[{ name: 'show', label: 'Show ID or link' }, reason_field]}
           run={takeShowDown}
-          confirm={words.takeShowDown.confirm}
-          done={words.takeShowDown.done}
+          confirm={{ question: 'Take this show down for good?', consequence: 'Every ticket becomes void, and every buyer is refunded. This cannot be undone.', yes: 'Yes, take it down', no: 'Keep the show' }}
+          done="The show is taken down, and its text is hidden."
         />
       </Section>
       {children}
-      <Section title={words.audit.title}>
-        {audit.data?.length === 0 && <p className="soft">{words.audit.empty}</p>}
+      <Section title="Audit log">
+        {audit.data?.length === 0 && <p className="soft">No actions so far.</p>}
         <ul className={css.rows}>
           {audit.data?.map(({ id, action, reason, target, at }) => (
-            <Row key={id} text={`${words.audit.actions[action]}: ${reason}`} details={[target, when(at)]} />
+            <Row key={id} text={`${audit_actions[action]}: ${reason}`} details={[target, when(at)]} />
           ))}
         </ul>
       </Section>
@@ -104,16 +120,16 @@ export function Moderation({ token, children }: { token: string; children?: Reac
 }
 
 function Found({ data: { account, orders, listings, shows, truncated } }: { data: Schemas['AccountData'] }): ReactNode {
-  const standing = words.standing[account?.closed ? 'closed' : account?.blocked ? 'blocked' : 'active'];
+  const standing = standings[account?.closed ? 'closed' : account?.blocked ? 'blocked' : 'active'];
   return (
     <ul className={css.rows}>
       {account && <Row text={account.email ?? account.id} details={[standing, account.id, when(account.createdAt)]} />}
-      {orders.map(({ id, ticket, show, status }) => <Row key={id} text={ticket.title} details={[words.order, occasionText(show), id, status]} />)}
-      {listings.map(({ id, title }) => <Row key={id} text={title} details={[words.listing, id]} />)}
+      {orders.map(({ id, ticket, show, status }) => <Row key={id} text={ticket.title} details={['Order', occasionText(show), id, status]} />)}
+      {listings.map(({ id, title }) => <Row key={id} text={title} details={['Listing', id]} />)}
       {shows.map(({ id, title, startsAtUtc, timeZone = 'UTC', venue, status }) => (
-        <Row key={id} text={title} details={[words.show, instantAtVenue(startsAtUtc, timeZone), venue, id, status]} />
+        <Row key={id} text={title} details={['Show', instantAtVenue(startsAtUtc, timeZone), venue, id, status]} />
       ))}
-      {truncated && <li>{words.truncated}</li>}
+      {truncated && <li>Only the first rows of each list are shown.</li>}
     </ul>
   );
 }

@@ -7,11 +7,18 @@ import { Section } from '@/components/Page';
 import { announce } from '@/lib/announce';
 import { send } from '@/lib/api';
 import type { components } from '@/lib/api-types';
-import { formatDateTime } from '@/lib/format';
+import { formatCount, formatDateTime } from '@/lib/format';
 import css from './moderation.module.css';
 import { Row } from './Row';
-import { words } from './texts';
 import { poll_ms, useAdmin } from './useAdmin';
+
+const transports = { smtp: 'Sent by SMTP.', folder: 'Written to a folder.', off: 'Mail is off.' };
+
+const outcomes = {
+  rejected: 'Recipient refused',
+  expired: 'Not delivered in time',
+  suppressed: 'Held back by the limit on mail to one address',
+};
 
 type Summary = components['schemas']['Outbox'];
 type Mail = NonNullable<Summary['failed']>[number];
@@ -27,11 +34,11 @@ export function Outbox({ token }: { token: string }): ReactNode {
   if (!outbox) return null;
   return (
     <>
-      <Section title={words.mail.title}>
-        <p>{words.mail.transports[outbox.transport]} {words.mail.waiting(outbox.waiting)}</p>
+      <Section title="Outgoing mail">
+        <p>{transports[outbox.transport]} {`Waiting: ${formatCount(outbox.waiting)}.`}</p>
         <ul className={css.rows}>
           {outbox.next.map((mail) => (
-            <Row key={mail.id} text={nameOf(mail)} details={[words.mail.to(mail.userId), mail.about && words.mail.about(mail.about), when(mail.queuedAt), mail.error && words.mail.failed(mail.attempts, mail.error)]} />
+            <Row key={mail.id} text={nameOf(mail)} details={[`To ${mail.userId}`, mail.about && `About ${mail.about}`, when(mail.queuedAt), mail.error && `Attempt ${mail.attempts}: ${mail.error}`]} />
           ))}
         </ul>
       </Section>
@@ -52,29 +59,29 @@ function FailedMail({ token }: { token: string }): ReactNode {
   });
   const resend = useMutation({
     mutationFn: ({ id }: Mail) => send('POST', `/api/admin/mail/${id}/resend`, { bearer: token, own: false }),
-    onSuccess: (_, mail) => announce(words.failedMail.queued(nameOf(mail))),
+    onSuccess: (_, mail) => announce(`Queued again: ${nameOf(mail)}`),
     onSettled: () => client.invalidateQueries({ queryKey: ['admin'] }),
   });
   return (
-    <Section title={words.failedMail.title}>
+    <Section title="Failed mail">
       <ErrorNotice error={resend.error ?? list.failureReason} />
-      {resend.isSuccess && <Notice tone="good">{words.failedMail.queued(nameOf(resend.variables))}</Notice>}
+      {resend.isSuccess && <Notice tone="good">{`Queued again: ${nameOf(resend.variables)}`}</Notice>}
       <ul className={css.rows}>
         {list.data?.pages.flatMap((page) => page.data).map((mail) => (
-          <Row key={mail.id} text={nameOf(mail)} details={[words.mail.to(mail.userId), mail.about && words.mail.about(mail.about), when(mail.failedAt ?? mail.queuedAt), words.failedMail.outcomes[mail.outcome ?? ''], mail.error]}>
+          <Row key={mail.id} text={nameOf(mail)} details={[`To ${mail.userId}`, mail.about && `About ${mail.about}`, when(mail.failedAt ?? mail.queuedAt), mail.outcome && outcomes[mail.outcome], mail.error]}>
             {mail.canResend ? (
               <Button busy={resend.isPending && resend.variables.id === mail.id} onClick={() => resend.mutate(mail)}>
-                {words.failedMail.resend}
+                Send again
               </Button>
             ) : (
-              <small>{words.failedMail.final}</small>
+              <small>It cannot be sent again, because its link or offer has expired.</small>
             )}
           </Row>
         ))}
       </ul>
       {list.hasNextPage && (
         <Button busy={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
-          {words.failedMail.more}
+          Show more
         </Button>
       )}
     </Section>

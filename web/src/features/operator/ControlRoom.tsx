@@ -6,8 +6,6 @@ import { Form } from '@/components/Form';
 import { Notice } from '@/components/Notice';
 import { Panel } from '@/components/Page';
 import { readStored, removeStored, writeStored } from '@/lib/storage';
-import { operatorTexts } from '@/lib/operatorTexts';
-import { texts } from '@/lib/texts';
 import { nodeOf, nodesOf, type Readings } from './samples';
 import { Worries } from './Worries';
 import css from './operator.module.css';
@@ -38,10 +36,10 @@ function Door({ onEnter }: { onEnter: (token: string) => void }) {
   return (
     <div className={css.door}>
       <Panel>
-        <Form label={operatorTexts.title} error={null} onSubmit={() => text.trim() && onEnter(text.trim())}>
+        <Form label="Control room" error={null} onSubmit={() => text.trim() && onEnter(text.trim())}>
           <Field
-            label={operatorTexts.token}
-            hint={operatorTexts.tokenHint}
+            label="Operator token"
+            hint="The node’s USHER_OPERATOR_TOKEN. It is kept in this tab only."
             type="password"
             name="operator-token"
             autoComplete="off"
@@ -49,7 +47,7 @@ function Door({ onEnter }: { onEnter: (token: string) => void }) {
             onChange={(event) => setText(event.target.value)}
           />
           <Button look="primary" type="submit" wide>
-            {operatorTexts.open}
+            Open
           </Button>
         </Form>
       </Panel>
@@ -65,21 +63,21 @@ function Board({ token, notices, children, onLeave }: Props & { token: string; o
   const samples = ofAll.filter((sample) => nodeOf(sample) === node);
   if (state === 'refused') {
     return (
-      <Notice tone="bad" actions={<Button onClick={onLeave}>{texts.errors.tryAgain}</Button>}>
-        {operatorTexts.wrong}
+      <Notice tone="bad" actions={<Button onClick={onLeave}>Try again</Button>}>
+        The node does not accept this token.
       </Notice>
     );
   }
   const latest = samples.at(-1);
   return (
     <div className={css.board}>
-      {state === 'away' && <Notice tone="wait">{operatorTexts.away}</Notice>}
+      {state === 'away' && <Notice tone="wait">The node is not answering. Trying again every second.</Notice>}
       {nodes.length > 1 && <NodeChoice nodes={nodes} shown={node} onChoose={setWanted} />}
       {latest && <Worries stats={latest.stats} now_ms={latest.at_ms} />}
       {latest && notices(token)}
       {latest && children(token, { samples, latest })}
       <div>
-        <Button onClick={onLeave}>{operatorTexts.leave}</Button>
+        <Button onClick={onLeave}>Lock</Button>
       </div>
     </div>
   );
@@ -88,11 +86,11 @@ function Board({ token, notices, children, onLeave }: Props & { token: string; o
 function NodeChoice(props: { nodes: number[]; shown: number | undefined; onChoose: (node: number) => void }) {
   return (
     <fieldset className={css.subjects}>
-      <legend className="visually-hidden">{operatorTexts.nodes.choice}</legend>
+      <legend className="visually-hidden">Show metrics for</legend>
       {props.nodes.map((node) => (
         <label key={node}>
           <input type="radio" name="node" checked={node === props.shown} onChange={() => props.onChoose(node)} />
-          <span>{operatorTexts.nodes.name(node)}</span>
+          <span>{`Node ${node}`}</span>
         </label>
       ))}
     </fieldset>

@@ -3,7 +3,6 @@ import { useEffect, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Notice } from '@/components/Notice';
 import { errorEntries, send } from '@/lib/api';
-import { operatorTexts } from '@/lib/operatorTexts';
 import type { DeadLetter } from '@/lib/schema';
 import css from './operator.module.css';
 
@@ -40,8 +39,7 @@ export function DeadLetters({ token, service, name, count }: Props) {
       setError(failure);
     }
   };
-  const texts = operatorTexts.letters;
-  const title = texts.title([service, name].filter(Boolean).join(' / '));
+  const title = `Dead letters of ${[service, name].filter(Boolean).join(' / ')}`;
   return (
     <section className={css.section} aria-label={title}>
       <h2>{title}</h2>
@@ -53,11 +51,11 @@ export function DeadLetters({ token, service, name, count }: Props) {
             <span className={css.data} dir="auto">
               {JSON.stringify(data)}
             </span>
-            <span>{texts.deliveries(deliveries)}</span>
+            <span>{`Delivery failed ${deliveries} times`}</span>
             <Button disabled={sent.has(id)} onClick={() => void tell('resend', id)}>
-              {sent.has(id) ? texts.sent : texts.resend}
+              {sent.has(id) ? 'Sent again' : 'Send again'}
             </Button>
-            <Button onClick={() => void tell('settle', id)}>{texts.settle}</Button>
+            <Button onClick={() => void tell('settle', id)}>Dismiss</Button>
           </li>
         ))}
       </ul>

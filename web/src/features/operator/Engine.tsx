@@ -1,8 +1,7 @@
 // The node's load: charts, the cluster, routes and every figure.
 import { useState } from 'react';
 import { Field } from '@/components/Field';
-import { formatCount, language } from '@/lib/format';
-import { operatorTexts } from '@/lib/operatorTexts';
+import { formatCount, locale } from '@/lib/format';
 import type { Stats } from '@/lib/schema';
 import { Nodes } from './Nodes';
 import css from './operator.module.css';
@@ -26,24 +25,24 @@ export function Engine({ token, samples, latest }: Readings & { token: string })
 }
 
 function shown(value: number, digits: number): string {
-  if (value >= 10_000) return value.toLocaleString(language, { notation: 'compact', maximumFractionDigits: 1 });
-  return value.toLocaleString(language, { minimumFractionDigits: digits, maximumFractionDigits: digits });
+  if (value >= 10_000) return value.toLocaleString(locale(), { notation: 'compact', maximumFractionDigits: 1 });
+  return value.toLocaleString(locale(), { minimumFractionDigits: digits, maximumFractionDigits: digits });
 }
 
-const milliseconds = (ms: number) => operatorTexts.ms(shown(ms, ms < 10 ? 1 : 0));
+const milliseconds = (ms: number) => `${shown(ms, ms < 10 ? 1 : 0)} ms`;
 
 function ChartCard({ chart: { name, unit, digits, values } }: { chart: Chart }) {
   const now = shown(values.at(-1) ?? 0, digits);
   const [low, high] = [Math.min(...values), Math.max(...values)].map((value) => shown(value, digits));
   return (
-    <li className={css.chart} aria-label={operatorTexts.chart(name, `${now} ${unit}`)}>
+    <li className={css.chart} aria-label={`${name}: ${now} ${unit} now`}>
       <p className={css.chartName}>{name}</p>
       <p className={css.chartNow}>
         {now}
         <span>{unit}</span>
       </p>
       <Sparkline values={values} />
-      <p className={css.chartRange}>{operatorTexts.lowHigh(low ?? '', high ?? '')}</p>
+      <p className={css.chartRange}>{`${low ?? ''} to ${high ?? ''}`}</p>
     </li>
   );
 }
@@ -53,7 +52,7 @@ function Routes({ latest, before }: { latest: Sample; before: Sample }) {
   const earlier = new Map(before.stats.routes.map((route) => [`${route.method} ${route.route}`, route.requests]));
   const used = latest.stats.routes.filter((route) => route.requests > 0);
   return (
-    <Table title={operatorTexts.routes} head={Object.values(operatorTexts.route)}>
+    <Table title="Routes" head={['Route', 'Requests', 'per s', '4xx', '5xx', 'p50', 'p99']}>
       {used.map((route) => {
         const name = `${route.method} ${route.route}`;
         const grown = route.requests - (earlier.get(name) ?? 0);
@@ -82,9 +81,9 @@ function AllFigures({ stats }: { stats: Stats }) {
   const matching = labelled.filter(({ full, help }) => `${full} ${help}`.toLowerCase().includes(filter.toLowerCase()));
   return (
     <details className={css.section}>
-      <summary>{operatorTexts.all}</summary>
-      <Field label={operatorTexts.allFilter} value={filter} onChange={(event) => setFilter(event.target.value)} />
-      <Table title={operatorTexts.all} head={[operatorTexts.figure, operatorTexts.meaning, operatorTexts.value]}>
+      <summary>All metrics</summary>
+      <Field label="Filter metrics" value={filter} onChange={(event) => setFilter(event.target.value)} />
+      <Table title="All metrics" head={['Metric', 'Meaning', 'Value']}>
         {matching.map((figure) => (
           <tr key={figure.full}>
             <th scope="row">{figure.full}</th>

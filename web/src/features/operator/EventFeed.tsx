@@ -6,7 +6,6 @@ import { formatCount } from '@/lib/format';
 import type { LiveEvent, LiveState } from '@/lib/liveState';
 import type { Subject } from '@/lib/schema';
 import { openStream } from '@/lib/stream';
-import { operatorTexts } from '@/lib/operatorTexts';
 import css from './operator.module.css';
 
 const kept_max = 2_000; // events; the oldest go
@@ -82,24 +81,24 @@ export function EventFeed({ token }: { token: string }) {
     setHidden(next);
   };
   return (
-    <section className={css.section} aria-label={operatorTexts.feed}>
+    <section className={css.section} aria-label="Event feed">
       <div className={css.feedHead}>
         <div>
-          <h2>{operatorTexts.feed}</h2>
-          <p className="soft">{state === 'offline' ? operatorTexts.away : operatorTexts.feedLead}</p>
+          <h2>Event feed</h2>
+          <p className="soft">{state === 'offline' ? 'The node is not answering. Trying again every second.' : 'All events, live as they are committed.'}</p>
         </div>
         <div className={css.feedActions}>
           <Button onClick={() => setPausedAt(pausedAt === null ? (events[0]?.number ?? 0) : null)}>
-            {pausedAt === null ? operatorTexts.feedPause : operatorTexts.feedResume}
+            {pausedAt === null ? 'Pause' : 'Resume'}
           </Button>
-          <Button onClick={() => setFromStart(!fromStart)}>{fromStart ? operatorTexts.feedLive : operatorTexts.feedReplay}</Button>
-          <Button onClick={() => setEvents([])}>{operatorTexts.feedClear}</Button>
+          <Button onClick={() => setFromStart(!fromStart)}>{fromStart ? 'New events only' : 'From the beginning'}</Button>
+          <Button onClick={() => setEvents([])}>Clear</Button>
         </div>
       </div>
       <div className={css.filters}>
-        <Field label={operatorTexts.feedFilter} value={text} onChange={(event) => setText(event.target.value)} />
+        <Field label="Filter by id or text" value={text} onChange={(event) => setText(event.target.value)} />
         <fieldset className={css.subjects}>
-          <legend className="visually-hidden">{operatorTexts.subjects}</legend>
+          <legend className="visually-hidden">Subjects</legend>
           {subjects.map((subject) => (
             <label key={subject} data-subject={subject}>
               <input type="checkbox" checked={!hidden.has(subject)} onChange={() => toggle(subject)} />
@@ -108,9 +107,9 @@ export function EventFeed({ token }: { token: string }) {
           ))}
         </fieldset>
       </div>
-      {heldBack > 0 && <p className="soft">{operatorTexts.feedHeld(formatCount(heldBack))}</p>}
+      {heldBack > 0 && <p className="soft">{`${formatCount(heldBack)} newer events held back`}</p>}
       {visible.length === 0 ? (
-        <p className={css.quiet}>{operatorTexts.feedEmpty}</p>
+        <p className={css.quiet}>No events match the filters yet.</p>
       ) : (
         // eslint-disable-next-line jsx-a11y/no-noninteractive-tabindex
         <ol className={css.events} tabIndex={0}>

@@ -1,10 +1,11 @@
 // The event feed, its subscriptions and their dead letters.
 import { formatCount } from '@/lib/format';
-import { operatorTexts } from '@/lib/operatorTexts';
 import type { Stats } from '@/lib/schema';
 import { DeadLetters } from './DeadLetters';
 import { EventFeed } from './EventFeed';
 import { Table } from './Table';
+
+const figure_names = { unsettled: 'Pending', behind: 'Behind', oldest_seconds: 'Oldest, s', letters: 'Dead letters' };
 
 export function Events({ token, stats }: { token: string; stats: Stats }) {
   return (
@@ -22,7 +23,7 @@ export function Events({ token, stats }: { token: string; stats: Stats }) {
 
 // One row for each, of the figures that have its name.
 function Subscriptions({ stats }: { stats: Stats }) {
-  const columns = Object.keys(operatorTexts.subscription.figures);
+  const columns = Object.keys(figure_names);
   const rows = new Map<string, Record<string, number | null>>();
   for (const { name, labels, value } of stats.figures) {
     const column = name.replace('usher_subscription_', '');
@@ -31,9 +32,8 @@ function Subscriptions({ stats }: { stats: Stats }) {
     rows.set(key, { ...rows.get(key), [column]: value });
   }
   if (rows.size === 0) return null;
-  const { title, name, figures } = operatorTexts.subscription;
   return (
-    <Table title={title} head={[name, ...Object.values(figures)]}>
+    <Table title="Subscriptions" head={['Service / name', ...Object.values(figure_names)]}>
       {[...rows].map(([key, row]) => (
         <tr key={key}>
           <th scope="row">{key}</th>

@@ -4,11 +4,12 @@ import { useState } from 'react';
 import { Notice } from '@/components/Notice';
 import { hasStatus, send } from '@/lib/api';
 import { formatCount } from '@/lib/format';
-import { operatorTexts } from '@/lib/operatorTexts';
 import type { Cluster } from '@/lib/schema';
 import { Placement } from './Placement';
 import { Table } from './Table';
 import { patience_ms } from './useStats';
+
+const node_states = { member: 'Up', founding: 'Bootstrapping', joining: 'Joining', leaving: 'Leaving', drained: 'Drained', learner: 'Up, non-voting' };
 
 const period_ms = 1_000;
 
@@ -32,28 +33,27 @@ export function Nodes({ token, shown }: { token: string; shown: number | undefin
   });
   const elections = useElections(data?.leaders);
   if (!data) return null;
-  const { title, head, states, away, here, of, leaderless, inZone, vital, elected } = operatorTexts.nodes;
   return (
     <>
-      {data.shardsWithoutLeader > 0 && <Notice tone="bad">{leaderless(data.shardsWithoutLeader)}</Notice>}
-      {!!data.shardsUnderReplicated && <Notice tone="bad">{operatorTexts.placement.underReplicated(data.shardsUnderReplicated)}</Notice>}
-      {!!data.shardsMoving && <Notice tone="wait">{operatorTexts.placement.moving(data.shardsMoving)}</Notice>}
-      {data.vitalZones?.map((zone) => <Notice key={zone}>{vital(zone)}</Notice>)}
-      <Table title={title} head={head}>
+      {data.shardsWithoutLeader > 0 && <Notice tone="bad">{`${data.shardsWithoutLeader} shards have no leader: writes to them are blocked.`}</Notice>}
+      {!!data.shardsUnderReplicated && <Notice tone="bad">{`Under-replicated shards: ${data.shardsUnderReplicated}. Start or replace the missing nodes before you stop another.`}</Notice>}
+      {!!data.shardsMoving && <Notice tone="wait">{`Shards moving between nodes: ${data.shardsMoving}`}</Notice>}
+      {data.vitalZones?.map((zone) => <Notice key={zone}>{`Quorum is lost if zone ${zone} fails.`}</Notice>)}
+      <Table title="Nodes" head={['Node', 'Address', 'State', 'Shards led', 'Voter in', 'Behind', 'Shards held', 'Records']}>
         {data.nodes.map(({ node, address, zone, state, isConnected, leads, votesIn, behind, assigned, holds, records }) => (
           <tr key={node}>
-            <th scope="row">{node === (shown || data.node) ? here(node) : node}</th>
-            <td>{zone ? inZone(address, zone) : address}</td>
-            <td data-bad={!isConnected}>{isConnected ? states[state] : away}</td>
-            <td>{of(leads, data.shards)}</td>
-            <td>{of(votesIn, Math.max(votesIn, assigned ?? data.shards))}</td>
+            <th scope="row">{node === (shown || data.node) ? `${node} (this one)` : node}</th>
+            <td>{zone ? `${address} in ${zone}` : address}</td>
+            <td data-bad={!isConnected}>{isConnected ? node_states[state] : 'Not connected'}</td>
+            <td>{`${leads} of ${data.shards}`}</td>
+            <td>{`${votesIn} of ${Math.max(votesIn, assigned ?? data.shards)}`}</td>
             <td>{formatCount(behind)}</td>
             <td>{holds}</td>
             <td>{records !== undefined && formatCount(records)}</td>
           </tr>
         ))}
       </Table>
-      <p className="soft">{elected(formatCount(elections))}</p>
+      <p className="soft">{`Leaders elected since this page was opened: ${formatCount(elections)}`}</p>
       {data.placement && <Placement placement={data.placement} replicas={data.replicas ?? 'all'} />}
     </>
   );

@@ -1,13 +1,12 @@
 // Where each shard is stored. Shards with the same replicas and state share a row.
-import { operatorTexts } from '@/lib/operatorTexts';
 import type { Cluster } from '@/lib/schema';
 import { Table } from './Table';
 
+const shard_states = { healthy: 'Healthy', moving: 'Moving', underReplicated: 'Under-replicated', leaderless: 'No leader' };
+
 type Shard = NonNullable<Cluster['placement']>[number];
 
-const { title, head, states, none, factor } = operatorTexts.placement;
-
-function stateOf({ leader, isUnderReplicated, isMoving }: Shard): keyof typeof states {
+function stateOf({ leader, isUnderReplicated, isMoving }: Shard): keyof typeof shard_states {
   if (leader === 0) return 'leaderless';
   if (isUnderReplicated) return 'underReplicated';
   return isMoving ? 'moving' : 'healthy';
@@ -20,7 +19,7 @@ function ranges(numbers: number[]): string {
   return firsts.map((first, at) => (first === lasts[at] ? `${first}` : [first, lasts[at]].join('–'))).join(', ');
 }
 
-const nodeList = (nodes: number[]): string => nodes.join(', ') || none;
+const nodeList = (nodes: number[]): string => nodes.join(', ') || 'None';
 
 export function Placement({ placement, replicas }: { placement: Shard[]; replicas: number | string }) {
   const groups = new Map<string, { sample: Shard; shards: number[] }>();
@@ -32,18 +31,18 @@ export function Placement({ placement, replicas }: { placement: Shard[]; replica
   }
   return (
     <>
-      <Table title={title} head={head}>
+      <Table title="Placement" head={['Shards', 'State', 'Voters', 'Learners', 'Target nodes']}>
         {[...groups].map(([key, { sample, shards }]) => (
           <tr key={key}>
             <th scope="row">{ranges(shards)}</th>
-            <td data-bad={sample.leader === 0 || sample.isUnderReplicated}>{states[stateOf(sample)]}</td>
+            <td data-bad={sample.leader === 0 || sample.isUnderReplicated}>{shard_states[stateOf(sample)]}</td>
             <td>{nodeList(sample.voters)}</td>
             <td>{nodeList(sample.learners)}</td>
             <td>{nodeList(sample.target)}</td>
           </tr>
         ))}
       </Table>
-      <p className="soft">{factor(replicas)}</p>
+      <p className="soft">{`Replication factor: ${replicas}`}</p>
     </>
   );
 }

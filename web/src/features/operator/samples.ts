@@ -1,6 +1,5 @@
 // From the node's running totals to what happened in each second.
 import type { Stats } from '@/lib/schema';
-import { operatorTexts } from '@/lib/operatorTexts';
 
 export interface Sample {
   at_ms: number; // the node's clock
@@ -74,13 +73,13 @@ interface Panel {
 
 const commits = named('usher_commits_total');
 const panels: Panel[] = [
-  { name: operatorTexts.throughput, unit: '/s', digits: 0, value: (a, b) => rate(requests, a, b) },
-  { name: operatorTexts.latency, unit: 'ms', digits: 2, value: (a, b) => ratio(busy_ms, requests, a, b) },
-  { name: operatorTexts.errors, unit: '/s', digits: 0, value: (a, b) => rate(failures, a, b) },
-  { name: operatorTexts.events, unit: '/s', digits: 0, value: (a, b) => rate(named('usher_committed_records_total'), a, b) },
-  { name: operatorTexts.groupCommit, unit: operatorTexts.perSync, digits: 1, value: (a, b) => ratio(named('usher_committed_appends_total'), commits, a, b) },
+  { name: 'Requests', unit: '/s', digits: 0, value: (a, b) => rate(requests, a, b) },
+  { name: 'Mean latency', unit: 'ms', digits: 2, value: (a, b) => ratio(busy_ms, requests, a, b) },
+  { name: 'Errors', unit: '/s', digits: 0, value: (a, b) => rate(failures, a, b) },
+  { name: 'Events written', unit: '/s', digits: 0, value: (a, b) => rate(named('usher_committed_records_total'), a, b) },
+  { name: 'Group commit', unit: 'per sync', digits: 1, value: (a, b) => ratio(named('usher_committed_appends_total'), commits, a, b) },
   {
-    name: operatorTexts.fsync,
+    name: 'Sync to disk',
     unit: 'ms',
     digits: 2,
     value: (a, b) => {
@@ -88,12 +87,12 @@ const panels: Panel[] = [
       return seconds === null ? null : seconds * 1000;
     },
   },
-  { name: operatorTexts.active, unit: '', digits: 0, value: (_, b) => figure(b.stats, 'usher_active_aggregates') },
-  { name: operatorTexts.mailbox, unit: '', digits: 0, value: (_, b) => figure(b.stats, 'usher_asks_in_flight') },
-  { name: operatorTexts.queue, unit: '', digits: 0, value: (_, b) => figure(b.stats, 'usher_append_queue') },
-  { name: operatorTexts.reminders, unit: '', digits: 0, value: (_, b) => figure(b.stats, 'usher_reminders_near') },
-  { name: operatorTexts.shards, unit: '', digits: 0, value: (_, b) => figure(b.stats, 'usher_shards') },
-  { name: operatorTexts.streams, unit: '', digits: 0, value: (_, b) => figure(b.stats, 'usher_streams') },
+  { name: 'Active actors', unit: '', digits: 0, value: (_, b) => figure(b.stats, 'usher_active_aggregates') },
+  { name: 'Commands in mailboxes', unit: '', digits: 0, value: (_, b) => figure(b.stats, 'usher_asks_in_flight') },
+  { name: 'Waiting to be written', unit: '', digits: 0, value: (_, b) => figure(b.stats, 'usher_append_queue') },
+  { name: 'Reminders due', unit: '', digits: 0, value: (_, b) => figure(b.stats, 'usher_reminders_near') },
+  { name: 'Shards', unit: '', digits: 0, value: (_, b) => figure(b.stats, 'usher_shards') },
+  { name: 'Open streams', unit: '', digits: 0, value: (_, b) => figure(b.stats, 'usher_streams') },
 ];
 
 /** The charts that this node has figures for. */

@@ -1,16 +1,15 @@
 // The buy button of a ticket, and what it becomes when somebody is buying it already.
+import { t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { Button, ButtonLink } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { announce } from '@/lib/announce';
 import { isRefusal, isTransient } from '@/lib/api';
-import { durationText, money } from '@/lib/format';
+import { durationText, isolated, money } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import { navigate, wayIn } from '@/lib/router';
 import type { Order, Ticket } from '@/lib/schema';
 import { useConfig, useCurrency, useCurrentUser } from '@/lib/session';
-import { texts } from '@/lib/texts';
-import { ticketTexts } from '@/lib/ticketTexts';
 import css from './BuyTicket.module.css';
 import { myOrdersQuery, placeOrder } from './api';
 
@@ -35,7 +34,7 @@ export function useBuyTicket() {
         client.setQueryData<Order[]>(keys.myOrders, (orders) => orders && [order, ...orders.filter(({ id }) => id !== order.id)]);
         if (!isAsSeen(order, ticket)) return void client.invalidateQueries({ queryKey: keys.ticket(ticket.id) });
         navigate(`/orders/${order.id}`);
-        announce(ticketTexts.ticketPage.heldFor(durationText(orderLifetimeMs)));
+        announce(t`It is held for you for ${{ duration: durationText(orderLifetimeMs) }}.`);
       },
     });
   return { ...buy, start };
@@ -60,13 +59,13 @@ export function BuyButton({ ticket, buy }: Props) {
   if (!user) {
     return (
       <ButtonLink look="stamped" to={wayIn()}>
-        {ticketTexts.ticketPage.signInToBuy}
+        {t`Sign in to buy`}
       </ButtonLink>
     );
   }
   return (
     <Button look="stamped" busy={buy.isPending} onClick={() => buy.start(ticket)}>
-      {buy.isPending ? ticketTexts.ticketPage.buying : ticketTexts.ticketPage.buy(money(ticket.price, currency))}
+      {buy.isPending ? t`Reserving it…` : t`Buy for ${{ price: money(ticket.price, currency) }}`}
     </Button>
   );
 }
@@ -79,23 +78,29 @@ export function BuyNotice({ ticket, buy, order }: Props & { order: Order | null 
   const taken = isTaken({ ticket, buy });
   // Without a code, a 400 means that. It counts for as long as somebody else has the ticket.
   const isLate = isRefusal(buy.error, 'ticket_reserved', 400);
-  if (isLate && taken) return order === null ? <Notice tone="bad" outcome title={ticketTexts.ticketPage.faster} /> : null;
+  if (isLate && taken) return order === null ? <Notice tone="bad" outcome title={t`Someone else got it first`} /> : null;
   const hasTooMany = isRefusal(buy.error, 'too_many_reservations', 400) || isRefusal(buy.error, 'too_many_unpaid_places', 400);
-  if (buy.error && !isLate) return <ErrorNotice outcome error={buy.error} actions={hasTooMany && <ButtonLink to="/my-tickets">{texts.nav.mine}</ButtonLink>} />;
+  if (buy.error && !isLate) return <ErrorNotice outcome error={buy.error} actions={hasTooMany && <ButtonLink to="/my-tickets">{t`My tickets`}</ButtonLink>} />;
   if (buy.data && buy.data.id === ticket.orderId && !isAsSeen(buy.data, buy.variables)) {
-    const { repriced, renamed, changedBody } = ticketTexts.ticketPage;
     const [now, seen] = [buy.data.ticket, buy.variables];
     const isRepriced = now.price !== seen.price;
     return (
-      <Notice tone="wait" outcome title={isRepriced ? repriced(money(now.price, currency)) : renamed(now.title)}>
-        {changedBody(isRepriced ? money(seen.price, currency) : `“\u2068${seen.title}\u2069”`)}
+      <Notice tone="wait" outcome title={isRepriced ? t`It costs ${{ price: money(now.price, currency) }} now` : t`It is called “${{ title: isolated(now.title) }}” now`}>
+        {isRepriced
+          ? t`It was ${{ price: money(seen.price, currency) }} when you clicked. You have paid nothing yet: pay for it as it is now, or let it go.`
+          : t`It was “${{ title: isolated(seen.title) }}” when you clicked. You have paid nothing yet: pay for it as it is now, or let it go.`}
       </Notice>
     );
   }
   if (taken || user?.id === ticket.userId) return null;
+  const steps = [
+    { name: t`Buy`, does: t`It is held for you for ${{ duration: durationText(orderLifetimeMs) }}.` },
+    { name: t`Pay`, does: t`By card, within that time. Change your mind and you pay nothing.` },
+    { name: t`Go`, does: t`It is yours, and only yours.` },
+  ];
   return (
     <ol className={css.steps}>
-      {ticketTexts.ticketPage.steps(durationText(orderLifetimeMs)).map(({ name, does }) => (
+      {steps.map(({ name, does }) => (
         <li key={name}>
           <h2>{name}</h2>
           <p className="soft">{does}</p>

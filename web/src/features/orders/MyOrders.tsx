@@ -1,4 +1,5 @@
 // The orders of the signed-in user, newest first: all of them, or those that came to something.
+import { plural, t } from '@lingui/core/macro';
 import { useQuery } from '@tanstack/react-query';
 import { ButtonLink } from '@/components/Button';
 import { Empty, LoadFailure, Section, TicketSkeletons } from '@/components/Page';
@@ -7,13 +8,18 @@ import { useMore } from '@/components/useMore';
 import { useRemaining } from '@/lib/clock';
 import { clockText } from '@/lib/format';
 import type { Order } from '@/lib/schema';
-import { mineTexts } from '@/lib/mineTexts';
 import { occasionText } from '@/lib/occasion';
-import { orderTexts } from '@/lib/orderTexts';
-import { saleTexts } from '@/lib/saleTexts';
 import { myOrdersQuery } from './api';
 import { hasNoTicketLeft, lossOf, totalOf } from './summary';
 import css from './OrderView.module.css';
+import { disputeStates, refundStates } from '@/lib/saleStates';
+
+const orderStates = () => ({
+  created: t`Waiting for payment`,
+  'awaiting:payment': t`Payment in progress`,
+  complete: t`Paid`,
+  cancelled: t`Cancelled`,
+});
 
 export function MyOrders({ only }: { only?: Order['status'] }) {
   const query = useQuery(myOrdersQuery);
@@ -28,14 +34,14 @@ export function MyOrders({ only }: { only?: Order['status'] }) {
   if (rows.length > 0) return <Rows orders={rows} />;
   return (
     <Empty
-      title={only ? mineTexts.mine.nothingBought : mineTexts.orders.empty}
+      title={only ? t`You have not bought a ticket yet` : t`No orders yet`}
       action={
         <ButtonLink look="primary" to="/">
-          {mineTexts.orders.emptyAction}
+          {t`See what is for sale`}
         </ButtonLink>
       }
     >
-      {mineTexts.orders.emptyBody}
+      {t`When you buy a ticket, you will find it here.`}
     </Empty>
   );
 }
@@ -45,7 +51,7 @@ export function OrdersToPay() {
   const open = useQuery(myOrdersQuery).data?.filter(({ status }) => status === 'created' || status === 'awaiting:payment') ?? [];
   if (open.length === 0) return null;
   return (
-    <Section title={mineTexts.mine.toPay}>
+    <Section title={t`Waiting for payment`}>
       <Rows orders={open} />
     </Section>
   );
@@ -72,9 +78,9 @@ function Row({ order }: { order: Order }) {
   const { id, title } = order.ticket;
   const isVoid = order.status === 'cancelled' || hasNoTicketLeft(order);
   const stamp =
-    isVoid ? { text: orderTexts.order.cancelledStamp }
-    : order.status === 'complete' && order.test ? { text: orderTexts.order.testStamp, tone: 'quiet' as const }
-    : order.status === 'complete' ? { text: orderTexts.order.paidStamp, tone: 'good' as const }
+    isVoid ? { text: t`Void` }
+    : order.status === 'complete' && order.test ? { text: t`Test`, tone: 'quiet' as const }
+    : order.status === 'complete' ? { text: t`Paid`, tone: 'good' as const }
     : null;
   return (
     <>
@@ -83,18 +89,18 @@ function Row({ order }: { order: Order }) {
         title={title}
         occasion={occasionText(order.show)}
         price={totalOf(order)}
-        {...(order.tickets && { note: orderTexts.seats.count(order.tickets.length) })}
+        {...(order.tickets && { note: plural({ count: order.tickets.length }, { one: '# ticket', other: '# tickets' }) })}
         to={`/orders/${order.id}`}
         state={isVoid ? 'void' : 'open'}
         stamp={stamp}
       />
       <div className={css.facts}>
         <p className={css.status} data-status={isVoid ? 'cancelled' : order.status}>
-          {hasNoTicketLeft(order) ? lossOf(order).title : mineTexts.orders.status[order.status]}
+          {hasNoTicketLeft(order) ? lossOf(order).title : orderStates()[order.status]}
         </p>
-        {order.refundStatus && <p className="soft">{totalOf(order) === 0 ? saleTexts.returned : saleTexts.refund[order.refundStatus]}</p>}
-        {order.disputeStatus && <p className="soft">{saleTexts.dispute[order.disputeStatus]}</p>}
-        {left_ms > 0 && <p className="soft">{mineTexts.orders.left(clockText(left_ms))}</p>}
+        {order.refundStatus && <p className="soft">{totalOf(order) === 0 ? t`Returned, with nothing to refund` : refundStates()[order.refundStatus]}</p>}
+        {order.disputeStatus && <p className="soft">{disputeStates()[order.disputeStatus]}</p>}
+        {left_ms > 0 && <p className="soft">{t`${{ time: clockText(left_ms) }} left`}</p>}
       </div>
     </>
   );

@@ -1,40 +1,42 @@
 // The tickets of an order for a show, with their total.
+import { plural, t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { ButtonLink } from '@/components/Button';
 import { Panel } from '@/components/Page';
 import { money } from '@/lib/format';
-import { orderTexts } from '@/lib/orderTexts';
 import type { Order } from '@/lib/schema';
+import { seatText } from '@/lib/seat';
 import { useCurrency } from '@/lib/session';
 import { isShowTakenDown } from './summary';
 import css from './OrderView.module.css';
 
+const seatStates = () => ({ unpaid: '', valid: '', void: t`No longer valid`, relisted: t`Refunded`, resold: t`Resold` });
+
 export function OrderSeats({ order }: { order: Order }): ReactNode {
   const currency = useCurrency();
-  const words = orderTexts.seats;
   const { tickets, showId, total = 0 } = order;
   if (!tickets || !showId) return null;
   return (
     <Panel>
       <div className={css.seats}>
         <div>
-          <h2>{words.count(tickets.length)}</h2>
-          {!isShowTakenDown(order) && <ButtonLink to={`/shows/${showId}`}>{words.show}</ButtonLink>}
+          <h2>{plural({ count: tickets.length }, { one: '# ticket', other: '# tickets' })}</h2>
+          {!isShowTakenDown(order) && <ButtonLink to={`/shows/${showId}`}>{t`See the show`}</ButtonLink>}
         </div>
-        {order.offer && order.status === 'created' && <p>{words.offer}</p>}
+        {order.offer && order.status === 'created' && <p>{t`It is your turn on the waiting list. When the time runs out, the offer goes to the next person.`}</p>}
         <ul>
           {tickets.map(({ id, section, row, seat, category, price, status }) => (
             <li key={id}>
               <span>
-                <bdi>{seat ? words.place(section, row, seat) : words.standing}</bdi>
-                <small className="soft">{[category, price === 0 && status === 'relisted' ? words.returned : words.status[status]].filter(Boolean).join(' · ')}</small>
+                <bdi>{seat ? seatText({ section, row, seat }) : t`General admission`}</bdi>
+                <small className="soft">{[category, price === 0 && status === 'relisted' ? t`Returned` : seatStates()[status]].filter(Boolean).join(' · ')}</small>
               </span>
               {money(price, currency)}
             </li>
           ))}
         </ul>
         <div>
-          <strong>{words.total}</strong>
+          <strong>{t`Total`}</strong>
           <strong>{money(total, currency)}</strong>
         </div>
       </div>

@@ -1,4 +1,5 @@
 // One order from hold to ticket: time left, payment, and how it ended.
+import { plural, t } from '@lingui/core/macro';
 import { useQuery } from '@tanstack/react-query';
 import { lazy, type ReactNode, Suspense, useState } from 'react';
 import { outcomeProps } from '@/components/Notice';
@@ -10,15 +11,50 @@ import { serverNow } from '@/lib/clock';
 import { useDocumentTitle } from '@/lib/documentTitle';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
 import { occasionText } from '@/lib/occasion';
-import { orderTexts } from '@/lib/orderTexts';
 import { patiently } from '@/lib/patiently';
-import { texts } from '@/lib/texts';
+import { reasonText } from '@/lib/reasons';
 import { orderHistoryQuery, orderQuery } from './api';
 import { OrderSeats } from './OrderSeats';
 import type { OutcomeProps } from './Outcome';
 import { PaymentPanel } from './PaymentPanel';
 import { hasNoTicketLeft, lossOf, totalOf } from './summary';
 import css from './OrderView.module.css';
+
+const eventNames = () => ({
+  // An event without words is not shown.
+  placed: t`Held for you`,
+  payment_started: t`Payment started`,
+  payment_declined: t`Not paid`,
+  paid: t`Paid`,
+  cancelled: t`Cancelled`,
+  refund_due: t`Refund on its way`,
+  refunded: t`Refunded`,
+  refund_refused: t`Refund delayed`,
+  settled_by_operator: t`Checked by hand`,
+  intent_changed: '',
+  refund_changed: t`Refund updated`,
+  dispute_changed: t`Dispute updated`,
+  ticket_returned: t`Ticket returned`,
+  transfer_reversed: t`Seller’s payout reversed`,
+  recheck_scheduled: t`Payment checked with the bank`,
+  ticket_resold: t`Ticket resold`,
+  show_cancelled: t`Show cancelled`,
+  deadline_moved: t`Less time to pay`,
+  show_changed: t`Show changed`,
+  resale_undone: t`Resale undone`,
+  ticket_reinstated: t`Ticket valid again`,
+  books_changed: '',
+  payment_adopted: t`Payment found at the bank`,
+});
+
+const cancellations = () => ({
+  by_buyer: t`Cancelled: by you`,
+  by_seller: t`Cancelled: by the seller`,
+  by_operator: t`Cancelled: by the operator`,
+  show_cancelled: t`Cancelled: with the show`,
+  expired: t`Cancelled: time ran out`,
+  payment_unclear: t`Cancelled: no word from the bank`,
+} as Record<string, string>);
 
 const AfterSale = lazy(async () => ({ default: (await patiently(() => import('./AfterSale'))).AfterSale }));
 const Outcome = lazy(async () => ({ default: (await patiently(() => import('./Outcome'))).Outcome }));
@@ -28,7 +64,7 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
   const query = useQuery(orderQuery(id));
   const order = query.data;
   const history = useQuery(orderHistoryQuery(id, order?.version)).data ?? [];
-  useDocumentTitle(order && orderTexts.order.titleFor(order.ticket.title));
+  useDocumentTitle(order && t`Order: ${{ title: order.ticket.title }}`);
 
   if (!order) {
     return query.failureReason ? (
@@ -49,7 +85,7 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
         price={totalOf(order)}
         state={paperOf(order)}
         stamp={stampOf(order, expired)}
-        note={order.status === 'created' ? texts.ticket.heldFor : order.tickets ? orderTexts.seats.count(order.tickets.length) : texts.ticket.admit}
+        note={order.status === 'created' ? t`Held for you` : order.tickets ? plural({ count: order.tickets.length }, { one: '# ticket', other: '# tickets' }) : t`Admit one`}
       />
       <div className={css.split}>
         <div className={css.side}>
@@ -73,16 +109,15 @@ function hasExpired(order: Order, history: OrderHistoryEntry[]): boolean {
 
 // What is said aloud when it comes to that under one's eyes: not the words that are read there.
 function outcomeOf(order: Order, expired: boolean): string | null {
-  const { spoken } = orderTexts.order;
   switch (order.status) {
     case 'created':
       return null;
     case 'awaiting:payment':
-      return spoken.charging;
+      return t`Charging the card.`;
     case 'complete':
-      return hasNoTicketLeft(order) ? lossOf(order).body : spoken.paid(order.ticket.title);
+      return hasNoTicketLeft(order) ? lossOf(order).body : t`Payment received. ${{ title: order.ticket.title }} now belongs to you.`;
     case 'cancelled':
-      return expired ? spoken.expired : spoken.cancelled;
+      return expired ? t`The order has expired.` : t`The order has been cancelled.`;
   }
 }
 
@@ -105,14 +140,16 @@ function Stage(props: OutcomeProps) {
   );
 }
 
+function described({ event, reason, code }: OrderHistoryEntry): string {
+  const name = eventNames()[event];
+  if (!name || !reason) return name;
+  return (event === 'cancelled' && cancellations()[reason]) || `${name}: ${reasonText({ message: reason, code })}`;
+}
+
 function OrderTrail({ history }: { history: OrderHistoryEntry[] }) {
   if (history.length === 0) return null;
-  const lines = history.filter(({ event }) => orderTexts.order.events[event]).map((entry) => {
-    const reason = entry.reason ? (orderTexts.order.reasons[entry.reason] ?? entry.reason) : null;
-    const text = orderTexts.order.events[entry.event];
-    return { version: entry.version, event: entry.event, at: entry.at, text: reason ? `${text}: ${reason}` : text };
-  });
-  return <Receipt title={orderTexts.order.trail} lines={lines} />;
+  const lines = history.map((entry) => ({ ...entry, text: described(entry) })).filter(({ text }) => text);
+  return <Receipt title={t`What happened`} lines={lines} />;
 }
 
 function paperOf(order: Order): PaperState {
@@ -120,9 +157,9 @@ function paperOf(order: Order): PaperState {
 }
 
 function stampOf(order: Order, expired: boolean) {
-  if (hasNoTicketLeft(order)) return { text: orderTexts.order.cancelledStamp, tone: 'bad' as const };
-  if (order.status === 'complete' && order.test) return { text: orderTexts.order.testStamp, tone: 'quiet' as const };
-  if (order.status === 'complete') return { text: orderTexts.order.paidStamp, tone: 'good' as const };
+  if (hasNoTicketLeft(order)) return { text: t`Void`, tone: 'bad' as const };
+  if (order.status === 'complete' && order.test) return { text: t`Test`, tone: 'quiet' as const };
+  if (order.status === 'complete') return { text: t`Paid`, tone: 'good' as const };
   if (order.status !== 'cancelled') return null;
-  return { text: expired ? orderTexts.order.expiredStamp : orderTexts.order.cancelledStamp, tone: 'bad' as const };
+  return { text: expired ? t`Expired` : t`Void`, tone: 'bad' as const };
 }

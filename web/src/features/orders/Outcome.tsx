@@ -1,12 +1,12 @@
 // How an order ended. It is loaded on demand, because the checkout does not need it.
+import { plural, t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
-import { orderTexts } from '@/lib/orderTexts';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
-import { texts } from '@/lib/texts';
-import { words } from './outcomeTexts';
 import { hasNoTicketLeft, isShowTakenDown, lossOf } from './summary';
+
+const endings = () => ({ by_seller: t`The seller ended the hold`, by_operator: t`The operator ended the hold` } as Record<string, string>);
 
 export interface OutcomeProps {
   order: Order;
@@ -19,9 +19,9 @@ export interface OutcomeProps {
 function handoverOf(passes: Pass[]): { title: string; body: string } | null {
   const gone = passes.filter(({ status }) => status === 'transferred' || status === 'resold');
   const kept = passes.filter(({ status }) => status !== 'void').length - gone.length;
-  if (kept > 0 && kept < passes.length) return { title: words.kept(kept, passes.length), body: words.paidBody };
+  if (kept > 0 && kept < passes.length) return { title: t`You still have ${{ count: kept }} of ${plural({ all: passes.length }, { one: '# ticket', other: '# tickets' })}`, body: t`Show the code below at the door.` };
   if (gone.length === 0) return null;
-  return gone.every(({ status }) => status === 'resold') ? orderTexts.seats.resold : words.passedOn;
+  return gone.every(({ status }) => status === 'resold') ? { title: t`Resold`, body: t`Your code is no longer valid.` } : { title: t`Passed on`, body: t`Your code is no longer valid.` };
 }
 
 export function Outcome({ order, expired, history, passes }: OutcomeProps): ReactNode {
@@ -31,14 +31,14 @@ export function Outcome({ order, expired, history, passes }: OutcomeProps): Reac
   if (change) return <Notice outcome title={change.title}>{change.body}</Notice>;
   if (isPaid) {
     return (
-      <Notice tone="good" outcome title={order.tickets ? words.booked(order.tickets.length) : words.paid} actions={<ButtonLink to="/my-tickets">{texts.nav.mine}</ButtonLink>}>
-        {order.test ? words.testBody : words.paidBody}
+      <Notice tone="good" outcome title={order.tickets ? plural({ count: order.tickets.length }, { one: 'The ticket is yours', other: 'The tickets are yours' }) : t`It is yours`} actions={<ButtonLink to="/my-tickets">{t`My tickets`}</ButtonLink>}>
+        {order.test ? t`This shop did not receive real money for it.` : t`Show the code below at the door.`}
       </Notice>
     );
   }
-  if (history[0]?.event === 'payment_adopted') return <Notice outcome title={words.lost}>{words.lostBody}</Notice>;
+  if (history[0]?.event === 'payment_adopted') return <Notice outcome title={t`The shop lost this order`}>{t`After a technical fault, its tickets are not valid. What you paid goes back to you.`}</Notice>;
   const end = history.find(({ event }) => event === 'cancelled');
-  const endedBy = words.endedBy[end?.reason ?? ''];
+  const endedBy = endings()[end?.reason ?? ''];
   const unclear = history.some((entry) => entry.reason === 'payment_unclear');
   // Certain only when the history is here, and nobody had to look for money that was taken.
   const isFree = !unclear && end && !history.some(({ event }) => /^(refund|settled|recheck)/.test(event));
@@ -46,19 +46,19 @@ export function Outcome({ order, expired, history, passes }: OutcomeProps): Reac
   return (
     <Notice
       outcome
-      title={unclear ? words.unclear : expired ? words.expired : (endedBy ?? words.cancelled)}
+      title={unclear ? t`No word from the bank` : expired ? t`Time ran out` : (endedBy ?? t`You let it go`)}
       actions={
         <>
           {!isShowTakenDown(order) && (
             <ButtonLink look="primary" to={showId ? `/shows/${showId}` : `/tickets/${order.ticket.id}`}>
-              {showId ? orderTexts.seats.show : words.lookAgain}
+              {showId ? t`See the show` : t`Look at the ticket again`}
             </ButtonLink>
           )}
-          <ButtonLink to="/">{words.back}</ButtonLink>
+          <ButtonLink to="/">{t`Back to the tickets`}</ButtonLink>
         </>
       }
     >
-      {expired ? words.expiredBody : endedBy ? words.endedBody : words.cancelledBody} {isFree ? words.notCharged : words.refund}
+      {expired ? t`It was not paid in time, so it is no longer held for you.` : endedBy ? t`Nothing is held for you any more.` : t`It is no longer held for you.`} {isFree ? t`You were not charged.` : t`If you were charged, you will be refunded.`}
     </Notice>
   );
 }

@@ -1,4 +1,5 @@
 // The part of an open order where money is asked for.
+import { t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { lazy, Suspense, useEffect, useState } from 'react';
 import { Button } from '@/components/Button';
@@ -11,16 +12,16 @@ import { money } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import { useLiveState } from '@/lib/liveState';
 import { patiently } from '@/lib/patiently';
+import { reasonText } from '@/lib/reasons';
 import type { Order } from '@/lib/schema';
 import { useConfig, useCurrency } from '@/lib/session';
-import { orderTexts } from '@/lib/orderTexts';
-import { stripeTexts } from '@/lib/stripeTexts';
 import { cancelOrder, lastToken, orderQuery, payOrder } from './api';
 import type { SandboxToken } from './sandbox';
 import { SandboxCards } from './SandboxCards';
 import type { CardForm } from './stripe';
 import { totalOf } from './summary';
 import css from './OrderView.module.css';
+import { cardWords } from './sandbox';
 
 const StripeCard = lazy(async () => ({ default: (await patiently(() => import('./StripeCard'))).StripeCard }));
 const PendingPayment = lazy(async () => ({ default: (await patiently(() => import('./PendingPayment'))).PendingPayment }));
@@ -52,9 +53,9 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
   }, [pay.error]);
 
   const [title, lead] =
-    config.gateway === 'sandbox' ? [orderTexts.sandbox.title, orderTexts.sandbox.lead]
-    : stripeKey ? [stripeTexts.title, stripeTexts.lead]
-    : [stripeTexts.missing, stripeTexts.missingBody];
+    config.gateway === 'sandbox' ? [t`Pick a pretend card`, t`No real money is involved. Each card shows what a real bank might do.`]
+    : stripeKey ? [t`Pay by card`, t`Your card details go to Stripe, never to us.`]
+    : [t`This site takes cards through its API only`, t`Its operator has not set a publishable key for the card form.`];
 
   const letGo = (
     <>
@@ -77,8 +78,8 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
   // became of a payment.
   if (left_ms <= 0 && !isTransient(payError)) {
     return (
-      <Notice tone="wait" outcome title={orderTexts.order.timeUp}>
-        {orderTexts.order.timeUpBody}
+      <Notice tone="wait" outcome title={t`Time is up`}>
+        {t`The ticket is going back on sale.`}
       </Notice>
     );
   }
@@ -86,14 +87,14 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
   const isDeclined = hasStatus(payError, 402); // whatever its code: there is one for each reason
   const why = isDeclined ? { reason: payError.message, code: payError.errors[0]?.code } : declined;
   const amount = money(totalOf(order), currency);
-  const countdown = <Countdown until={order.expiresAt} outOf_ms={config.orderLifetimeMs} label={orderTexts.order.timeLeft} />;
+  const countdown = <Countdown until={order.expiresAt} outOf_ms={config.orderLifetimeMs} label={t`Held for you`} />;
   if (totalOf(order) === 0) {
     return (
       <div className={css.pay}>
         {countdown}
         <ErrorNotice outcome error={payError} />
         <Button look="primary" wide onClick={() => pay.mutate('free')}>
-          {orderTexts.seats.accept}
+          {t`Accept for free`}
         </Button>
         {letGo}
       </div>
@@ -103,8 +104,8 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
     <div className={css.pay}>
       {countdown}
       {why && (
-        <Notice tone="bad" outcome title={isOfCard(why) ? orderTexts.order.declined : orderTexts.order.notPaid}>
-          {isOfCard(why) ? orderTexts.order.declinedBody(sentence(why.reason)) : sentence(why.reason)}
+        <Notice tone="bad" outcome title={isOfCard(why) ? t`The card was declined` : t`The payment did not go through`}>
+          {isOfCard(why) ? t`The bank says: ${{ reason: sentenceOf(why) }} Nothing was charged. Try another card while the ticket is held for you.` : sentenceOf(why)}
         </Notice>
       )}
       {!isDeclined && <ErrorNotice outcome error={readCard.error ?? payError} />}
@@ -126,7 +127,7 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
         busy={readCard.isPending}
         onClick={() => (cardForm ? readCard.mutate(cardForm) : pay.mutate(chosen))}
       >
-        {orderTexts.order.pay(amount)}
+        {t`Pay ${{ price: amount }}`}
       </Button>
       {letGo}
     </div>
@@ -137,24 +138,23 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
 // double click keeps it.
 function LetGo({ busy, onLetGo }: { busy: boolean; onLetGo: () => void }) {
   const [isAsked, setAsked] = useState(false);
-  const { cancel, cancelHint, cancelling, cancelSurely, keep } = orderTexts.order;
   const ask = () => {
     setAsked(!isAsked);
-    announce(isAsked ? '' : cancelHint);
+    announce(isAsked ? '' : t`Puts the ticket back on sale at once: someone else may buy it.`);
   };
   return (
     <div className={css.letGo}>
       {!busy && (
         <Button look={isAsked ? 'plain' : 'danger'} onClick={ask}>
-          {isAsked ? keep : cancel}
+          {isAsked ? t`Keep it` : t`Let it go`}
         </Button>
       )}
       {isAsked && (
         <Button look="danger" busy={busy} onClick={onLetGo}>
-          {busy ? cancelling : cancelSurely}
+          {busy ? t`Letting it go…` : t`Yes, let it go`}
         </Button>
       )}
-      <span className="soft">{cancelHint}</span>
+      <span className="soft">{t`Puts the ticket back on sale at once: someone else may buy it.`}</span>
     </div>
   );
 }
@@ -165,23 +165,29 @@ function Charging({ order }: { order: Order }) {
   const isSending = order.status === 'created';
   const isAway = useLiveState() === 'offline';
   useQuery({ ...orderQuery(order.id), refetchInterval: isSending && 1_000 });
-  const { awayTitle, sendingTitle, sendingBody, chargingTitle, chargingBody } = orderTexts.order;
   return (
     <div className={css.charging} role="status" {...outcomeProps}>
-      <h2>{!isSending ? chargingTitle : isAway ? awayTitle : sendingTitle}</h2>
+      <h2>{!isSending ? t`Your card is being charged` : isAway ? t`Waiting for the connection` : t`Sending your payment`}</h2>
       <div className={css.wire} aria-hidden="true" />
-      <p className="soft">{isSending ? sendingBody : chargingBody}</p>
+      <p className="soft">
+        {isSending
+          ? t`Keep this page open: your payment has not been confirmed yet. Sending it again counts as the same payment: you pay at most once.`
+          : t`The bank has not answered yet. You can leave or reload this page: your card is charged at most once, and the ticket is held for you until then.`}
+      </p>
     </div>
   );
 }
 
 function lastChosen(order: Order): SandboxToken | null {
   const token = lastToken(order);
-  return token !== undefined && token in orderTexts.sandbox.cards ? (token as SandboxToken) : null;
+  return token !== undefined && token in cardWords() ? (token as SandboxToken) : null;
 }
 
 // What no other card would change is said in the words of the service alone.
 const notOfCard = /^(authentication|amount|payment)_/;
 const isOfCard = ({ code = '' }: Declined) => !notOfCard.test(code);
 
-const sentence = (text: string) => (/[.!?]$/.test(text) ? text : `${text}.`);
+function sentenceOf({ reason, code }: Declined): string {
+  const text = reasonText({ message: reason, code });
+  return /[.!?]$/.test(text) ? text : `${text}.`;
+}

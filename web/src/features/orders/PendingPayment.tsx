@@ -1,5 +1,6 @@
 // A payment without an outcome, and its 3-D Secure challenge if it has one. The challenge is read
 // from the server and never stored in the browser, so a reload or another tab resumes it.
+import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useEffect } from 'react';
 import { Button } from '@/components/Button';
@@ -7,15 +8,11 @@ import { Countdown } from '@/components/Countdown';
 import { ErrorNotice, Notice, outcomeProps } from '@/components/Notice';
 import { command } from '@/lib/api';
 import { keys } from '@/lib/keys';
-import { orderTexts } from '@/lib/orderTexts';
-import { saleTexts } from '@/lib/saleTexts';
 import type { Order } from '@/lib/schema';
 import { useConfig } from '@/lib/session';
 import css from './OrderView.module.css';
 import { runChallenge } from './stripe';
 import { useSale } from './useSale';
-
-const words = saleTexts.challenge;
 
 /** Has the server read the payment from the gateway now, without waiting for a webhook or a poll. */
 const sync = (orderId: string, body: object = {}): Promise<unknown> => command('POST', `/api/orders/${orderId}/payment/sync`, { body });
@@ -27,10 +24,10 @@ export function PendingPayment({ order, charging, letGo }: { order: Order; charg
   if (!secret) return charging;
   return (
     <div className={css.pay}>
-      <Countdown until={sale.holdUntil} outOf_ms={orderLifetimeMs} label={orderTexts.order.timeLeft} />
+      <Countdown until={sale.holdUntil} outOf_ms={orderLifetimeMs} label={t`Held for you`} />
       <div className={css.payHead} role="status" {...outcomeProps}>
-        <h2>{words.title}</h2>
-        <p className="soft">{words.body}</p>
+        <h2>{t`Confirm this payment with your bank`}</h2>
+        <p className="soft">{t`Your bank asks for 3-D Secure authentication. You can reload this page: the ticket stays held, and you pay at most once.`}</p>
       </div>
       {gateway === 'sandbox' ? (
         <SandboxChallenge orderId={order.id} />
@@ -55,9 +52,9 @@ function StripeChallenge({ orderId, publishableKey, secret }: { orderId: string;
   }, [mutate]);
   return (
     <>
-      {isError && <Notice tone="bad">{words.failed}</Notice>}
+      {isError && <Notice tone="bad">{t`The confirmation did not finish. Check that nothing blocks js.stripe.com, and try again.`}</Notice>}
       <Button look="primary" wide busy={isPending} onClick={() => mutate()}>
-        {words.open}
+        {t`Open the bank’s window`}
       </Button>
     </>
   );
@@ -71,13 +68,13 @@ function SandboxChallenge({ orderId }: { orderId: string }): ReactNode {
   });
   const buttons = (['pass', 'fail'] as const).map((choice) => (
     <Button key={choice} look={choice === 'pass' ? 'primary' : 'plain'} busy={answer.isPending} onClick={() => answer.mutate(choice)}>
-      {words[choice]}
+      {choice === 'pass' ? t`Approve the payment` : t`Fail the challenge`}
     </Button>
   ));
   return (
     <>
-      <Notice tone="wait" title={words.sandbox} actions={buttons}>
-        {words.sandboxBody}
+      <Notice tone="wait" title={t`Sandbox bank`} actions={buttons}>
+        {t`A real bank would ask for a code, or for approval in its app.`}
       </Notice>
       <ErrorNotice error={answer.error} />
     </>

@@ -1,9 +1,8 @@
+import { t } from '@lingui/core/macro';
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Notice } from '@/components/Notice';
 import { useCurrentUser } from '@/lib/session';
-import { stripeTexts } from '@/lib/stripeTexts';
-import { texts } from '@/lib/texts';
 import css from './OrderView.module.css';
 import { type CardForm, mountCard } from './stripe';
 
@@ -49,11 +48,11 @@ export function StripeCard({ publishableKey, usesIntents, onReady }: Props) {
   };
   return (
     <div>
-      <div ref={target} className={css.stripe} aria-label={stripeTexts.card} hidden={state === 'failed'} />
-      {state === 'loading' && <p className="soft">{stripeTexts.loading}</p>}
+      <div ref={target} className={css.stripe} aria-label={t`Card`} hidden={state === 'failed'} />
+      {state === 'loading' && <p className="soft">{t`Loading Stripe’s card form`}</p>}
       {state === 'failed' && (
-        <Notice tone="bad" actions={<Button onClick={again}>{texts.errors.tryAgain}</Button>}>
-          {stripeTexts.failed}
+        <Notice tone="bad" actions={<Button onClick={again}>{t`Try again`}</Button>}>
+          {t`Stripe’s card form could not be loaded. Check that nothing blocks js.stripe.com.`}
         </Notice>
       )}
     </div>

@@ -12,7 +12,7 @@ interface StripeApi {
 }
 declare global {
   interface Window {
-    Stripe?: (key: string) => StripeApi;
+    Stripe?: (key: string, options: { locale: string }) => StripeApi;
   }
 }
 
@@ -37,7 +37,7 @@ function load(usesIntents: boolean): Promise<void> {
 async function connect(key: string, usesIntents: boolean): Promise<StripeApi> {
   if (!window.Stripe) await load(usesIntents);
   if (!window.Stripe) throw new Error('Stripe.js');
-  return window.Stripe(key);
+  return window.Stripe(key, { locale: document.documentElement.lang });
 }
 
 /** Shows the bank's 3-D Secure dialog until it closes. Only the server decides whether the order is paid. */

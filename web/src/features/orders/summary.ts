@@ -1,4 +1,4 @@
-import { orderTexts } from '@/lib/orderTexts';
+import { t } from '@lingui/core/macro';
 import type { Order } from '@/lib/schema';
 
 export const totalOf = (order: Order): number => order.total ?? order.ticket.price;
@@ -8,8 +8,8 @@ export const hasNoTicketLeft = ({ ticketStatus, tickets = [] }: Order): boolean 
   ticketStatus !== undefined && !tickets.some(({ status }) => status === 'valid');
 
 export function lossOf({ showCancelled, ticketStatus }: Order): { title: string; body: string } {
-  if (showCancelled) return orderTexts.seats.showCancelled;
-  return ticketStatus === 'resold' ? orderTexts.seats.resold : { title: orderTexts.order.returned, body: orderTexts.order.returnedBody };
+  if (showCancelled) return { title: t`The show is cancelled`, body: t`Anything you paid goes back to you.` };
+  return ticketStatus === 'resold' ? { title: t`Resold`, body: t`Your code is no longer valid.` } : { title: t`This ticket is no longer valid`, body: t`It was given back, refunded, charged back or voided.` };
 }
 
 /** Then the show has no page. Only a takedown leaves a show without a venue. */

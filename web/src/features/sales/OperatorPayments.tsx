@@ -4,31 +4,29 @@ import { Button } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice } from '@/components/Notice';
-import { payoutTexts } from '@/lib/payoutTexts';
 import { useOperatorSale } from './api';
 import { SaleCard } from './SaleCard';
 import css from './sales.module.css';
 
 export function OperatorPayments({ token }: { token: string }): ReactNode {
-  const words = payoutTexts.operator;
   const [text, setText] = useState('');
   const [submitted, setSubmitted] = useState<string | null>(null);
   const orderId = submitted?.match(/\b[\da-f]{24}\b/i)?.[0]; // also within a pasted address
   const isInvalid = submitted !== null && !orderId;
   return (
-    <section className={css.stack} aria-label={words.title}>
-      <h2>{words.title}</h2>
+    <section className={css.stack} aria-label="Payments">
+      <h2>Payments</h2>
       <div className={css.narrow}>
-        <Form label={words.find} error={isInvalid} onSubmit={() => setSubmitted(text)}>
+        <Form label="Find the sale" error={isInvalid} onSubmit={() => setSubmitted(text)}>
           <Field
-            label={words.orderId}
-            hint={words.orderIdHint}
-            errors={isInvalid ? [words.invalidId] : []}
+            label="Order ID"
+            hint="From the order’s address, or from the payment’s metadata in Stripe."
+            errors={isInvalid ? ['An order ID has 24 hexadecimal digits.'] : []}
             autoComplete="off"
             value={text}
             onChange={(event) => setText(event.target.value)}
           />
-          <Button type="submit">{words.find}</Button>
+          <Button type="submit">Find the sale</Button>
         </Form>
       </div>
       {orderId && <FoundSale key={orderId} orderId={orderId} token={token} />}

@@ -1,17 +1,20 @@
 // The seller's payout account and its onboarding. Nothing is shown in a shop without payouts.
+import { t } from '@lingui/core/macro';
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, fieldErrors, Notice } from '@/components/Notice';
-import { language } from '@/lib/format';
-import { payoutTexts } from '@/lib/payoutTexts';
+import { locale } from '@/lib/format';
 import { useConfig } from '@/lib/session';
 import { startOnboarding, usePayoutAccount } from './api';
 import css from './sales.module.css';
 
-const words = payoutTexts.payouts;
+const onboardingSteps = () => ({
+  none: { title: t`Set up payouts before you sell`, body: t`Stripe verifies who you are and asks where to send your money.`, action: t`Set up payouts` },
+  pending: { title: t`Your payout account is not ready yet`, body: t`Stripe needs more details, or is still checking them.`, action: t`Continue setup` },
+});
 
 /** `whenActive` are the actions of a seller whose account is ready. */
 export function Payouts({ whenActive }: { whenActive?: ReactNode }): ReactNode {
@@ -19,12 +22,12 @@ export function Payouts({ whenActive }: { whenActive?: ReactNode }): ReactNode {
   const account = usePayoutAccount(connect);
   const status = account.data?.status;
   if (!status || status === 'disabled') return <ErrorNotice error={account.failureReason} />;
-  const percent = (platformFeeBasisPoints / 10_000).toLocaleString(language, { style: 'percent', maximumFractionDigits: 2 });
-  const fee = platformFeeBasisPoints > 0 && <p>{words.fee(percent)}</p>;
-  if (status === 'active') return <Notice tone="good" title={words.active} actions={whenActive}>{fee}</Notice>;
+  const percent = (platformFeeBasisPoints / 10_000).toLocaleString(locale(), { style: 'percent', maximumFractionDigits: 2 });
+  const fee = platformFeeBasisPoints > 0 && <p>{t`The platform fee is ${percent} of each sale.`}</p>;
+  if (status === 'active') return <Notice tone="good" title={t`Payouts are set up`} actions={whenActive}>{fee}</Notice>;
   return (
-    <Notice tone="wait" title={words[status].title}>
-      <p>{words[status].body}</p>
+    <Notice tone="wait" title={onboardingSteps()[status].title}>
+      <p>{onboardingSteps()[status].body}</p>
       {fee}
       <Onboarding status={status} />
     </Notice>
@@ -37,12 +40,12 @@ function Onboarding({ status }: { status: 'none' | 'pending' }): ReactNode {
   const submit = (): void => start.mutate(country.trim().toLowerCase(), { onSuccess: (url) => window.location.assign(url) });
   return (
     <div className={css.narrow}>
-      <Form label={words[status].action} error={start.error} onSubmit={submit}>
+      <Form label={onboardingSteps()[status].action} error={start.error} onSubmit={submit}>
         <ErrorNotice error={start.error} fields={status === 'none' ? ['country'] : []} />
         {status === 'none' && (
           <Field
-            label={words.country}
-            hint={words.countryHint}
+            label={t`Country`}
+            hint={t`Its two-letter code, such as DE. Leave it empty for the shop’s country. It cannot be changed later.`}
             errors={fieldErrors(start.error, 'country')}
             autoComplete="country"
             value={country}
@@ -50,7 +53,7 @@ function Onboarding({ status }: { status: 'none' | 'pending' }): ReactNode {
           />
         )}
         <Button look="primary" type="submit" busy={start.isPending}>
-          {words[status].action}
+          {onboardingSteps()[status].action}
         </Button>
       </Form>
     </div>

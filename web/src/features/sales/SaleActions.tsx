@@ -1,13 +1,13 @@
 // Refunds a sale's tickets or an amount, or voids tickets without a refund.
+import { plural, t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/Button';
-import { CommandForm } from '@/components/CommandForm';
+import { CommandForm, type Question } from '@/components/CommandForm';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { announce } from '@/lib/announce';
 import { money, serial } from '@/lib/format';
 import { keys } from '@/lib/keys';
-import { payoutTexts } from '@/lib/payoutTexts';
 import { readPrice, signOf } from '@/lib/price';
 import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
@@ -34,11 +34,10 @@ export function SaleActions(props: Props): ReactNode {
       {label}
     </Button>
   );
-  const words = payoutTexts.refund;
   const [forTickets, forAmount, forVoid] = [
-    !isDisputed(sale) && hasRefund && toggle('tickets', open === 'tickets' ? words.close : tickets.length > 0 ? words.open : words.again),
-    !isDisputed(sale) && (sale.refundable ?? 0) > 0 && toggle('amount', payoutTexts.amount.open),
-    tickets.some(isValid) && toggle('void', payoutTexts.void.open),
+    !isDisputed(sale) && hasRefund && toggle('tickets', open === 'tickets' ? t`Do not refund` : tickets.length > 0 ? t`Refund…` : t`Refund again…`),
+    !isDisputed(sale) && (sale.refundable ?? 0) > 0 && toggle('amount', t`Refund an amount…`),
+    tickets.some(isValid) && toggle('void', t`Void without a refund…`),
   ];
   if (!forTickets && !forAmount && !forVoid) return null;
   return (
@@ -51,7 +50,7 @@ export function SaleActions(props: Props): ReactNode {
       {open === 'tickets' && <TicketRefund {...props} />}
       {open === 'amount' && <AmountRefund {...props} />}
       {open === 'void' && <Voiding {...props} />}
-      {props.operatorToken && sale.payout && (open === 'tickets' || open === 'amount') && <p className={css.meta}>{words.advanced}</p>}
+      {props.operatorToken && sale.payout && (open === 'tickets' || open === 'amount') && <p className={css.meta}>{t`If the seller’s money does not cover it, the shop pays and the seller owes it.`}</p>}
     </>
   );
 }
@@ -61,7 +60,7 @@ function useRefund({ sale, operatorToken }: Props): (request: RefundRequest) => 
   return async (request) => {
     try {
       const refund = await refundSale(sale, request, operatorToken);
-      announce(isNotCovered(refund) ? payoutTexts.refund.notCovered.ownTitle : payoutTexts.refund.requested);
+      announce(isNotCovered(refund) ? t`The refund was not made: your money does not cover it` : t`The refund has been requested.`);
     } finally {
       await client.invalidateQueries({ queryKey: keys.orders });
     }
@@ -77,7 +76,7 @@ function useTicketChoice(tickets: Item[]): { chosen: Item[]; choice: ReactNode }
       {tickets.map(({ ticketId, title, price, voidReason }) => (
         <label key={ticketId} className={css.choice}>
           <input type="checkbox" checked={ids.includes(ticketId)} onChange={({ target }) => setIds(target.checked ? [...ids, ticketId] : ids.filter((id) => id !== ticketId))} />
-          <span dir="auto">{[title, money(price, currency), payoutTexts.number(serial(ticketId)), voidReason && payoutTexts.refund.voided].filter(Boolean).join(' · ')}</span>
+          <span dir="auto">{[title, money(price, currency), t`No. ${{ serial: serial(ticketId) }}`.replaceAll(' ', '\u00a0'), voidReason && t`voided`].filter(Boolean).join(' · ')}</span>
         </label>
       ))}
     </div>
@@ -87,7 +86,6 @@ function useTicketChoice(tickets: Item[]): { chosen: Item[]; choice: ReactNode }
 
 function TicketRefund(props: Props): ReactNode {
   const { sale } = props;
-  const words = payoutTexts.refund;
   const currency = useCurrency();
   const tickets = unrefundedTickets(sale);
   const { chosen, choice } = useTicketChoice(tickets);
@@ -105,34 +103,45 @@ function TicketRefund(props: Props): ReactNode {
         {takesTicket && !sale.operatorRefunds && (
           <label className={css.choice}>
             <input type="checkbox" checked={relist} onChange={(event) => setRelist(event.target.checked)} />
-            <span>{words.relist}</span>
+            <span>{t`Put the ticket back on sale`}</span>
           </label>
         )}
         <Button look="danger" disabled={isPartial && chosen.length === 0} busy={refund.isPending} onClick={submit}>
-          {amount === 0 && chosen.length > 0 ? words.confirmFree : words.confirm(money(amount, currency))}
+          {amount === 0 && chosen.length > 0 ? t`Take back, with nothing to refund` : t`Refund ${{ amount: money(amount, currency) }}`}
         </Button>
       </div>
-      {endsOthers && <Notice tone="wait">{words.endsAll}</Notice>}
-      {takesTicket && !endsOthers && <p className={css.meta}>{sale.operatorRefunds ? words.undoesResale : words.warning}</p>}
+      {endsOthers && <Notice tone="wait">{t`Nothing of the payment is left then, so all of the order’s tickets stop being valid, also those that are not chosen. A refund cannot be undone.`}</Notice>}
+      {takesTicket && !endsOthers && (
+        <p className={css.meta}>
+          {sale.operatorRefunds
+            ? t`This undoes the resale: the ticket returns to the reseller, who is not paid for it. A refund cannot be undone.`
+            : t`The buyer’s ticket stops being valid. A refund cannot be undone.`}
+        </p>
+      )}
       <ErrorNotice outcome error={refund.error} />
     </>
   );
 }
 
 function AmountRefund(props: Props): ReactNode {
-  const words = payoutTexts.amount;
   const currency = useCurrency();
   const refund = useRefund(props);
   const most = props.sale.refundable ?? 0;
   const amountOf = (text = ''): number => Number(readPrice(text, currency));
-  const check = (text: string): string | undefined => (amountOf(text) > 0 && amountOf(text) <= most ? undefined : words.invalid(money(most, currency)));
+  const check = (text: string): string | undefined => (amountOf(text) > 0 && amountOf(text) <= most ? undefined : t`Enter an amount above zero and up to ${{ most: money(most, currency) }}.`);
+  const ask = (amount: string, isAll: boolean): Question => ({
+    question: t`Refund ${amount}?`,
+    consequence: isAll ? t`Nothing of the payment is left then, so its tickets stop being valid. A refund cannot be undone.` : t`The tickets stay valid. A refund cannot be undone.`,
+    yes: t`Yes, refund ${amount}`,
+    no: t`Do not refund`,
+  });
   return (
     <div className={css.narrow}>
       <CommandForm
-        label={words.submit}
+        label={t`Refund this amount`}
         look="danger"
-        fields={[{ name: 'amount', label: words.label, hint: words.hint(money(most, currency)), affix: signOf(currency), inputMode: 'decimal', autoComplete: 'off', check }]}
-        confirm={({ amount }) => words.confirm(money(amountOf(amount), currency), amountOf(amount) === most)}
+        fields={[{ name: 'amount', label: t`Amount`, hint: t`At most ${{ most: money(most, currency) }}. The tickets stay valid unless nothing of the payment is left.`, affix: signOf(currency), inputMode: 'decimal', autoComplete: 'off', check }]}
+        confirm={({ amount }) => ask(money(amountOf(amount), currency), amountOf(amount) === most)}
         run={({ amount }) => refund({ amount: amountOf(amount) })}
       />
     </div>
@@ -140,23 +149,32 @@ function AmountRefund(props: Props): ReactNode {
 }
 
 function Voiding({ sale, operatorToken }: Props): ReactNode {
-  const words = payoutTexts.void;
   const client = useQueryClient();
   const { chosen, choice } = useTicketChoice(unrefundedTickets(sale).filter(isValid));
   const ids = chosen.map(({ ticketId }) => ticketId);
   async function run({ reason = '' }: Record<string, string>): Promise<void> {
     try {
       const { items } = await voidTickets(sale, ids, reason.trim(), operatorToken);
-      announce(items.every(({ ticketId, voidReason }) => !ids.includes(ticketId) || voidReason) ? words.done(ids.length) : words.unchanged);
+      announce(
+        items.every(({ ticketId, voidReason }) => !ids.includes(ticketId) || voidReason)
+          ? plural({ count: ids.length }, { one: 'The ticket is void.', other: 'The tickets are void.' })
+          : t`Not every ticket was voided, because it had been refunded or resold meanwhile.`,
+      );
     } finally {
       await client.invalidateQueries({ queryKey: keys.orders });
     }
   }
-  const reason = { name: 'reason', label: words.reason, hint: words.reasonHint, autoComplete: 'off', check: (text: string) => (text.trim() ? undefined : words.noReason) };
+  const reason = { name: 'reason', label: t`Reason for the buyer`, hint: t`The buyer is told this reason, and it is kept permanently.`, autoComplete: 'off', check: (text: string) => (text.trim() ? undefined : t`Enter the reason.`) };
+  const question = {
+    question: plural({ count: ids.length }, { one: 'Void this ticket without a refund?', other: 'Void # tickets without a refund?' }),
+    consequence: t`A void ticket does not admit, and the buyer gets no money back. This cannot be undone.`,
+    yes: t`Yes, void`,
+    no: t`Do not void`,
+  };
   return (
     <>
       {choice}
-      <div className={css.narrow}>{ids.length > 0 && <CommandForm label={words.submit} look="danger" fields={[reason]} confirm={words.confirm(ids.length)} run={run} />}</div>
+      <div className={css.narrow}>{ids.length > 0 && <CommandForm label={t({ message: 'Void', context: 'action' })} look="danger" fields={[reason]} confirm={question} run={run} />}</div>
     </>
   );
 }

@@ -1,16 +1,18 @@
 // One sale as its seller or the operator sees it.
+import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { Notice } from '@/components/Notice';
 import { SaleStatus } from '@/components/SaleStatus';
 import { formatDateTime, money } from '@/lib/format';
 import { occasionText } from '@/lib/occasion';
-import { payoutTexts } from '@/lib/payoutTexts';
 import type { Sale } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import { Amounts } from './Amounts';
 import { isNotCovered, isValid } from './refundable';
 import { SaleActions } from './SaleActions';
 import css from './sales.module.css';
+
+const ticketStates = () => ({ void: t`Ticket voided`, relisted: t`Ticket back on sale`, resold: t`Ticket resold` });
 
 interface Props {
   sale: Sale;
@@ -21,27 +23,28 @@ export function SaleCard({ sale, operatorToken }: Props): ReactNode {
   const { total, fee = 0, refunded, disputed, owed, net = 0, payout } = sale;
   const covered = payout ? payout.covered - payout.withheld : 0;
   const isPaid = sale.orderStatus === 'complete';
-  const { notCovered } = payoutTexts.refund;
   // A new refund or a lost ticket closes the forms.
   const stage = `${sale.refunds.length} ${sale.items.filter(isValid).length}`;
   return (
-    <article className={css.sale} aria-label={payoutTexts.order(sale.orderId)}>
+    <article className={css.sale} aria-label={t`Order ${{ id: sale.orderId }}`}>
       <header>
         {sale.items.map(({ ticketId, title, status }) => (
           <div key={ticketId} className={css.actions}>
             <h3 dir="auto">{title}</h3>
-            {status !== 'valid' && status !== 'unpaid' && <p className="soft">{payoutTexts.ticket[status]}</p>}
+            {status !== 'valid' && status !== 'unpaid' && <p className="soft">{ticketStates()[status]}</p>}
           </div>
         ))}
         {sale.show && <p>{occasionText(sale.show)}</p>}
-        <p className={css.meta}>{`${formatDateTime(new Date(sale.createdAt))} · ${payoutTexts.order(sale.orderId)}`}</p>
+        <p className={css.meta}>{`${formatDateTime(new Date(sale.createdAt))} · ${t`Order ${{ id: sale.orderId }}`}`}</p>
       </header>
-      {isPaid ? <Amounts amounts={{ sales: total, fees: fee, refunds: refunded, disputes: disputed, owed, covered, net }} /> : <p>{payoutTexts.unpaid}</p>}
+      {isPaid ? <Amounts amounts={{ sales: total, fees: fee, refunds: refunded, disputes: disputed, owed, covered, net }} /> : <p>{t`This order has not been paid.`}</p>}
       <Proceeds sale={sale} />
       <SaleStatus sale={sale} />
       {isNotCovered(sale.refunds.at(-1)) && (
-        <Notice tone="wait" outcome title={operatorToken ? notCovered.title : notCovered.ownTitle}>
-          {operatorToken ? notCovered.body : notCovered.ownBody}
+        <Notice tone="wait" outcome title={operatorToken ? t`The refund was not made: the seller’s money does not cover it` : t`The refund was not made: your money does not cover it`}>
+          {operatorToken
+            ? t`A refund that you start is paid from the shop’s own money if necessary.`
+            : t`This sale was already paid out, and the money could not be taken back. The tickets stay valid. Try again when your Stripe balance or your due amount covers it, or ask the operator to refund it.`}
         </Notice>
       )}
       {isPaid && (operatorToken !== undefined || !sale.operatorRefunds) && <SaleActions key={stage} sale={sale} operatorToken={operatorToken} />}
@@ -51,14 +54,16 @@ export function SaleCard({ sale, operatorToken }: Props): ReactNode {
 
 /** Where the payee's share is, and what holds it back. */
 function Proceeds({ sale: { payout, needsReview } }: { sale: Sale }): ReactNode {
-  const words = payoutTexts.proceeds;
   const currency = useCurrency();
   const about = (amount: number | undefined, sentence: (amount: string) => string): string => (amount ? sentence(money(amount, currency)) : '');
   const sentences = [
-    about(payout?.held, (held) => (payout?.releaseAt ? words.heldUntil(held, formatDateTime(new Date(payout.releaseAt))) : words.held(held))),
-    payout?.frozen && (payout.held > 0 ? words.frozen : words.atRisk),
-    ...(['released', 'covered', 'withheld', 'debt'] as const).map((name) => about(payout?.[name], words[name])),
-    needsReview && words.needsReview,
+    about(payout?.held, (held) => (payout?.releaseAt ? t`${{ amount: held }} is held until ${{ time: formatDateTime(new Date(payout.releaseAt)) }}.` : t`${{ amount: held }} is held.`)),
+    payout?.frozen && (payout.held > 0 ? t`A dispute holds money back until the bank has decided.` : t`If the dispute is lost, its amount has to be given back.`),
+    about(payout?.released, (amount) => t`${amount} has been released.`),
+    about(payout?.covered, (amount) => t`${amount} of the chargeback is covered by the ticket’s resale.`),
+    about(payout?.withheld, (amount) => t`${amount} was kept to cover a chargeback of the sale before this one.`),
+    about(payout?.debt, (amount) => t`${amount} has to be given back to the shop.`),
+    needsReview && t`No money moves for this order until the operator has reviewed it.`,
   ].filter(Boolean);
   return sentences.length > 0 && <p>{sentences.join(' ')}</p>;
 }

@@ -1,11 +1,10 @@
 // The signed-in seller's totals and sales. Test payments have totals of their own.
+import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { Button } from '@/components/Button';
 import { Empty, LoadFailure, Section, TicketSkeletons } from '@/components/Page';
-import { payoutTexts } from '@/lib/payoutTexts';
 import type { Sale, SellerTotals } from '@/lib/schema';
 import { useConfig, useCurrency } from '@/lib/session';
-import { texts } from '@/lib/texts';
 import { Amounts } from './Amounts';
 import { rowsOf, useSales, useTotals } from './api';
 import { SaleCard } from './SaleCard';
@@ -17,18 +16,18 @@ export function SellerSales({ children }: { children?: ReactNode }): ReactNode {
   const list = useSales(Math.min(sales_per_page, useConfig().pageLimitMax));
   const sales = rowsOf(list.data);
   if (!list.data) return list.failureReason ? <LoadFailure error={list.failureReason} retry={() => void list.refetch()} /> : <TicketSkeletons count={1} />;
-  if (sales.length === 0 && !list.hasNextPage) return <Empty title={payoutTexts.empty}>{payoutTexts.emptyBody}</Empty>;
+  if (sales.length === 0 && !list.hasNextPage) return <Empty title={t`No sales yet`}>{t`A sale appears here when its buyer has paid.`}</Empty>;
   return (
     <>
       <Totals shown={sales} />
       {children}
-      <Section title={payoutTexts.list}>
+      <Section title={t`Orders`}>
         {sales.map((sale) => (
           <SaleCard key={sale.orderId} sale={sale} />
         ))}
         {list.hasNextPage && (
           <Button busy={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
-            {texts.list.more}
+            {t`Show more`}
           </Button>
         )}
       </Section>
@@ -47,7 +46,7 @@ function Totals({ shown }: { shown: Sale[] }): ReactNode {
   if (!totals) return failureReason && <LoadFailure error={failureReason} retry={() => void refetch()} />;
   const modes = (['live', 'test'] as const).filter((mode) => totals[mode].count > 0);
   return modes.map((mode) => (
-    <Section key={mode} title={payoutTexts[mode]}>
+    <Section key={mode} title={mode === 'live' ? t`Totals` : t`Test totals (no real money)`}>
       <Amounts large amounts={{ ...totals[mode], covered: coverIn(totals[mode], decimals) }} />
     </Section>
   ));

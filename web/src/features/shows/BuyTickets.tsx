@@ -1,4 +1,5 @@
 // One order for any mix of quantities and chosen seats.
+import { plural, t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useCallback, useMemo } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
@@ -19,10 +20,8 @@ import { SeatList } from './map/SeatList';
 import { SeatMap } from './map/SeatMap';
 import { Select } from './Select';
 import css from './shows.module.css';
-import { showTexts } from './texts';
 import { type Cart, forgetCart, useCart } from './useCart';
 
-const words = showTexts.buy;
 const order_tickets_max = 100;
 
 interface Shop {
@@ -46,23 +45,23 @@ export function BuyTickets({ show }: { show: Show }) {
   const count = counts.reduce((sum, each) => sum + each, 0);
   const total = show.categories.reduce((sum, { price }, i) => sum + price * (counts[i] ?? 0), 0);
   const most = Math.min(order_tickets_max, show.limitPerBuyer ?? Infinity);
-  const priced = ({ name, price }: ShowCategory) => `${name} · ${price === 0 ? words.free : money(price, currency)}`;
+  const priced = ({ name, price }: ShowCategory) => `${name} · ${price === 0 ? t`Free` : money(price, currency)}`;
   const shop: Shop = { show, cart, change, room: most - count, bits: live?.bits, priced };
   const seated = show.categories.reduce((sum, { seats }, i) => sum + (seats ? (cart.quantities[i] ?? 0) : 0), 0);
   return (
     <div className={css.buying} data-seated={show.seats > 0}>
       <Panel>
-        <h2>{words.title}</h2>
+        <h2>{t`Tickets`}</h2>
         <ul className={css.stack}>
           {show.categories.map((category, i) => hasPlaces(category) && <Quantity key={category.name} {...shop} category={category} number={i} left={live?.categories[i] ?? category.available ?? 0} />)}
         </ul>
         {seated > 1 && (
           <label className={css.check}>
             <input type="checkbox" checked={cart.together} onChange={(event) => change({ together: event.target.checked })} />
-            {words.together}
+            {t`Seats next to each other`}
           </label>
         )}
-        {show.limitPerBuyer !== null && <p className={css.small}>{words.limit(show.limitPerBuyer)}</p>}
+        {show.limitPerBuyer !== null && <p className={css.small}>{t`At most ${plural({ count: show.limitPerBuyer }, { one: '# ticket', other: '# tickets' })} per buyer.`}</p>}
       </Panel>
       {hall && <OwnSeats {...shop} hall={hall} most={most} />}
       {!hall && show.seats > 0 && (plan.failureReason ? <LoadFailure error={plan.failureReason} retry={() => void plan.refetch()} /> : <TicketSkeletons count={1} />)}
@@ -72,7 +71,7 @@ export function BuyTickets({ show }: { show: Show }) {
           <ChosenSeats {...shop} hall={hall} />
         </Panel>
       )}
-      {show.status === 'on_sale' && <Checkout {...shop} hall={hall} label={count > 0 ? words.reserve(count, money(total, currency)) : null} />}
+      {show.status === 'on_sale' && <Checkout {...shop} hall={hall} label={count > 0 ? t`Reserve ${plural(count, { one: '# ticket', other: '# tickets' })} for ${{ total: money(total, currency) }}` : null} />}
     </div>
   );
 }
@@ -80,18 +79,18 @@ export function BuyTickets({ show }: { show: Show }) {
 function Quantity({ category, number, left, cart, change, room, priced }: Shop & { category: ShowCategory; number: number; left: number }) {
   const quantity = cart.quantities[number] ?? 0;
   const most = Math.max(quantity, Math.min(left, quantity + room));
-  const kind = category.seats === undefined ? words.standing : words.best;
+  const kind = category.seats === undefined ? t`General admission` : t`Best available seats`;
   return (
     <li className={css.line}>
       <div>
         <strong>{priced(category)}</strong>
         <p className={css.small}>
-          {category.sharesWith ? words.shared(category.sharesWith) : kind} · {left === 0 ? <strong className={css.lost}>{words.left(0)}</strong> : words.left(left)}
+          {category.sharesWith ? t`Same places as ${{ name: category.sharesWith }}` : kind} · {left === 0 ? <strong className={css.lost}>{t`Sold out`}</strong> : plural({ count: left }, { one: '# left', other: '# left' })}
         </p>
       </div>
       <Select
         hideLabel
-        label={words.quantity(category.name)}
+        label={t`Number of tickets: ${{ category: category.name }}`}
         value={quantity}
         disabled={most === 0}
         options={Array.from({ length: most + 1 }, (_, n) => [n, String(n)])}
@@ -103,7 +102,7 @@ function Quantity({ category, number, left, cart, change, room, priced }: Shop &
 
 function ChosenSeats({ show, hall, cart, change, bits, priced }: Shop & { hall: Hall }) {
   const isLost = (index: number) => bits !== undefined && !isSet(bits, index);
-  useAnnounced(cart.seats.some(({ index }) => isLost(index)) ? words.lostSeats : null);
+  useAnnounced(cart.seats.some(({ index }) => isLost(index)) ? t`A seat that you chose is no longer available.` : null);
   return (
     <ul className={css.stack}>
       {cart.seats.map((chosen) => {
@@ -115,11 +114,11 @@ function ChosenSeats({ show, hall, cart, change, bits, priced }: Shop & { hall: 
           <li key={chosen.index} className={css.line}>
             <div>
               <strong>{name}</strong>
-              {prices.length > 1 ? <Select hideLabel label={words.priceOf(name)} value={chosen.category} options={prices} onChange={reprice} /> : <p className={css.small}>{prices[0]?.[1]}</p>}
-              {isLost(chosen.index) && <p className={css.lost}>{words.lost}</p>}
+              {prices.length > 1 ? <Select hideLabel label={t`Price of ${{ seat: name }}`} value={chosen.category} options={prices} onChange={reprice} /> : <p className={css.small}>{prices[0]?.[1]}</p>}
+              {isLost(chosen.index) && <p className={css.lost}>{t`No longer available`}</p>}
             </div>
-            <Button look="quiet" aria-label={`${words.remove} ${name}`} onClick={() => change({ seats: cart.seats.filter((each) => each !== chosen) })}>
-              {words.remove}
+            <Button look="quiet" aria-label={t`Remove ${{ seat: name }}`} onClick={() => change({ seats: cart.seats.filter((each) => each !== chosen) })}>
+              {t`Remove`}
             </Button>
           </li>
         );
@@ -135,16 +134,16 @@ function OwnSeats({ show, hall, cart, change, room, most, bits, priced }: Shop &
   const legend = numbers.map((number) => show.categories[number]).map((category) => (category ? priced(category) : ''));
   const onToggle = (seat: Seat) => {
     if (stateOf(seat) !== 'free') change({ seats: cart.seats.filter(({ index }) => index !== seat.index) });
-    else if (room <= 0) announce(words.full(most));
+    else if (room <= 0) announce(t`You can choose at most ${plural({ count: most }, { one: '# ticket', other: '# tickets' })}.`);
     else change({ seats: [...cart.seats, { index: seat.index, category: numbers[seat.category] ?? 0 }] });
   };
   const choice = { hall, legend, stateOf, onToggle };
   return (
     <section className={css.stack}>
-      <h2>{showTexts.map.title}</h2>
+      <h2>{t`Or choose your own seats`}</h2>
       <SeatList {...choice} />
       <SeatMap {...choice} />
-      {room <= 0 && <p>{words.full(most)}</p>}
+      {room <= 0 && <p>{t`You can choose at most ${plural({ count: most }, { one: '# ticket', other: '# tickets' })}.`}</p>}
     </section>
   );
 }
@@ -172,14 +171,14 @@ function Checkout({ show, cart, hall, label }: Shop & { hall: Hall | undefined; 
   const isReady = label !== null && (cart.seats.length === 0 || hall !== undefined);
   return (
     <div className={css.checkout} data-ready={isReady}>
-      <ErrorNotice error={reserve.variables === cart && reserve.error} actions={holdsTooMany && <ButtonLink to="/my-tickets">{words.unpaid}</ButtonLink>} />
+      <ErrorNotice error={reserve.variables === cart && reserve.error} actions={holdsTooMany && <ButtonLink to="/my-tickets">{t`See my unpaid orders`}</ButtonLink>} />
       {user === null ? (
         <ButtonLink look="primary" to={wayIn()}>
-          {words.signIn}
+          {t`Sign in to buy`}
         </ButtonLink>
       ) : (
         <Button look="primary" disabled={!isReady} busy={reserve.isPending} onClick={() => reserve.mutate(cart, { onSuccess: ({ id }) => navigate(`/orders/${id}`) })}>
-          {label ?? words.nothing}
+          {label ?? t`Choose your tickets`}
         </Button>
       )}
     </div>

@@ -1,11 +1,11 @@
 // What the buyer's and the seller's page of a show have in common.
+import { t } from '@lingui/core/macro';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { LoadFailure, Page, PageHead, TicketSkeletons } from '@/components/Page';
 import { timeBeside, venueTime } from '@/lib/venueTime';
 import { type Show, showQuery } from './api';
 import css from './shows.module.css';
-import { showTexts } from './texts';
 
 interface Props {
   id: string;
@@ -19,9 +19,8 @@ export function ShowFrame({ id, links, children }: Props) {
   const query = useQuery({ ...showQuery(id), refetchInterval: ({ state }) => state.data?.cancellationFinished === false && cancelling_poll_ms });
   const show = query.data;
   if (!show) return query.failureReason ? <LoadFailure error={query.failureReason} retry={() => void query.refetch()} /> : <TicketSkeletons count={1} />;
-  const { doors, ends } = showTexts.page;
   // A default end is an assumption, so buyers are not told it.
-  const times = [show.doorsAt && doors(timeBeside(show.doorsAt, show.startsAt)), !show.hasDefaultEnd && show.endsAt && ends(timeBeside(show.endsAt, show.startsAt))].filter(Boolean).join(' · ');
+  const times = [show.doorsAt && t`Doors: ${{ time: timeBeside(show.doorsAt, show.startsAt) }}`, !show.hasDefaultEnd && show.endsAt && t`End: ${{ time: timeBeside(show.endsAt, show.startsAt) }}`].filter(Boolean).join(' · ');
   const lead = (
     <>
       <bdi>{show.address ? `${show.venue}, ${show.address}` : show.venue}</bdi>

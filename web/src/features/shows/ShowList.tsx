@@ -1,4 +1,5 @@
 // Shows as cards, and the filters above them.
+import { t } from '@lingui/core/macro';
 import { keepPreviousData, useInfiniteQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { Button } from '@/components/Button';
@@ -10,9 +11,8 @@ import { useCurrency } from '@/lib/session';
 import { venueTime } from '@/lib/venueTime';
 import { hasPlaces, type Show, showListQuery } from './api';
 import css from './shows.module.css';
-import { showTexts } from './texts';
+import { showStates } from './states';
 
-const words = showTexts.list;
 const typing_pause_ms = 250;
 const paper_stocks = 7;
 
@@ -33,9 +33,9 @@ export function ShowSearch() {
   return (
     <>
       <div role="search" className={css.filters}>
-        <Field type="search" label={words.search} maxLength={100} value={filter.q} onChange={(event) => setFilter({ ...filter, q: event.target.value })} />
-        <Field type="date" label={words.from} value={filter.from} onChange={(event) => setFilter({ ...filter, from: event.target.value })} />
-        <Field type="date" label={words.to} value={filter.to} onChange={(event) => setFilter({ ...filter, to: event.target.value })} />
+        <Field type="search" label={t`Search shows`} maxLength={100} value={filter.q} onChange={(event) => setFilter({ ...filter, q: event.target.value })} />
+        <Field type="date" label={t`From`} value={filter.from} onChange={(event) => setFilter({ ...filter, from: event.target.value })} />
+        <Field type="date" label={t`Until`} value={filter.to} onChange={(event) => setFilter({ ...filter, to: event.target.value })} />
       </div>
       <ShowList path={`/api/shows?limit=24&${query}`} />
     </>
@@ -46,7 +46,7 @@ export function ShowList({ path, manage = false }: { path: string; manage?: bool
   const list = useInfiniteQuery({ ...showListQuery(path), placeholderData: keepPreviousData });
   if (!list.data) return list.failureReason ? <LoadFailure error={list.failureReason} retry={() => void list.refetch()} /> : <TicketSkeletons count={2} />;
   const shows = list.data.pages.flatMap((page) => page.data);
-  if (shows.length === 0 && !list.hasNextPage) return <Empty title={words.none} />;
+  if (shows.length === 0 && !list.hasNextPage) return <Empty title={t`No shows found`} />;
   return (
     <>
       <ul className={css.cards}>
@@ -56,7 +56,7 @@ export function ShowList({ path, manage = false }: { path: string; manage?: bool
       </ul>
       {list.hasNextPage && (
         <Button busy={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
-          {words.more}
+          {t`Show more`}
         </Button>
       )}
     </>
@@ -75,8 +75,8 @@ function ShowCard({ show, to }: { show: Show; to: string }) {
       </h2>
       <p dir="auto">{show.venue}</p>
       <p className={css.stub}>
-        <span className={isSoldOut || ['stopped', 'ended', 'cancelled'].includes(show.status) ? css.closed : undefined}>{isSoldOut ? words.soldOut : showTexts.status[show.status]}</span>
-        {prices.length > 0 && <strong>{Math.max(...prices) === 0 ? showTexts.buy.free : words.priceFrom(money(Math.min(...prices), currency))}</strong>}
+        <span className={isSoldOut || ['stopped', 'ended', 'cancelled'].includes(show.status) ? css.closed : undefined}>{isSoldOut ? t`Sold out` : showStates()[show.status]}</span>
+        {prices.length > 0 && <strong>{Math.max(...prices) === 0 ? t`Free` : t`from ${{ price: money(Math.min(...prices), currency) }}`}</strong>}
       </p>
     </li>
   );

@@ -1,6 +1,9 @@
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { loadOrganiserMessages } from '@/lib/language';
 import { applyUpdate } from './availability';
 import { csvOf, nextRow } from './seller/blocks';
+
+beforeEach(loadOrganiserMessages);
 
 const block = { section: 'Left, "upper"', firstRow: 'z', rows: '1', seats: '3', aisles: '1', category: 'A' };
 

@@ -1,5 +1,6 @@
 // Changing one's ticket. A save is based on the version that the form was opened with; when there is
 // a newer one, nothing is written and the person decides what the ticket should say.
+import { t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { Button, ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
@@ -12,13 +13,12 @@ import { keys } from '@/lib/keys';
 import { navigate } from '@/lib/router';
 import type { Ticket } from '@/lib/schema';
 import { useCurrency, useCurrentUser } from '@/lib/session';
-import { sellingTexts } from '@/lib/sellingTexts';
 import { applyTicket, newest } from './cache';
 import { changeTicket, isListedAs, type Listing } from './listing';
 import { ListingForm } from './ListingForm';
 import css from './listing.module.css';
 import { ticketQuery } from './oneTicket';
-import { readPrice } from '@/lib/price';
+import { inField, readPrice } from '@/lib/price';
 import { type Draft, useDraft } from './useDraft';
 
 /** What somebody has typed, and the ticket as it was when they began to. */
@@ -33,17 +33,17 @@ export function EditTicket({ id }: { id: string }) {
   const ticket = query.data;
   // Kept here, so that it outlives a buyer with second thoughts, and a ticket that is asked for anew.
   const draft = useDraft<Change>(id);
-  useDocumentTitle(ticket && sellingTexts.listing.editTitleFor(ticket.title));
+  useDocumentTitle(ticket && t`Change your ticket: ${{ title: ticket.title }}`);
   if (!ticket) {
     if (!query.failureReason) return null;
     return <LoadFailure error={query.failureReason} retry={() => void query.refetch()} />;
   }
-  const back = <ButtonLink to={`/tickets/${id}`}>{sellingTexts.listing.toTicket}</ButtonLink>;
-  if (user?.id !== ticket.userId) return <Notice tone="bad" title={sellingTexts.listing.notYours} actions={back} />;
+  const back = <ButtonLink to={`/tickets/${id}`}>{t`To the ticket`}</ButtonLink>;
+  if (user?.id !== ticket.userId) return <Notice tone="bad" title={t`Only its seller can change this ticket.`} actions={back} />;
   if (ticket.orderId !== undefined) {
     return (
-      <Notice tone="wait" title={sellingTexts.listing.locked} actions={back}>
-        {sellingTexts.listing.lockedBody}
+      <Notice tone="wait" title={t`It is on hold or sold`} actions={back}>
+        {t`A ticket can only be changed while nobody is buying it. If it becomes available again, so does this page.`}
       </Notice>
     );
   }
@@ -59,7 +59,7 @@ function EditForm({ current, draft }: { current: Ticket; draft: Draft<Change> })
   const client = useQueryClient();
   const currency = useCurrency();
   const now = listingOf(current, currency);
-  const { base, listing } = draft.typed ?? { base: current, listing: now };
+  const { base, listing } = draft.typed ?? { base: current, listing: { ...now, price: inField(now.price) } };
   const was = listingOf(base, currency);
   const mine: Listing = { title: listing.title.trim(), price: readPrice(listing.price, currency) ?? '' };
 
@@ -77,7 +77,7 @@ function EditForm({ current, draft }: { current: Ticket; draft: Draft<Change> })
       // Unless one has gone elsewhere meanwhile.
       onSuccess: () => {
         navigate(`/tickets/${current.id}`);
-        announce(sellingTexts.listing.saved);
+        announce(t`Your ticket has been changed.`);
       },
     });
   // By what it says: that somebody has had it on hold meanwhile changes nothing for its seller. While
@@ -95,36 +95,36 @@ function EditForm({ current, draft }: { current: Ticket; draft: Draft<Change> })
   return (
     <ListingForm
       id={current.id}
-      label={sellingTexts.listing.editTitle}
+      label={t`Change your ticket`}
       value={listing}
       onChange={(next) => draft.keep({ base, listing: next })}
       onSubmit={() => saveOver(isStaleNow ? base : current)}
       busy={save.isPending}
       error={isStaleNow && isStale(save.error) ? null : save.error}
-      submit={save.isPending ? sellingTexts.listing.saving : sellingTexts.listing.save}
+      submit={save.isPending ? t`Saving it…` : t`Save`}
       before={
         isStaleNow && (
           <Notice
             tone="bad"
             outcome
-            title={sellingTexts.listing.stale}
+            title={t`It was changed elsewhere`}
             actions={
               <>
                 <Button look="primary" onClick={keepMine}>
-                  {sellingTexts.listing.keepMine}
+                  {t`Save mine instead`}
                 </Button>
-                <Button onClick={takeTheirs}>{sellingTexts.listing.takeTheirs}</Button>
+                <Button onClick={takeTheirs}>{t`Keep what it says now`}</Button>
               </>
             }
           >
-            <p>{sellingTexts.listing.staleBody}</p>
+            <p>{t`While you were editing, this ticket was changed in another window. Your changes have not been saved yet. Which version do you want?`}</p>
             <Versions base={was} now={now} mine={mine} />
           </Notice>
         )
       }
       beside={
         <ButtonLink to={`/tickets/${current.id}`} onClick={draft.forget}>
-          {sellingTexts.listing.cancel}
+          {t`Leave it as it is`}
         </ButtonLink>
       }
     />
@@ -134,9 +134,9 @@ function EditForm({ current, draft }: { current: Ticket; draft: Draft<Change> })
 function Versions({ base, now, mine }: { base: Listing; now: Listing; mine: Listing }) {
   const currency = useCurrency();
   const rows: [string, Listing][] = [
-    [sellingTexts.listing.staleWas, base],
-    [sellingTexts.listing.staleNow, now],
-    [sellingTexts.listing.staleYours, mine],
+    [t`When you started`, base],
+    [t`Now`, now],
+    [t`Yours`, mine],
   ];
   const price = (text: string) => (Number(text) > 0 ? money(Number(text), currency) : text);
   return (

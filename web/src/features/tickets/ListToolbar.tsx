@@ -1,11 +1,12 @@
 // Search and order of the list. Both live in the address, so that a list can be linked to.
+import { t } from '@lingui/core/macro';
 import { useEffect, useState } from 'react';
 import type { TicketSearch, TicketSort } from '@/lib/keys';
-import { texts } from '@/lib/texts';
 import css from './TicketGrid.module.css';
 
+export const sortNames = () => ({ '-created': t`Newest first`, created: t`Oldest first`, price: t`Cheapest first`, '-price': t`Dearest first` });
+
 const typing_pause_ms = 220;
-const sorts = Object.keys(texts.list.sorts) as TicketSort[];
 
 export function ListToolbar({ search, onChange }: { search: TicketSearch; onChange: (search: TicketSearch) => void }) {
   const [text, setText] = useState(search.q);
@@ -34,17 +35,17 @@ export function ListToolbar({ search, onChange }: { search: TicketSearch; onChan
           dir="auto"
           value={text}
           onChange={(event) => setText(event.target.value)}
-          placeholder={texts.list.search}
-          aria-label={texts.list.search}
+          placeholder={t`Search titles`}
+          aria-label={t`Search titles`}
           maxLength={100}
           enterKeyHint="search"
         />
       </div>
-      <div className={css.sorts} role="radiogroup" aria-label={texts.list.sort}>
-        {sorts.map((sort) => (
+      <div className={css.sorts} role="radiogroup" aria-label={t`Sort by`}>
+        {(Object.keys(sortNames()) as TicketSort[]).map((sort) => (
           <label key={sort}>
             <input type="radio" name="sort" checked={search.sort === sort} onChange={() => onChange({ ...search, sort })} />
-            <span>{texts.list.sorts[sort]}</span>
+            <span>{sortNames()[sort]}</span>
           </label>
         ))}
       </div>

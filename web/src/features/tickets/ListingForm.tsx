@@ -1,4 +1,5 @@
 // Title and price, with the ticket as it will look beside them.
+import { plural, t } from '@lingui/core/macro';
 import { type ReactNode } from 'react';
 import { Button } from '@/components/Button';
 import { Field } from '@/components/Field';
@@ -7,10 +8,9 @@ import { ErrorNotice, fieldErrors } from '@/components/Notice';
 import { TicketPaper } from '@/components/TicketPaper';
 import { money } from '@/lib/format';
 import { useConfig, useCurrency } from '@/lib/session';
-import { sellingTexts } from '@/lib/sellingTexts';
 import type { Listing } from './listing';
 import css from './listing.module.css';
-import { readPrice, signOf, tidyPrice } from '@/lib/price';
+import { inField, readPrice, signOf } from '@/lib/price';
 
 const preview_id = '0'.repeat(24); // a ticket has its number once it is listed
 
@@ -32,16 +32,22 @@ export function ListingForm({ id, value, onChange, onSubmit, busy, error, submit
   const currency = useCurrency();
   const shown = (amount: number) => money(amount, currency);
   const isAnyStep = priceStep * 10 ** currency.decimals <= 1;
-  const tidied = tidyPrice(value.price, currency);
+  const read = readPrice(value.price, currency);
+  const tidied = read === null ? value.price.trim() : inField(read);
+  const [min, max, step, { decimals }] = [shown(priceMin), shown(priceMax), shown(priceStep), currency];
+  const priceHint =
+    !isAnyStep ? t`From ${min} to ${max}, in steps of ${step}.`
+    : decimals > 0 ? t`From ${min} to ${max}, with up to ${plural(decimals, { one: '# decimal place', other: '# decimal places' })}.`
+    : t`From ${min} to ${max}, in whole numbers.`;
   return (
     <div className={css.split}>
       <Form onSubmit={onSubmit} error={error} label={label}>
         {before}
         <ErrorNotice error={error} fields={['title', 'price']} />
         <Field
-          label={sellingTexts.listing.title}
-          hint={sellingTexts.listing.titleHint}
-          placeholder={sellingTexts.listing.titleExample}
+          label={t`What is it for?`}
+          hint={t`Show, date and seat: what a buyer wants to know first.`}
+          placeholder={t`Night bus to Saturn, 14 June, row C`}
           errors={fieldErrors(error, 'title')}
           name="title"
           dir="auto"
@@ -51,8 +57,8 @@ export function ListingForm({ id, value, onChange, onSubmit, busy, error, submit
           onChange={(event) => onChange({ ...value, title: event.target.value })}
         />
         <Field
-          label={sellingTexts.listing.price}
-          hint={sellingTexts.listing.priceHint(shown(priceMin), shown(priceMax), currency.decimals, isAnyStep ? null : shown(priceStep))}
+          label={t`Price`}
+          hint={priceHint}
           affix={signOf(currency)}
           errors={fieldErrors(error, 'price')}
           name="price"
@@ -70,13 +76,13 @@ export function ListingForm({ id, value, onChange, onSubmit, busy, error, submit
         </div>
       </Form>
       <aside className={css.preview}>
-        <h2>{sellingTexts.listing.preview}</h2>
+        <h2>{t`How it will look`}</h2>
         <TicketPaper
           id={id ?? preview_id}
-          title={value.title.trim() || sellingTexts.listing.previewTitle}
-          price={Number(readPrice(value.price, currency))}
+          title={value.title.trim() || t`Your show here`}
+          price={Number(read)}
         />
-        {!id && <p className={css.note}>{sellingTexts.listing.previewNote}</p>}
+        {!id && <p className={css.note}>{t`Its picture is drawn from its serial number, which it gets when it is listed.`}</p>}
       </aside>
     </div>
   );

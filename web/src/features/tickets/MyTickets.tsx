@@ -1,4 +1,5 @@
 // What the signed-in user sells and has sold.
+import { t } from '@lingui/core/macro';
 import { useQuery } from '@tanstack/react-query';
 import { ButtonLink } from '@/components/Button';
 import { Empty, LoadFailure, TicketSkeletons } from '@/components/Page';
@@ -6,15 +7,20 @@ import { TicketPaper } from '@/components/TicketPaper';
 import { formatDateTime } from '@/lib/format';
 import { Link } from '@/lib/router';
 import type { Ticket } from '@/lib/schema';
-import { mineTexts } from '@/lib/mineTexts';
-import { sellingTexts } from '@/lib/sellingTexts';
-import { texts } from '@/lib/texts';
 import { useMore } from '@/components/useMore';
 import { occasionOf } from './occasionOf';
 import { myTicketsQuery } from './oneTicket';
 import { SellerActions } from './SellerActions';
 import { useTicketState } from './useTicketState';
 import css from './listing.module.css';
+
+const listingStates = () => ({
+  on_resale: t`Sold, and offered again by its holder`,
+  void: t`Refunded and void`,
+  withdrawn: t`Withdrawn`,
+  suspended: t`Suspended: not for sale at the moment`,
+  taken_down: t`Taken down`,
+});
 
 export function MyTickets() {
   const query = useQuery(myTicketsQuery);
@@ -29,17 +35,17 @@ export function MyTickets() {
   if (query.data.length === 0) {
     return (
       <Empty
-        title={mineTexts.mine.empty}
+        title={t`You are not selling anything yet`}
         action={
           <>
             <ButtonLink look="primary" to="/wallet">
-              {sellingTexts.listing.resell}
+              {t`Resell one of my tickets`}
             </ButtonLink>
-            <ButtonLink to="/tickets/new">{sellingTexts.listing.sellTitle}</ButtonLink>
+            <ButtonLink to="/tickets/new">{t`Sell a ticket`}</ButtonLink>
           </>
         }
       >
-        {mineTexts.mine.emptyBody}
+        {t`Have a ticket from this shop that you cannot use? Offer it for resale, and its buyer gets a code that works.`}
       </Empty>
     );
   }
@@ -63,7 +69,8 @@ function Row({ ticket }: { ticket: Ticket }) {
   const is = isResale ? 'sold' : state.is === 'taken' ? 'held' : state.is;
   const status = isResale || is === 'void' ? ticket.status : undefined;
   const isGone = is === 'void' && !ticket.orderId;
-  const words = { open: mineTexts.mine.forSale, held: mineTexts.mine.held, sold: mineTexts.mine.sold, void: '' };
+  const time = 'since' in state && state.since && formatDateTime(new Date(state.since));
+  const words = { open: t`For sale`, held: time ? t`On hold since ${time}` : t`On hold`, sold: time ? t`Sold on ${time}` : t`Sold`, void: '' };
   return (
     <>
       <TicketPaper
@@ -73,22 +80,21 @@ function Row({ ticket }: { ticket: Ticket }) {
         price={ticket.price}
         to={isGone ? undefined : `/tickets/${ticket.id}`}
         state={is}
-        stamp={is === 'sold' ? { text: texts.ticket.sold } : null}
+        stamp={is === 'sold' ? { text: t`Sold` } : null}
       />
       <div className={css.facts}>
         <p className={css.status} data-state={is}>
-          <span>{status ? mineTexts.status[status] : words[is]}</span>
-          {!status && 'since' in state && state.since && <span className="soft"> {mineTexts.mine.since[state.is](formatDateTime(new Date(state.since)))}</span>}
+          {status ? listingStates()[status] : words[is]}
         </p>
         <p className={css.links}>
           {is === 'open' && (
-            <Link to={`/tickets/${ticket.id}/edit`} aria-label={`${mineTexts.mine.edit}: ${ticket.title}`}>
-              {mineTexts.mine.edit}
+            <Link to={`/tickets/${ticket.id}/edit`} aria-label={t`Change: ${{ title: ticket.title }}`}>
+              {t`Change`}
             </Link>
           )}
           {!isGone && (
-            <Link to={`/tickets/${ticket.id}`} aria-label={`${mineTexts.mine.trail}: ${ticket.title}`}>
-              {mineTexts.mine.trail}
+            <Link to={`/tickets/${ticket.id}`} aria-label={t`Paper trail: ${{ title: ticket.title }}`}>
+              {t`Paper trail`}
             </Link>
           )}
         </p>

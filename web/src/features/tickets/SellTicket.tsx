@@ -1,13 +1,13 @@
+import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { announce } from '@/lib/announce';
 import { keys } from '@/lib/keys';
 import { navigate, useLocation } from '@/lib/router';
 import { useCurrency } from '@/lib/session';
-import { sellingTexts } from '@/lib/sellingTexts';
 import { applyTicket, newest } from './cache';
 import { type Listing, listTicket } from './listing';
 import { ListingForm } from './ListingForm';
-import { readPrice, tidyPrice } from '@/lib/price';
+import { inField, readPrice } from '@/lib/price';
 import { useDraft } from './useDraft';
 
 export function SellTicket() {
@@ -15,7 +15,8 @@ export function SellTicket() {
   const currency = useCurrency();
   const { search } = useLocation(); // what another ticket like it says
   const draft = useDraft<Listing>(`new${search}`);
-  const listing = draft.typed ?? { title: search.get('title') ?? '', price: tidyPrice(search.get('price') ?? '', currency) };
+  const price = Number(search.get('price'));
+  const listing = draft.typed ?? { title: search.get('title') ?? '', price: price > 0 ? inField(price.toFixed(currency.decimals)) : '' };
   const sell = useMutation({
     mutationFn: listTicket,
     onSuccess: (ticket) => {
@@ -31,19 +32,19 @@ export function SellTicket() {
         // Unless one has gone elsewhere meanwhile.
         onSuccess: (ticket) => {
           navigate(`/tickets/${ticket.id}`);
-          announce(sellingTexts.listing.listed);
+          announce(t`Your ticket is for sale.`);
         },
       },
     );
   return (
     <ListingForm
-      label={sellingTexts.listing.sellTitle}
+      label={t`Sell a ticket`}
       value={listing}
       onChange={draft.keep}
       onSubmit={submit}
       busy={sell.isPending}
       error={sell.error}
-      submit={sell.isPending ? sellingTexts.listing.listing : sellingTexts.listing.list}
+      submit={sell.isPending ? t`Listing it…` : t`List it for sale`}
     />
   );
 }

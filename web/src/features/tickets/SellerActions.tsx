@@ -1,4 +1,5 @@
 // What a seller can do with a listing besides editing it: withdraw it, end a buyer's hold, and cap its resale price.
+import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/Button';
@@ -8,11 +9,16 @@ import { ErrorNotice, fieldErrors, Notice } from '@/components/Notice';
 import { announce } from '@/lib/announce';
 import { command } from '@/lib/api';
 import { keys } from '@/lib/keys';
-import { mineTexts } from '@/lib/mineTexts';
-import { tidyPrice } from '@/lib/price';
+import { inField, tidyPrice } from '@/lib/price';
 import type { Ticket } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import css from './listing.module.css';
+
+const actionWords = () => ({
+  withdraw: { open: t`Withdraw`, about: t`Nobody can buy it afterwards. This cannot be undone.`, submit: t`Withdraw the listing`, done: t`The listing is withdrawn.` },
+  hold: { open: t`End the hold`, about: t`The buyer’s unpaid order is cancelled, and the ticket goes back on sale.`, submit: t`Cancel the buyer’s order`, done: t`The hold has ended.` },
+  cap: { open: t`Resale cap`, about: t`Leave it empty for no cap. 0 forbids resale.`, submit: t`Save the cap`, done: t`The cap is saved.` },
+});
 
 type Action = 'withdraw' | 'hold' | 'cap';
 
@@ -24,8 +30,8 @@ export function SellerActions({ ticket, isHeld }: { ticket: Ticket; isHeld: bool
     <>
       <p className={css.links}>
         {actions.map((action) => (
-          <Button key={action} look="quiet" aria-expanded={open === action} aria-label={`${mineTexts[action].open}: ${ticket.title}`} onClick={() => setOpen(open === action ? null : action)}>
-            {mineTexts[action].open}
+          <Button key={action} look="quiet" aria-expanded={open === action} aria-label={`${actionWords()[action].open}: ${ticket.title}`} onClick={() => setOpen(open === action ? null : action)}>
+            {actionWords()[action].open}
           </Button>
         ))}
       </p>
@@ -37,8 +43,8 @@ export function SellerActions({ ticket, isHeld }: { ticket: Ticket; isHeld: bool
 function ActionForm({ ticket, action, close }: { ticket: Ticket; action: Action; close: () => void }): ReactNode {
   const client = useQueryClient();
   const currency = useCurrency();
-  const [cap, setCap] = useState(String(ticket.resaleCap ?? ''));
-  const words = mineTexts[action];
+  const [cap, setCap] = useState(inField(String(ticket.resaleCap ?? '')));
+  const words = actionWords()[action];
   const path = `/api/tickets/${ticket.id}`;
   const [orderId] = useState(ticket.orderId); // the hold that the seller saw, not a later buyer's
   const requests = {
@@ -56,12 +62,12 @@ function ActionForm({ ticket, action, close }: { ticket: Ticket; action: Action;
       close();
     },
   });
-  if (deferred) return <Notice tone="wait" outcome>{mineTexts.withdrawalPending}</Notice>;
+  if (deferred) return <Notice tone="wait" outcome>{t`A buyer has it on hold. It is withdrawn when the hold ends, unless they pay first.`}</Notice>;
   return (
     <Form label={words.open} error={error} onSubmit={() => mutate()}>
       <ErrorNotice error={error} fields={['price']} />
       {action === 'cap' ? (
-        <Field label={mineTexts.cap.label} hint={words.about} inputMode="decimal" value={cap} errors={fieldErrors(error, 'price')} onChange={(event) => setCap(event.target.value)} />
+        <Field label={t`Highest resale price`} hint={words.about} inputMode="decimal" value={cap} errors={fieldErrors(error, 'price')} onChange={(event) => setCap(event.target.value)} />
       ) : (
         <p>{words.about}</p>
       )}

@@ -1,4 +1,5 @@
 // One ticket, large. What can be done with it (buy) comes from another feature, as children.
+import { t } from '@lingui/core/macro';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { ButtonLink } from '@/components/Button';
@@ -9,8 +10,6 @@ import { onThisClock, useRemaining } from '@/lib/clock';
 import { durationText, formatSoon } from '@/lib/format';
 import type { Ticket } from '@/lib/schema';
 import { useConfig } from '@/lib/session';
-import { ticketTexts } from '@/lib/ticketTexts';
-import { texts } from '@/lib/texts';
 import { occasionOf } from './occasionOf';
 import { ticketQuery } from './oneTicket';
 import { type TicketState, useTicketState } from './useTicketState';
@@ -53,9 +52,9 @@ export function TicketDetails({ id, action, about }: Props) {
 }
 
 function stampOf(state: TicketState): { text: string; tone: 'bad' | 'quiet' } | null {
-  if (state.is === 'held') return { text: texts.ticket.held, tone: 'quiet' };
+  if (state.is === 'held') return { text: t`On hold`, tone: 'quiet' };
   if (state.is !== 'sold') return null;
-  return state.wasKept ? { text: texts.ticket.unavailable, tone: 'quiet' } : { text: texts.ticket.sold, tone: 'bad' };
+  return state.wasKept ? { text: t`Not for sale`, tone: 'quiet' } : { text: t`Sold`, tone: 'bad' };
 }
 
 /** When a ticket that somebody else holds may come free. */
@@ -63,23 +62,23 @@ export function HeldNotice({ since, isResale }: { since: string; isResale: boole
   const { orderLifetimeMs } = useConfig();
   const until = new Date(Date.parse(since) + orderLifetimeMs);
   const left_ms = useRemaining(until.toISOString());
+  const [time, left] = [formatSoon(onThisClock(until)), durationText(left_ms)];
   return (
-    <Notice tone="wait" title={ticketTexts.ticketPage.heldTitle}>
+    <Notice tone="wait" title={t`Someone is buying this ticket`}>
       {/* It counts: nobody wants to hear that aloud. */}
       <p aria-live="off">
-        {left_ms > 0
-          ? ticketTexts.ticketPage[isResale ? 'resaleHeldUntil' : 'heldUntil'](formatSoon(onThisClock(until)), durationText(left_ms))
-          : ticketTexts.ticketPage.heldOverdue}
+        {left_ms <= 0 ? t`Their time is up. Any moment now it will be sold, or back on sale.`
+        : isResale ? t`Their hold ends by ${time} (in ${left}). If they do not buy it, it is for sale again, unless its holder has withdrawn it.`
+        : t`It will be back on sale by ${time} (in ${left}) unless they buy it. This page will show it at once.`}
       </p>
     </Notice>
   );
 }
 
 export function SoldNotice({ wasKept }: { wasKept: boolean | undefined }) {
-  const { soldTitle, soldBody, keptTitle, keptBody } = ticketTexts.ticketPage;
   return (
-    <Notice title={wasKept ? keptTitle : soldTitle} actions={<ButtonLink to="/">{texts.notFound.action}</ButtonLink>}>
-      {wasKept ? keptBody : soldBody}
+    <Notice title={wasKept ? t`The resale has ended` : t`This ticket is sold`} actions={<ButtonLink to="/">{t`See what is for sale`}</ButtonLink>}>
+      {wasKept ? t`The ticket stays with its holder.` : t`Others are still for sale.`}
     </Notice>
   );
 }

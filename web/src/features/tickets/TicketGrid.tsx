@@ -1,5 +1,8 @@
 // The tickets for sale: searched, sorted, endless, and alive. A row that is taken stays where it is,
 // so that nothing jumps under the pointer; it is gone with the next load.
+import { plural, t } from '@lingui/core/macro';
+import { Trans } from '@lingui/react/macro';
+import { useLingui } from '@lingui/react';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { memo, useCallback, useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
@@ -8,10 +11,8 @@ import { outcomeProps } from '@/components/Notice';
 import { TicketPaper } from '@/components/TicketPaper';
 import { announce } from '@/lib/announce';
 import { hasStatus, isTransient } from '@/lib/api';
-import { formatCount } from '@/lib/format';
 import type { TicketSearch } from '@/lib/keys';
 import { useCurrentUser } from '@/lib/session';
-import { texts } from '@/lib/texts';
 import { ticketListQuery } from './api';
 import type { ListedTicket } from './cache';
 import { occasionOf } from './occasionOf';
@@ -27,7 +28,8 @@ export function TicketGrid({ search, onClear }: { search: TicketSearch; onClear:
   const isFound = list.data !== undefined;
   useEffect(() => {
     if (!isFound || wanted === first) return;
-    announce(texts.list.results(formatCount(rows.filter((row) => row.orderId === undefined).length), hasNextPage));
+    const count = rows.filter((row) => row.orderId === undefined).length;
+    announce(hasNextPage ? plural(count, { one: 'More than # for sale', other: 'More than # for sale' }) : plural(count, { one: '# for sale', other: '# for sale' }));
     // eslint-disable-next-line react-hooks/exhaustive-deps -- once for each search: in a busy shop the number changes every second
   }, [isFound, wanted]);
   useEffect(() => {
@@ -68,10 +70,10 @@ export function TicketGrid({ search, onClear }: { search: TicketSearch; onClear:
         {list.isFetchNextPageError && <LoadFailure error={list.error} retry={() => void list.fetchNextPage()} />}
         {list.hasNextPage ? (
           <Button busy={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
-            {list.isFetchingNextPage ? texts.list.loadingMore : texts.list.more}
+            {list.isFetchingNextPage ? t`Loading more…` : t`Show more`}
           </Button>
         ) : (
-          <p {...outcomeProps}>{texts.list.end}</p>
+          <p {...outcomeProps}>{t`That is all there is.`}</p>
         )}
       </div>
     </>
@@ -79,6 +81,7 @@ export function TicketGrid({ search, onClear }: { search: TicketSearch; onClear:
 }
 
 const TicketCard = memo(function TicketCard({ ticket }: { ticket: ListedTicket }) {
+  useLingui(); // memo would keep the words of the language before
   const user = useCurrentUser();
   // The feed does not tell a sold resale from one that its holder has withdrawn.
   const isResale = ticket.status === 'on_resale';
@@ -91,43 +94,32 @@ const TicketCard = memo(function TicketCard({ ticket }: { ticket: ListedTicket }
       price={ticket.price}
       to={`/tickets/${ticket.id}`}
       state={state}
-      stamp={state === 'open' ? null : { text: texts.ticket[isResale ? 'unavailable' : state], tone: state === 'sold' ? 'bad' : 'quiet' }}
+      stamp={state === 'open' ? null : { text: isResale ? t`Not for sale` : state === 'sold' ? t`Sold` : t`On hold`, tone: state === 'sold' ? 'bad' : 'quiet' }}
       fresh={ticket.fresh ?? false}
-      note={user && user.id === ticket.userId ? texts.ticket.yours : texts.ticket.admit}
+      note={user && user.id === ticket.userId ? t`Your ticket` : t`Admit one`}
     />
   );
 });
 
-function NothingFor({ search, onClear }: { search: TicketSearch; onClear: () => void }) {
-  return search.q ? (
-    <Empty title={<NoMatch q={search.q} />} action={<Button onClick={onClear}>{texts.list.noMatchAction}</Button>}>
-      {texts.list.noMatchBody}
+function NothingFor({ search: { q }, onClear }: { search: TicketSearch; onClear: () => void }) {
+  return q ? (
+    <Empty title={<Trans>Nothing matches “<bdi>{q}</bdi>”</Trans>} action={<Button onClick={onClear}>{t`Show all tickets`}</Button>}>
+      {t`Try a shorter search. New tickets that match will show up by themselves.`}
     </Empty>
   ) : (
     <Empty
-      title={texts.list.empty}
+      title={t`No single tickets are listed`}
       action={
         <>
           <ButtonLink look="primary" to="/shows">
-            {texts.nav.browseShows}
+            {t`Browse shows`}
           </ButtonLink>
-          <ButtonLink to="/tickets/new">{texts.list.emptyAction}</ButtonLink>
+          <ButtonLink to="/tickets/new">{t`Sell a ticket`}</ButtonLink>
         </>
       }
     >
-      {texts.list.emptyBody}
+      {t`Each show sells its tickets on its own page.`}
     </Empty>
-  );
-}
-
-function NoMatch({ q }: { q: string }) {
-  const [before, after] = texts.list.noMatch;
-  return (
-    <>
-      {before}
-      <bdi>{q}</bdi>
-      {after}
-    </>
   );
 }
 

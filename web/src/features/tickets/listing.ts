@@ -1,8 +1,8 @@
 // What a seller asks of the server.
+import { t } from '@lingui/core/macro';
 import { ApiError, command, isStale, send } from '@/lib/api';
 import { once } from '@/lib/intent';
 import type { Ticket } from '@/lib/schema';
-import { sellingTexts } from '@/lib/sellingTexts';
 
 export interface Listing {
   title: string;
@@ -38,6 +38,6 @@ export async function changeTicket(id: string, version: number, listing: Listing
 // The server has not seen what was typed, and says of no price that it has to be greater than 0.
 function inWords(error: unknown, { price }: Listing): unknown {
   if (!(error instanceof ApiError) || price !== '') return error;
-  const errors = error.errors.map((entry) => (entry.field === 'price' ? { ...entry, message: sellingTexts.listing.noPrice } : entry));
+  const errors = error.errors.map((entry) => (entry.field === 'price' ? { field: entry.field, message: t`Enter the price in plain digits, such as 1500.` } : entry));
   return new ApiError(error.status, errors, error.retryAfterMs);
 }

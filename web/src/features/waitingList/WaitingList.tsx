@@ -1,4 +1,5 @@
 // A show's waiting list: the form to join it, one's position, and an open offer.
+import { t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
@@ -12,13 +13,15 @@ import { formatDateTime } from '@/lib/format';
 import { keys } from '@/lib/keys';
 import { wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
-import { waitingListTexts as words } from '@/lib/waitingListTexts';
 import css from './WaitingList.module.css';
 
 type Place = components['schemas']['WaitingListPlace'];
 
 const poll_ms = 15_000;
 const tickets_max = 100;
+
+const wishText = ({ quantity = 1, category }: Place): string =>
+  category === undefined ? t`You asked for ${quantity} × any category.` : t`You asked for ${quantity} × ${category}.`;
 
 /** `categories` names those that are sold out. */
 export function WaitingList({ showId, categories }: { showId: string; categories: string[] }): ReactNode {
@@ -42,16 +45,16 @@ export function WaitingList({ showId, categories }: { showId: string; categories
 
   if (place?.orderId && place.expiresAt) {
     return (
-      <Notice tone="good" outcome title={words.offered} actions={<ButtonLink look="primary" to={`/orders/${place.orderId}`}>{words.openOffer}</ButtonLink>}>
-        {words.heldUntil(formatDateTime(new Date(place.expiresAt)))}
+      <Notice tone="good" outcome title={t`Tickets are held for you`} actions={<ButtonLink look="primary" to={`/orders/${place.orderId}`}>{t`See the offer`}</ButtonLink>}>
+        {t`The offer is open until ${{ time: formatDateTime(new Date(place.expiresAt)) }}.`}
       </Notice>
     );
   }
   if (place?.position) {
     return (
       <>
-        <Notice tone="wait" outcome title={words.position(place.position)} actions={<Button busy={leave.isPending} onClick={() => leave.mutate()}>{words.leave}</Button>}>
-          {words.wish(place.quantity ?? 1, place.category)} {words.lead}
+        <Notice tone="wait" outcome title={t`You are number ${{ position: place.position }} on the waiting list`} actions={<Button busy={leave.isPending} onClick={() => leave.mutate()}>{t`Leave the list`}</Button>}>
+          {wishText(place)} {t`Returned tickets are offered in order. When it is your turn, they are held for you and appear in your orders.`}
         </Notice>
         <ErrorNotice outcome error={leave.error} />
       </>
@@ -67,24 +70,24 @@ export function WaitingList({ showId, categories }: { showId: string; categories
           join.mutate();
         }}
       >
-        <h2>{words.title}</h2>
-        <p className="soft">{words.lead}</p>
+        <h2>{t`Waiting list`}</h2>
+        <p className="soft">{t`Returned tickets are offered in order. When it is your turn, they are held for you and appear in your orders.`}</p>
         {user ? (
           <>
             <label className={css.category}>
-              <span className={controls.label}>{words.category}</span>
+              <span className={controls.label}>{t`Sold-out category`}</span>
               <select className={controls.input} value={category} onChange={(event) => setChosen(event.target.value)}>
                 {categories.map((name) => (
                   <option key={name} value={name}>{name}</option>
                 ))}
               </select>
             </label>
-            <Field label={words.quantity} type="number" required min={1} max={tickets_max} value={quantity} onChange={(event) => setQuantity(event.target.value)} />
+            <Field label={t`Tickets wanted`} type="number" required min={1} max={tickets_max} value={quantity} onChange={(event) => setQuantity(event.target.value)} />
             <ErrorNotice outcome error={join.error} />
-            <Button type="submit" look="primary" busy={join.isPending}>{words.join}</Button>
+            <Button type="submit" look="primary" busy={join.isPending}>{t`Join the waiting list`}</Button>
           </>
         ) : (
-          <ButtonLink to={wayIn()}>{words.signIn}</ButtonLink>
+          <ButtonLink to={wayIn()}>{t`Sign in to join the waiting list`}</ButtonLink>
         )}
       </form>
     </Panel>

@@ -1,17 +1,26 @@
 // Shows its children once the show's waiting room has admitted the user. A cookie carries the place.
+import { t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { send } from '@/lib/api';
 import type { components } from '@/lib/api-types';
+import { durationText, formatCount, formatSoon } from '@/lib/format';
 import { wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
-import { words } from './texts';
 
 type Place = components['schemas']['QueuePlace'];
 
 const retry_ms = 2_000;
+const minute_ms = 60_000;
+
+const roughly = (ms: number): string => durationText(Math.round(ms / minute_ms) * minute_ms);
+const estimateText = (ms: number): string => (ms < minute_ms ? t`Estimated wait: less than a minute.` : t`Estimated wait: about ${{ duration: roughly(ms) }}.`);
+const openingText = (ms: number): string =>
+  ms < minute_ms
+    ? t`The sale opens in less than a minute. Everyone here by then is put in random order.`
+    : t`The sale opens in about ${{ duration: roughly(ms) }}. Everyone here by then is put in random order.`;
 
 export function WaitingRoom({ showId, children }: { showId: string; children?: ReactNode }): ReactNode {
   const user = useCurrentUser();
@@ -34,16 +43,16 @@ export function WaitingRoom({ showId, children }: { showId: string; children?: R
 
   if (user === null) {
     return (
-      <Notice title={words.title} actions={<ButtonLink look="primary" to={wayIn()}>{words.signIn}</ButtonLink>}>
-        {words.signInFirst}
+      <Notice title={t`This show has a waiting room`} actions={<ButtonLink look="primary" to={wayIn()}>{t`Sign in to join`}</ButtonLink>}>
+        {t`Sign in to take a place. Everyone who joins before the sale opens has the same chance.`}
       </Notice>
     );
   }
-  if (!place) return error ? <ErrorNotice error={error} /> : <Notice tone="wait" title={words.joining} />;
+  if (!place) return error ? <ErrorNotice error={error} /> : <Notice tone="wait" title={t`Finding your place…`} />;
   if (place.status === 'open' || place.status === 'admitted') {
     return (
       <>
-        {place.expiresAt && <Notice tone="good" title={words.admitted}>{words.until(place.expiresAt)}</Notice>}
+        {place.expiresAt && <Notice tone="good" title={t`It is your turn`}>{t`You can order until ${{ time: formatSoon(new Date(place.expiresAt)) }}.`}</Notice>}
         {children}
       </>
     );
@@ -51,17 +60,17 @@ export function WaitingRoom({ showId, children }: { showId: string; children?: R
   const isOutside = place.status === 'outside';
   const action = (
     <Button busy={change.isPending} onClick={() => change.mutate(isOutside ? 'POST' : 'DELETE')}>
-      {isOutside ? words.rejoin : words.leave}
+      {isOutside ? t`Join the line again` : t`Leave the line`}
     </Button>
   );
   return (
     <>
       {isOutside ? (
-        <Notice title={words.outside} actions={action} />
+        <Notice title={t`You are no longer in line`} actions={action} />
       ) : (
-        <Notice tone="wait" title={place.position ? words.position(place.position) : words.early} actions={action}>
-          <p>{place.position ? words.estimate(place.estimatedWaitMs ?? 0) : words.opens(place.opensInMs ?? 0)}</p>
-          <p>{words.stay}</p>
+        <Notice tone="wait" title={place.position ? t`You are number ${{ position: formatCount(place.position) }} in line` : t`You are in the waiting room`} actions={action}>
+          <p>{place.position ? estimateText(place.estimatedWaitMs ?? 0) : openingText(place.opensInMs ?? 0)}</p>
+          <p>{t`Keep this page open. Reloading it does not cost your place.`}</p>
         </Notice>
       )}
       <ErrorNotice error={change.error} />

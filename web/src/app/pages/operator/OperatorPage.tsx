@@ -9,7 +9,6 @@ import { Engine } from '@/features/operator/Engine';
 import { Events } from '@/features/operator/Events';
 import type { Readings } from '@/features/operator/samples';
 import { OperatorPayments } from '@/features/sales/OperatorPayments';
-import { operatorTexts } from '@/lib/operatorTexts';
 import { useLocation } from '@/lib/router';
 import { type OperatorTab, tabIn } from '../../operatorTabs';
 
@@ -39,8 +38,8 @@ const tabs: Record<OperatorTab, { lead: string; content: (token: string, reading
 export function OperatorPage() {
   const { lead, content } = tabs[tabIn(useLocation().search)];
   return (
-    <Page title={operatorTexts.title}>
-      <PageHead title={operatorTexts.title} lead={lead} />
+    <Page title="Control room">
+      <PageHead title="Control room" lead={lead} />
       <ControlRoom notices={(token) => <LedgerNotices token={token} />}>{content}</ControlRoom>
     </Page>
   );

@@ -1,9 +1,9 @@
+import { t } from '@lingui/core/macro';
 import { type ReactNode, useEffect, useState } from 'react';
 import { Page, PageHead } from '@/components/Page';
 import { Scanner } from '@/features/admission/Scanner';
 import { ShowChoice } from '@/features/admission/ShowChoice';
 import { StaffLinks } from '@/features/admission/StaffLinks';
-import { doorTexts } from '@/lib/admissionTexts';
 import { Link, navigate, Redirect, useLocation, wayIn } from '@/lib/router';
 import { useCurrentUser } from '@/lib/session';
 
@@ -25,10 +25,10 @@ export function DoorPage(): ReactNode {
   }, []);
   if (!token && user === null) return <Redirect to={wayIn()} />;
   return (
-    <Page narrow title={doorTexts.title}>
-      <PageHead title={doorTexts.title} lead={doorTexts.lead} />
+    <Page narrow title={t`Check-in`}>
+      <PageHead title={t`Check-in`} lead={t`Scan with the camera or a hand scanner, or look a ticket up.`} />
       {showId || chosen === 'standalone' ? (
-        <Scanner key={`${showId} ${token}`} showId={showId} token={token} change={<Link to={addressFor('')}>{doorTexts.choice.change}</Link>} />
+        <Scanner key={`${showId} ${token}`} showId={showId} token={token} change={<Link to={addressFor('')}>{t`Choose another show`}</Link>} />
       ) : (
         <ShowChoice key={token} token={token} skipsIfEmpty={chosen === null} onChoose={choose} />
       )}

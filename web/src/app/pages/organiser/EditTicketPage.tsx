@@ -1,13 +1,13 @@
+import { t } from '@lingui/core/macro';
 import { Page, PageHead } from '@/components/Page';
 import { EditTicket } from '@/features/tickets/EditTicket';
-import { sellingTexts } from '@/lib/sellingTexts';
 import { SignedIn } from '../SignedIn';
 
 export function EditTicketPage({ id }: { id: string }) {
   return (
     <SignedIn>
-      <Page title={sellingTexts.listing.editTitle}>
-        <PageHead title={sellingTexts.listing.editTitle} />
+      <Page title={t`Change your ticket`}>
+        <PageHead title={t`Change your ticket`} />
         <EditTicket id={id} />
       </Page>
     </SignedIn>

@@ -1,17 +1,16 @@
+import { t } from '@lingui/core/macro';
 import { ButtonLink } from '@/components/Button';
 import { Page, PageHead } from '@/components/Page';
 import { MyTickets } from '@/features/tickets/MyTickets';
-import { mineTexts } from '@/lib/mineTexts';
-import { sellingTexts } from '@/lib/sellingTexts';
 import { SignedIn } from '../SignedIn';
 
 export function ListingsPage() {
   return (
     <SignedIn>
-      <Page title={mineTexts.mine.selling}>
-        <PageHead title={mineTexts.mine.selling} lead={mineTexts.mine.sellingLead}>
+      <Page title={t`Listings`}>
+        <PageHead title={t`Listings`} lead={t`The single tickets that you sell and have sold.`}>
           <ButtonLink look="primary" to="/tickets/new">
-            {sellingTexts.listing.sellTitle}
+            {t`Sell a ticket`}
           </ButtonLink>
         </PageHead>
         <MyTickets />

@@ -1,21 +1,20 @@
+import { t } from '@lingui/core/macro';
 import { ButtonLink } from '@/components/Button';
 import { Page, PageHead } from '@/components/Page';
 import { Payouts } from '@/features/sales/Payouts';
-import { showTexts } from '@/features/shows/texts';
 import { SellTicket } from '@/features/tickets/SellTicket';
 import { Link } from '@/lib/router';
-import { sellingTexts } from '@/lib/sellingTexts';
 import { SignedIn } from '../SignedIn';
 
 export function SellPage() {
   return (
     <SignedIn>
-      <Page title={sellingTexts.listing.sellTitle}>
-        <PageHead title={sellingTexts.listing.sellTitle} lead={sellingTexts.listing.sellLead}>
-          <ButtonLink to="/shows/new">{showTexts.list.create}</ButtonLink>
+      <Page title={t`Sell a ticket`}>
+        <PageHead title={t`Sell a ticket`} lead={t`It goes on sale the moment you list it, and it can only be sold once.`}>
+          <ButtonLink to="/shows/new">{t`Create a show`}</ButtonLink>
         </PageHead>
         <p className="soft">
-          {sellingTexts.listing.ownEvent} <Link to="/wallet">{sellingTexts.listing.resell}</Link>
+          {t`This form is for tickets that you honour yourself. It cannot pass on a ticket that you bought here: its buyer would be refused at the door.`} <Link to="/wallet">{t`Resell one of my tickets`}</Link>
         </p>
         <Payouts />
         <SellTicket />

@@ -1,13 +1,14 @@
 // A hall on one canvas, however many seats it has, for pointer and keyboard.
+import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { Button } from '@/components/Button';
 import css from '../shows.module.css';
-import { showTexts } from '../texts';
 import { colourOf, drawHall, isInView } from './draw';
 import { type Hall, nameOf, neighbour, pitch, type Point, type Seat, seatAt, type SeatState } from './hall';
 import { useGestures, useView } from './useView';
 
-const words = showTexts.map;
+const seatStates = () => ({ free: t`available`, taken: t`taken`, chosen: t`chosen` });
+
 const arrows: Record<string, Point> = { ArrowLeft: { x: -1, y: 0 }, ArrowRight: { x: 1, y: 0 }, ArrowUp: { x: 0, y: -1 }, ArrowDown: { x: 0, y: 1 } };
 const zoom_step = 1.8;
 const zoomKeys: Record<string, number> = { '+': zoom_step, '=': zoom_step, '-': 1 / zoom_step };
@@ -77,15 +78,15 @@ export function SeatMap({ hall, legend, stateOf, onToggle }: SeatChoice) {
         ))}
       </ul>
       {/* eslint-disable-next-line jsx-a11y/no-interactive-element-to-noninteractive-role -- makes screen readers pass on the arrow keys */}
-      <canvas ref={canvas} role="application" className={css.map} data-whole={viewport.isWhole} tabIndex={0} aria-label={words.label} aria-describedby={helpId} onKeyDown={onKeyDown} {...gestures} />
+      <canvas ref={canvas} role="application" className={css.map} data-whole={viewport.isWhole} tabIndex={0} aria-label={t`Seat map`} aria-describedby={helpId} onKeyDown={onKeyDown} {...gestures} />
       <div className={css.row}>
-        <Button onClick={() => zoom(zoom_step)}>{words.zoomIn}</Button>
-        <Button onClick={() => zoom(1 / zoom_step)}>{words.zoomOut}</Button>
-        <Button onClick={() => zoom(0)}>{words.whole}</Button>
-        <p role="status">{cursor && `${nameOf(cursor)}: ${legend[cursor.category]}, ${words.states[stateOf(cursor)]}`}</p>
+        <Button onClick={() => zoom(zoom_step)}>{t`Zoom in`}</Button>
+        <Button onClick={() => zoom(1 / zoom_step)}>{t`Zoom out`}</Button>
+        <Button onClick={() => zoom(0)}>{t`Reset`}</Button>
+        <p role="status">{cursor && `${nameOf(cursor)}: ${legend[cursor.category]}, ${seatStates()[stateOf(cursor)]}`}</p>
       </div>
       <p id={helpId} className={css.small}>
-        {onToggle && words.help}
+        {onToggle && t`Tap to zoom in and choose, drag to move. By keyboard: arrows move, N finds the next free seat, Enter chooses, + and − zoom.`}
       </p>
     </div>
   );

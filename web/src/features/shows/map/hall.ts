@@ -1,6 +1,6 @@
 // A seating plan unpacked for drawing and for finding seats.
+import { seatText } from '@/lib/seat';
 import type { SeatPlan } from '../api';
-import { showTexts } from '../texts';
 
 export const pitch = 10; // between neighbours
 
@@ -63,7 +63,7 @@ export function unpack({ firstTicketId, categories, ...plan }: SeatPlan): Hall {
 
 export const ticketIdOf = (hall: Hall, seat: Seat): string => (BigInt(`0x${hall.firstTicketId}`) + BigInt(seat.index)).toString(16).padStart(24, '0');
 
-export const nameOf = (seat: Seat): string => showTexts.map.seat(seat.row.section.name, seat.row.label, seat.label);
+export const nameOf = (seat: Seat): string => seatText({ section: seat.row.section.name, row: seat.row.label, seat: seat.label });
 
 function cheapest(hall: Hall, cost: (seat: Seat) => number, limit = Infinity): Seat | undefined {
   let best: Seat | undefined;

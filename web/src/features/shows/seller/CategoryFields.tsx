@@ -1,4 +1,5 @@
 // The categories in the form of a show.
+import { t } from '@lingui/core/macro';
 import { Button } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { fieldErrors } from '@/components/Notice';
@@ -6,9 +7,7 @@ import { signOf } from '@/lib/price';
 import { useCurrency } from '@/lib/session';
 import { Select } from '../Select';
 import css from '../shows.module.css';
-import { sellerTexts } from './texts';
 
-const words = sellerTexts.form;
 const shared = 'shared:';
 
 export interface CategoryDraft {
@@ -29,8 +28,8 @@ export function CategoryFields({ categories, error, onChange }: Props) {
   const currency = useCurrency();
   return (
     <div className={css.stack}>
-      <h2>{words.categories}</h2>
-      <p className={css.small}>{words.categoriesHint}</p>
+      <h2>{t`Categories and prices`}</h2>
+      <p className={css.small}>{t`For general admission, add a category with a capacity. Seated categories can also come with the seats. A price of 0 makes tickets free.`}</p>
       {categories.map((category, i) => {
         const { name, price, capacity, sharesWith, isFixed } = category;
         const follow = (other: CategoryDraft, newName = name) => (name && other.sharesWith === name ? { ...other, sharesWith: newName } : other);
@@ -39,27 +38,27 @@ export function CategoryFields({ categories, error, onChange }: Props) {
         const owners = categories.filter((each) => each !== category && each.name && !each.sharesWith);
         return (
           <fieldset key={i} className={css.group}>
-            <legend>{words.category(i + 1)}</legend>
-            <Field label={words.name} value={name} readOnly={isFixed} errors={errors('name')} onChange={(event) => set({ name: event.target.value })} />
-            <Field label={words.price} value={price} affix={signOf(currency)} inputMode="decimal" errors={errors('price')} onChange={(event) => set({ price: event.target.value })} />
+            <legend>{t`Category ${{ number: i + 1 }}`}</legend>
+            <Field label={t`Name`} value={name} readOnly={isFixed} errors={errors('name')} onChange={(event) => set({ name: event.target.value })} />
+            <Field label={t`Price`} value={price} affix={signOf(currency)} inputMode="decimal" errors={errors('price')} onChange={(event) => set({ price: event.target.value })} />
             <Select
-              label={words.places}
+              label={t`Places`}
               disabled={isFixed}
               value={sharesWith ? shared + sharesWith : capacity === null ? 'seated' : 'standing'}
-              options={[['standing', words.standing], ['seated', words.seated], ...owners.map((each): [string, string] => [shared + each.name, words.shared(each.name)])]}
+              options={[['standing', t`General admission`], ['seated', t`Numbered seats`], ...owners.map((each): [string, string] => [shared + each.name, t`Same as ${{ name: each.name }}`])]}
               onChange={(kind) => set({ capacity: kind === 'standing' ? '100' : null, sharesWith: kind.startsWith(shared) ? kind.slice(shared.length) : '' })}
             />
-            {capacity !== null && <Field label={words.capacity} value={capacity} inputMode="numeric" errors={errors('capacity')} onChange={(event) => set({ capacity: event.target.value })} />}
+            {capacity !== null && <Field label={t`Capacity`} value={capacity} inputMode="numeric" errors={errors('capacity')} onChange={(event) => set({ capacity: event.target.value })} />}
             {!isFixed && (
               <Button look="quiet" onClick={() => onChange(categories.filter((each) => each !== category).map((each) => follow(each, '')))}>
-                {words.remove}
+                {t`Remove`}
               </Button>
             )}
           </fieldset>
         );
       })}
       <div>
-        <Button onClick={() => onChange([...categories, { name: '', price: '', capacity: '100', sharesWith: '', isFixed: false }])}>{words.add}</Button>
+        <Button onClick={() => onChange([...categories, { name: '', price: '', capacity: '100', sharesWith: '', isFixed: false }])}>{t`Add a category`}</Button>
       </div>
     </div>
   );

@@ -1,4 +1,5 @@
 // What a show has sold: totals, a chart, categories and the export.
+import { plural, t } from '@lingui/core/macro';
 import { useQuery } from '@tanstack/react-query';
 import { LoadFailure, Section, TicketSkeletons } from '@/components/Page';
 import { send } from '@/lib/api';
@@ -7,16 +8,12 @@ import { Link } from '@/lib/router';
 import { useCurrency } from '@/lib/session';
 import { type Show, showKey, type ShowSales } from '../api';
 import css from '../shows.module.css';
-import { counted } from '../texts';
-import { sellerTexts } from './texts';
 
-const words = sellerTexts.sales;
+const countNames = () => ({ sold: t`Sold`, held: t`Held`, available: t`Available`, checkedIn: t`Checked in`, waiting: t`Waiting list` });
+
 const refresh_ms = 10_000;
 const bars_min = 20;
 const columns = ['sold', 'held', 'available'] as const;
-
-// Where numbers have a decimal comma, spreadsheets expect semicolons.
-const separator = (0.5).toLocaleString().includes(',') ? 'semicolon' : 'comma';
 
 export function SalesView({ show }: { show: Show }) {
   const currency = useCurrency();
@@ -27,17 +24,19 @@ export function SalesView({ show }: { show: Show }) {
     staleTime: 0,
   });
   if (!sales) return failureReason ? <LoadFailure error={failureReason} retry={() => void refetch()} /> : <TicketSkeletons count={1} />;
-  const figures = [[words.takings, money(sales.takings, currency)], ...([...columns, 'checkedIn', 'waiting'] as const).map((name) => [words.counts[name], formatCount(sales[name])])];
+  const figures = [[t`Takings`, money(sales.takings, currency)], ...([...columns, 'checkedIn', 'waiting'] as const).map((name) => [countNames()[name], formatCount(sales[name])])];
+  // Where numbers have a decimal comma, spreadsheets expect semicolons. They follow the system, not the page.
+  const separator = (0.5).toLocaleString().includes(',') ? 'semicolon' : 'comma';
   const links = (
     <div className={css.row}>
-      <Link to="/sales">{words.orders}</Link>
+      <Link to="/sales">{t`Orders and refunds`}</Link>
       <a href={`/api/shows/${show.id}/sales.csv?separator=${separator}`} download>
-        {words.export}
+        {t`Export CSV`}
       </a>
     </div>
   );
   return (
-    <Section title={words.title} beside={links}>
+    <Section title={t`Sales`} beside={links}>
       <dl className={css.figures}>
         {figures.map(([name, value]) => (
           <div key={name}>
@@ -50,7 +49,7 @@ export function SalesView({ show }: { show: Show }) {
       <table className={css.table}>
         <thead>
           <tr>
-            {[words.category, ...columns.map((name) => words.counts[name])].map((title) => (
+            {[t`Category`, ...columns.map((name) => countNames()[name])].map((title) => (
               <th key={title} scope="col">
                 {title}
               </th>
@@ -75,18 +74,18 @@ export function SalesView({ show }: { show: Show }) {
 function Chart({ timeline, intervalMs }: ShowSales) {
   const currency = useCurrency();
   const peak = Math.max(0, ...timeline.map(({ tickets }) => tickets));
-  if (!timeline[0] || peak === 0) return <p className="soft">{words.nothing}</p>;
+  if (!timeline[0] || peak === 0) return <p className="soft">{t`Nothing is sold yet.`}</p>;
   const padding = Math.max(0, bars_min - timeline.length);
   const start = Date.parse(timeline[0].from);
   const timeOf = (bar: number) => formatDateTime(new Date(start + bar * intervalMs));
-  const caption = words.chart(durationText(intervalMs), peak);
+  const caption = t`Tickets sold per ${{ interval: durationText(intervalMs) }}. Peak: ${{ peak: formatCount(peak) }}.`;
   return (
     <figure>
       <figcaption className={css.small}>{caption}</figcaption>
       <svg className={css.chart} role="img" aria-label={caption} viewBox={`${-padding} 0 ${padding + timeline.length} ${peak}`} preserveAspectRatio="none">
         {timeline.map(({ from, tickets, takings }, i) => (
           <rect key={from} x={i + 0.1} width={0.8} y={peak - tickets} height={tickets}>
-            <title>{`${timeOf(i)}: ${counted(tickets, 'ticket')}, ${money(takings, currency)}`}</title>
+            <title>{`${timeOf(i)}: ${plural({ count: tickets }, { one: '# ticket', other: '# tickets' })}, ${money(takings, currency)}`}</title>
           </rect>
         ))}
       </svg>

@@ -1,14 +1,21 @@
 // What a seller can correct without editing the file: the meaning of columns, and missing aisles.
+import { plural, t } from '@lingui/core/macro';
 import { Button } from '@/components/Button';
 import { Notice } from '@/components/Notice';
 import type { SeatColumns, SeatPreview } from '../api';
 import { Select } from '../Select';
 import css from '../shows.module.css';
 import type { SeatFile } from './seatFile';
-import { sellerTexts } from './texts';
 
-const words = sellerTexts.seats;
-const fields = Object.keys(words.columns.labels) as (keyof SeatColumns['used'])[];
+const columnLabels = () => ({
+  section: t`Section column`,
+  row: t`Row column`,
+  seat: t`Seat column`,
+  category: t`Category column`,
+  price: t`Price column`,
+  x: t`X position column`,
+  y: t`Y position column`,
+});
 
 interface Props {
   source: SeatFile;
@@ -17,23 +24,25 @@ interface Props {
 
 export function ColumnChoices({ columns, source, onChange }: Props & { columns: SeatColumns }) {
   const shown = { ...columns.used, ...source.mapping };
+  const fields = Object.keys(columnLabels()) as (keyof SeatColumns['used'])[];
+  const [ignored, unlisted] = [columns.ignored.join(', '), columns.ignoredCount - columns.ignored.length];
   const titles = [...new Set([...columns.titles, ...Object.values(columns.used)])];
   return (
     <>
       <fieldset className={css.group}>
-        <legend>{words.columns.title}</legend>
+        <legend>{t`Columns`}</legend>
         {fields.map((field) => (
           <Select
             key={field}
-            label={words.columns.labels[field]}
+            label={columnLabels()[field]}
             value={shown[field] ?? ''}
-            options={[['', words.columns.none], ...titles.map((title): [string, string] => [title, title])]}
+            options={[['', t`None`], ...titles.map((title): [string, string] => [title, title])]}
             // Other columns give other warnings, so the chosen aisles no longer apply.
             onChange={(title) => onChange({ ...source, mapping: { ...shown, [field]: title }, aisles: [] })}
           />
         ))}
       </fieldset>
-      {columns.ignoredCount > 0 && <Notice tone="wait">{words.columns.ignored(columns.ignored, columns.ignoredCount)}</Notice>}
+      {columns.ignoredCount > 0 && <Notice tone="wait">{unlisted > 0 ? t`Ignored: ${ignored} and ${plural(unlisted, { one: '# more', other: '# more' })}.` : t`Ignored: ${ignored}.`}</Notice>}
     </>
   );
 }
@@ -44,19 +53,23 @@ export function AisleChoices({ found: { warnings = [], warningCount = 0 }, sourc
   return (
     <>
       {warningCount > 0 && (
-        <Notice tone="wait" title={words.gaps.title(warningCount)} actions={warningCount > 1 && <Button onClick={() => choose('all')}>{words.gaps.addAll(warningCount)}</Button>}>
+        <Notice
+          tone="wait"
+          title={t`The seat numbers suggest ${plural({ count: warningCount }, { one: '# missing aisle', other: '# missing aisles' })}`}
+          actions={warningCount > 1 && <Button onClick={() => choose('all')}>{t`Add all ${plural({ count: warningCount }, { one: '# aisle', other: '# aisles' })}`}</Button>}
+        >
           {warnings.map(({ id, message }) => (
             <p key={id} className={css.row}>
               <span id={`seat-warning-${id}`}>{message}</span>
               <Button look="quiet" aria-describedby={`seat-warning-${id}`} onClick={() => add(id)}>
-                {words.gaps.add}
+                {t`Add an aisle`}
               </Button>
             </p>
           ))}
-          {warningCount > warnings.length && <p>{words.gaps.unlisted(warningCount - warnings.length)}</p>}
+          {warningCount > warnings.length && <p>{plural({ count: warningCount - warnings.length }, { one: '# more is not listed.', other: '# more are not listed.' })}</p>}
         </Notice>
       )}
-      {source.aisles.length > 0 && <Notice actions={<Button onClick={() => choose([])}>{words.gaps.undo}</Button>}>{words.gaps.added}</Notice>}
+      {source.aisles.length > 0 && <Notice actions={<Button onClick={() => choose([])}>{t`Remove the added aisles`}</Button>}>{t`The preview includes the aisles that you added.`}</Notice>}
     </>
   );
 }

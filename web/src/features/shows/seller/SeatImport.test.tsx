@@ -1,11 +1,14 @@
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { expect, test, vi } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { ApiError } from '@/lib/api';
+import { loadOrganiserMessages } from '@/lib/language';
 import type { SeatColumns, SeatPreview, Show } from '../api';
 import { SeatImport } from './SeatImport';
 import { upload } from './upload';
+
+beforeEach(loadOrganiserMessages);
 
 vi.mock('./upload', () => ({ upload: vi.fn(), isPlan: () => Promise.resolve(false) }));
 vi.mock('../map/SeatMap', () => ({ SeatMap: () => null }));

@@ -1,4 +1,5 @@
 // Gives a draft its seats: choose a source, look at the preview, price new categories, import.
+import { plural, t } from '@lingui/core/macro';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
 import { Button } from '@/components/Button';
@@ -13,16 +14,13 @@ import { isSameName, planQuery, type SeatPlan, type SeatPreview, type Show, show
 import { type SeatState, unpack } from '../map/hall';
 import { SeatMap } from '../map/SeatMap';
 import css from '../shows.module.css';
-import { counted } from '../texts';
 import { BlockForm } from './BlockForm';
 import { type Block, csvOf } from './blocks';
 import { AisleChoices, ColumnChoices } from './SeatChoices';
 import { type Reading, readSeats, type SeatFile, seatsPath } from './seatFile';
-import { sellerTexts } from './texts';
 import { upload } from './upload';
 import { type OnUnsaved, useUnsaved } from './useUnsaved';
 
-const words = sellerTexts.seats;
 const allFree = (): SeatState => 'free';
 
 export function SeatImport({ show, onUnsaved }: { show: Show; onUnsaved?: OnUnsaved }) {
@@ -64,9 +62,13 @@ export function SeatImport({ show, onUnsaved }: { show: Show; onUnsaved?: OnUnsa
       {/* Stays mounted, so that discarding a preview keeps what was typed. */}
       <div hidden={found !== undefined}>
         <div className={css.stack}>
-          <p role="status">{show.seats > 0 ? words.current(show.seats) : words.none}</p>
+          <p role="status">
+            {show.seats > 0
+              ? t`This show has ${plural({ count: show.seats }, { one: '# seat', other: '# seats' })}. Another import replaces them.`
+              : t`This show has no numbered seats yet. General admission needs none.`}
+          </p>
           {current && <PlanMap plan={current} />}
-          <Field type="file" accept=".csv,.tsv,.txt,.json" label={words.file} hint={words.fileHint} onChange={(event) => choose(event.target)} />
+          <Field type="file" accept=".csv,.tsv,.txt,.json" label={t`CSV file or pretix seating plan`} hint={t`CSV needs the columns section, row, seat, and category or price. You can map columns with other names. List each row from left to right. At most 250,000 seats.`} onChange={(event) => choose(event.target)} />
           {preview.isPending && !found && <Progress share={share} />}
           <ErrorNotice error={error} />
           <BlockForm category={show.categories.find((each) => each.seats !== undefined && !each.sharesWith)?.name} onPreview={openBlocks} />
@@ -84,7 +86,7 @@ function PlanMap({ plan }: { plan: SeatPlan }) {
 function Progress({ share }: { share: number }) {
   return (
     <label>
-      {share < 1 ? words.uploading(share) : words.working}
+      {share < 1 ? t`Uploading: ${{ percent: Math.floor(share * 100) }}%` : t`Processing the seats`}
       <progress key={Math.floor(share)} className={css.progress} value={share < 1 ? share : undefined} />
     </label>
   );
@@ -110,7 +112,7 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
     mutationFn: async () => {
       const added = found.categories.flatMap(({ name }, i) => (known[i] === undefined ? { name, price: readPrice(typed.get(name) ?? '', currency) } : []));
       const unpriced = added.find(({ price }) => price === null);
-      if (unpriced) throw new Error(words.badPrice(unpriced.name));
+      if (unpriced) throw new Error(t`Enter a price for ${{ category: unpriced.name }}.`);
       if (added.length > 0) await command('PUT', `/api/shows/${show.id}`, { body: { categories: [...show.categories, ...added] } });
       return upload<Show>(seatsPath(show.id, source), source.file, setShare);
     },
@@ -120,8 +122,8 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
     },
   });
   return (
-    <Form label={words.preview} error={store.error} onSubmit={() => !isStale && store.mutate()}>
-      <h3 {...outcomeProps}>{words.found(found.seats, found.plan.rows.length)}</h3>
+    <Form label={t`Preview`} error={store.error} onSubmit={() => !isStale && store.mutate()}>
+      <h3 {...outcomeProps}>{t`Preview: ${plural({ seats: found.seats }, { one: '# seat', other: '# seats' })} in ${plural({ rows: found.plan.rows.length }, { one: '# row', other: '# rows' })}`}</h3>
       <AisleChoices found={found} source={source} onChange={onChange} />
       <PlanMap plan={found.plan} />
       <div className={css.fields}>
@@ -129,8 +131,8 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
           known[i] === undefined ? (
             <Field
               key={name}
-              label={words.priceOf(name)}
-              hint={counted(seats, 'seat')}
+              label={t`Price of ${{ category: name }}`}
+              hint={plural(seats, { one: '# seat', other: '# seats' })}
               affix={signOf(currency)}
               inputMode="decimal"
               value={typed.get(name) ?? ''}
@@ -138,9 +140,9 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
             />
           ) : (
             <div key={name}>
-              <strong>{words.priceOf(name)}</strong>
+              <strong>{t`Price of ${{ category: name }}`}</strong>
               <p>{money(known[i], currency)}</p>
-              <p className={css.small}>{words.knownPrice(seats)}</p>
+              <p className={css.small}>{t`${plural(seats, { one: '# seat', other: '# seats' })}. You can change the price in the details after the import.`}</p>
             </div>
           ),
         )}
@@ -149,10 +151,10 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
       <ErrorNotice error={store.error} />
       <div className={css.row}>
         <Button type="submit" look="primary" busy={store.isPending || isStale}>
-          {words.import(found.seats)}
+          {t`Import ${plural({ count: found.seats }, { one: '# seat', other: '# seats' })}`}
         </Button>
         <Button disabled={store.isPending} onClick={onClose}>
-          {words.discard}
+          {t`Discard`}
         </Button>
       </div>
     </Form>

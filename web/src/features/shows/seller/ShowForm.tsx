@@ -1,4 +1,5 @@
 // Creates or edits a show. An edit sends only what was typed, and times stay text in the venue's zone.
+import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type InputHTMLAttributes, useId, useMemo, useState } from 'react';
 import { Button } from '@/components/Button';
@@ -9,24 +10,54 @@ import { ErrorNotice, fieldErrors } from '@/components/Notice';
 import { command } from '@/lib/api';
 import type { Currency } from '@/lib/format';
 import { once } from '@/lib/intent';
-import { tidyPrice } from '@/lib/price';
+import { inField, tidyPrice } from '@/lib/price';
 import { navigate } from '@/lib/router';
 import { useCurrency } from '@/lib/session';
 import { type Show, showKey } from '../api';
 import css from '../shows.module.css';
 import { type CategoryDraft, CategoryFields } from './CategoryFields';
-import { sellerTexts } from './texts';
 import { withTimeFields } from './timeErrors';
 import { type OnUnsaved, useUnsaved } from './useUnsaved';
 
-const words = sellerTexts.form;
-type Name = keyof typeof words.labels;
+const fieldLabels = () => ({
+  title: t`Title`,
+  venue: t`Venue`,
+  address: t`Address`,
+  organizer: t`Organizer`,
+  description: t`Description`,
+  startsAt: t`Start`,
+  doorsAt: t`Doors open`,
+  endsAt: t`End`,
+  timeZone: t`Time zone`,
+  saleOpensAt: t`Sale opens`,
+  saleClosesAt: t`Sale closes`,
+  limitPerBuyer: t`Limit per buyer`,
+  waitingRoom: t`Waiting room`,
+  offerMinutes: t`Waiting-list offers`,
+  resaleCapPercent: t`Resale cap`,
+});
+
+const fieldHints = () => ({
+  address: t`Optional. Street and town of the venue.`,
+  doorsAt: t`Optional. Moves with the start.`,
+  endsAt: t`Empty: three hours after the start.`,
+  organizer: t`Optional. Printed on the tickets.`,
+  timeZone: t`Of the venue. All times are in this zone.`,
+  saleOpensAt: t`Empty: when you publish.`,
+  saleClosesAt: t`Empty: at the start of the show.`,
+  limitPerBuyer: t`Tickets. Empty: no limit.`,
+  waitingRoom: t`How many may shop at once. Empty: no waiting room.`,
+  offerMinutes: t`Minutes for which an offer is held. Empty: a day.`,
+  resaleCapPercent: t`Percent of the original price. Empty: no cap. 0 forbids resale.`,
+} as Record<string, string>);
+
+type Name = keyof ReturnType<typeof fieldLabels>;
 type Edits = Partial<Record<Name, string>> & { categories?: CategoryDraft[] };
 
 const draftsOf = (show: Show, currency: Currency): CategoryDraft[] =>
   show.categories.map(({ name, price, capacity, sharesWith = '', seats }) => ({
     name,
-    price: price.toFixed(currency.decimals),
+    price: inField(price.toFixed(currency.decimals)),
     capacity: capacity?.toString() ?? null,
     sharesWith,
     isFixed: show.status !== 'draft' || (Boolean(seats) && !sharesWith),
@@ -54,17 +85,17 @@ export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsav
 
   const valueOf = (name: Name) => edits[name] ?? (name === 'endsAt' && show?.hasDefaultEnd ? '' : String(show?.[name] ?? ''));
   const field = (name: Name, input: InputHTMLAttributes<HTMLInputElement> = {}) => (
-    <Field label={words.labels[name]} hint={words.hints[name]} value={valueOf(name)} errors={fieldErrors(error, name)} onChange={(event) => setEdits({ ...edits, [name]: event.target.value })} {...input} />
+    <Field label={fieldLabels()[name]} hint={fieldHints()[name]} value={valueOf(name)} errors={fieldErrors(error, name)} onChange={(event) => setEdits({ ...edits, [name]: event.target.value })} {...input} />
   );
   // A time that occurs twice needs its UTC offset, which the browser's picker cannot hold.
   const time = (name: Name) => {
     const needsOffset = /T.*[+Z-]/.test(valueOf(name) + fieldErrors(error, name).map((message) => /T\d\S+/.exec(message)).join());
     return field(name, { type: needsOffset ? 'text' : 'datetime-local' });
   };
-  const shownAtFields = [...Object.keys(words.labels).filter((name) => name !== 'description'), ...categories.flatMap((_, i) => ['name', 'price', 'capacity'].map((name) => `categories[${i}].${name}`))];
+  const shownAtFields = [...Object.keys(fieldLabels()).filter((name) => name !== 'description'), ...categories.flatMap((_, i) => ['name', 'price', 'capacity'].map((name) => `categories[${i}].${name}`))];
 
   return (
-    <Form label={words.title} error={error} onSubmit={() => save.mutate(edits, { onSuccess })}>
+    <Form label={t`Details`} error={error} onSubmit={() => save.mutate(edits, { onSuccess })}>
       <div className={css.fields}>
         {field('title', { dir: 'auto' })}
         {field('venue', { dir: 'auto' })}
@@ -73,7 +104,7 @@ export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsav
       </div>
       <div className={controls.field}>
         <label className={controls.label} htmlFor={id}>
-          {words.labels.description}
+          {fieldLabels().description}
         </label>
         <textarea id={id} className={controls.input} rows={3} dir="auto" value={valueOf('description')} onChange={(event) => setEdits({ ...edits, description: event.target.value })} />
       </div>
@@ -95,13 +126,13 @@ export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsav
         ))}
       </datalist>
       <CategoryFields categories={categories} error={error} onChange={(changed) => setEdits({ ...edits, categories: changed })} />
-      {show && show.status !== 'draft' && <p className={css.small}>{words.holdersTold}</p>}
+      {show && show.status !== 'draft' && <p className={css.small}>{t`If you change the title, place or times, ticket holders get a mail with a new PDF.`}</p>}
       <ErrorNotice error={error} fields={shownAtFields} />
       <div className={css.row}>
         <Button type="submit" look="primary" busy={save.isPending}>
-          {show ? words.save : words.create}
+          {show ? t`Save changes` : t`Create draft`}
         </Button>
-        <p role="status">{save.isSuccess && Object.keys(edits).length === 0 && words.saved}</p>
+        <p role="status">{save.isSuccess && Object.keys(edits).length === 0 && t`Saved.`}</p>
       </div>
     </Form>
   );

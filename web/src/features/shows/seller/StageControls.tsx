@@ -1,4 +1,5 @@
 // Publish, stop, resume and cancel.
+import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Button } from '@/components/Button';
@@ -6,10 +7,8 @@ import { ErrorNotice, Notice } from '@/components/Notice';
 import { command } from '@/lib/api';
 import { venueTime } from '@/lib/venueTime';
 import { type Show, showKey } from '../api';
-import { showTexts } from '../texts';
-import { sellerTexts } from './texts';
+import { showStates } from '../states';
 
-const words = sellerTexts.stage;
 type Action = 'publish' | 'stop' | 'cancel';
 
 /** `unsaved` says what the seller must finish before the sale can start. */
@@ -33,33 +32,33 @@ export function StageControls({ show, unsaved }: { show: Show; unsaved: string[]
   const { status } = show;
   const confirmation = (
     <>
-      {button('cancel', words.confirm)}
-      <Button onClick={() => setAsking(false)}>{words.keep}</Button>
+      {button('cancel', t`Yes, cancel the show`)}
+      <Button onClick={() => setAsking(false)}>{t`Keep the show`}</Button>
     </>
   );
   const actions = status !== 'cancelled' && (
     <>
-      {status === 'draft' && button('publish', words.publish)}
-      {status === 'stopped' && button('publish', words.resume)}
-      {(status === 'on_sale' || status === 'scheduled') && button('stop', words.stop)}
+      {status === 'draft' && button('publish', t`Publish`)}
+      {status === 'stopped' && button('publish', t`Resume selling`)}
+      {(status === 'on_sale' || status === 'scheduled') && button('stop', t`Stop selling`)}
       <Button look="danger" onClick={() => setAsking(true)}>
-        {status === 'draft' ? words.discard : words.cancel}
+        {status === 'draft' ? t`Discard the draft` : t`Cancel the show`}
       </Button>
     </>
   );
   return (
     <>
-      <Notice outcome tone={status === 'on_sale' ? 'good' : 'plain'} title={showTexts.status[status]} actions={actions}>
-        {status === 'scheduled' && show.saleOpensAt ? showTexts.page.opens(venueTime(show.saleOpensAt, show.timeZone)) : show.cancellationFinished === false && words.refunding}
+      <Notice outcome tone={status === 'on_sale' ? 'good' : 'plain'} title={showStates()[status]} actions={actions}>
+        {status === 'scheduled' && show.saleOpensAt ? t`The sale opens on ${{ when: venueTime(show.saleOpensAt, show.timeZone) }}.` : show.cancellationFinished === false && t`Refunds are being issued.`}
       </Notice>
-      {show.takenDown && <Notice tone="bad">{showTexts.page.takenDown}</Notice>}
+      {show.takenDown && <Notice tone="bad">{t`The operator has taken this show down. Only you can still open this page, and all buyers are refunded.`}</Notice>}
       {isAsking && (
-        <Notice tone="bad" title={words.sure} actions={confirmation}>
-          {status !== 'draft' && words.consequence}
+        <Notice tone="bad" title={t`Cancel this show for good?`} actions={confirmation}>
+          {status !== 'draft' && t`Every ticket becomes void, and every buyer is refunded and notified. Whatever was already paid out to you is taken back, and buyers may have to wait for it. This cannot be undone.`}
         </Notice>
       )}
       {wasRefused && (
-        <Notice tone="bad" title={words.notStarted}>
+        <Notice tone="bad" title={t`The sale has not started`}>
           {unsaved.join(' ')}
         </Notice>
       )}

@@ -1,10 +1,10 @@
 // Turns the rows-and-seats form into the CSV that the server imports.
-import { sellerTexts } from './texts';
+import { t } from '@lingui/core/macro';
+import { formatCount } from '@/lib/format';
 
-const words = sellerTexts.seats;
 const seats_max = 250_000;
 
-export type Block = Record<keyof typeof words.labels, string>;
+export type Block = Record<'section' | 'firstRow' | 'rows' | 'seats' | 'aisles' | 'category', string>;
 
 /** 9 is followed by 10, and Z by AA. */
 export function nextRow(label: string): string {
@@ -22,18 +22,18 @@ export function csvOf(blocks: Block[]): string {
   const lines: string[] = [];
   const known = new Set<string>();
   for (const [i, block] of blocks.entries()) {
-    const refusal = (cause: string) => new Error(`${words.block(i + 1)}: ${cause}`);
+    const number = i + 1;
     const [rows, seats] = [Number(block.rows), Number(block.seats)];
     const aisles = new Set(block.aisles.split(/[\s,;]+/).filter(Boolean).map(Number));
     let row = block.firstRow.trim().toUpperCase();
-    if (!block.section.trim() || !block.category.trim()) throw refusal(words.badNames);
-    if (!isCount(rows) || !isCount(seats)) throw refusal(words.badCount);
-    if (!/^(\d{1,6}|[A-Z]{1,3})$/.test(row)) throw refusal(words.badRow);
-    if (![...aisles].every((seat) => isCount(seat) && seat < seats)) throw refusal(words.badAisles);
-    if (lines.length + rows * seats > seats_max) throw new Error(words.tooMany(seats_max));
+    if (!block.section.trim() || !block.category.trim()) throw new Error(t`Block ${number}: section and category are required.`);
+    if (!isCount(rows) || !isCount(seats)) throw new Error(t`Block ${number}: rows and seats per row must be whole numbers above 0.`);
+    if (!/^(\d{1,6}|[A-Z]{1,3})$/.test(row)) throw new Error(t`Block ${number}: the first row must be a number or up to three letters.`);
+    if (![...aisles].every((seat) => isCount(seat) && seat < seats)) throw new Error(t`Block ${number}: aisles must be seat numbers within the row, such as 4, 12.`);
+    if (lines.length + rows * seats > seats_max) throw new Error(t`A show can have at most ${{ most: formatCount(seats_max) }} seats.`);
     for (let left = rows; left > 0; --left, row = nextRow(row)) {
       const place = `${quoted(block.section.trim())},${row}`;
-      if (known.has(place)) throw refusal(words.repeatedRow(row));
+      if (known.has(place)) throw new Error(t`Block ${number}: this section already has a row ${row}.`);
       known.add(place);
       let x = -(seats + aisles.size) / 2;
       for (let seat = 1; seat <= seats; ++seat) {

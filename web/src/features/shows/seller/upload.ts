@@ -1,7 +1,7 @@
 // Sends a file of seats. It uses XMLHttpRequest, because fetch reports no upload progress.
+import { t } from '@lingui/core/macro';
 import { ApiError, Unreachable } from '@/lib/api';
 import type { ErrorEntry } from '@/lib/schema';
-import { sellerTexts } from './texts';
 
 const file_bytes_max = 96 * 1024 * 1024;
 const upload_ms_max = 600_000;
@@ -9,7 +9,7 @@ const upload_ms_max = 600_000;
 export const isPlan = async (file: File) => /\.json$/i.test(file.name) || /^\s*\{/.test(await file.slice(0, 100).text());
 
 export async function upload<T>(path: string, file: File, onProgress: (share: number) => void): Promise<T> {
-  if (file.size > file_bytes_max) throw new Error(sellerTexts.seats.tooLarge);
+  if (file.size > file_bytes_max) throw new Error(t`The file is larger than 96 MiB.`);
   const isJson = await isPlan(file);
   const request = new XMLHttpRequest();
   request.open('PUT', path);

@@ -1,0 +1,66 @@
+// Vite plugin: compiles src/locales/LANGUAGE.po in two parts. `?buyer` has the messages that a buyer's
+// page can show, and `?organiser` has the rest.
+import { existsSync, readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import { formatter } from '@lingui/format-po';
+import { compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
+import type { Plugin } from 'vite';
+
+const other_areas = /^src\/app\/pages\/(organiser|operator)\//;
+
+/** The files that the page imports without passing through a page of another area. */
+function buyersSources(): Set<string> {
+  const found = new Set(['src/main.tsx']);
+  for (const file of found) {
+    for (const [, target = ''] of readFileSync(file, 'utf8').matchAll(/(?:from|import)\s*\(?\s*'((?:@\/|\.)[^']+)'/g)) {
+      const stem = target.startsWith('@/') ? `src/${target.slice(2)}` : posix.join(posix.dirname(file), target);
+      const source = [`${stem}.ts`, `${stem}.tsx`].find((path) => existsSync(path));
+      if (source && !other_areas.test(source)) found.add(source);
+    }
+  }
+  return found;
+}
+
+export async function readCatalogue(filename: string) {
+  return formatter().parse(readFileSync(filename, 'utf8'), { locale: posix.basename(filename, '.po'), sourceLocale: 'en', filename });
+}
+
+export function catalogues(): Plugin {
+  // Lingui's IDs are hashes, which do not compress. Numbers save a buyer's page about 4 KB. The development
+  // server keeps the hashes, because its catalogues change while it runs.
+  let numbers = new Map<string, number>();
+  const keyOf = (hash: string): string => String(numbers.get(hash) ?? hash);
+  return {
+    name: 'catalogues',
+    enforce: 'post',
+    async configResolved({ mode }) {
+      if (mode !== 'development') numbers = new Map(Object.keys(await readCatalogue('src/locales/en.po')).map((hash, number) => [hash, number]));
+    },
+    transform(code, id) {
+      if (!/\/src\/.*\.tsx?$/.test(id) || !code.includes('@lingui/')) return null;
+      return { code: code.replace(/\bid: "([\w+/-]{6})"/g, (_all, hash: string) => `id: "${keyOf(hash)}"`), map: null };
+    },
+    async load(id) {
+      const [, file, part] = /^(.*\.po)\?(buyer|organiser)$/.exec(id) ?? [];
+      if (!file) return null;
+      this.addWatchFile(file);
+      const buyers = buyersSources();
+      const messages = Object.entries(await readCatalogue(file))
+        .filter(([, { origin = [] }]) => origin.some(([source]) => buyers.has(source)) === (part === 'buyer'))
+        .map(([hash, { translation, message = hash }]) => [keyOf(hash), compileMessageOrThrow(translation || message)] as const);
+      return moduleOf(Object.fromEntries(messages), numbers.size);
+    },
+  };
+}
+
+/** Numbered messages are an array with holes, which is smaller than their keys. */
+function moduleOf(messages: Record<string, unknown>, count: number): string {
+  const items = Array.from({ length: count }, (_, number) => JSON.stringify(messages[number]) ?? '');
+  return `export default ${count > 0 ? `{ ...[${items.join()}] }` : JSON.stringify(messages)};`;
+}
+
+/** A catalogue's file is named after its language, which the service worker relies on. */
+export function chunkName({ facadeModuleId }: { facadeModuleId: string | null }): string {
+  const [, language, part] = /([\w-]+)\.po\?(\w+)$/.exec(facadeModuleId ?? '') ?? [];
+  return language ? `assets/messages.${language}.${part}-[hash].js` : 'assets/[name]-[hash].js';
+}
