@@ -60,6 +60,7 @@ test('the operator finds a seller, blocks the account and takes the listing down
   await page.getByRole('button', { name: 'Open' }).click();
   await submit(page, 'Look up', { Address: seller.email, Reason: 'a complaint' });
   await submit(page, 'Block account', { Reason: 'fraud' });
+  await page.getByRole('button', { name: 'Yes, block it' }).click();
   await submit(page, 'Take down', { 'Ticket ID': `${house.url}/tickets/${ticket.id}`, Reason: 'no such concert' });
   await expectToFit(page, 'operator asked to confirm');
   await page.getByRole('button', { name: 'Yes, take it down' }).click();

@@ -31,8 +31,16 @@ test('seats are bought in German, and the door admits in German without a networ
   await buyer.goto(`/shows/${id}`);
   await sees(page, 'Fr., 14. Juni 2047, 19:30');
   expect(await page.locator('html').getAttribute('lang')).toBe('de');
-  await page.getByLabel('Anzahl der Tickets').selectOption('2');
+  await page.getByRole('button', { name: 'Eines mehr: Galaplatz' }).dblclick();
+  await sees(page, 'Bühne');
   await press(page, '2 Tickets für 1.234,50 € reservieren');
+  await sees(page, 'Testkarte wählen');
+  // The button follows the window's lower edge, but never over the countdown.
+  for (const height of [560, 700, 844]) {
+    await page.setViewportSize({ width: 390, height });
+    const [timer, pay] = [await page.getByRole('timer').boundingBox(), await page.getByRole('button', { name: /bezahlen$/ }).boundingBox()];
+    expect(pay?.y).toBeGreaterThan((timer?.y ?? Infinity) + (timer?.height ?? 0));
+  }
   await press(page, '1.234,50 € bezahlen');
   await page.getByRole('img', { name: 'QR-Code für Der Kirschgarten' }).nth(1).waitFor();
   await sees(page, 'Parkett, Reihe A, Platz');
@@ -52,5 +60,6 @@ test('seats are bought in German, and the door admits in German without a networ
   await staff.page.getByLabel('Ticketcode').fill(pass?.code ?? '');
   await press(staff.page, 'Prüfen');
   await sees(staff.page, 'Offline eingelassen');
+  await sees(staff.page, '1 von 2 ist eingelassen');
   await inspect(staff.page, 'german-door');
 });

@@ -64,7 +64,7 @@ test.runIf(forReadme)('the pictures of the README', async () => {
   await page.getByRole('link', { name: /Midsummer/ }).click();
   const map = page.getByRole('application', { name: 'Seat map' });
   await map.waitFor();
-  await page.getByLabel('Number of tickets').first().selectOption('2');
+  await page.getByLabel('Number of tickets').first().fill('2');
   await page.screenshot({ path: '../docs/images/show.png' });
 
   await page.getByRole('button', { name: /^Reserve 2/ }).click();

@@ -61,7 +61,7 @@ test('import a pretix plan, publish, buy four seats together, refund one, check 
   await sees(buyer.page, 'from $25.00');
   await inspect(buyer.page, 'shows-list');
   await buyer.page.getByRole('link', { name: 'Spring Concert' }).click();
-  await buyer.page.getByLabel('Number of tickets').first().selectOption('4');
+  await buyer.page.getByLabel('Number of tickets').first().fill('4');
   await inspect(buyer.page, 'shows-buying');
   await press(buyer.page, 'Reserve 4 tickets for $100.00');
   await press(buyer.page, 'Pay $100.00');

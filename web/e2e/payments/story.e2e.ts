@@ -121,7 +121,7 @@ test('two shows sell with a resale and a dispute, one is cancelled, the other is
 
   // She buys a place at the gala and resells it to Ben at 60. Ben and Cleo buy more.
   await ann.goto(`/shows/${gala}`);
-  await ann.page.getByLabel('Number of tickets').first().selectOption('1');
+  await ann.page.getByLabel('Number of tickets').first().fill('1');
   await press(ann.page, 'Reserve 1 ticket for €100.00');
   await pay(card_numbers.visa, '€100.00');
   await press(ann.page, 'Resell');

@@ -69,7 +69,7 @@ export function TicketPaper(props: Props) {
         </div>
       </div>
       {stamp && (
-        <p className={css.stamp} data-tone={stamp.tone ?? 'bad'}>
+        <p className={css.stamp} data-tone={stamp.tone ?? 'bad'} data-long={stamp.text.length > 6}>
           {stamp.text}
         </p>
       )}

@@ -45,6 +45,8 @@ interface Props {
 /** What this visitor should know about the ticket now. */
 function Situation({ ticket, state, buy }: Props) {
   const order = useOwnOrder(ticket);
+  const user = useCurrentUser();
+  const isStrangersListing = state.is === 'open' && !ticket.showId && user?.id !== ticket.userId;
   const price = money(ticket.price, useCurrency());
   const unavailable = ticket.status === 'suspended' ? t`It is not for sale at the moment.` : t`It is no longer available.`;
   const news = {
@@ -58,6 +60,11 @@ function Situation({ ticket, state, buy }: Props) {
   if (state.is === 'void') return <Notice title={unavailable} />;
   return (
     <>
+      {isStrangersListing && (
+        <Notice title={t`Only its seller honours this ticket`}>
+          {t`It belongs to no show of this shop, and no other organiser has confirmed it. Buy it only if you trust the seller.`}
+        </Notice>
+      )}
       <BuyNotice ticket={ticket} buy={buy} order={order} />
       {order !== undefined && !buy.isPending && <Standing ticket={ticket} state={state} order={order} />}
     </>

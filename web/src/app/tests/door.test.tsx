@@ -1,5 +1,6 @@
 // The general scanner asks for the show, and finds guests by their private reference.
-import { screen, waitFor } from '@testing-library/react';
+import { fireEvent, screen, waitFor } from '@testing-library/react';
+import nacl from 'tweetnacl';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { Door } from '@/features/admission/door';
 import { loadOrganiserMessages } from '@/lib/language';
@@ -23,9 +24,9 @@ beforeEach(() => {
   answer(server, 'GET /api/door/lists/standalone', []);
 });
 
-/** A well-formed code without a valid signature. */
-function codeFor(ticketId: string): string {
-  const bits = Array.from(`0000${ticketId}`.padEnd(180, '0'), (digit) => parseInt(digit, 16).toString(2).padStart(4, '0')).join('');
+/** A well-formed code, by default without a valid signature. */
+function codeFor(ticketId: string, codeIdAndSignature = ''): string {
+  const bits = Array.from(`0000${ticketId}${codeIdAndSignature}`.padEnd(180, '0'), (digit) => parseInt(digit, 16).toString(2).padStart(4, '0')).join('');
   return `U1${bits.replace(/.{5}/g, (five) => 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'.charAt(parseInt(five, 2)))}`;
 }
 
@@ -123,4 +124,32 @@ test('a ticket whose refund is under way is not offered for admission, and is re
   await door.sync();
   server.failNext('POST /api/check-ins', 'unreachable');
   expect(await door.check({ ticketId: ticket.id, codeId: ticket.codeId }, 'North')).toMatchObject({ state: 'refused', reason: 'A refund of the ticket is under way, so it does not admit', isUncertain: true });
+});
+
+test.each<[string, (key: string) => [typed: string, pressed: string]]>([
+  ['a US scanner on a German computer', (key) => [{ Y: 'Z', Z: 'Y' }[key] ?? key, key]],
+  ['a US scanner on a French computer', (key) => [{ A: 'Q', Q: 'A', 1: '&', 2: 'é' }[key] ?? key, key]],
+  ['a German scanner on a US computer', (key) => [{ Y: 'Z', Z: 'Y' }[key] ?? key, { Y: 'Z', Z: 'Y' }[key] ?? key]],
+])('%s admits, which is counted and felt', async (_name, strike) => {
+  const ticket = { id: newId(), title: 'Gala', status: 'valid', orderId: newId(), codeId: 'c6'.repeat(12) };
+  const { publicKey, secretKey } = nacl.sign.keyPair.fromSeed(new Uint8Array(32));
+  const signed = Uint8Array.from([...Buffer.from('usher ticket 1'), ...Buffer.from(`0000${ticket.id}${ticket.codeId}`, 'hex')]);
+  const code = codeFor(ticket.id, ticket.codeId + Buffer.from(nacl.sign.detached(signed, secretKey)).toString('hex'));
+  expect(code).toMatch(/[YZ]/);
+  answer(server, 'GET /api/ticket-keys', { keys: [{ kid: '0000', x: Buffer.from(publicKey).toString('base64url') }] });
+  answer(server, 'GET /api/door/lists/standalone', [ticket, { ...ticket, id: newId(), status: 'admitted' }, { ...ticket, id: newId(), status: 'void' }]);
+  answer(server, 'POST /api/check-ins', { ...ticket, status: 'admitted' }, 201);
+  const vibrate = vi.fn();
+  Object.assign(navigator, { vibrate });
+  openPage('/door?show=standalone', server);
+  await screen.findByText('1 of 2 is in');
+
+  const field = screen.getByLabelText('Ticket code');
+  const strokes = Array.from(code, strike);
+  for (const [key, pressed] of strokes) fireEvent.keyDown(field, { key, code: /\d/.test(pressed) ? `Digit${pressed}` : `Key${pressed}` });
+  fireEvent.change(field, { target: { value: strokes.map(([key]) => key).join('') } });
+  fireEvent.submit(field);
+  await screen.findByText('2 of 2 are in');
+  expect(server.requests('POST /api/check-ins')[0]?.body).toMatchObject({ code });
+  expect(vibrate).toHaveBeenCalledWith([120]);
 });

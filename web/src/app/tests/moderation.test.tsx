@@ -69,6 +69,8 @@ test('a hold is ended with a reason, from the show’s list or by its order', as
   await user.click(await screen.findByRole('button', { name: `End the hold of order ${listed}` }));
   await submit('Cancel this order', 'hoarding');
   await submit('End the hold', other, 'hoarding');
+  expect(deletions()).toHaveLength(1);
+  await user.click(screen.getByRole('button', { name: 'Yes, end it' }));
   await screen.findByText('The hold has ended.');
   expect(deletions()).toEqual([listed, other].map((id) => [`/api/orders/${id}/hold`, { reason: 'hoarding' }, 'Bearer secret']));
 });

@@ -138,6 +138,8 @@ test('a dead letter is sent again, and dismissed', async () => {
   await user.click(letters.getByRole('button', { name: 'Send again' }));
   expect(await letters.findByRole('button', { name: 'Sent again' })).toBeDisabled();
   await user.click(letters.getByRole('button', { name: 'Dismiss' }));
+  expect(told).toHaveLength(1);
+  await user.click(letters.getByRole('button', { name: 'Yes, dismiss it' }));
   expect(letters.queryByText('Delivery failed 10 times')).not.toBeInTheDocument();
   const path = '/api/subscriptions/replica/letters';
   expect(told).toEqual([
@@ -150,7 +152,7 @@ test("a dead letter of the operator's own subscription is of no service", async 
   const told: string[] = [];
   const { user } = await enterEvents(told, { usher_subscription_letters: 1 });
   const letters = within(await screen.findByRole('region', { name: 'Dead letters of own' }));
-  await user.click(await letters.findByRole('button', { name: 'Dismiss' }));
+  for (const name of ['Dismiss', 'Yes, dismiss it']) await user.click(await letters.findByRole('button', { name }));
   expect(told).toEqual(['/api/subscriptions/own/letters/settle {"event":"7-12"}']);
 });
 

@@ -4,7 +4,7 @@ import { beforeEach, expect, test } from 'vitest';
 import type { Pass } from '@/lib/schema';
 import { FakeServer, newId, saleOf } from '@/testing/fakeServer';
 import { openPage } from '@/testing/openPage';
-import { answer, passOf } from '@/testing/shows';
+import { answer, occasion, passOf } from '@/testing/shows';
 
 let server: FakeServer;
 beforeEach(() => {
@@ -108,4 +108,14 @@ test('a voided ticket says why', async () => {
   holds(passOf({ status: 'void', code: undefined, voidReason: 'Bought by a bot' }));
   openPage('/wallet', server);
   expect((await screen.findByText('Bought by a bot')).parentElement).toHaveTextContent('Voided without a refund');
+});
+
+test('the wallet has the next show first and past shows last, and a pass leads with its date and seat', async () => {
+  const at = (title: string, day: string) =>
+    passOf({ title, section: 'Stalls', row: 'B', seat: '7', show: { ...occasion, startsAt: `${day}T19:30`, startsAtUtc: `${day}T14:00:00Z`, endsAtUtc: `${day}T17:00:00Z` } });
+  holds(at('Past', '2001-01-01'), passOf({ title: 'Undated', show: undefined, when: undefined }), at('Later', '2047-06-15'), at('Next', '2047-06-14'));
+  openPage('/wallet', server);
+  const codes = await screen.findAllByRole('img', { name: /^QR code/ });
+  expect(codes.map((code) => code.getAttribute('aria-label'))).toEqual(['Next', 'Later', 'Undated', 'Past'].map((title) => `QR code for ${title}`));
+  expect(codes[0]?.previousElementSibling).toHaveTextContent('Fri 14 Jun 2047, 19:30 (Asia/Kolkata)NextStalls, row B, seat 7');
 });

@@ -57,3 +57,11 @@ test('the reseller has the ticket again, and the history leaves out the bookkeep
   const history = await screen.findByRole('region', { name: 'What happened' });
   expect([...history.querySelectorAll('li')].map(({ dataset }) => dataset.event)).toEqual(['placed', 'paid', 'ticket_resold', 'resale_undone']);
 });
+
+test('an order that a restore has lost is void, and not said to have expired', async () => {
+  const order = server.addOrder(server.addTicket(), { status: 'cancelled', expiresInMs: -60_000 });
+  server.orderHistory.set(order.id, [{ version: 0, at: order.expiresAt, event: 'payment_adopted', order }]);
+  openPage(`/orders/${order.id}`, server);
+  await screen.findByText('The shop lost this order');
+  expect(screen.getByRole('article')).toHaveTextContent(/Void$/);
+});

@@ -98,3 +98,21 @@ test.each([
   screen.getByText('Floor');
   expect(screen.queryAllByRole('link', { name: 'See the show' })).toHaveLength(links);
 });
+
+test('steppers stop at the limit, and a visitor sees the total before signing in', async () => {
+  server.user = null;
+  const { user } = openPage(`/shows/${addShow(server, { limitPerBuyer: 2 }).id}`, server);
+  await user.tripleClick(await screen.findByRole('button', { name: 'One more: Floor' }));
+  expect(screen.getByText('Total for 2 tickets').parentElement).toHaveTextContent('$10.00');
+  await user.click(screen.getByRole('button', { name: 'One fewer: Floor' }));
+  expect(screen.getByLabelText('Number of tickets: Floor')).toHaveValue('1');
+});
+
+test.each([
+  [false, 1],
+  [true, 0],
+])('a listing says that only its seller honours it, unless it is a show’s (%s)', async (isOfShow, notices) => {
+  openPage(`/tickets/${server.addTicket(isOfShow ? { showId: addShow(server).id, status: 'on_resale' } : {}).id}`, server);
+  await screen.findByText(/^Listed for/);
+  expect(screen.queryAllByText('Only its seller honours this ticket')).toHaveLength(notices);
+});

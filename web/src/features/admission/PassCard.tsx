@@ -68,19 +68,25 @@ export function PassCard({ pass }: { pass: Pass }): ReactNode {
   const isHeld = isReserved ?? pass.beingRefunded;
   const { show, voidReason: reason } = pass;
   const doors = show?.doorsAt && t`Doors: ${{ time: timeBeside(show.doorsAt, show.startsAt) }}`;
-  const facts = [show ? venueTime(show.startsAt, show.timeZone) : pass.when, doors, pass.venue, show?.address, pass.category, seatText(pass), t`No. ${{ serial: serial(pass.id) }}`].filter(Boolean);
+  const when = show ? venueTime(show.startsAt, show.timeZone) : pass.when;
+  const seat = seatText(pass);
+  const facts = [doors, pass.venue, show?.address, seat && pass.category, t`No. ${{ serial: serial(pass.id) }}`].filter(Boolean);
   const close = (): void => {
     setAction(null);
     setWasChanged(true);
   };
   return (
     <li className={css.pass}>
+      <div className={css.lead}>
+        {when && <p>{when}</p>}
+        <p className={css.name} dir="auto">
+          {pass.title}
+        </p>
+        {(seat || pass.category) && <p dir="auto">{seat || pass.category}</p>}
+      </div>
       {pass.code && <QrCode text={pass.code} label={t`QR code for ${{ title: pass.title }}`} />}
       <div className={css.stack}>
         <div>
-          <p className={css.name} dir="auto">
-            {pass.title}
-          </p>
           {facts.map((fact, index) => (
             <p key={index} className="soft">
               <bdi>{fact}</bdi>

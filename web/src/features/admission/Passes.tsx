@@ -6,6 +6,7 @@ import { ErrorNotice, Notice } from '@/components/Notice';
 import { Empty, Section, TicketSkeletons } from '@/components/Page';
 import { useMore } from '@/components/useMore';
 import { sendForAll } from '@/lib/api';
+import { serverNow } from '@/lib/clock';
 import { areListsIncomplete } from '@/lib/incomplete';
 import { keys } from '@/lib/keys';
 import type { Pass } from '@/lib/schema';
@@ -35,8 +36,16 @@ function usePasses(orderId?: string, version?: number): UseQueryResult<Pass[]> {
   });
 }
 
+/** Shows that have not ended, by their start; then tickets without a date; then past shows, the latest first. */
+function nextShowFirst(passes: Pass[]): Pass[] {
+  const now = serverNow();
+  const groupOf = ({ show }: Pass): number => (!show ? 1 : Date.parse(show.endsAtUtc) > now ? 0 : 2);
+  const distanceOf = ({ show }: Pass): number => (show ? Date.parse(show.startsAtUtc) * (Date.parse(show.endsAtUtc) > now ? 1 : -1) : 0);
+  return [...passes].sort((a, b) => groupOf(a) - groupOf(b) || distanceOf(a) - distanceOf(b));
+}
+
 function PassList({ passes }: { passes: Pass[] }): ReactNode {
-  const { shown, more } = useMore(passes);
+  const { shown, more } = useMore(nextShowFirst(passes));
   return (
     <>
       <ul className={css.passes}>

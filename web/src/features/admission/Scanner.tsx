@@ -15,6 +15,8 @@ import { dateAndVenue } from '@/lib/venueTime';
 import css from './admission.module.css';
 import { Camera } from './Camera';
 import { Door, isWaiting, pauseOf, randomId, type Scan, timeText } from './door';
+import { PressedKeys, scannedCode } from './keyboard';
+import { allowSound, signal } from './signal';
 
 const verdicts = () => ({
   admitted: t`Admitted`,
@@ -30,6 +32,7 @@ const ticketStates = () => ({ valid: t`Not checked in`, admitted: t`Checked in`,
 const sync_ms = 3_000;
 const rows_shown = 10;
 const device_storage = 'usher:scanner';
+const signal_storage = 'usher:scanner-signals';
 
 const admits = ({ state }: Scan): boolean => state === 'admitted' || state === 'queued';
 
@@ -39,7 +42,15 @@ export function Scanner({ showId, token, change }: { showId: string | undefined;
   const [device, setDevice] = useState(() => readStored<string>('local', device_storage) ?? t`Scanner ${{ id: randomId().slice(0, 4) }}`);
   const [last, setLast] = useState<Scan>();
   const [hasCamera, setHasCamera] = useState(false);
+  const [hasSignals, setHasSignals] = useState(() => readStored<boolean>('local', signal_storage) ?? true);
+  const [pressed] = useState(() => new PressedKeys());
   useEffect(() => writeStored('local', device_storage, device), [device]);
+  useEffect(() => writeStored('local', signal_storage, hasSignals), [hasSignals]);
+  useEffect(() => {
+    const note = (event: KeyboardEvent): void => pressed.note(event);
+    document.addEventListener('keydown', note);
+    return () => document.removeEventListener('keydown', note);
+  }, [pressed]);
   useEffect(() => {
     keepPageOffline();
     void door.sync();
@@ -49,7 +60,16 @@ export function Scanner({ showId, token, change }: { showId: string | undefined;
 
   const check = (what: Parameters<Door['check']>[0]): void => {
     setLast(undefined);
-    void door.check(what, device.replace(/\p{C}/gu, '').trim()).then(setLast);
+    if (hasSignals) allowSound();
+    void door.check(what, device.replace(/\p{C}/gu, '').trim()).then((scan) => {
+      setLast(scan);
+      if (hasSignals) signal(admits(scan) ? 'admitted' : 'refused');
+    });
+  };
+  const codeIn = (typed: string): string | undefined => scannedCode(typed, pressed.take(), door.list?.keys ?? []);
+  const toggleCamera = (): void => {
+    if (hasSignals) allowSound();
+    setHasCamera(!hasCamera);
   };
   const undo = (scan: Scan): void => setLast(door.undo(scan));
   const { scans, list, line } = door;
@@ -57,6 +77,8 @@ export function Scanner({ showId, token, change }: { showId: string | undefined;
   const conflicts = scans.filter(({ state }) => state === 'conflict');
   const recent = scans.filter(admits).slice(-rows_shown).reverse();
   const waiting = scans.filter(isWaiting).length;
+  const { admitted, sold: soldCount } = door.attendance();
+  const sold = formatCount(soldCount);
   return (
     <>
       <div className={css.stack}>
@@ -67,17 +89,18 @@ export function Scanner({ showId, token, change }: { showId: string | undefined;
           {list?.show && <p>{dateAndVenue(list.show)}</p>}
           {change}
         </div>
+        {list && <p className={css.count}>{plural(admitted, { one: `# of ${sold} is in`, other: `# of ${sold} are in` })}</p>}
         <p className="soft">
           <strong>{line === 'offline' ? t`Offline` : t`Online`}</strong>
-          {waiting > 0 && ` · ${plural({ count: waiting }, { one: '# waiting to be sent', other: '# waiting to be sent' })}`} · {list ? t`Offline list: ${{ count: formatCount(list.tickets.filter(({ status }) => status !== 'void').length) }} sold, as of ${{ time: timeText(list.at) }}` : t`The offline list is not loaded yet`}
+          {waiting > 0 && ` · ${plural({ count: waiting }, { one: '# waiting to be sent', other: '# waiting to be sent' })}`} · {list ? t`Offline list: ${{ count: sold }} sold, as of ${{ time: timeText(list.at) }}` : t`The offline list is not loaded yet`}
         </p>
         {line === 'unauthorized' && <Notice tone="bad">{t`This link is revoked, or the session has ended. Waiting scans are kept on this device.`}</Notice>}
         {hasCamera && <Camera onCode={(code) => check({ code })} />}
         <div role="alert">{shown && <Verdict key={shown.scanId} scan={shown} undo={undo} admit={() => setLast(door.admitAnyway(shown))} />}</div>
-        <Button look={hasCamera ? 'plain' : 'primary'} onClick={() => setHasCamera(!hasCamera)}>
+        <Button look={hasCamera ? 'plain' : 'primary'} onClick={toggleCamera}>
           {hasCamera ? t`Stop the camera` : t`Use the camera`}
         </Button>
-        <CodeInput onCode={(code) => check({ code })} />
+        <CodeInput onCode={(typed) => check({ code: codeIn(typed) ?? typed })} />
       </div>
       {conflicts.length > 0 && (
         <Section title={t`Conflicts (${{ count: conflicts.length }})`}>
@@ -90,7 +113,7 @@ export function Scanner({ showId, token, change }: { showId: string | undefined;
           </ul>
         </Section>
       )}
-      <LookUp door={door} check={check} undo={undo} />
+      <LookUp door={door} codeIn={codeIn} check={check} undo={undo} />
       {recent.length > 0 && (
         <Section title={t`Recent scans`}>
           <ul className={css.rows}>
@@ -103,6 +126,9 @@ export function Scanner({ showId, token, change }: { showId: string | undefined;
         </Section>
       )}
       <Field label={t`Name of this scanner`} maxLength={60} value={device} onChange={(event) => setDevice(event.target.value)} />
+      <label>
+        <input type="checkbox" checked={hasSignals} onChange={(event) => setHasSignals(event.target.checked)} /> <span>{t`Sound and vibration`}</span>
+      </label>
     </>
   );
 }
@@ -127,8 +153,8 @@ function CodeInput({ onCode }: { onCode: (code: string) => void }): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const capture = (event: KeyboardEvent): void => {
-      const isTyping = /^\w$/.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey;
-      if (isTyping && !(event.target instanceof HTMLInputElement)) box.current?.querySelector('input')?.focus();
+      const isTyping = /^[\p{L}\d]$/u.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey;
+      if (isTyping && !(event.target instanceof HTMLInputElement && event.target.type !== 'checkbox')) box.current?.querySelector('input')?.focus();
     };
     document.addEventListener('keydown', capture);
     return () => document.removeEventListener('keydown', capture);
@@ -149,12 +175,19 @@ function CodeInput({ onCode }: { onCode: (code: string) => void }): ReactNode {
   );
 }
 
-function LookUp({ door, check, undo }: { door: Door; check: (what: Parameters<Door['check']>[0]) => void; undo: (scan: Scan) => void }): ReactNode {
+interface LookUpProps {
+  door: Door;
+  codeIn: (typed: string) => string | undefined;
+  check: (what: Parameters<Door['check']>[0]) => void;
+  undo: (scan: Scan) => void;
+}
+
+function LookUp({ door, codeIn, check, undo }: LookUpProps): ReactNode {
   const [query, setQuery] = useState('');
   const { mutate, data, error, isPending } = useMutation({ mutationFn: () => door.lookUp(query) });
   // After a look-up, a hand scanner types into this field.
   const submit = (): void => {
-    const code = /U1[A-Z2-7]{144}/i.exec(query)?.[0];
+    const code = codeIn(query);
     if (!code) return mutate();
     setQuery('');
     check({ code });

@@ -120,6 +120,14 @@ export class Door {
     return result;
   }
 
+  /** By the list, with this device's later scans. Other doors' scans count once the list is loaded again. */
+  attendance(): { admitted: number; sold: number } {
+    const scanned = new Set(this.scans.map(({ ticketId }) => ticketId));
+    const sold = [...this.tickets.values()].filter(({ status, showId }) => status !== 'void' && (showId ?? this.showId) === this.showId);
+    const admitted = sold.filter((ticket) => (scanned.has(ticket.id) ? this.current(ticket) : ticket).status === 'admitted');
+    return { admitted: admitted.length, sold: sold.length };
+  }
+
   /** Scans are decided one after the other, in the order in which they were made. */
   check(what: Pick<Scan, 'code' | 'ticketId' | 'codeId'>, device: string): Promise<Scan> {
     const scan: Scan = { ...what, scanId: randomId(), at: Date.now(), device, state: 'queued' };

@@ -51,6 +51,7 @@ export function OperatorHolds({ token }: { token: string }): ReactNode {
         label={t`End the hold`}
         look="danger"
         fields={[{ name: 'order', label: t`ID or link of an unpaid order` }, reasonField()]}
+        confirm={{ question: t`End this hold?`, consequence: t`The unpaid order is cancelled, its places are released, and the buyer is told.`, yes: t`Yes, end it`, no: t`Keep the hold` }}
         run={({ order = '', reason }) => endHold(idIn(order), reason)}
         done={t`The hold has ended.`}
       />

@@ -33,6 +33,12 @@ type Schemas = components['schemas'];
 type Values = Record<string, string>;
 
 const reason_field = { name: 'reason', label: 'Reason', hint: 'Kept in the audit log.', autoComplete: 'off' };
+const blocking = {
+  question: 'Block this account?',
+  consequence: 'Its shows are stopped and its listings suspended. Its resales, holds, waiting-list places and staff links end, and unblocking does not bring those back.',
+  yes: 'Yes, block it',
+  no: 'Do not block',
+};
 const when = (at: string): string => formatDateTime(new Date(at));
 
 /** `children` are further tools, which stand before the audit log. */
@@ -72,7 +78,7 @@ export function Moderation({ token, children }: { token: string; children?: Reac
         {found && <Found data={found} />}
         {account?.blocked && <p className="soft">Its shows are stopped and its listings suspended. Its resales, holds, waiting-list places and staff links have ended. Sold tickets stay valid. Unblocking puts the listings back on sale; the seller resumes the shows.</p>}
         {account && !account.closed && (
-          <CommandForm label={account.blocked ? 'Unblock account' : 'Block account'} look="danger" fields={[reason_field]} run={toggleBlock} />
+          <CommandForm label={account.blocked ? 'Unblock account' : 'Block account'} look="danger" fields={[reason_field]} confirm={account.blocked ? undefined : blocking} run={toggleBlock} />
         )}
       </Section>
       <Section title="Take a listing down">

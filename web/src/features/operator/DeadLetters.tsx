@@ -1,10 +1,13 @@
 // The events of one subscription that nobody could deal with, and what an operator does about them.
 import { useEffect, useState } from 'react';
 import { Button } from '@/components/Button';
+import { CommandForm } from '@/components/CommandForm';
 import { Notice } from '@/components/Notice';
 import { errorEntries, send } from '@/lib/api';
 import type { DeadLetter } from '@/lib/schema';
 import css from './operator.module.css';
+
+const dismissal = { question: 'Dismiss this dead letter?', consequence: 'The subscriber never gets this event. This cannot be undone.', yes: 'Yes, dismiss it', no: 'Keep it' };
 
 interface Props {
   token: string;
@@ -55,7 +58,7 @@ export function DeadLetters({ token, service, name, count }: Props) {
             <Button disabled={sent.has(id)} onClick={() => void tell('resend', id)}>
               {sent.has(id) ? 'Sent again' : 'Send again'}
             </Button>
-            <Button onClick={() => void tell('settle', id)}>Dismiss</Button>
+            <CommandForm label="Dismiss" look="plain" fields={[]} confirm={dismissal} run={() => tell('settle', id)} />
           </li>
         ))}
       </ul>

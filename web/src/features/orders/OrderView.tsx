@@ -17,7 +17,7 @@ import { orderHistoryQuery, orderQuery } from './api';
 import { OrderSeats } from './OrderSeats';
 import type { OutcomeProps } from './Outcome';
 import { PaymentPanel } from './PaymentPanel';
-import { hasNoTicketLeft, lossOf, totalOf } from './summary';
+import { hasNoTicketLeft, lossOf, totalOf, wasLost } from './summary';
 import css from './OrderView.module.css';
 
 const eventNames = () => ({
@@ -84,7 +84,7 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
         occasion={occasionText(order.show)}
         price={totalOf(order)}
         state={paperOf(order)}
-        stamp={stampOf(order, expired)}
+        stamp={expired && history.length === 0 ? null : stampOf(order, expired)}
         note={order.status === 'created' ? t`Held for you` : order.tickets ? plural({ count: order.tickets.length }, { one: '# ticket', other: '# tickets' }) : t`Admit one`}
       />
       <div className={css.split}>
@@ -104,7 +104,7 @@ export function OrderView({ id, codes }: { id: string; codes?: (order: Order, on
 // Until the history is here, by the clock: a cancelled order says that it is, not why.
 function hasExpired(order: Order, history: OrderHistoryEntry[]): boolean {
   const end = history.find((entry) => entry.event === 'cancelled');
-  return order.status === 'cancelled' && (end ? end.reason === 'expired' : serverNow() >= Date.parse(order.expiresAt));
+  return order.status === 'cancelled' && !wasLost(history) && (end ? end.reason === 'expired' : serverNow() >= Date.parse(order.expiresAt));
 }
 
 // What is said aloud when it comes to that under one's eyes: not the words that are read there.

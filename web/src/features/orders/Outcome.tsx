@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { ButtonLink } from '@/components/Button';
 import { Notice } from '@/components/Notice';
 import type { Order, OrderHistoryEntry, Pass } from '@/lib/schema';
-import { hasNoTicketLeft, isShowTakenDown, lossOf } from './summary';
+import { hasNoTicketLeft, isShowTakenDown, lossOf, wasLost } from './summary';
 
 const endings = () => ({ by_seller: t`The seller ended the hold`, by_operator: t`The operator ended the hold` } as Record<string, string>);
 
@@ -36,7 +36,7 @@ export function Outcome({ order, expired, history, passes }: OutcomeProps): Reac
       </Notice>
     );
   }
-  if (history[0]?.event === 'payment_adopted') return <Notice outcome title={t`The shop lost this order`}>{t`After a technical fault, its tickets are not valid. What you paid goes back to you.`}</Notice>;
+  if (wasLost(history)) return <Notice outcome title={t`The shop lost this order`}>{t`After a technical fault, its tickets are not valid. What you paid goes back to you.`}</Notice>;
   const end = history.find(({ event }) => event === 'cancelled');
   const endedBy = endings()[end?.reason ?? ''];
   const unclear = history.some((entry) => entry.reason === 'payment_unclear');

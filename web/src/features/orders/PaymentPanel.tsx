@@ -109,26 +109,28 @@ export function PaymentPanel({ order, declined }: { order: Order; declined: Decl
         </Notice>
       )}
       {!isDeclined && <ErrorNotice outcome error={readCard.error ?? payError} />}
-      <div className={css.payHead}>
-        <h2>{title}</h2>
-        <p className="soft">{lead}</p>
+      <div className={css.payForm}>
+        <div className={css.payHead}>
+          <h2>{title}</h2>
+          <p className="soft">{lead}</p>
+        </div>
+        {config.gateway === 'sandbox' && <SandboxCards chosen={chosen} onChoose={setChosen} />}
+        {stripeKey && (
+          <Suspense fallback={null}>
+            <StripeCard publishableKey={stripeKey} usesIntents={config.gateway === 'stripe_intents'} onReady={setCardForm} />
+          </Suspense>
+        )}
+        <Button
+          look="primary"
+          wide
+          className={css.payNow}
+          disabled={config.gateway !== 'sandbox' && cardForm === null}
+          busy={readCard.isPending}
+          onClick={() => (cardForm ? readCard.mutate(cardForm) : pay.mutate(chosen))}
+        >
+          {t`Pay ${{ price: amount }}`}
+        </Button>
       </div>
-      {config.gateway === 'sandbox' && <SandboxCards chosen={chosen} onChoose={setChosen} />}
-      {stripeKey && (
-        <Suspense fallback={null}>
-          <StripeCard publishableKey={stripeKey} usesIntents={config.gateway === 'stripe_intents'} onReady={setCardForm} />
-        </Suspense>
-      )}
-      <Button
-        look="primary"
-        wide
-        className={css.payNow}
-        disabled={config.gateway !== 'sandbox' && cardForm === null}
-        busy={readCard.isPending}
-        onClick={() => (cardForm ? readCard.mutate(cardForm) : pay.mutate(chosen))}
-      >
-        {t`Pay ${{ price: amount }}`}
-      </Button>
       {letGo}
     </div>
   );

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Order } from '@/lib/schema';
+import type { Order, OrderHistoryEntry } from '@/lib/schema';
 
 export const totalOf = (order: Order): number => order.total ?? order.ticket.price;
 
@@ -14,3 +14,6 @@ export function lossOf({ showCancelled, ticketStatus }: Order): { title: string;
 
 /** Then the show has no page. Only a takedown leaves a show without a venue. */
 export const isShowTakenDown = ({ show }: Order): boolean => show?.venue === '';
+
+/** A restore lost the order, and only its payment was found again. */
+export const wasLost = (history: OrderHistoryEntry[]): boolean => history[0]?.event === 'payment_adopted';

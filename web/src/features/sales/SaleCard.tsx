@@ -12,7 +12,8 @@ import { isNotCovered, isValid } from './refundable';
 import { SaleActions } from './SaleActions';
 import css from './sales.module.css';
 
-const ticketStates = () => ({ void: t`Ticket voided`, relisted: t`Ticket back on sale`, resold: t`Ticket resold` });
+// A cancelled show's tickets are `relisted` too, although nobody can buy them.
+const ticketStates = () => ({ void: t`Ticket voided`, relisted: t`Ticket returned`, resold: t`Ticket resold` });
 
 interface Props {
   sale: Sale;

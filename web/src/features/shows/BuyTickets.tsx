@@ -20,6 +20,7 @@ import { SeatList } from './map/SeatList';
 import { SeatMap } from './map/SeatMap';
 import { Select } from './Select';
 import css from './shows.module.css';
+import { Stepper } from './Stepper';
 import { type Cart, forgetCart, useCart } from './useCart';
 
 const order_tickets_max = 100;
@@ -43,7 +44,7 @@ export function BuyTickets({ show }: { show: Show }) {
   const [cart, change] = useCart(show.id);
   const counts = show.categories.map((_, i) => (cart.quantities[i] ?? 0) + cart.seats.filter((seat) => seat.category === i).length);
   const count = counts.reduce((sum, each) => sum + each, 0);
-  const total = show.categories.reduce((sum, { price }, i) => sum + price * (counts[i] ?? 0), 0);
+  const total = money(show.categories.reduce((sum, { price }, i) => sum + price * (counts[i] ?? 0), 0), currency);
   const most = Math.min(order_tickets_max, show.limitPerBuyer ?? Infinity);
   const priced = ({ name, price }: ShowCategory) => `${name} · ${price === 0 ? t`Free` : money(price, currency)}`;
   const shop: Shop = { show, cart, change, room: most - count, bits: live?.bits, priced };
@@ -71,7 +72,16 @@ export function BuyTickets({ show }: { show: Show }) {
           <ChosenSeats {...shop} hall={hall} />
         </Panel>
       )}
-      {show.status === 'on_sale' && <Checkout {...shop} hall={hall} label={count > 0 ? t`Reserve ${plural(count, { one: '# ticket', other: '# tickets' })} for ${{ total: money(total, currency) }}` : null} />}
+      <div className={css.checkout} data-ready={count > 0}>
+        <p role="status" className={css.total}>
+          {count > 0 && (
+            <>
+              <span>{t`Total for ${plural(count, { one: '# ticket', other: '# tickets' })}`}</span> <strong>{total}</strong>
+            </>
+          )}
+        </p>
+        {show.status === 'on_sale' && <Checkout {...shop} hall={hall} label={count > 0 ? t`Reserve ${plural(count, { one: '# ticket', other: '# tickets' })} for ${total}` : null} />}
+      </div>
     </div>
   );
 }
@@ -88,14 +98,7 @@ function Quantity({ category, number, left, cart, change, room, priced }: Shop &
           {category.sharesWith ? t`Same places as ${{ name: category.sharesWith }}` : kind} · {left === 0 ? <strong className={css.lost}>{t`Sold out`}</strong> : plural({ count: left }, { one: '# left', other: '# left' })}
         </p>
       </div>
-      <Select
-        hideLabel
-        label={t`Number of tickets: ${{ category: category.name }}`}
-        value={quantity}
-        disabled={most === 0}
-        options={Array.from({ length: most + 1 }, (_, n) => [n, String(n)])}
-        onChange={(value) => change({ quantities: { ...cart.quantities, [number]: Number(value) } })}
-      />
+      <Stepper category={category.name} value={quantity} most={most} onChange={(value) => change({ quantities: { ...cart.quantities, [number]: value } })} />
     </li>
   );
 }
@@ -170,7 +173,7 @@ function Checkout({ show, cart, hall, label }: Shop & { hall: Hall | undefined; 
   const holdsTooMany = isRefusal(reserve.error, 'too_many_unpaid_places', 400);
   const isReady = label !== null && (cart.seats.length === 0 || hall !== undefined);
   return (
-    <div className={css.checkout} data-ready={isReady}>
+    <>
       <ErrorNotice error={reserve.variables === cart && reserve.error} actions={holdsTooMany && <ButtonLink to="/my-tickets">{t`See my unpaid orders`}</ButtonLink>} />
       {user === null ? (
         <ButtonLink look="primary" to={wayIn()}>
@@ -181,6 +184,6 @@ function Checkout({ show, cart, hall, label }: Shop & { hall: Hall | undefined; 
           {label ?? t`Choose your tickets`}
         </Button>
       )}
-    </div>
+    </>
   );
 }

@@ -1,6 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { loadOrganiserMessages } from '@/lib/language';
 import { applyUpdate } from './availability';
+import { stageSide, unpack } from './map/hall';
 import { csvOf, nextRow } from './seller/blocks';
 
 beforeEach(loadOrganiserMessages);
@@ -24,4 +25,14 @@ test('the form names the block that is wrong', () => {
   expect(() => csvOf([block, block])).toThrow('Block 2: this section already has a row Z.');
   expect(() => csvOf([{ ...block, rows: '1.5' }])).toThrow('whole numbers');
   expect(() => csvOf([{ ...block, rows: '1000000000' }])).toThrow('at most 250,000');
+});
+
+test('the stage is where the rows are counted from, and an arena has none', () => {
+  const sideOf = (...sections: Record<string, number>[]) => {
+    const rows = sections.flatMap((heights, section) => Object.entries(heights).map(([row, y]) => ({ section, row, lines: [{ category: 0, x: 0, y, dx: 10, dy: 0, seats: ['1', '2'] }] })));
+    return stageSide(unpack({ firstTicketId: '0', categories: ['A'], sections: sections.map(() => 'Block'), rows }));
+  };
+  expect(sideOf({ Z: 0, AA: 10 })).toBe('top');
+  expect(sideOf({ 10: 0, 9: 10 })).toBe('bottom');
+  expect(sideOf({ B: 0, A: 10 }, { A: 90, B: 100 })).toBeUndefined();
 });

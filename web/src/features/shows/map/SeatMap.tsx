@@ -1,10 +1,10 @@
 // A hall on one canvas, however many seats it has, for pointer and keyboard.
 import { t } from '@lingui/core/macro';
-import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
+import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { Button } from '@/components/Button';
 import css from '../shows.module.css';
 import { colourOf, drawHall, isInView } from './draw';
-import { type Hall, nameOf, neighbour, pitch, type Point, type Seat, seatAt, type SeatState } from './hall';
+import { type Hall, nameOf, neighbour, pitch, type Point, type Seat, seatAt, type SeatState, stageSide } from './hall';
 import { useGestures, useView } from './useView';
 
 const seatStates = () => ({ free: t`available`, taken: t`taken`, chosen: t`chosen` });
@@ -27,6 +27,7 @@ export interface SeatChoice {
 export function SeatMap({ hall, legend, stateOf, onToggle }: SeatChoice) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const helpId = useId();
+  const stage = useMemo(() => stageSide(hall), [hall]);
   const viewport = useView(canvas, hall);
   const { view, move } = viewport;
   const [cursorIndex, setCursor] = useState(-1);
@@ -77,8 +78,11 @@ export function SeatMap({ hall, legend, stateOf, onToggle }: SeatChoice) {
           </li>
         ))}
       </ul>
-      {/* eslint-disable-next-line jsx-a11y/no-interactive-element-to-noninteractive-role -- makes screen readers pass on the arrow keys */}
-      <canvas ref={canvas} role="application" className={css.map} data-whole={viewport.isWhole} tabIndex={0} aria-label={t`Seat map`} aria-describedby={helpId} onKeyDown={onKeyDown} {...gestures} />
+      <div className={css.hall}>
+        {stage && <p className={css.stage} data-side={stage}>{t`Stage`}</p>}
+        {/* eslint-disable-next-line jsx-a11y/no-interactive-element-to-noninteractive-role -- makes screen readers pass on the arrow keys */}
+        <canvas ref={canvas} role="application" className={css.map} data-whole={viewport.isWhole} tabIndex={0} aria-label={t`Seat map`} aria-describedby={helpId} onKeyDown={onKeyDown} {...gestures} />
+      </div>
       <div className={css.row}>
         <Button onClick={() => zoom(zoom_step)}>{t`Zoom in`}</Button>
         <Button onClick={() => zoom(1 / zoom_step)}>{t`Zoom out`}</Button>

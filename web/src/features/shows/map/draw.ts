@@ -1,5 +1,5 @@
 // Draws the visible part of a hall. From far away, alike neighbours are one stroke.
-import { type Hall, pitch, type Point, type Seat, type SeatState } from './hall';
+import { type Hall, pitch, type Point, type Row, type Seat, type SeatState } from './hall';
 
 /** The point of the hall in the middle of the canvas, and CSS pixels per unit. */
 export interface View extends Point {
@@ -14,7 +14,7 @@ const taken_colour = '#8888';
 
 // In pixels between neighbours.
 const dots_from = 6;
-const row_labels_from = 11;
+const all_rows_from = 9;
 const seat_labels_from = 24;
 
 type Pen = CanvasRenderingContext2D;
@@ -55,19 +55,44 @@ function drawDots(pen: Pen, seats: Seat[], stateOf: StateOf): void {
   }
 }
 
-function drawLabels(pen: Pen, hall: Hall, seats: Seat[], view: View, font: (size: number) => string): void {
-  pen.textAlign = 'left';
-  pen.textBaseline = 'bottom';
-  pen.font = font(12 / view.scale);
-  for (const { name, left, right, top } of hall.sections) {
-    const fits = pen.measureText(name).width < right - left + 4 * pitch && view.scale * pitch > 2.5;
-    if (fits) pen.fillText(name, left - pitch / 2, top - 0.7 * pitch);
+// The outline keeps a name readable where it lies over seats.
+function write(pen: Pen, text: string, { x, y }: Point, width_max?: number): void {
+  pen.strokeText(text, x, y, width_max);
+  pen.fillText(text, x, y, width_max);
+}
+
+const leftEdgeOf = (view: View): number => view.x - view.width / 2 / view.scale;
+
+// A name stands above its section, and stays in view while the section is. From far away it lies on the section.
+function drawSectionNames(pen: Pen, hall: Hall, view: View, font: (size: number) => string): void {
+  const isFar = view.scale * pitch < dots_from;
+  const size = (isFar ? 10 : 12) / view.scale;
+  const topEdge = view.y - view.height / 2 / view.scale;
+  pen.font = font(size);
+  pen.textAlign = isFar ? 'center' : 'left';
+  for (const { name, left, right, top, bottom } of hall.sections) {
+    const room = right - left + (isFar ? 1 : 4) * pitch;
+    if (pen.measureText(name).width > 1.4 * room || right < leftEdgeOf(view) || bottom < topEdge + size) continue;
+    const above = { x: Math.max(left - pitch / 2, leftEdgeOf(view) + size / 2), y: Math.max(top - 0.7 * pitch - size / 2, topEdge + size) };
+    write(pen, name, isFar ? { x: (left + right) / 2, y: (top + bottom) / 2 } : above, room);
   }
-  pen.textBaseline = 'middle';
-  if (view.scale * pitch < row_labels_from) return;
+}
+
+// A row is named at its left end, or at the edge of the view if that end lies beyond it. Where rows are too
+// close for that, only every second one is.
+function drawRowNames(pen: Pen, seats: Seat[], view: View, font: (size: number) => string): void {
+  const pitch_px = view.scale * pitch;
+  if (pitch_px < dots_from) return;
+  const size = Math.max(9, Math.min(0.7 * pitch_px, 13)) / view.scale;
+  const leftmost = new Map<Row, Seat>();
+  for (const seat of seats) if (seat.x < (leftmost.get(seat.row)?.x ?? Infinity)) leftmost.set(seat.row, seat);
+  pen.font = font(size);
   pen.textAlign = 'right';
-  pen.font = font(Math.min(0.7 * pitch, 13 / view.scale));
-  for (const seat of seats) if (seat === seat.row.seats[0]) pen.fillText(seat.row.label, seat.x - 0.8 * pitch, seat.y, 2 * pitch);
+  for (const [row, { x, y }] of leftmost) {
+    if (pitch_px < all_rows_from && row.section.rows.indexOf(row) % 2 === 1) continue;
+    const width = Math.min(pen.measureText(row.label).width, 2 * pitch);
+    write(pen, row.label, { x: Math.max(x - 0.8 * pitch, leftEdgeOf(view) + width + size / 4), y }, 2 * pitch);
+  }
 }
 
 export function drawHall(canvas: HTMLCanvasElement, hall: Hall, view: View, stateOf: StateOf, cursor: Seat | undefined): void {
@@ -82,8 +107,10 @@ export function drawHall(canvas: HTMLCanvasElement, hall: Hall, view: View, stat
 
   const seats = hall.seats.filter((seat) => isInView(seat, view, pitch));
   (view.scale * pitch < dots_from ? drawStrokes : drawDots)(pen, seats, stateOf);
-  pen.fillStyle = pen.strokeStyle = ink;
-  drawLabels(pen, hall, seats, view, font);
+  Object.assign(pen, { fillStyle: ink, strokeStyle: paper, lineWidth: 4 / view.scale, lineJoin: 'round', textBaseline: 'middle' });
+  drawRowNames(pen, seats, view, font);
+  drawSectionNames(pen, hall, view, font);
+  pen.strokeStyle = ink;
   for (const seat of seats.filter((each) => stateOf(each) === 'chosen')) {
     circle(pen, seat, Math.max(0.48 * pitch, 3 / view.scale));
     pen.fill();

@@ -26,6 +26,7 @@ export interface Section {
   left: number;
   right: number;
   top: number;
+  bottom: number;
 }
 export interface Hall {
   firstTicketId: string;
@@ -38,7 +39,7 @@ export interface Hall {
 export type SeatState = 'free' | 'taken' | 'chosen';
 
 export function unpack({ firstTicketId, categories, ...plan }: SeatPlan): Hall {
-  const sections = plan.sections.map((name): Section => ({ name, rows: [], left: Infinity, right: 0, top: Infinity }));
+  const sections = plan.sections.map((name): Section => ({ name, rows: [], left: Infinity, right: 0, top: Infinity, bottom: 0 }));
   const hall: Hall = { firstTicketId, categories, sections, seats: [], width: 0, height: 0 };
   for (const packed of plan.rows) {
     const section = sections[packed.section];
@@ -53,6 +54,7 @@ export function unpack({ firstTicketId, categories, ...plan }: SeatPlan): Hall {
         section.left = Math.min(section.left, seat.x);
         section.right = Math.max(section.right, seat.x);
         section.top = Math.min(section.top, seat.y);
+        section.bottom = Math.max(section.bottom, seat.y);
         hall.width = Math.max(hall.width, seat.x);
         hall.height = Math.max(hall.height, seat.y);
       }
@@ -64,6 +66,24 @@ export function unpack({ firstTicketId, categories, ...plan }: SeatPlan): Hall {
 export const ticketIdOf = (hall: Hall, seat: Seat): string => (BigInt(`0x${hall.firstTicketId}`) + BigInt(seat.index)).toString(16).padStart(24, '0');
 
 export const nameOf = (seat: Seat): string => seatText({ section: seat.row.section.name, row: seat.row.label, seat: seat.label });
+
+const middleOf = ({ seats }: Row): Point => ({ x: seats.reduce((sum, { x }) => sum + x, 0) / seats.length, y: seats.reduce((sum, { y }) => sum + y, 0) / seats.length });
+
+/**
+ * A plan does not say where the stage is, but rows are counted away from it. It has a side only if two
+ * thirds of the seats face that way, so an arena has none.
+ */
+export function stageSide({ sections, seats }: Hall): 'top' | 'bottom' | undefined {
+  const { compare } = new Intl.Collator('en', { numeric: true });
+  const facing = { top: 0, bottom: 0 };
+  for (const section of sections) {
+    const rows = [...section.rows].sort((a, b) => a.label.length - b.label.length || compare(a.label, b.label));
+    const [first, last] = [rows[0], rows.at(-1)].map((row) => row && middleOf(row));
+    if (!first || !last || Math.abs(last.y - first.y) <= Math.abs(last.x - first.x)) continue;
+    facing[last.y > first.y ? 'top' : 'bottom'] += rows.reduce((sum, row) => sum + row.seats.length, 0);
+  }
+  return (['top', 'bottom'] as const).find((side) => 3 * facing[side] >= 2 * seats.length);
+}
 
 function cheapest(hall: Hall, cost: (seat: Seat) => number, limit = Infinity): Seat | undefined {
   let best: Seat | undefined;

@@ -78,7 +78,7 @@ function Chart({ timeline, intervalMs }: ShowSales) {
   const padding = Math.max(0, bars_min - timeline.length);
   const start = Date.parse(timeline[0].from);
   const timeOf = (bar: number) => formatDateTime(new Date(start + bar * intervalMs));
-  const caption = t`Tickets sold per ${{ interval: durationText(intervalMs) }}. Peak: ${{ peak: formatCount(peak) }}.`;
+  const caption = t`Tickets sold. Each bar is ${{ interval: durationText(intervalMs) }}. Peak: ${{ peak: formatCount(peak) }}.`;
   return (
     <figure>
       <figcaption className={css.small}>{caption}</figcaption>
