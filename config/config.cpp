@@ -407,6 +407,9 @@ std::vector<std::string> guards_left_off(const Config& config) {
   if (config.shows.per_account_max == 0)
     warnings.emplace_back(
         "shows.per_account_max is off: an account can create any number of shows");
+  if (!config.accounts.sellers_need_approval)
+    warnings.emplace_back(
+        "accounts.sellers_need_approval is off: anybody can sell, and under any name");
   if (!config.tickets.transfer_needs_confirmation)
     warnings.emplace_back(
         "tickets.transfer_needs_confirmation is off: a transfer goes to whoever registered the "

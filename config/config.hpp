@@ -79,6 +79,7 @@ struct AccountSettings {
   std::size_t password_workers = 0;  // 0: sized from the machine
   std::size_t password_queue_max = 10'000;
   std::int64_t password_wait_ms_max = 15'000;
+  bool sellers_need_approval = false;
 };
 
 struct TicketSettings {

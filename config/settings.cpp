@@ -186,6 +186,9 @@ std::vector<Setting> all_settings() {
       duration(SETTING(accounts, password_wait_ms_max), 100, 10 * minute,
                "Maximum wait in the hashing queue, estimated from recent jobs. Over the limit: an "
                "immediate 503, with Retry-After set to the queue's drain time."),
+      flag(SETTING(accounts, sellers_need_approval),
+           "Only an organisation that the operator has approved can publish a show or list a "
+           "ticket, and only under its approved name. Resales need no approval."),
 
       count(SETTING(tickets, title_length_max), 1, 10'000,
             "Maximum title length, in characters. Over the limit: 400."),

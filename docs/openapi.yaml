@@ -72,6 +72,8 @@ security:
   - {}
 tags:
   - {name: users, description: Accounts and sessions}
+  - {name: organisations, description: "Sellers with members, roles and API keys"}
+  - {name: productions, description: "One description, plan and price list for many dates"}
   - {name: tickets, description: What is for sale}
   - {name: shows, description: Dated performances with seats or general admission}
   - {name: orders, description: Reservations and purchases of the signed-in user}
@@ -817,8 +819,9 @@ paths:
       tags: [tickets]
       operationId: createTicket
       summary: Offer a ticket.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
+        - {$ref: '#/components/parameters/Organisation'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody: {$ref: '#/components/requestBodies/Listing'}
       responses:
@@ -832,7 +835,7 @@ paths:
               schema: {$ref: '#/components/schemas/Ticket'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -842,8 +845,9 @@ paths:
       tags: [tickets]
       operationId: listMyTickets
       summary: The signed-in user's tickets, including sold ones, in order of creation.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
+        - {$ref: '#/components/parameters/Organisation'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
         - {$ref: '#/components/parameters/PreferPartial'}
@@ -853,6 +857,7 @@ paths:
         '304': {$ref: '#/components/responses/NotModified'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '410': {$ref: '#/components/responses/Gone'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -883,8 +888,9 @@ paths:
       operationId: updateTicket
       summary: Change title and price; both are required.
       description: 'A reserved or sold ticket: 400 "Cannot edit a reserved ticket".'
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
+        - {$ref: '#/components/parameters/Organisation'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
@@ -898,7 +904,7 @@ paths:
               schema: {$ref: '#/components/schemas/Ticket'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/Stale'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -908,8 +914,9 @@ paths:
       tags: [tickets]
       operationId: withdrawTicket
       summary: Withdraw an unsold listing. Reading it then gives 404.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
+        - {$ref: '#/components/parameters/Organisation'}
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
@@ -920,7 +927,7 @@ paths:
           description: "Done."
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           description: "`resale_in_progress`, instead of 202 until all nodes of a cluster run 0.4.0."
@@ -1161,7 +1168,7 @@ paths:
         The buyer is told by mail. A complete order gets 400, and so does one whose payment is in
         flight. The operator must give a `reason` for the audit log, in the body or as `?reason=`.
         A resale's hold can be ended by the original seller, but not by the reseller.
-      security: [{session: []}, {bearer: []}, {operator: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/IfMatch'}
@@ -1173,7 +1180,7 @@ paths:
         '204': {description: 'Cancelled, now or earlier.'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/Stale'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -1314,7 +1321,7 @@ paths:
       summary: An order's payment, refunds and disputes.
       description: |
         For the buyer, the seller and the operator.
-      security: [{session: []}, {bearer: []}, {operator: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
       responses:
@@ -1324,6 +1331,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Sale'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -1336,7 +1344,7 @@ paths:
       description: |
         Call this after a 3-D Secure challenge. For the seller and the operator it also reads the
         refunds and disputes of a paid order.
-      security: [{session: []}, {bearer: []}, {operator: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
       requestBody:
@@ -1354,7 +1362,7 @@ paths:
               schema: {$ref: '#/components/schemas/Sale'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/GatewayMismatch'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -1365,7 +1373,7 @@ paths:
       tags: [payments]
       operationId: listRefunds
       summary: An order's refunds.
-      security: [{session: []}, {bearer: []}, {operator: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
       responses:
@@ -1375,6 +1383,7 @@ paths:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/Refund'}}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -1394,7 +1403,7 @@ paths:
         The holder of a free ticket may give it back, unless it is used or a buyer has reserved it. It
         then goes back on sale, whatever `relist` says. Without `ticketIds`, the holder gives back all
         tickets of the order that they hold, and gets 401 if one of them is not free.
-      security: [{session: []}, {bearer: []}, {operator: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -1438,7 +1447,7 @@ paths:
       description: |
         For those who may refund the order. The buyer is sent the reason by mail. Tickets that are already
         refunded, void or resold are left as they are, so check `items` in the answer.
-      security: [{session: []}, {bearer: []}, {operator: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
       parameters:
         - {$ref: '#/components/parameters/Id'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -1467,7 +1476,7 @@ paths:
               schema: {$ref: '#/components/schemas/Sale'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           description: "`resale_in_progress`."
@@ -1671,8 +1680,9 @@ paths:
       tags: [admission]
       operationId: capResale
       summary: Limit the price of resales, as the original seller.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
+        - {$ref: '#/components/parameters/Organisation'}
         - {$ref: '#/components/parameters/Id'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/IfMatch'}
@@ -1689,7 +1699,7 @@ paths:
           description: "Done."
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/Stale'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -1701,8 +1711,9 @@ paths:
       tags: [admission]
       operationId: checkIn
       summary: Admit a ticket once.
-      security: [{session: []}, {bearer: []}, {staff: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {staff: []}]
       parameters:
+        - {$ref: '#/components/parameters/Organisation'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         content:
@@ -1749,8 +1760,9 @@ paths:
       tags: [admission]
       operationId: undoCheckIn
       summary: Undo the admission of the ticket with this ID.
-      security: [{session: []}, {bearer: []}, {staff: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {staff: []}]
       parameters:
+        - {$ref: '#/components/parameters/Organisation'}
         - {$ref: '#/components/parameters/Id'}
         - {name: scanId, in: query, description: Undo only this scan., schema: {$ref: '#/components/schemas/Id'}}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -1760,7 +1772,7 @@ paths:
           description: "Done."
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/Stale'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -1772,8 +1784,9 @@ paths:
       tags: [admission]
       operationId: listDoorTickets
       summary: The seller's sold tickets, without codes.
-      security: [{session: []}, {bearer: []}, {staff: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {staff: []}]
       parameters:
+        - {$ref: '#/components/parameters/Organisation'}
         - {name: id, in: path, required: true, description: "A show's ID, or `standalone`.", schema: {type: string}}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
@@ -1783,6 +1796,7 @@ paths:
           content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/DoorTicket'}}}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '410': {$ref: '#/components/responses/Gone'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -1793,7 +1807,9 @@ paths:
       tags: [admission]
       operationId: lookUpTickets
       summary: The seller's tickets that an account holds.
-      security: [{session: []}, {bearer: []}, {staff: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {staff: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
       requestBody:
         content:
           application/json:
@@ -1808,7 +1824,7 @@ paths:
           content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/DoorTicket'}}}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1817,12 +1833,15 @@ paths:
       tags: [admission]
       operationId: listStaffLinks
       summary: The caller's staff links.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
       responses:
         '200':
           description: "Without tokens."
           content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/StaffLink'}}}}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -1830,8 +1849,9 @@ paths:
       tags: [admission]
       operationId: createStaffLink
       summary: Create a link that can only check tickets in.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
+        - {$ref: '#/components/parameters/Organisation'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         content:
@@ -1847,7 +1867,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/StaffLink'}}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           description: "`too_many_staff_links`."
@@ -1861,8 +1881,9 @@ paths:
       tags: [admission]
       operationId: revokeStaffLink
       summary: Revoke a staff link.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
+        - {$ref: '#/components/parameters/Organisation'}
         - {$ref: '#/components/parameters/Id'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/IfMatchETag'}
@@ -1870,7 +1891,7 @@ paths:
         '204':
           description: "Done."
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/OtherETag'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -1964,8 +1985,9 @@ paths:
       summary: Create a draft.
       description: |
         Needs `title`, `venue`, `startsAt` and `timeZone`.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
+        - {$ref: '#/components/parameters/Organisation'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
@@ -1980,7 +2002,7 @@ paths:
               schema: {$ref: '#/components/schemas/Show'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '409':
           description: "`too_many_shows`."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
@@ -1992,8 +2014,9 @@ paths:
       tags: [shows]
       operationId: listMyShows
       summary: The signed-in seller's shows, newest first.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
+        - {$ref: '#/components/parameters/Organisation'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
         - {$ref: '#/components/parameters/PreferPartial'}
@@ -2006,6 +2029,7 @@ paths:
               schema: {type: array, items: {$ref: '#/components/schemas/Show'}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '410': {$ref: '#/components/responses/Gone'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -2035,7 +2059,7 @@ paths:
 
         Tickets, resales and waiting-list offers follow the change in the background. If the title,
         venue, address or times change, the current holders get a mail with a new PDF.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -2052,7 +2076,7 @@ paths:
               schema: {$ref: '#/components/schemas/Show'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/Stale'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -2065,7 +2089,7 @@ paths:
       tags: [shows]
       operationId: publishShow
       summary: Put a draft on sale, or resume a stopped sale.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/IfMatch'}
@@ -2077,7 +2101,7 @@ paths:
               schema: {$ref: '#/components/schemas/Show'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/Stale'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -2090,7 +2114,7 @@ paths:
       tags: [shows]
       operationId: stopShow
       summary: Stop selling and reselling. Sold tickets stay valid.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/IfMatch'}
@@ -2102,7 +2126,7 @@ paths:
               schema: {$ref: '#/components/schemas/Show'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/Stale'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -2116,7 +2140,7 @@ paths:
       operationId: cancelShow
       summary: Cancel the show for good, and refund and notify its buyers in the background.
       description: The operator must send a JSON body with a `reason` for the audit log.
-      security: [{session: []}, {bearer: []}, {operator: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/IfMatch'}
@@ -2132,7 +2156,7 @@ paths:
               schema: {$ref: '#/components/schemas/Show'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/Stale'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -2166,7 +2190,7 @@ paths:
       description: |
         A CSV file with the columns section, row, seat, and category or price, or a pretix seating
         plan. At most 250,000 seats and 96 MiB. An error names the line and the cause.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {name: preview, in: query, description: 'Read the file without storing it.', schema: {type: boolean}}
         - {name: columnsOnly, in: query, description: 'Return only the columns of a CSV file, even if it cannot be imported. Stores nothing.', schema: {type: boolean}}
@@ -2177,6 +2201,8 @@ paths:
         - {name: priceColumn, in: query, description: 'Title of the CSV column with the price. Empty: none.', schema: {type: string}}
         - {name: xColumn, in: query, description: 'Title of the CSV column with the x position. Empty: none.', schema: {type: string}}
         - {name: yColumn, in: query, description: 'Title of the CSV column with the y position. Empty: none.', schema: {type: string}}
+        - {name: kindColumn, in: query, description: 'Title of the CSV column that says `wheelchair`, `companion` or `unsold`. It is read only if it is named here.', schema: {type: string}}
+        - {name: unsold, in: query, description: 'Categories of the file whose seats are never sold, separated by commas. The show does not need to have them.', schema: {type: string}}
         - {name: aisles, in: query, description: 'Where to add aisles: `all` for every warning, or up to 200 IDs of warnings, separated by commas.', schema: {type: string}}
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/IfMatch'}
@@ -2195,7 +2221,7 @@ paths:
               schema: {anyOf: [{$ref: '#/components/schemas/Show'}, {$ref: '#/components/schemas/SeatPreview'}, {$ref: '#/components/schemas/SeatColumns'}]}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/Stale'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -2210,7 +2236,7 @@ paths:
       summary: The seating plan in compact form, for a map.
       responses:
         '200':
-          description: The plan. It never changes once the show is published.
+          description: The plan. Once the show is published, only the names of its categories can change. Add `?_v=` with the show's `planTag` to get past caches.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SeatPlan'}
@@ -2258,7 +2284,7 @@ paths:
       tags: [shows]
       operationId: getShowSales
       summary: Sold, held, checked in and takings, for the seller.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       responses:
         '200':
           description: The totals.
@@ -2266,6 +2292,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/ShowSales'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -2281,7 +2308,7 @@ paths:
         that was resold has a line for each of its sales, and the earlier ones have the status `resold`.
         A ticket that was voided without a refund has the status `void`. The columns `resale` and `test`
         say `yes` or `no`. `test` is empty for a hold, and may be empty while a cluster is being upgraded.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
         - {name: separator, in: query, description: 'With semicolons, prices have a decimal comma.', schema: {type: string, enum: [comma, semicolon]}}
       responses:
@@ -2292,6 +2319,7 @@ paths:
               schema: {type: string}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -2304,7 +2332,7 @@ paths:
       operationId: listHolds
       summary: The show's unpaid orders by ID, for its seller and the operator.
       description: Includes waiting-list offers and reserved resales.
-      security: [{session: []}, {bearer: []}, {operator: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}, {operator: []}]
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
@@ -2317,8 +2345,898 @@ paths:
               schema: {type: array, items: {$ref: '#/components/schemas/Hold'}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '410': {$ref: '#/components/responses/Gone'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      tags: [shows]
+      operationId: holdSeats
+      summary: Take seats off sale.
+      description: >-
+        It is refused with `ticket_reserved` if an order has one of them. `taken` names a seat that
+        an order got at the same moment.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [ticketIds], properties: {ticketIds: {type: array, minItems: 1, maxItems: 2000, items: {$ref: '#/components/schemas/Id'}}}}
+      responses:
+        '200':
+          description: All marks.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SeatMarks'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/organisations:
+    get:
+      tags: [organisations]
+      operationId: listOrganisations
+      summary: The user's own organisation, and then those in which the user is a member.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: All of them.
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Organisation'}}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      tags: [organisations]
+      operationId: createOrganisation
+      summary: Found an organisation. The caller becomes its owner.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [name], properties: {name: {type: string, maxLength: 200}}}
+      responses:
+        '201':
+          description: The organisation.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Organisation'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/organisations/{id}:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [organisations]
+      operationId: getOrganisation
+      summary: An organisation with its members, invitations and API keys, for its owners and managers.
+      security: [{session: []}, {bearer: []}]
+      responses:
+        '200':
+          description: The organisation.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OrganisationDetails'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      tags: [organisations]
+      operationId: renameOrganisation
+      summary: Name an organisation. A new name needs a new approval.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [name], properties: {name: {type: string, maxLength: 200}}}
+      responses:
+        '200':
+          description: The organisation.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OrganisationDetails'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/organisations/{id}/invitations:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [organisations]
+      operationId: inviteMember
+      summary: Mail an invitation, which works once and for seven days.
+      description: >-
+        It replaces an open invitation to the same address. Whoever has the link can accept it with
+        any account.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [email, role], properties: {email: {type: string}, role: {$ref: '#/components/schemas/Role'}}}
+      responses:
+        '201':
+          description: The invitation.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Invitation'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/organisations/{id}/invitations/{invitationId}:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+      - {name: invitationId, in: path, required: true, schema: {type: string}}
+    delete:
+      tags: [organisations]
+      operationId: withdrawInvitation
+      summary: Withdraw an invitation.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      responses:
+        '204':
+          description: Done.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/organisations/{id}/members/{userId}:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+      - {name: userId, in: path, required: true, schema: {type: string}}
+    put:
+      tags: [organisations]
+      operationId: setMemberRole
+      summary: Change a member's role.
+      description: >-
+        A member who is no longer an owner loses the invitations and API keys that they made.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [role], properties: {role: {$ref: '#/components/schemas/Role'}}}
+      responses:
+        '204':
+          description: Done.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      tags: [organisations]
+      operationId: removeMember
+      summary: Remove a member, or leave.
+      description: >-
+        It counts from the next request, and ends the invitations and API keys that the member made.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      responses:
+        '204':
+          description: Done.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/organisations/{id}/keys:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [organisations]
+      operationId: createApiKey
+      summary: Create an API key with a role.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [label, role], properties: {label: {type: string, maxLength: 200}, role: {$ref: '#/components/schemas/Role'}}}
+      responses:
+        '201':
+          description: Only this response and its repeats have the token.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ApiKey'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/organisations/{id}/keys/{keyId}:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+      - {name: keyId, in: path, required: true, schema: {type: string}}
+    delete:
+      tags: [organisations]
+      operationId: revokeApiKey
+      summary: Revoke an API key.
+      security: [{session: []}, {bearer: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      responses:
+        '204':
+          description: Done.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/invitations/look-up:
+    post:
+      tags: [organisations]
+      operationId: lookUpInvitation
+      summary: What an invitation offers.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [token], properties: {token: {type: string}}}
+      responses:
+        '200':
+          description: The invitation is open.
+          content:
+            application/json:
+              schema: {type: object, required: [name, role], properties: {name: {type: string}, role: {$ref: '#/components/schemas/Role'}}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/invitations/accept:
+    post:
+      tags: [organisations]
+      operationId: acceptInvitation
+      summary: Join an organisation. It changes nothing for a member.
+      security: [{session: []}, {bearer: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [token], properties: {token: {type: string}}}
+      responses:
+        '200':
+          description: The organisation.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Organisation'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/organisations:
+    get:
+      tags: [organisations]
+      operationId: listAllOrganisations
+      summary: All organisations that have a name, newest first.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/OperatorOrganisation'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/organisations/{id}/approve:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [organisations]
+      operationId: approveOrganisation
+      summary: Let an organisation sell under its present name. With `name`, only if it still has that name.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [reason], properties: {reason: {type: string}, name: {type: string}}}
+      responses:
+        '200':
+          description: The organisation.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OperatorOrganisation'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/organisations/{id}/block:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [organisations]
+      operationId: blockOrganisation
+      summary: Stop its sales, freeze its payouts and lock its members out. After a 503, repeat the request.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [reason], properties: {reason: {type: string}}}
+      responses:
+        '200':
+          description: The organisation.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OperatorOrganisation'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/admin/organisations/{id}/unblock:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [organisations]
+      operationId: unblockOrganisation
+      summary: Lift a block. Its members resume the shows.
+      security: [{operator: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [reason], properties: {reason: {type: string}}}
+      responses:
+        '200':
+          description: The organisation.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OperatorOrganisation'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/productions:
+    post:
+      tags: [productions]
+      operationId: createProduction
+      summary: Create a production, with a draft show for each date.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ProductionForm'}
+      responses:
+        '201':
+          description: The production.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Production'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/productions/mine:
+    get:
+      tags: [productions]
+      operationId: listMyProductions
+      summary: The seller's productions, newest first.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/After'}
+      responses:
+        '200':
+          description: One page of at most 50.
+          headers: {Link: {$ref: '#/components/headers/Link'}}
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/ProductionSummary'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/productions/{id}:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [productions]
+      operationId: getProduction
+      summary: A production with its dates. Only members see its terms and its drafts.
+      responses:
+        '200':
+          description: The production.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Production'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      tags: [productions]
+      operationId: editProduction
+      summary: Change all dates that are not over. A value that was changed on a date stays.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ProductionForm'}
+      responses:
+        '200':
+          description: The production. A date that is `pending` follows within seconds.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Production'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/productions/{id}/dates:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [productions]
+      operationId: addDates
+      summary: Add dates, as drafts.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [dates], properties: {dates: {type: array, minItems: 1, maxItems: 366, items: {type: string}}}}
+      responses:
+        '200':
+          description: The production. A date that is `pending` follows within seconds.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Production'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/productions/{id}/publish:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [productions]
+      operationId: publishProduction
+      summary: Put all drafts on sale, and resume all stopped dates.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '200':
+          description: The production. A date that is `pending` follows within seconds.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Production'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/productions/{id}/stop:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [productions]
+      operationId: stopProduction
+      summary: Stop the sale of all dates.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '200':
+          description: The production. A date that is `pending` follows within seconds.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Production'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/productions/{id}/cancel:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [productions]
+      operationId: cancelProduction
+      summary: Cancel all dates that are not over, and refund their buyers. This cannot be undone.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '200':
+          description: The production. A date that is `pending` follows within seconds.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Production'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/productions/{id}/seats:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    put:
+      tags: [productions]
+      operationId: importProductionSeats
+      summary: Replace the seats of a draft production and of its dates, as for a show.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {name: preview, in: query, description: 'Read the file without storing it.', schema: {type: boolean}}
+        - {name: columnsOnly, in: query, description: 'Return only the columns of a CSV file, even if it cannot be imported. Stores nothing.', schema: {type: boolean}}
+        - {name: sectionColumn, in: query, description: 'Title of the CSV column with the section. Empty: none.', schema: {type: string}}
+        - {name: rowColumn, in: query, description: 'Title of the CSV column with the row. Empty: none.', schema: {type: string}}
+        - {name: seatColumn, in: query, description: 'Title of the CSV column with the seat. Empty: none.', schema: {type: string}}
+        - {name: categoryColumn, in: query, description: 'Title of the CSV column with the category. Empty: none.', schema: {type: string}}
+        - {name: priceColumn, in: query, description: 'Title of the CSV column with the price. Empty: none.', schema: {type: string}}
+        - {name: xColumn, in: query, description: 'Title of the CSV column with the x position. Empty: none.', schema: {type: string}}
+        - {name: yColumn, in: query, description: 'Title of the CSV column with the y position. Empty: none.', schema: {type: string}}
+        - {name: kindColumn, in: query, description: 'Title of the CSV column that says `wheelchair`, `companion` or `unsold`. It is read only if it is named here.', schema: {type: string}}
+        - {name: unsold, in: query, description: 'Categories of the file whose seats are never sold, separated by commas. The show does not need to have them.', schema: {type: string}}
+        - {name: aisles, in: query, description: 'Where to add aisles: `all` for every warning, or up to 200 IDs of warnings, separated by commas.', schema: {type: string}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/IfMatchETag'}
+      requestBody:
+        required: true
+        content:
+          text/csv:
+            schema: {type: string}
+          application/json:
+            schema: {type: object}
+      responses:
+        '200':
+          description: The production, the preview, or the columns.
+          content:
+            application/json:
+              schema: {anyOf: [{$ref: '#/components/schemas/Production'}, {$ref: '#/components/schemas/SeatPreview'}, {$ref: '#/components/schemas/SeatColumns'}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/OtherETag'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/productions/{id}/plan:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [productions]
+      operationId: getProductionPlan
+      summary: The seating plan, for members. Its ticket IDs name seats in the requests of this production.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      responses:
+        '200':
+          description: The plan.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SeatPlan'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/holds/release:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [shows]
+      operationId: releaseSeats
+      summary: Put held seats on sale. The waiting list gets them first.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [ticketIds], properties: {ticketIds: {type: array, minItems: 1, maxItems: 2000, items: {$ref: '#/components/schemas/Id'}}}}
+      responses:
+        '200':
+          description: All marks.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SeatMarks'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/seat-kinds:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [shows]
+      operationId: setSeatKind
+      summary: Mark seats as wheelchair or companion places, or as never sold.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [ticketIds, kind], properties: {ticketIds: {type: array, minItems: 1, maxItems: 2000, items: {$ref: '#/components/schemas/Id'}}, kind: {$ref: '#/components/schemas/SeatKind'}}}
+      responses:
+        '200':
+          description: All marks.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SeatMarks'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/seat-marks:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [shows]
+      operationId: getSeatMarks
+      summary: The held and marked seats.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      responses:
+        '200':
+          description: All marks.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SeatMarks'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/productions/{id}/holds:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [productions]
+      operationId: holdProductionSeats
+      summary: Take seats off sale on all dates.
+      description: >-
+        A seat that an order has stays with it, and is held if it comes back.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [ticketIds], properties: {ticketIds: {type: array, minItems: 1, maxItems: 2000, items: {$ref: '#/components/schemas/Id'}}}}
+      responses:
+        '200':
+          description: All marks.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SeatMarks'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/productions/{id}/holds/release:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [productions]
+      operationId: releaseProductionSeats
+      summary: Put held seats on sale on all dates. The waiting list gets them first.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [ticketIds], properties: {ticketIds: {type: array, minItems: 1, maxItems: 2000, items: {$ref: '#/components/schemas/Id'}}}}
+      responses:
+        '200':
+          description: All marks.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SeatMarks'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/productions/{id}/seat-kinds:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [productions]
+      operationId: setProductionSeatKind
+      summary: Mark seats as wheelchair or companion places, or as never sold on all dates.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [ticketIds, kind], properties: {ticketIds: {type: array, minItems: 1, maxItems: 2000, items: {$ref: '#/components/schemas/Id'}}, kind: {$ref: '#/components/schemas/SeatKind'}}}
+      responses:
+        '200':
+          description: All marks.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SeatMarks'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/productions/{id}/seat-marks:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    get:
+      tags: [productions]
+      operationId: getProductionSeatMarks
+      summary: The held and marked seats.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      responses:
+        '200':
+          description: All marks.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SeatMarks'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Refused'}
+  /api/shows/{id}/copy:
+    parameters:
+      - {$ref: '#/components/parameters/Id'}
+    post:
+      tags: [shows]
+      operationId: copyShow
+      summary: Make a draft with the same texts, categories, plan and marked seats.
+      description: >-
+        `startsAt` is required, and the other times move with it. Any field but `categories` can be
+        given. After a 503, repeat the request with its `Idempotency-Key`.
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ShowForm'}
+      responses:
+        '201':
+          description: The copy.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Show'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
   /api/seller/sales:
@@ -2329,8 +3247,9 @@ paths:
       description: |
         Newest ticket first. `limit` counts tickets, sold or not, so the number of sales on a page
         can differ from it.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
+        - {$ref: '#/components/parameters/Organisation'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/After'}
       responses:
@@ -2342,6 +3261,7 @@ paths:
               schema: {type: array, items: {$ref: '#/components/schemas/Sale'}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '410': {$ref: '#/components/responses/Gone'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -2351,7 +3271,9 @@ paths:
       tags: [payments]
       operationId: getSellerTotals
       summary: The signed-in seller's totals.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
       responses:
         '200':
           description: Real and test payments are added up separately.
@@ -2359,6 +3281,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/SellerTotals'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -2367,7 +3290,9 @@ paths:
       tags: [payments]
       operationId: getSellerBalance
       summary: What the signed-in seller has been paid, and what is still to come.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
       responses:
         '200':
           description: Real and test money are added up separately.
@@ -2375,6 +3300,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/SellerBalance'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -2383,7 +3309,9 @@ paths:
       tags: [payments]
       operationId: getSellerStatements
       summary: The signed-in seller's statements, by month.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
       responses:
         '200':
           description: Real and test money are listed separately.
@@ -2391,6 +3319,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Statements'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -2401,7 +3330,9 @@ paths:
       summary: Get a link to the signed-in seller's dashboard at the gateway.
       description: |
         The errors include `connect_disabled` and `seller_not_ready`.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
       responses:
         '201':
           description: A single-use link.
@@ -2410,7 +3341,7 @@ paths:
               schema: {type: object, required: [url], properties: {url: {type: string, format: uri}}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -2419,7 +3350,9 @@ paths:
       tags: [payments]
       operationId: getSellerAccount
       summary: The state of the signed-in seller's payout account.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
       responses:
         '200':
           description: Read from the gateway if it answers.
@@ -2427,6 +3360,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/SellerAccount'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -2435,7 +3369,9 @@ paths:
       tags: [payments]
       operationId: startOnboarding
       summary: Start or continue setting up payouts.
-      security: [{session: []}, {bearer: []}]
+      security: [{session: []}, {bearer: []}, {apiKey: []}]
+      parameters:
+        - {$ref: '#/components/parameters/Organisation'}
       requestBody:
         required: true
         content:
@@ -2454,7 +3390,7 @@ paths:
               schema: {type: object, required: [url], properties: {url: {type: string, format: uri}}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/NotAuthorized'}
-        '403': {$ref: '#/components/responses/ForeignPage'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Refused'}
@@ -3810,9 +4746,17 @@ components:
     bearer: {type: http, scheme: bearer, bearerFormat: JWT, description: "The session cookie's token."}
     operator: {type: http, scheme: bearer, description: "The operator token."}
     staff: {type: http, scheme: bearer, description: "The token of a staff link."}
+    apiKey: {type: http, scheme: bearer, description: "The token of an organisation's API key."}
     service: {type: http, scheme: bearer, description: "A service token: `usher token create`."}
 
   parameters:
+    Organisation:
+      name: Usher-Organisation
+      in: header
+      description: >-
+        The ID of the organisation that a member acts for. Without it, a user acts for their own, and
+        an API key for the organisation that it belongs to.
+      schema: {type: string}
     Node:
       name: node
       in: path
@@ -3963,6 +4907,11 @@ components:
               value: {errors: [{message: Title is required, field: title, code: title_required}, {message: Price must be greater than 0, field: price, code: invalid_price}]}
             state:
               value: {errors: [{message: Ticket is already reserved, code: ticket_reserved}]}
+    Forbidden:
+      description: "`role_forbids`, `organisation_blocked`, `seller_not_approved`, or a write from a page of another origin."
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Errors'}
     ForeignPage:
       description: The request comes from a page of another site (`Origin`, `Sec-Fetch-Site`).
       content:
@@ -4349,6 +5298,12 @@ components:
         - `nothing_to_print`: The caller has no valid ticket there.
         - `reason_required`: The action needs a reason.
         - `waiting_room`: The show's waiting room has not admitted the caller.
+        - `invalid_organisation`: A name, label or role is not valid, or the organisation needs a name first.
+        - `role_forbids`: The member's or the API key's role does not allow this.
+        - `organisation_blocked`: The operator has blocked the organisation, or its only owner.
+        - `organisation_limit`: A limit of organisations, members, invitations or API keys is reached.
+        - `last_owner`: The organisation would be left without its owner.
+        - `seller_not_approved`: The operator has not approved the seller, or not under this name.
         - `too_many_payments`: Too many payments for this order were declined.
         - `too_many_reservations`: The buyer's reservation limit is reached.
         - `email_in_use`: There is an account for this address.
@@ -4427,7 +5382,7 @@ components:
       properties:
         id: {type: string}
         at: {type: string, format: date-time}
-        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold, pay_debt, release_payout, accept_opening, close_account]}
+        action: {type: string, enum: [view_order, view_account, block, unblock, take_down, cancel_show, take_down_show, end_hold, pay_debt, release_payout, accept_opening, close_account, approve_organisation]}
         target: {type: string}
         reason: {type: string}
         client: {type: string, description: The operator's network address.}
@@ -4450,7 +5405,7 @@ components:
             One of confirm_address, reset_password, password_changed, confirmation, sale, refund,
             show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed,
             hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost,
-            payment_returned, voided, refund_returned, payout_reversed and ticket_reinstated.
+            payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated and invitation.
             New kinds may come.
         userId: {type: string}
         queuedAt: {type: string, format: date-time}
@@ -4720,6 +5675,7 @@ components:
         price: {type: [number, string], description: 'May be 0.'}
         capacity: {type: [integer, string, 'null'], description: 'Makes it general admission.'}
         sharesWith: {type: string, description: 'The category whose places it sells.'}
+        formerName: {type: string, description: 'In an edit, the name that the category has had so far.'}
     ShowForm:
       type: object
       properties:
@@ -4749,6 +5705,7 @@ components:
         sharesWith: {type: string}
         seats: {type: integer, description: 'Absent for general admission.'}
         available: {type: integer, description: 'Free places of its quota.'}
+        accessible: {type: integer, description: 'The wheelchair and companion places among them, which have to be chosen. Absent if there are none.'}
     Show:
       type: object
       required: [id, version, userId, status, title, description, venue, organizer, timeZone, startsAt, startsAtUtc, saleOpensAt, saleOpensAtUtc, saleClosesAt, saleClosesAtUtc, limitPerBuyer, waitingRoom, resaleCapPercent, offerMinutes, seats, capacity, categories]
@@ -4784,7 +5741,148 @@ components:
         soldOut: {type: boolean, description: 'No place is free. Unpaid orders may still return some.'}
         takenDown: {type: boolean, description: 'Present if the operator has taken it down.'}
         cancellationFinished: {type: boolean}
+        productionId: {$ref: '#/components/schemas/Id'}
+        planTag: {type: string, description: 'Changes whenever the plan does. Absent without seats.'}
+        seatKinds: {type: array, items: {$ref: '#/components/schemas/SeatKindRun'}, description: 'Absent if no seat is marked, and in lists.'}
         categories: {type: array, items: {$ref: '#/components/schemas/ShowCategory'}}
+    SeatKind: {type: string, enum: [ordinary, wheelchair, companion, unsold]}
+    SeatKindRun:
+      type: object
+      description: Consecutive seats of the plan.
+      required: [first, count, kind]
+      properties:
+        first: {type: integer, description: The first seat of the plan is 0.}
+        count: {type: integer}
+        kind: {$ref: '#/components/schemas/SeatKind'}
+    SeatMarks:
+      type: object
+      required: [held, taken, seatKinds]
+      properties:
+        held: {type: array, items: {$ref: '#/components/schemas/Id'}}
+        taken: {type: array, items: {$ref: '#/components/schemas/Id'}, description: The held seats that an order has all the same.}
+        seatKinds: {type: array, items: {$ref: '#/components/schemas/SeatKindRun'}}
+    ProductionForm:
+      type: object
+      description: A new production needs `title`, `venue`, `timeZone` and `dates`. In an edit, absent fields keep their values.
+      properties:
+        dates: {type: array, minItems: 1, maxItems: 366, items: {type: string}, description: 'Local start times, such as `2027-06-14T19:30`. An edit ignores them.'}
+        doorsMinutesBefore: {type: [integer, 'null']}
+        durationMinutes: {type: [integer, 'null']}
+        saleClosesMinutesBefore: {type: [integer, 'null']}
+        title: {type: string}
+        description: {type: string}
+        venue: {type: string}
+        address: {type: string}
+        organizer: {type: string}
+        timeZone: {type: string, description: 'An IANA name.'}
+        saleOpensAt: {type: [string, 'null'], description: 'By default on publication.'}
+        limitPerBuyer: {type: [integer, string, 'null']}
+        waitingRoom: {type: [integer, string, boolean, 'null'], description: 'How many may shop at once. True means 500.'}
+        offerMinutes: {type: [integer, string, 'null'], description: 'How long a waiting-list offer lasts. By default a day.'}
+        resaleCapPercent: {type: [integer, string, 'null'], description: 'Of the original price. 0 forbids resale.'}
+        categories: {type: array, items: {$ref: '#/components/schemas/CategoryForm'}}
+    ProductionStatus: {type: string, enum: [draft, published, stopped, cancelled], description: What was last asked for all dates.}
+    ProductionSummary:
+      type: object
+      required: [id, userId, status, title, venue, timeZone, dateCount]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        userId: {type: string}
+        status: {$ref: '#/components/schemas/ProductionStatus'}
+        title: {type: string}
+        venue: {type: string}
+        timeZone: {type: string}
+        dateCount: {type: integer}
+    ProductionDate:
+      type: object
+      required: [id, status, startsAt, startsAtUtc, soldOut]
+      properties:
+        id: {$ref: '#/components/schemas/Id', description: The show.}
+        status: {type: string, enum: [draft, scheduled, on_sale, stopped, ended, cancelled, unavailable], description: '`unavailable`: it is not created yet, or its shard is down.'}
+        startsAt: {type: string}
+        startsAtUtc: {type: string}
+        soldOut: {type: boolean}
+        lowestPrice: {type: number}
+        pending: {type: boolean, description: For members. It has yet to follow the latest change.}
+        problem: {type: string, description: For members. Why it could not follow the latest change.}
+    Production:
+      type: object
+      description: The fields that are not required are for members.
+      required: [id, userId, status, title, venue, timeZone, description, organizer, address, dates]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        userId: {type: string}
+        status: {$ref: '#/components/schemas/ProductionStatus'}
+        title: {type: string}
+        venue: {type: string}
+        timeZone: {type: string}
+        description: {type: string}
+        organizer: {type: string}
+        address: {type: string}
+        doorsMinutesBefore: {type: [integer, 'null']}
+        durationMinutes: {type: [integer, 'null']}
+        saleClosesMinutesBefore: {type: [integer, 'null']}
+        saleOpensAt: {type: [string, 'null']}
+        saleOpensAtUtc: {type: [string, 'null']}
+        limitPerBuyer: {type: [integer, 'null']}
+        waitingRoom: {type: [integer, 'null']}
+        resaleCapPercent: {type: [integer, 'null']}
+        offerMinutes: {type: integer}
+        seats: {type: integer}
+        capacity: {type: integer}
+        planTag: {type: string, description: 'Changes whenever the plan does. Absent without seats.'}
+        categories: {type: array, items: {$ref: '#/components/schemas/ShowCategory'}}
+        dates: {type: array, items: {$ref: '#/components/schemas/ProductionDate'}, description: By their start.}
+    Role: {type: string, enum: [owner, manager, editor, box_office, door]}
+    OrganisationFacts:
+      type: object
+      required: [id, name, personal, approved, blocked]
+      properties:
+        id: {type: string, description: The `userId` of its shows and listings.}
+        name: {type: string, description: Empty until a user names their own organisation.}
+        personal: {type: boolean, description: "It is a user's own, and has that user's ID."}
+        approved: {type: boolean}
+        blocked: {type: boolean}
+    Organisation:
+      allOf:
+        - {$ref: '#/components/schemas/OrganisationFacts'}
+        - {type: object, required: [role], properties: {role: {$ref: '#/components/schemas/Role'}}}
+    OrganisationDetails:
+      allOf:
+        - {$ref: '#/components/schemas/Organisation'}
+        - type: object
+          required: [members, invitations, keys]
+          properties:
+            members: {type: array, items: {type: object, required: [userId, role, email], properties: {userId: {type: string}, role: {$ref: '#/components/schemas/Role'}, email: {type: string}}}}
+            invitations: {type: array, items: {$ref: '#/components/schemas/Invitation'}}
+            keys: {type: array, items: {$ref: '#/components/schemas/ApiKey'}}
+    OperatorOrganisation:
+      allOf:
+        - {$ref: '#/components/schemas/OrganisationFacts'}
+        - type: object
+          required: [createdAt, members]
+          properties:
+            createdAt: {type: string, format: date-time}
+            members: {type: array, items: {type: object, required: [userId, role], properties: {userId: {type: string}, role: {$ref: '#/components/schemas/Role'}}}}
+    Invitation:
+      type: object
+      required: [id, email, role, expiresAt]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        email: {type: string}
+        role: {$ref: '#/components/schemas/Role'}
+        expiresAt: {type: string, format: date-time}
+        path: {type: string, description: 'For owners: the link that was mailed, without the origin.'}
+    ApiKey:
+      type: object
+      required: [id, label, role, createdBy, createdAt]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        label: {type: string}
+        role: {$ref: '#/components/schemas/Role'}
+        createdBy: {type: string}
+        createdAt: {type: string, format: date-time}
+        token: {type: string}
     ShowSeat:
       type: object
       required: [id, section, row, seat, category, price, nextToPrevious, available]
@@ -4797,6 +5895,7 @@ components:
         price: {type: number}
         nextToPrevious: {type: boolean}
         available: {type: boolean}
+        kind: {$ref: '#/components/schemas/SeatKind', description: 'Absent for an ordinary seat.'}
     SeatLine:
       type: object
       required: [category, x, y, dx, dy, seats]
@@ -4845,6 +5944,7 @@ components:
             price: {type: string}
             x: {type: string}
             'y': {type: string}
+            kind: {type: string}
         ignored: {type: array, maxItems: 256, items: {type: string}}
         ignoredCount: {type: integer, description: 'Includes those that are not listed.'}
     SeatWarning:
@@ -4866,6 +5966,7 @@ components:
         warnings: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/SeatWarning'}}
         warningCount: {type: integer, description: 'Includes those that are not listed.'}
         columns: {$ref: '#/components/schemas/SeatColumns'}
+        seatKinds: {type: array, items: {$ref: '#/components/schemas/SeatKindRun'}, description: 'Absent if no seat is marked.'}
         plan: {$ref: '#/components/schemas/SeatPlan'}
     ShowAvailability:
       type: object
@@ -4878,6 +5979,7 @@ components:
         categories: {type: array, items: {type: integer}, description: 'Free places by category.'}
         free: {type: string, description: 'Base64. Seat i is bit i % 8 of byte i / 8, least significant first.'}
         changes: {type: array, items: {type: integer}, description: 'Instead of free: lengths of alternating runs of unchanged and changed seats.'}
+        accessible: {type: array, items: {type: integer}, description: 'For each category, the free wheelchair and companion places. Absent if no seat is marked.'}
     CategorySales:
       type: object
       required: [name, available, held, sold]
@@ -5599,6 +6701,7 @@ components:
           description: How many decimals the currency has (ISO 4217), and so a price may have.
         gateway: {type: string, enum: [sandbox, stripe_intents, stripe]}
         connect: {type: boolean, description: Present if sellers are paid through payout accounts.}
+        sellersNeedApproval: {type: boolean, description: Present if the operator has to approve sellers.}
         platformFeeBasisPoints: {type: integer, description: Present with `connect`. 100 is 1%.}
         stripePublishableKey: {type: [string, 'null']}
         orderLifetimeMs: {type: integer, format: int64}

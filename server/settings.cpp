@@ -57,7 +57,8 @@ MarketOptions runtime_options(const Config& config) {
                    .repeat_window_ms = config.orders.repeat_window_ms,
                    .shows_per_account_max = config.shows.per_account_max,
                    .transfer_needs_confirmation =
-                       config.tickets.transfer_needs_confirmation && config.mail.is_on()};
+                       config.tickets.transfer_needs_confirmation && config.mail.is_on(),
+                   .sellers_need_approval = config.accounts.sellers_need_approval};
   options.password_workers = config.accounts.password_workers;
   options.password_queue_max = config.accounts.password_queue_max;
   options.password_wait_ms_max = config.accounts.password_wait_ms_max;
@@ -247,6 +248,7 @@ http::RouteOptions route_options(const Config& config, const Secrets& secrets,
   options.sign_in_pauses.address_failures_free = addresses_share * config.rate.signin_failures_free;
   options.sign_in_pauses.pause_ms_max = config.rate.signin_pause_ms_max;
   options.sign_ups = per_minute(config.rate.signups_per_minute_per_client);
+  options.sellers_need_approval = config.accounts.sellers_need_approval;
   options.refuses_unconfirmed_recipients =
       config.tickets.transfer_needs_confirmation && !config.mail.is_on();
   options.gateway = config.payments.gateway;

@@ -24,8 +24,10 @@ class HoldLimits;
 class LedgerService;
 class MailOutbox;
 class OrderService;
+class OrganisationService;
 class PasswordService;
 class PaymentService;
+class ProductionService;
 class RequestKeys;
 class ShowService;
 class SubscriptionDoor;
@@ -61,6 +63,8 @@ struct Market {
   SubscriptionDoor& subscriptions;
   HoldLimits& holds;
   LedgerService& ledger;
+  OrganisationService& organisations;
+  ProductionService& productions;
   const ShopRules& rules;
 
   [[nodiscard]] TimeMs now() const { return ids.now(); }

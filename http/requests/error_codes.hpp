@@ -81,6 +81,13 @@ inline constexpr ErrorCode mail_disabled{"mail_disabled"};
 inline constexpr ErrorCode nothing_to_print{"nothing_to_print"};
 inline constexpr ErrorCode reason_required{"reason_required"};
 inline constexpr ErrorCode waiting_room{"waiting_room"};
+// Organisations.
+inline constexpr ErrorCode invalid_organisation{"invalid_organisation"};
+inline constexpr ErrorCode role_forbids{"role_forbids"};
+inline constexpr ErrorCode organisation_blocked{"organisation_blocked"};
+inline constexpr ErrorCode organisation_limit{"organisation_limit"};
+inline constexpr ErrorCode last_owner{"last_owner"};
+inline constexpr ErrorCode seller_not_approved{"seller_not_approved"};
 // What it could not do.
 inline constexpr ErrorCode not_ready{"not_ready"};
 

@@ -134,6 +134,7 @@ void add_user_routes(Routes& routes);
 void add_password_routes(Routes& routes);
 void add_own_account_routes(Routes& routes);
 void add_moderation_routes(Routes& routes);
+void add_organisation_routes(Routes& routes);
 void add_outbox_routes(Routes& routes);
 void add_pdf_routes(Routes& routes);
 void add_waiting_room_routes(Routes& routes);

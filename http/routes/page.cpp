@@ -83,6 +83,11 @@ const std::vector<std::string>& page_paths() {
       "/shows/mine",
       "/shows/:id",
       "/shows/:id/manage",
+      "/productions/new",
+      "/productions/:id",
+      "/productions/:id/manage",
+      "/organisation",
+      "/join",
   };
   return paths;
 }

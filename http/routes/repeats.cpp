@@ -7,12 +7,14 @@
 #include <utility>
 
 #include "actors/market/core/sealing.hpp"
+#include "actors/market/organisations/membership.hpp"
 #include "base/text.hpp"
 #include "http/front/bearer.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
 #include "http/requests/subscriptions.hpp"
+#include "http/routes/sellers.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -39,8 +41,10 @@ std::string keyed_hash(const Context& context, std::string_view text) {
 // A session that has ended still names its user, because the first request may have ended it.
 std::string caller_name(const Context& context, const Request& request) {
   if (is_operator(context.options.auth, request)) return "operator";
-  if (const auto session = context.claimed_session(request)) return "user " + session->user.text;
-  return "token " + std::string{bearer_token(request).value_or("")};
+  const std::string token{bearer_token(request).value_or("")};
+  if (const auto session = context.claimed_session(request); session && !is_api_key(token))
+    return "user " + session->user.text;
+  return "token " + token;
 }
 
 std::string route_name(const Request& request) {
@@ -77,6 +81,8 @@ tl::expected<std::optional<KeyedRequest>, Response> keyed_request(const Context&
   for (const auto* pairs : {&request.path_params, &request.query})
     for (const auto& [name, value] : *pairs)
       parts.push_back(keyed_hash(context, name + '=' + value));
+  if (const auto organisation = request.headers.joined(organisation_header))
+    parts.push_back(keyed_hash(context, *organisation));
   return KeyedRequest{caller_name(context, request), route_name(request), **std::move(key),
                       fingerprint_of(parts)};
 }

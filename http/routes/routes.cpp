@@ -196,6 +196,7 @@ std::shared_ptr<Context> add_routes(Router& router, Market& market, RouteOptions
   add_password_routes(routes);
   add_own_account_routes(routes);
   add_moderation_routes(routes);
+  add_organisation_routes(routes);
   add_outbox_routes(routes);
   add_pdf_routes(routes);
   add_waiting_room_routes(routes);

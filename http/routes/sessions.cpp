@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "actors/market/accounts/registration.hpp"
+#include "actors/market/organisations/membership.hpp"
+#include "http/front/bearer.hpp"
 #include "http/front/errors.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/validation.hpp"
@@ -82,13 +84,25 @@ asio::awaitable<tl::expected<Session, Response>> signed_in(Context& context,
   co_return **std::move(session);
 }
 
-asio::awaitable<tl::expected<Principal, Response>> caller_or_operator(Context& context,
-                                                                      const Request& request) {
-  if (is_operator(context.options.auth, request)) co_return Principal::the_operator();
+asio::awaitable<tl::expected<Principal, Response>> user_or_key(Context& context,
+                                                               const Request& request) {
+  if (const auto token = bearer_token(request); token && is_api_key(*token)) {
+    auto reading = result_of(holder_of_api_key(context.call_by({}), std::string{*token}));
+    auto holder = co_await std::move(reading);
+    if (!holder) co_return tl::unexpected{problem(holder.error())};
+    co_return *std::move(holder);
+  }
   auto asking = signed_in(context, request);
   const auto session = co_await std::move(asking);
   if (!session) co_return tl::unexpected{session.error()};
   co_return Principal{session->user};
+}
+
+asio::awaitable<tl::expected<Principal, Response>> caller_or_operator(Context& context,
+                                                                      const Request& request) {
+  if (is_operator(context.options.auth, request)) co_return Principal::the_operator();
+  auto asking = user_or_key(context, request);
+  co_return co_await std::move(asking);
 }
 
 asio::awaitable<Answered<std::monostate>> end_sessions(Context& context, Session session) {

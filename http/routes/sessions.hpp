@@ -21,6 +21,9 @@ namespace usher::http {
 [[nodiscard]] asio::awaitable<tl::expected<Session, Response>> signed_in(Context& context,
                                                                          const Request& request);
 
+// The same, or an organisation's API key.
+[[nodiscard]] asio::awaitable<tl::expected<Principal, Response>> user_or_key(
+    Context& context, const Request& request);
 // The same, or the operator.
 [[nodiscard]] asio::awaitable<tl::expected<Principal, Response>> caller_or_operator(
     Context& context, const Request& request);

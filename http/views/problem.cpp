@@ -129,6 +129,19 @@ ErrorAnswer answer_to(Rejection rejection) {
     case Rejection::awaits_reconciliation:
       return {409, code::awaits_reconciliation,
               "No money moves until the restored shop is reconciled"};
+    case Rejection::role_forbids:
+      return {403, code::role_forbids, "Your role in this organisation does not allow this"};
+    case Rejection::organisation_blocked:
+      return {403, code::organisation_blocked, "The shop has blocked this organisation"};
+    case Rejection::organisation_limit:
+      return {409, code::organisation_limit, "The organisation has reached a limit"};
+    case Rejection::last_owner:
+      return {409, code::last_owner,
+              "An organisation needs an owner, and your own one always has you as an owner"};
+    case Rejection::invalid_invitation:
+      return {400, code::invalid_link, "The invitation has expired, or was used or withdrawn"};
+    case Rejection::seller_not_approved:
+      return {403, code::seller_not_approved, "The shop has not approved your organisation yet"};
   }
   return answer_to_runtimes(rejection, name_of(rejection));
 }

@@ -2,7 +2,7 @@
 if(TARGET usher)
   add_dependencies(customers_tests usher)
   foreach(name accounts blocking ending_holds erasure failed_mail guard_warnings hold_limits
-               mail waiting_room)
+               mail organisations roles waiting_room)
     add_test(NAME customers_${name}
              COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py -v)
     set_tests_properties(customers_${name} PROPERTIES TIMEOUT 300 ENVIRONMENT

@@ -4,7 +4,8 @@ import unittest
 
 from shop_case import ROOT, ShopCase
 
-GUARDS = {"orders.unpaid_places_max": "0", "orders.repeated_holds_max": "0",
+GUARDS = {"accounts.sellers_need_approval": "false",
+          "orders.unpaid_places_max": "0", "orders.repeated_holds_max": "0",
           "shows.per_account_max": "0", "tickets.transfer_needs_confirmation": "false"}
 PRODUCTION = ("--production", "--config", str(ROOT / "config/production.toml"))
 

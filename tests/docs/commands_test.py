@@ -72,7 +72,8 @@ def scenarios():
     assert test == "./dev test"
     node = f"{run} --listen 127.0.0.1:3000 &\nready http://127.0.0.1:3000\n"
     yield "README, one node", node + purchase
-    for page in ["show-orders.md", "tickets.md", "waiting-room.md"]:
+    for page in ["show-orders.md", "tickets.md", "waiting-room.md", "organisations.md",
+                 "productions.md"]:
         yield page, node + examples("shows.md") + examples(page)
     yield "archive.md", examples("archive.md")
     start, *steps = blocks((ROOT / "docs/ledger.md").read_text(encoding="utf-8"))

@@ -31,8 +31,8 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   fuzzed_sources(persistence acked_file checksum record_codec redo)
   fuzzed_sources(actors/runtime codec/* model/* ask_frames log_pages query_frames replica_frames)
   fuzzed_sources(actors/cluster founding frames greeting layout membership past_file small_file)
-  fuzzed_sources(actors/market/domain ledger mail money permission order* position purchase
-                 rejection show ticket*)
+  fuzzed_sources(actors/market/domain handbacks ledger mail money permission order* position purchase
+                 production rejection seat_marks show show_merge ticket*)
   fuzzed_sources(actors/market *codec currency_scale local_time mime plan_layout
                  sealed_tokens sealing seat_picker seat_plan smtp_reply stripe_amounts stripe_balance
                  stripe_json stripe_metadata stripe_objects stripe_webhook ticket_code)

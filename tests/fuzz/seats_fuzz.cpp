@@ -59,5 +59,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         parse_local_time(local_time_text(show.starts_at, show.time_zone), show.time_zone);
     demand(again.value_or(show.starts_at) == show.starts_at);
   }
+  if (const auto form = http::read_production_form(bytes, nullptr, {}, 0))
+    demand(!form->dates.empty() &&
+           std::all_of(form->dates.begin(), form->dates.end(),
+                       [&](TimeMs start) { return start > 0 && start < form->details.starts_at; }));
   return 0;
 }

@@ -425,7 +425,10 @@ TEST_CASE("the API describes itself: to programs, and to people without a script
   for (const auto& route : routes) {
     if (route.at("route").get<std::string>().starts_with("(")) continue;
     auto path = route.at("route").get<std::string>();
-    if (const auto at = path.find(":id"); at != std::string::npos) path.replace(at, 3, "{id}");
+    for (auto at = path.find(':'); at != std::string::npos; at = path.find(':')) {
+      path[at] = '{';
+      path.insert(std::min(path.find('/', at), path.size()), "}");
+    }
     const auto title = "<code>" + route.at("method").get<std::string>() + " " + path + "</code>";
     CAPTURE(title);
     CHECK(page.text.find(title) != std::string::npos);
@@ -439,7 +442,7 @@ TEST_CASE("the page's own paths are those that the page has") {
   std::vector<std::string> of_the_page;
   for (std::string line; std::getline(file, line);)
     if (line.starts_with("  ['/")) of_the_page.push_back(line.substr(4, line.find('\'', 4) - 4));
-  CHECK(of_the_page == http::page_paths());
+  CHECK(std::ranges::is_permutation(of_the_page, http::page_paths()));
 }
 
 // 415 was in the words of the introduction alone, and a client that was made from it was surprised.

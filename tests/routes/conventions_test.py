@@ -19,6 +19,8 @@ UNRECORDED = {
     "It names the wanted state, and must work while a key's shard has no quorum.": CLUSTER,
     "It only starts or ends sessions.": "signIn signOut",
     "It is a read, and a POST only to keep an address out of logs.": "lookUp lookUpTickets",
+    "It is a read, and a POST only to keep a token out of logs.": "lookUpInvitation",
+    "An invitation works once, and changes nothing for a member.": "acceptInvitation",
     "A user has one place, and a key would cost a write for each visitor.": "joinQueue leaveQueue",
     "It copies the gateway's present state.": "receiveStripeEvent syncSale startReconciliation",
     "It pays only what is due.": "runPayouts",
@@ -30,11 +32,19 @@ UNVERSIONED = {
     "It creates a resource.":
         "signUp createTicket createShow createOrder createPayment createRefund checkIn "
         "createStaffLink rotateTicketKey createServiceToken makeBackup joinQueue joinWaitingList "
-        "startOnboarding createDashboardLink startReconciliation",
+        "startOnboarding createDashboardLink startReconciliation createOrganisation inviteMember "
+        "createApiKey createProduction copyShow",
+    "It is an action on an organisation or a production, which show no version.":
+        "acceptInvitation setMemberRole removeMember approveOrganisation blockOrganisation "
+        "unblockOrganisation addDates publishProduction stopProduction cancelProduction "
+        "importProductionSeats",
+    "It changes only the seats that it names.":
+        "holdSeats releaseSeats setSeatKind holdProductionSeats releaseProductionSeats "
+        "setProductionSeatKind",
     "It is an action on an account, which shows no version.":
         "signIn signOut changePassword requestPasswordReset resetPassword requestConfirmation "
         "confirmAddress blockAccount unblockAccount closeAccountAsOperator",
-    "It is a read.": "lookUp lookUpTickets",
+    "It is a read.": "lookUp lookUpTickets lookUpInvitation",
     "It is an action on a sale or on the ledger, which show no version.":
         "voidTickets instructOrder instructShow runPayouts",
     "It reports what has happened at the gateway.": "receiveStripeEvent syncSale settlePayment",
@@ -43,13 +53,14 @@ UNVERSIONED = {
         "resendDeadLetter rotateSecret resendMail",
     "A place in a queue changes with every poll.": "leaveQueue",
     "What it deletes never changes, and has no GET.":
-        "revokeStaffLink revokeTicketKey revokeServiceToken",
+        "revokeStaffLink revokeTicketKey revokeServiceToken withdrawInvitation revokeApiKey",
     "The membership is changed by stating the goal.": CLUSTER}
 
 # A second execution of these would make a second id or secret.
 CREATING = ("signUp createTicket createShow createOrder createPayment createRefund checkIn "
             "replaceTicketCode transferTicket createStaffLink createServiceToken rotateSecret "
-            "rotateTicketKey").split()
+            "rotateTicketKey createOrganisation inviteMember createApiKey createProduction "
+            "copyShow").split()
 
 # They change by themselves between a request and its repeat.
 VOLATILE = {"expiresInMs", "ageMs", "cancellationFinished", "behind"}
@@ -173,8 +184,9 @@ class Conventions(RouteCase):
             self.assertEqual([name for name, shop, secret in secrets if secret in stored[shop]], [])
             return stored[self]
 
-        # An erasure moves the records into compressed tables, so the closings come last.
-        closings = {"closeAccount", "closeAccountAsOperator"}
+        # An erasure moves the records into compressed tables, so those that erase come last.
+        closings = {"closeAccount", "closeAccountAsOperator", "withdrawInvitation", "setMemberRole",
+                    "removeMember"}
         self.for_each(lambda each: each.id not in {*names_in(UNRECORDED), *closings}, check)
         self.assertTrue(self.seller.email.encode() in check_stored(), "the records are unreadable")
         self.for_each(lambda each: each.id in closings, check)

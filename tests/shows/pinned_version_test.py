@@ -57,6 +57,9 @@ class PinnedVersion(SharedShop):
         orders = [hoarder.hold(show, 5) for _ in range(2)]  # the limit does not apply yet
         requests = [
             (self.seller, "POST", "shows", SHOW | {"endsAt": "2037-06-14T23:00"}, "201"),
+            (self.seller, "POST", "organisations", {"name": "Theatre"}, "201"),
+            (self.seller, "POST", "productions", {"title": "A", "venue": "B", "timeZone": "UTC",
+                                                  "dates": [SHOW["startsAt"]]}, "201"),
             (self.seller, "PUT", f"shows/{show}", {"address": "1 Park Street"}, "200"),
             (self.seller, "GET", f"shows/{show}/holds", {}, "200"),
             (self.seller, "DELETE", f"orders/{orders[0]['id']}/hold", {}, "204"),

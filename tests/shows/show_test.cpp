@@ -113,14 +113,21 @@ TEST_CASE_FIXTURE(Life, "the stored form of a show matches its golden files") {
   const auto folder = testing::source_folder() / "tests/shows/golden";
   std::set<std::string> read;
   check_golden_state<Show>(folder, "state", state, read);
-  events.insert(events.end(), {Show::CancellationFinished{}, Show::TakenDown{1'000}});
-  commands.insert(commands.end(), {Show::FinishCancellation{}, Show::Remind{}, Show::TakeDown{}});
-  const std::array event_names{"created",      "edited", "plan_piece_stored",
-                               "plan_adopted", "moved",  "cancellation_finished",
-                               "taken_down"};
+  const SeatMarks marks{{1, 2, {SeatKind::wheelchair, true}}};
+  const Show::Model model{details, state.categories, {0, 1, 2}, state.plan, marks};
+  events.insert(events.end(),
+                {Show::CancellationFinished{}, Show::TakenDown{1'000}, Show::SeatsMarked{marks},
+                 Show::Followed{{ProductionId{}, 2, model, "Why"}}});
+  commands.insert(commands.end(),
+                  {Show::FinishCancellation{}, Show::Remind{}, Show::TakeDown{},
+                   Show::MarkSeats{seller, {1, 2}, true, SeatKind::companion},
+                   Show::Follow{2, model, Show::CommonMove{Show::Stage::published, 2}}});
+  const std::array event_names{"created",      "edited",       "plan_piece_stored",
+                               "plan_adopted", "moved",        "cancellation_finished",
+                               "taken_down",   "seats_marked", "followed"};
   const std::array command_names{
-      "create", "edit",     "store_plan_piece", "move_to", "finish_cancellation",
-      "remind", "take_down"};
+      "create", "edit",      "store_plan_piece", "move_to", "finish_cancellation",
+      "remind", "take_down", "mark_seats",       "follow"};
   for (const auto& event : events)
     check_golden_event<Show>(folder, event_names.at(event.index()), event, read);
   for (const auto& command : commands)

@@ -461,6 +461,8 @@ class FakeMarket final : public IdSource,
                  real_.subscriptions,
                  real_.holds,
                  real_.ledger,
+                 real_.organisations,
+                 real_.productions,
                  real_.rules};
 };
 

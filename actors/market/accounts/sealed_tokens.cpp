@@ -1,5 +1,7 @@
 #include "actors/market/accounts/sealed_tokens.hpp"
 
+#include <openssl/crypto.h>
+
 #include "actors/market/core/sealing.hpp"
 #include "actors/runtime/codec/forms.hpp"
 #include "base/hex.hpp"
@@ -47,6 +49,24 @@ std::optional<AccountLink> read_link_token(std::string_view key, MailKind purpos
   AccountLink link;
   if (!unseal_fields(purpose_key(key, name_of(purpose)), token, now, link.user.text,
                      link.password_mark))
+    return std::nullopt;
+  return link;
+}
+
+std::string invitation_token(std::string_view key, const InvitationLink& link) {
+  constexpr std::size_t signature_bytes = 16;
+  const std::string ids = link.seller.text + link.invitation;
+  return ids + to_hex(hmac_of(purpose_key(key, "invitation"), ids).substr(0, signature_bytes));
+}
+
+std::optional<InvitationLink> read_invitation_token(std::string_view key, std::string_view token) {
+  constexpr std::size_t id_digits = 2 * OrganisationId::size;
+  if (token.size() < 2 * id_digits) return std::nullopt;
+  InvitationLink link{{std::string{token.substr(0, id_digits)}},
+                      std::string{token.substr(id_digits, id_digits)}};
+  const std::string expected = invitation_token(key, link);
+  if (token.size() != expected.size() ||
+      CRYPTO_memcmp(token.data(), expected.data(), token.size()) != 0)
     return std::nullopt;
   return link;
 }

@@ -28,6 +28,16 @@ struct AccountLink {
 [[nodiscard]] std::optional<AccountLink> read_link_token(std::string_view key, MailKind purpose,
                                                          std::string_view token, TimeMs now);
 
+// An invitation's token is only signed, so it is always the same. The organisation knows its
+// expiry.
+struct InvitationLink {
+  UserId seller;
+  std::string invitation;  // its id in hex
+};
+[[nodiscard]] std::string invitation_token(std::string_view key, const InvitationLink& link);
+[[nodiscard]] std::optional<InvitationLink> read_invitation_token(std::string_view key,
+                                                                  std::string_view token);
+
 // WaitingRoom::Visit::visitor. A place token is bound to it, and so to one show and one user.
 [[nodiscard]] std::uint64_t visitor_id(std::string_view key, const RoomId& room,
                                        const UserId& user);

@@ -143,6 +143,8 @@ extern template struct Compiled<Delivery>;
 extern template struct Compiled<DoorStaff>;
 extern template struct Compiled<Mail>;
 extern template struct Compiled<Order>;
+extern template struct Compiled<Organisation>;
+extern template struct Compiled<Production>;
 extern template struct Compiled<RequestKey>;
 extern template struct Compiled<SaleProgress>;
 extern template struct Compiled<Seller>;

@@ -67,6 +67,11 @@ enum class RecordType : std::uint16_t {
   show_moved = 104,
   show_cancellation_finished = 105,
   show_taken_down = 106,
+  show_seats_marked = 107,
+  show_followed = 108,
+  production_changed = 120,
+  production_dates_added = 121,
+  production_date_finished = 122,
   order_ticket_resold = 200,
   order_called_off = 201,
   order_deadline_moved = 202,
@@ -80,6 +85,17 @@ enum class RecordType : std::uint16_t {
   account_details_set = 211,
   account_details_erased = 212,
   account_closing_finished = 213,
+  organisation_founded = 220,
+  organisation_renamed = 221,
+  organisation_member_set = 222,
+  organisation_member_removed = 223,
+  organisation_invited = 224,
+  organisation_invitation_ended = 225,
+  organisation_address_set = 226,
+  organisation_addresses_erased = 227,
+  organisation_key_added = 228,
+  organisation_key_revoked = 229,
+  organisation_standing_changed = 230,
 };
 
 // Each row has an aggregate, its key, the first letter of its streams, and its record types in the
@@ -126,7 +142,16 @@ using ShopStreams = StreamTable<
     StreamRow<struct Show, ShowId, 'h', RecordType::show_created, RecordType::show_edited,
               RecordType::show_plan_piece_stored, RecordType::show_plan_adopted,
               RecordType::show_moved, RecordType::show_cancellation_finished,
-              RecordType::show_taken_down>,
+              RecordType::show_taken_down, RecordType::show_seats_marked,
+              RecordType::show_followed>,
+    StreamRow<struct Production, ProductionId, 'P', RecordType::production_changed,
+              RecordType::production_dates_added, RecordType::production_date_finished>,
+    StreamRow<struct Organisation, OrganisationId, 'O', RecordType::organisation_founded,
+              RecordType::organisation_renamed, RecordType::organisation_member_set,
+              RecordType::organisation_member_removed, RecordType::organisation_invited,
+              RecordType::organisation_invitation_ended, RecordType::organisation_address_set,
+              RecordType::organisation_addresses_erased, RecordType::organisation_key_added,
+              RecordType::organisation_key_revoked, RecordType::organisation_standing_changed>,
     StreamRow<struct Waiter, Id<struct WaiterTag>, 'n', RecordType::waiter_joined,
               RecordType::waiter_ended>,
     StreamRow<struct SaleProgress, Id<struct SaleProgressTag>, 'g',
@@ -142,31 +167,34 @@ static_assert(ShopStreams::has_unique_record_types(),
 
 // The lists that rows stand in, each with the parts of its key.
 enum class View : std::uint8_t {
-  for_sale_by_time = 1,       // created_at, ticket id (its slot last: Id::by_time)
-  for_sale_by_price = 2,      // price, created_at, ticket id
-  tickets_by_owner = 3,       // owner, created_at, ticket id
-  orders_by_buyer = 4,        // buyer, placed_at, order id
-  orders_by_reference = 8,    // one of references_of(), payment id
-  relisted_orders = 9,        // ticket id in hex, placed_at, order id
-  tickets_by_show = 10,       // show, seat index
-  tickets_by_recipient = 11,  // holder after a transfer, created_at, ticket id
-  tickets_taken_down = 12,    // created_at, ticket id
-  subscriptions = 16,         // service, name
-  service_tokens = 17,        // issued_at, id
-  shows_by_start = 20,        // start, show id; public shows only
-  shows_by_seller = 21,       // seller, show id by time
-  shows_taken_down = 22,      // show id
-  outbox = 40,                // lane, due time, mail id; only mail without an outcome
-  audit_log = 41,             // entry id by time
-  failed_mail = 42,           // time of the failure, mail id
-  accounts_by_slot = 43,      // slot, user id; those whose stream is named by the id, also closed
-  orders_by_show = 50,        // show id, order id; paid orders only
-  orders_by_payee = 51,       // payee, placed_at, order id; paid orders that name one
-  waiters_by_show = 52,       // show id, waiter id; except those who left
-  waiters_by_buyer = 53,      // buyer, joined_at, waiter id; those who wait and have a joined_at
-  money_lists = 54,           // MoneyList, then see money_rows.hpp
-  open_steps = 55,            // payee; those with a payout step that is not finished
-  positions = 0xf0,           // service, name; kept by a rebuild, because no record gives it again
+  for_sale_by_time = 1,        // created_at, ticket id (its slot last: Id::by_time)
+  for_sale_by_price = 2,       // price, created_at, ticket id
+  tickets_by_owner = 3,        // owner, created_at, ticket id
+  orders_by_buyer = 4,         // buyer, placed_at, order id
+  orders_by_reference = 8,     // one of references_of(), payment id
+  relisted_orders = 9,         // ticket id in hex, placed_at, order id
+  tickets_by_show = 10,        // show, seat index
+  tickets_by_recipient = 11,   // holder after a transfer, created_at, ticket id
+  tickets_taken_down = 12,     // created_at, ticket id
+  subscriptions = 16,          // service, name
+  service_tokens = 17,         // issued_at, id
+  shows_by_start = 20,         // start, show id; public shows only
+  shows_by_seller = 21,        // seller, show id by time
+  shows_taken_down = 22,       // show id
+  productions_by_seller = 23,  // seller, production id by time
+  outbox = 40,                 // lane, due time, mail id; only mail without an outcome
+  audit_log = 41,              // entry id by time
+  failed_mail = 42,            // time of the failure, mail id
+  accounts_by_slot = 43,       // slot, user id; those whose stream is named by the id, also closed
+  organisations = 44,          // organisation id by time; except those that are dissolved
+  organisations_by_member = 45,  // user, organisation id by time
+  orders_by_show = 50,           // show id, order id; paid orders only
+  orders_by_payee = 51,          // payee, placed_at, order id; paid orders that name one
+  waiters_by_show = 52,          // show id, waiter id; except those who left
+  waiters_by_buyer = 53,         // buyer, joined_at, waiter id; those who wait and have a joined_at
+  money_lists = 54,              // MoneyList, then see money_rows.hpp
+  open_steps = 55,               // payee; those with a payout step that is not finished
+  positions = 0xf0,  // service, name; kept by a rebuild, because no record gives it again
 };
 
 // The ids of remote queries, which are part of the peer protocol.
@@ -195,6 +223,8 @@ struct QueryNumber {
     show_takedowns = 34,
     sold_out_shows = 35,
     awaited_shows = 36,
+    productions_of_seller = 37,
+    model_plan_piece = 38,
     account_of = 40,
     outbox_lane = 41,
     outbox_sizes = 42,
@@ -202,6 +232,7 @@ struct QueryNumber {
     failed_mail = 44,
     address_holder = 45,
     ticket_mail = 46,
+    organisations = 47,
     month_totals = 50,
     unpaid_payees = 51,
     unopened_orders = 52,

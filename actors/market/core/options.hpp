@@ -63,7 +63,8 @@ struct MarketGauges : Gauges {
   StockCache* stocks = nullptr;     // for the allocators; set before the node starts
   RunningTotals* totals = nullptr;  // likewise
   std::function<void(const AccountKey&)> check_closing;             // likewise, for accounts
-  std::function<void(const OrderId&, const UserId&)> check_holder;  // and for orders
+  std::function<void(const OrderId&, const UserId&)> check_holder;  // for orders
+  std::function<void(const ProductionId&)> update_dates;            // and for productions
 };
 
 }  // namespace usher

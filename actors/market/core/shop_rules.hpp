@@ -13,6 +13,7 @@ struct ShopRules {
   DurationMs repeat_window_ms = 86'400'000;
   std::size_t shows_per_account_max = 0;  // drafts and upcoming shows
   bool transfer_needs_confirmation = false;
+  bool sellers_need_approval = false;
   bool operator==(const ShopRules&) const = default;
 };
 

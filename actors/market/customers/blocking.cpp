@@ -6,6 +6,7 @@
 #include "actors/market/admission/staff_links.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/customers/activity.hpp"
+#include "actors/market/customers/memberships.hpp"
 #include "actors/market/listings/ticket_service.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
@@ -108,6 +109,7 @@ Task<std::monostate> stop_activity(Invocation call, UserId user) {
   if (!all_nodes_read_release_0_4()) co_return std::monostate{};
   auto done = co_await blocking::stop_trading(call, user, blocking::suspend_listing);
   if (done) done = co_await blocking::revoke_staff_links(call, user);
+  if (done) done = co_await activity::block_organisations(call, user, stop_activity);
   co_return done;
 }
 
@@ -118,7 +120,9 @@ Task<std::monostate> stop_late_activity(Invocation call, UserId user) {
 
 Task<std::monostate> resume_listings(Invocation call, UserId user) {
   if (!all_nodes_read_release_0_4()) co_return std::monostate{};
-  co_return co_await activity::each_listing(call, std::move(user), blocking::resume_listing);
+  auto done = co_await activity::each_listing(call, user, blocking::resume_listing);
+  if (done) done = co_await activity::unblock_organisations(call, user, resume_listings);
+  co_return done;
 }
 
 }  // namespace usher

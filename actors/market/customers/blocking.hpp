@@ -11,7 +11,8 @@ namespace usher {
 
 // Stops the account's shows, suspends its listings, withdraws its resales, and ends the unpaid
 // orders of all three. Also cancels its own unpaid orders, takes it off waiting lists, and revokes
-// its staff links. An order whose payment is in flight is left to finish.
+// its staff links. It blocks the organisations that depend on the account in the same way. An order
+// whose payment is in flight is left to finish.
 Task<std::monostate> stop_activity(Invocation call, UserId user);
 // The same for what a request has added while the account was being closed. Sold tickets and staff
 // links stay as they are.

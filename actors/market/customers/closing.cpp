@@ -5,6 +5,7 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/customers/activity.hpp"
 #include "actors/market/customers/blocking.hpp"
+#include "actors/market/customers/memberships.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/order_service.hpp"
 
@@ -57,6 +58,12 @@ activity::Step end_resale(Invocation call, UserId holder, TicketRow ticket) {
   co_return co_await activity::change_ticket(call, ticket.id, end);
 }
 
+activity::Step require_nothing_on_sale(Invocation call, UserId seller) {
+  auto done = co_await activity::each_listing(call, seller, require_unreserved);
+  if (done) done = co_await activity::each_show(call, seller, require_over);
+  co_return done;
+}
+
 // A payment and its mail are one commit, so the orders are read before the outbox.
 activity::Step require_delivered(Invocation call, UserId user) {
   const auto ended = co_await activity::each_order(call, user, require_ended);
@@ -76,8 +83,10 @@ Task<Seen<Account>> close_account(Invocation call, AccountRow account, DurationM
   if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
   const UserId user = account.state.user;
   auto done = co_await activity::each_order(call, user, account_closing::require_ended);
-  if (done) done = co_await activity::each_listing(call, user, account_closing::require_unreserved);
-  if (done) done = co_await activity::each_show(call, user, account_closing::require_over);
+  if (done) done = co_await account_closing::require_nothing_on_sale(call, user);
+  if (done)
+    done = co_await activity::prepare_organisations_for_closing(
+        call, user, account_closing::require_nothing_on_sale);
   if (done && call.market.rules.transfer_needs_confirmation && !account.state.confirmed)
     done = co_await activity::each_held_ticket(call, user, account_closing::require_no_gift);
   if (done) done = co_await activity::each_held_ticket(call, user, account_closing::end_resale);
@@ -102,6 +111,7 @@ Task<Seen<Account>> finish_closing(Invocation call, AccountKey key) {
   const Account::State& state = *account->state;
   const DurationMs past_grace_ms = call.market.now() - state.closing->grace_until;
   auto done = co_await stop_late_activity(call, state.user);
+  if (done) done = co_await activity::leave_organisations(call, state.user, stop_late_activity);
   // The address does not outlast the mail, even if nothing works off the outbox.
   if (done && !state.closing->email.empty() && past_grace_ms < Mail::lifetime_ms)
     done = co_await account_closing::require_delivered(call, state.user);

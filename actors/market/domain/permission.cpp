@@ -1,29 +1,63 @@
 #include "actors/market/domain/permission.hpp"
 
-namespace usher {
+#include <array>
 
-bool may(const Principal& caller, Action action, const UserId& owner) {
-  const bool is_owner = caller.user == owner;
+namespace usher {
+namespace {
+
+bool role_allows(MemberRole role, Action action) {
   switch (action) {
-    case Action::manage_listing:
     case Action::view_draft:
-    case Action::manage_show:
+      return true;
     case Action::admit:
+      return role != MemberRole::editor;
+    case Action::hold_seats:
+    case Action::view_sale:
+    case Action::end_hold:
+      return role != MemberRole::door;
+    case Action::manage_listing:
+    case Action::manage_show:
+      return role == MemberRole::owner || role == MemberRole::manager || role == MemberRole::editor;
+    case Action::cancel_show:
+    case Action::refund_sale:
+    case Action::manage_staff_links:
+    case Action::view_money:
+    case Action::view_members:
+      return role == MemberRole::owner || role == MemberRole::manager;
+    case Action::manage_payouts:
+    case Action::manage_members:
+      return role == MemberRole::owner;
+    case Action::refund_resale:
     case Action::view_order:
     case Action::pay_order:
     case Action::cancel_order:
     case Action::use_ticket:
-      return is_owner;
-    case Action::cancel_show:
-    case Action::view_sale:
-    case Action::end_hold:
-    case Action::refund_sale:
     case Action::close_account:
-      return is_owner || caller.is_operator;
-    case Action::refund_resale:  // a reseller could otherwise take the ticket back from its buyer
-      return caller.is_operator;
+      break;
   }
   return false;
+}
+
+bool operator_may(Action action) {
+  return action == Action::cancel_show || action == Action::view_sale ||
+         action == Action::end_hold || action == Action::refund_sale ||
+         action == Action::refund_resale || action == Action::close_account;
+}
+
+}  // namespace
+
+std::string_view name_of(MemberRole role) {
+  constexpr std::array names = {"owner", "manager", "editor", "box_office", "door"};
+  static_assert(names.size() == static_cast<std::size_t>(last_of(MemberRole::owner)));
+  return names.at(static_cast<std::size_t>(role) - 1);
+}
+
+bool may(const Principal& caller, Action action, const UserId& owner) {
+  if (caller.is_operator && operator_may(action)) return true;
+  // A reseller could otherwise take the ticket back from its buyer.
+  if (caller.user == owner) return action != Action::refund_resale;
+  return caller.membership && caller.membership->seller == owner &&
+         role_allows(caller.membership->role, action);
 }
 
 }  // namespace usher

@@ -116,6 +116,18 @@ std::string_view name_of(Rejection rejection) {
       return "address_unconfirmed";
     case Rejection::mail_not_resendable:
       return "mail_not_resendable";
+    case Rejection::role_forbids:
+      return "role_forbids";
+    case Rejection::organisation_blocked:
+      return "organisation_blocked";
+    case Rejection::organisation_limit:
+      return "organisation_limit";
+    case Rejection::last_owner:
+      return "last_owner";
+    case Rejection::invalid_invitation:
+      return "invalid_invitation";
+    case Rejection::seller_not_approved:
+      return "seller_not_approved";
   }
   return "unknown";
 }

@@ -70,7 +70,14 @@ enum class Rejection : std::uint16_t {
   refund_in_progress,     // the ticket's code and resale are suspended
   refund_too_large,       // more than is left of the payment
   awaits_reconciliation,  // after a restore
+  // organisations
+  role_forbids,
+  organisation_blocked,
+  organisation_limit,
+  last_owner,
+  invalid_invitation,
+  seller_not_approved,
 };
-constexpr Rejection last_of(Rejection) { return Rejection::awaits_reconciliation; }
+constexpr Rejection last_of(Rejection) { return Rejection::seller_not_approved; }
 
 }  // namespace usher

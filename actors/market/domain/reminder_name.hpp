@@ -22,6 +22,8 @@ enum class ReminderName : std::uint8_t {
   pay_reseller = 10,  // a ticket was resold: tell the reseller's order until it has recorded that
   closing = 11,       // an account was closed: check it until nothing needs its address
   check_holders = 12,  // a ticket came back: find out whether its holder still has an account
+  invitation = 13,     // an invitation to an organisation expires
+  update_dates = 22,   // a production has changed: go on until all its shows have followed
 };
 
 // The event that sets such a reminder sets off its effect too, so the reminder is for the second
@@ -29,7 +31,7 @@ enum class ReminderName : std::uint8_t {
 [[nodiscard]] constexpr bool repeats_an_effect(ReminderName name) {
   return name != ReminderName::expire && name != ReminderName::recheck &&
          name != ReminderName::release && name != ReminderName::closing &&
-         name != ReminderName::check_holders;
+         name != ReminderName::check_holders && name != ReminderName::invitation;
 }
 
 // Money of somebody's is at stake until it is cleared: its time is since when.

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <set>
 
-#include "actors/market/accounts/account_service.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
+#include "actors/market/organisations/membership.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/paced_call.hpp"
@@ -83,10 +83,9 @@ Task<Position> position_of_payee(Invocation call, UserId payee, bool is_asked) {
 }
 
 Task<bool> is_blocked(Invocation call, UserId payee) {
-  const auto account = co_await task_of(call.market.accounts, &AccountService::account_of, payee);
-  if (account) co_return account->state.blocked;
-  if (is(account.error(), Rejection::not_found)) co_return false;
-  co_return tl::unexpected{account.error()};
+  const auto status = co_await status_of_seller(call, std::move(payee));
+  if (!status) co_return tl::unexpected{status.error()};
+  co_return *status == SellerStatus::blocked;
 }
 
 // The caller has just looked for the step at the gateway, because idempotency keys expire.

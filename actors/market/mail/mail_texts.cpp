@@ -73,6 +73,8 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
     return (show ? "\n" + occasion_lines(*show) : "") + url(path);
   };
   const std::string order_link = link("/orders/" + request.about);
+  const std::string seller =
+      details.organisation.empty() ? "" : "?organisation=" + details.organisation;
 
   switch (request.kind) {
     case MailKind::confirm_address:
@@ -95,8 +97,8 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
               "Your order is confirmed: " + tickets + ", total " + details.amount + ".\n" +
                   attachment + order_link};
     case MailKind::sale:
-      return {"Sold: " + title,
-              "You sold " + tickets + " at " + details.amount + ".\n" + link("/my-tickets")};
+      return {"Sold: " + title, "You sold " + tickets + " at " + details.amount + ".\n" +
+                                    link((seller.empty() ? "/my-tickets" : "/sales") + seller)};
     case MailKind::refund:
       if (request.amount == Money{})
         return {"Ticket taken back: " + title,
@@ -121,7 +123,7 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
                   " of a payout has been taken back from your Stripe account.\nThis happens when a "
                   "sale is refunded or charged back after it was paid out. Your sales and your "
                   "balance are here:\n" +
-                  url("/sales")};
+                  url("/sales" + seller)};
     case MailKind::show_cancelled:
       return {"Cancelled: " + title,
               quoted +
@@ -187,12 +189,12 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
                   "evidence of the sale" +
                   (request.answer_by ? " well before " + readable_time(*request.answer_by, "UTC")
                                      : "") +
-                  ".\n" + link("/sales")};
+                  ".\n" + link("/sales" + seller)};
     case MailKind::dispute_lost:
       return {"Payment charged back: " + title,
               "The buyer's bank has taken back " + details.amount + " for " + quoted +
                   ".\nIt is deducted from the sale, unless a resale of the ticket covers it.\n" +
-                  link("/sales")};
+                  link("/sales" + seller)};
     case MailKind::payment_returned:
       return {"Payment returned: " + title,
               "The shop had a technical fault and lost your order for " + quoted +
@@ -208,6 +210,12 @@ MailText text_when_queued(const MailRequest& request, const MailDetails& details
                        : "Reason: " +
                              single_line(details.order.void_reason, reason_characters_max) + '\n') +
                   order_link};
+    case MailKind::invitation:
+      return {"Invitation to join " + name,
+              "You are invited to sell tickets with " + quoted +
+                  ".\nOpen this link, and sign in or create an account:\n" +
+                  url("/join#token=" + details.token) + "\nIt works once, until " + until +
+                  ". If you do not know the sender, ignore this mail.\n"};
     case MailKind::transfer_sent:
       break;
   }

@@ -36,6 +36,7 @@ struct MailDetails {
   bool is_taken_down = false;             // the show has no page any more
   Overtaken overtaken = Overtaken::no;
   OrderNow order = {};
+  std::string organisation = {};  // its id, if the mail is to its owner
 };
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);

@@ -212,7 +212,7 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   if (!budget_.take(name.text, recipient->account.confirmed, request.kind, mailer_steady_ms()))
     co_return limited(request.kind);
 
-  MailMessage message = compose(mail, recipient->account, *address, *facts);
+  MailMessage message = compose(mail, *recipient, *address, *facts);
   using Result = std::optional<MailError>;
   Task<Result> delivering{[&](const Callback<Result>& done) {
     asio::post(workers_, [&, done] { done(deliver(std::move(message), facts->tickets)); });
@@ -231,12 +231,17 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   co_return retry;
 }
 
-MailMessage Mailer::compose(const MailRow& mail, const Account::State& account, std::string address,
+MailMessage Mailer::compose(const MailRow& mail, const Recipient& recipient, std::string address,
                             const MailFacts& facts) const {
   const MailRequest& request = mail.state.request;
+  const Account::State& account = recipient.account;
+  const std::string token =
+      request.kind == MailKind::invitation
+          ? invitation_token(options_.link_key, {request.to, request.about})
+          : link_token(options_.link_key, request.kind, link_for(account), request.until);
   MailDetails details{options_.public_url, amount_with_currency(request.amount, options_.currency),
-                      link_token(options_.link_key, request.kind, link_for(account), request.until),
-                      !facts.tickets.empty()};
+                      token, !facts.tickets.empty()};
+  details.organisation = recipient.organisation;
   details.needs_confirmation = call_.market.rules.transfer_needs_confirmation && !account.confirmed;
   details.overtaken = facts.overtaken;
   details.order = facts.order;

@@ -17,6 +17,7 @@
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/mail/mail_budget.hpp"
 #include "actors/market/mail/mail_facts.hpp"
+#include "actors/market/mail/recipient.hpp"
 #include "actors/market/mail/transport.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 
@@ -61,7 +62,7 @@ class Mailer {
   Step drain();
   // What to record. It fails if the shop could not be read.
   Task<Mail::Command> attempt(MailRow mail);
-  [[nodiscard]] MailMessage compose(const MailRow& mail, const Account::State& account,
+  [[nodiscard]] MailMessage compose(const MailRow& mail, const Recipient& recipient,
                                     std::string address, const MailFacts& facts) const;
   // Blocks, so it runs on a worker.
   std::optional<MailError> deliver(MailMessage message, const std::vector<PrintedTicket>& tickets);

@@ -3,9 +3,11 @@
 #include <functional>
 
 #include "actors/market/ledger/ledger_service.hpp"
+#include "actors/market/organisations/organisation_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/paced_call.hpp"
+#include "base/text.hpp"
 
 namespace usher {
 namespace recipients {
@@ -34,22 +36,61 @@ Task<Recipient> buyer_of_lost_order(Invocation call, OrderId id) {
   co_return Recipient{email, {email}, {}};
 }
 
-}  // namespace
-}  // namespace recipients
+bool goes_to_seller(MailKind kind) {
+  return kind == MailKind::sale || kind == MailKind::dispute_opened ||
+         kind == MailKind::dispute_lost || kind == MailKind::payout_reversed ||
+         kind == MailKind::invitation;
+}
 
-Task<Recipient> recipient_of(Invocation call, MailRequest request) {
+Answered<Recipient> invited(const Organisation::State& organisation, const std::string& id) {
+  const auto* invitation =
+      organisation.invitation(InvitationId::parse(id).value_or(InvitationId{}));
+  if (!invitation || invitation->email.empty()) return rejected_as(Rejection::not_found);
+  return Recipient{invitation->email, {mailbox_name(invitation->email)}, {}};
+}
+
+Task<Recipient> user_for(Invocation call, MailRequest request) {
   const auto found =
       co_await task_of(call.market.accounts, &AccountService::account_of, request.to);
   const auto about = OrderId::parse(request.about);
-  if (!found && is(found.error(), Rejection::not_found) && about &&
-      recipients::tells_of_refund(request.kind))
-    co_return co_await recipients::buyer_of_lost_order(call, *about);
+  if (!found && is(found.error(), Rejection::not_found) && about && tells_of_refund(request.kind))
+    co_return co_await buyer_of_lost_order(call, *about);
   if (!found) co_return tl::unexpected{found.error()};
   const Account::State& account = found->state;
   if (!account.closed) co_return Recipient{account.email, address_of(*found), account};
   if (!delivers_tickets(request.kind)) co_return rejected_as(Rejection::not_found);
   const std::string email = account.closing ? account.closing->email : "";
   co_return Recipient{email, {email}, account};
+}
+
+// The longest-standing owner whose account is open.
+Task<Recipient> owner_for(Invocation call, MailRequest request, Organisation::State organisation) {
+  for (const Organisation::Member& member : organisation.members) {
+    if (member.role != MemberRole::owner) continue;
+    request.to = member.user;
+    auto owner = co_await user_for(call, request);
+    if (owner) owner->organisation = organisation.seller.text;
+    if (owner || !is(owner.error(), Rejection::not_found)) co_return owner;
+  }
+  co_return rejected_as(Rejection::not_found);
+}
+
+}  // namespace
+}  // namespace recipients
+
+Task<Recipient> recipient_of(Invocation call, MailRequest request) {
+  if (!recipients::goes_to_seller(request.kind))
+    co_return co_await recipients::user_for(call, std::move(request));
+  const auto seller = co_await task_of(call.market.organisations, &OrganisationService::get,
+                                       request.to, call.deadline());
+  if (!seller && !is(seller.error(), Rejection::not_found))
+    co_return tl::unexpected{seller.error()};
+  if (request.kind == MailKind::invitation)
+    co_return seller ? recipients::invited(*seller->state, request.about)
+                     : rejected_as(Rejection::not_found);
+  if (seller && !seller->state->is_personal)
+    co_return co_await recipients::owner_for(call, std::move(request), *seller->state);
+  co_return co_await recipients::user_for(call, std::move(request));
 }
 
 }  // namespace usher

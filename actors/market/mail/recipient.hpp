@@ -11,9 +11,10 @@
 namespace usher {
 
 struct Recipient {
-  std::string email;       // empty if a closing has erased it
-  Email name;              // the normalised address
-  Account::State account;  // empty if a restore has lost it
+  std::string email;              // empty if a closing has erased it
+  Email name;                     // the normalised address
+  Account::State account;         // empty if a restore has lost it, and for an invitation
+  std::string organisation = {};  // its id, if the recipient gets the mail as its owner
 };
 
 // Rejected as not_found if nobody is to get the mail any more.

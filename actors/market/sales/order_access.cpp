@@ -2,19 +2,19 @@
 
 #include "actors/market/core/kept_deadline.hpp"
 #include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/order_service.hpp"
 
 namespace usher {
 
-bool OrderSale::is_refundable_by(const Principal& caller) const {
+Action OrderSale::refund_action() const {
   const auto& resale = order.state->resale;
-  return may(caller, resale && resale->by_payout ? Action::refund_resale : Action::refund_sale,
-             seller);
+  return resale && resale->by_payout ? Action::refund_resale : Action::refund_sale;
 }
 
-bool OrderSale::is_endable_by(const Principal& caller) const {
+const UserId& OrderSale::first_seller() const {
   const auto& resale = order.state->resale;
-  return may(caller, Action::end_hold, resale ? resale->seller : seller);
+  return resale ? resale->seller : seller;
 }
 
 Task<OrderSale> read_sale(Market& market, OrderId id, TimeMs deadline) {
@@ -30,9 +30,9 @@ Task<OrderSale> read_sale(Market& market, OrderId id, TimeMs deadline) {
 
 Task<OrderSale> view_sale(Invocation call, OrderId id) {
   auto sale = co_await read_sale(call.market, id, call.deadline());
-  if (sale && !may(call.caller, Action::view_order, sale->order.state->buyer) &&
-      !may(call.caller, Action::view_sale, sale->seller))
-    co_return rejected_as(Rejection::not_owner);
+  if (!sale || may(call.caller, Action::view_order, sale->order.state->buyer)) co_return sale;
+  const auto allowed = co_await authorise(call, Action::view_sale, sale->seller);
+  if (!allowed) co_return tl::unexpected{allowed.error()};
   co_return sale;
 }
 
@@ -46,7 +46,8 @@ Task<Seen<Order>> read_own_order(Invocation call, OrderId id) {
 Task<Seen<Order>> end_hold(Invocation call, OrderId id, std::optional<Version> if_version) {
   const auto sale = co_await read_sale(call.market, id, call.deadline());
   if (!sale) co_return tl::unexpected{sale.error()};
-  if (!sale->is_endable_by(call.caller)) co_return rejected_as(Rejection::not_owner);
+  const auto allowed = co_await authorise(call, Action::end_hold, sale->first_seller());
+  if (!allowed) co_return tl::unexpected{allowed.error()};
   const Order::Command end = Order::EndHold{call.caller.is_operator};
   const AskOptions options{call.deadline(), if_version};
   co_return co_await task_of(call.market.orders, &OrderService::ask, id, end, options);

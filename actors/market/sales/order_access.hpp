@@ -12,9 +12,12 @@ struct OrderSale {
   Seen<Order> order;
   UserId seller;
 
-  [[nodiscard]] bool is_refundable_by(const Principal& caller) const;
-  // A reseller cannot end a hold, but can withdraw the offer.
-  [[nodiscard]] bool is_endable_by(const Principal& caller) const;
+  [[nodiscard]] Action refund_action() const;
+  [[nodiscard]] bool is_refundable_by(const Principal& caller) const {
+    return may(caller, refund_action(), seller);
+  }
+  // The ticket's first seller, who can end a hold. A reseller can only withdraw the offer.
+  [[nodiscard]] const UserId& first_seller() const;
 };
 
 // Checks no permission.

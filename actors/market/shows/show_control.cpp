@@ -7,7 +7,7 @@
 
 namespace usher {
 
-Task<std::monostate> require_show_quota(Invocation call) {
+Task<std::monostate> require_show_quota(Invocation call, std::size_t more) {
   constexpr std::size_t shows_per_page = 500;
   const std::size_t limit = call.market.rules.shows_per_account_max;
   if (limit == 0) co_return std::monostate{};
@@ -19,7 +19,7 @@ Task<std::monostate> require_show_quota(Invocation call) {
     for (const ShowSummary& show : shows->rows) open += show.is_draft || show.is_upcoming ? 1 : 0;
     page.after = shows->next;
   } while (page.after && open < limit);
-  if (open < limit) co_return std::monostate{};
+  if (open + more <= limit) co_return std::monostate{};
   co_return rejected_as(Rejection::too_many_shows,
                         "An account can have at most " + std::to_string(limit) +
                             " drafts and upcoming shows. Cancel one first");

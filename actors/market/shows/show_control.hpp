@@ -1,6 +1,7 @@
 // Use cases that limit or stop a seller's shows. Like show_summary.hpp, it needs no Show types.
 #pragma once
 
+#include <cstddef>
 #include <functional>
 #include <string>
 #include <variant>
@@ -10,9 +11,9 @@
 
 namespace usher {
 
-// Rejected as too_many_shows if the caller has ShopRules::shows_per_account_max drafts and upcoming
-// shows. Concurrent creations are not counted.
-Task<std::monostate> require_show_quota(Invocation call);
+// Rejected as too_many_shows if `more` would take the caller over ShopRules::shows_per_account_max
+// drafts and upcoming shows. Concurrent creations are not counted.
+Task<std::monostate> require_show_quota(Invocation call, std::size_t more = 1);
 
 // ShowService::compute, for callers that do not know shows.
 Task<std::monostate> compute_on_worker(Market& market, std::string client,

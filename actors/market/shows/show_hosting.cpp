@@ -55,7 +55,7 @@ std::optional<SeatPlan> read_plan(const Journal& journal, const ShowId& id,
   const Show::CategoryIndex index{show.categories};
   std::vector<std::uint32_t> numbers;
   for (const std::string& name : plan->categories) {
-    const auto found = index.find(name);
+    const auto found = index.find(show.plan.category_for(name));
     if (!found) return std::nullopt;
     numbers.push_back(static_cast<std::uint32_t>(*found));
   }

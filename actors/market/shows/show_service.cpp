@@ -129,7 +129,9 @@ struct OfSeller {
         node.journal(), rows, page, scan, [&] { return bytes >= page_bytes_max; },
         [&](const ShowRow& row) {
           bytes +=
-              row.state.details.description.size() + row.state.categories.size() * category_bytes;
+              (row.state.origin ? 2 : 1) *
+              (row.state.details.description.size() + row.state.categories.size() * category_bytes +
+               row.state.seat_marks().size() * sizeof(MarkedSeats));
           return true;
         });
   }

@@ -1,5 +1,6 @@
 #include "actors/market/shows/show_summary.hpp"
 
+#include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/show_service.hpp"
 
 namespace usher {
@@ -39,9 +40,13 @@ Task<ShowSummary> show_summary(Invocation call, ShowId id) {
 
 Task<ShowSummary> show_summary_for(Invocation call, Action action, ShowId id) {
   auto show = co_await show_summary(call, id);
-  if (!show || may(call.caller, action, show->seller)) co_return show;
+  if (!show) co_return show;
+  const auto allowed = co_await authorise(call, action, show->seller);
+  if (allowed) co_return show;
   const bool is_public = show->was_published && !show->is_taken_down;
-  co_return rejected_as(is_public ? Rejection::not_owner : Rejection::not_found);
+  if (is(allowed.error(), Rejection::not_owner) && !is_public)
+    co_return rejected_as(Rejection::not_found);
+  co_return tl::unexpected{allowed.error()};
 }
 
 Task<Occasions> occasions_of(Invocation call, std::vector<ShowId> shows) {

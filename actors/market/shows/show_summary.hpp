@@ -33,7 +33,7 @@ struct ShowSummary {
 };
 
 Task<ShowSummary> show_summary(Invocation call, ShowId id);
-// Rejected as not_owner unless the caller may do this to the show.
+// Rejected as authorise() does unless the caller may do this to the show.
 Task<ShowSummary> show_summary_for(Invocation call, Action action, ShowId id);
 // For display beside orders and tickets, and possibly 250 ms old. It never fails: what cannot be
 // read is left out.

@@ -14,6 +14,7 @@
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/organisations/organisation_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/payments/gateway_actor.hpp"
@@ -23,6 +24,7 @@
 #include "actors/market/search/list_readers.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/allocation/stock_cache.hpp"
+#include "actors/market/shows/productions/dates.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/queries/log_tail.hpp"
@@ -120,6 +122,7 @@ struct Node::Impl {
     gauges.totals = &totals;
     gauges.check_closing = std::bind_front(&Impl::check_closing, this);
     gauges.check_holder = std::bind_front(&Impl::look_up_holder, this);
+    gauges.update_dates = std::bind_front(&Impl::resume_dates, this);
     gauges.delivery.log = &remote_log;
     node.outside(gateway);
   }
@@ -152,6 +155,9 @@ struct Node::Impl {
   }
   void look_up_holder(const OrderId& order, const UserId& holder) {
     check_holder(background_call(), order, holder)([](const auto&) {});
+  }
+  void resume_dates(const ProductionId& production) {
+    update_dates(background_call(), production)([](const auto&) {});
   }
 
   using Listener = std::function<void(std::vector<FeedRecord>)>;
@@ -202,9 +208,12 @@ struct Node::Impl {
   SubscriptionDoor subscriptions{queries};
   HoldLimits holds{queries};
   LedgerService ledger;
-  Market market{ids,   ids,           outbox, *accounts, password_service,  audit,    *tickets,
-                shows, allocation,    rooms,  orders,    orders.payments(), declines, *admission,
-                *feed, subscriptions, holds,  ledger,    options.rules};
+  OrganisationService organisations{queries};
+  ProductionService productions{queries};
+  Market market{
+      ids,   ids,           outbox, *accounts, password_service,  audit,       *tickets,
+      shows, allocation,    rooms,  orders,    orders.payments(), declines,    *admission,
+      *feed, subscriptions, holds,  ledger,    organisations,     productions, options.rules};
 };
 
 Node::Node(caf::actor_system& system, NodeParts parts)

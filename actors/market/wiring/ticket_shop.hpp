@@ -17,9 +17,9 @@ namespace usher {
 struct TicketShop {
   // Directories were the shop's before they had names.
   static ApplicationName application() { return {"tickets", true}; }
-  using Aggregates =
-      AggregateList<Ticket, Order, Account, Subscription, ServiceToken, Seller, Show, Waiter,
-                    TicketKeys, DoorStaff, Mail, AuditEntry, SaleProgress, Treasury>;
+  using Aggregates = AggregateList<Ticket, Order, Account, Subscription, ServiceToken, Seller, Show,
+                                   Waiter, TicketKeys, DoorStaff, Mail, AuditEntry, SaleProgress,
+                                   Treasury, Organisation, Production>;
   using Residents = AggregateList<Allocator, Delivery, WaitingRoom>;
 
   struct Tally : ReplayCounts {

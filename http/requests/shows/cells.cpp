@@ -7,6 +7,7 @@
 
 #include "actors/market/domain/price_text.hpp"
 #include "base/text.hpp"
+#include "http/front/ascii.hpp"
 #include "http/front/text.hpp"
 
 namespace usher::http {
@@ -119,6 +120,14 @@ tl::expected<Money, std::string> read_price_cell(std::string_view text,
   auto decimal = without_grouping(number.substr(0, point));
   if (decimal && point != none) decimal->append(".").append(number.substr(point + 1));
   return read_show_price(decimal.value_or(""), limits);
+}
+
+std::optional<SeatKind> read_seat_kind(std::string_view text) {
+  using enum SeatKind;
+  if (text.empty()) return ordinary;
+  for (const SeatKind kind : {ordinary, wheelchair, companion, unsold})
+    if (equal_without_case(text, name_of(kind))) return kind;
+  return std::nullopt;
 }
 
 std::optional<double> read_coordinate(std::string_view text) {

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <tl/expected.hpp>
 
+#include "actors/market/domain/shows/seat_marks.hpp"
 #include "http/requests/validation.hpp"
 
 namespace usher::http {
@@ -26,6 +27,9 @@ inline constexpr double coordinate_max = 1e9;
 // Likewise with a decimal comma, thousands separators or the shop's currency: "1.234,50 EUR".
 [[nodiscard]] tl::expected<Money, std::string> read_price_cell(std::string_view text,
                                                                const ValidationLimits& limits);
+
+// In any letter case. An empty text is an ordinary seat.
+[[nodiscard]] std::optional<SeatKind> read_seat_kind(std::string_view text);
 
 [[nodiscard]] std::optional<double> read_coordinate(std::string_view text);
 

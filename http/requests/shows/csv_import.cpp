@@ -171,6 +171,11 @@ class Table {
         return error_in_line(line, "the position " + quoted_cell(cell(axis)) + " is not a number");
       (axis == SeatField::x ? entry.x : entry.y) = value;
     }
+    const auto kind = read_seat_kind(cell(SeatField::kind));
+    if (!kind)
+      return error_in_line(line, "the kind " + quoted_cell(cell(SeatField::kind)) +
+                                     " must be empty, ordinary, wheelchair, companion or unsold");
+    entry.kind = *kind;
     entry.follows_aisle = std::exchange(follows_aisle_, false);
     return seats_.add(entry);
   }

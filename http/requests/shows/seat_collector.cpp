@@ -107,6 +107,28 @@ SeatCollector::Group SeatCollector::group_of(const SeatEntry& entry, std::string
   return found->second;
 }
 
+bool SeatCollector::is_unsold_category(const std::string& name) {
+  if (rules_.unsold_categories.empty()) return false;
+  const std::string key = key_for(name);
+  return std::any_of(rules_.unsold_categories.begin(), rules_.unsold_categories.end(),
+                     [&](const std::string& each) { return key_for(each) == key; });
+}
+
+// The layout has put the seats into their physical order, so they are found by their labels.
+SeatMarks SeatCollector::marks_in(const SeatPlan& plan) const {
+  if (kinds_.empty()) return {};
+  std::vector<SeatMark> by_seat(plan.seats.size());
+  for (const SeatPlan::Row& row : plan.rows) {
+    const std::uint32_t number = row_numbers_.at({row.section, label_key(row.label)});
+    for (SeatIndex i = row.first; i < row.first + row.count; ++i) {
+      const std::string label = label_key(plan.seats[i].label) + (has_float_labels_ ? ".0" : "");
+      if (const auto found = kinds_.find({number, label}); found != kinds_.end())
+        by_seat[i].kind = found->second;
+    }
+  }
+  return ranges_of(by_seat);
+}
+
 ImportStep SeatCollector::add(const SeatEntry& entry) {
   if (seat_lines_.size() == Show::places_max) return too_many_seats(entry.line);
   const auto section = read_label(entry.section), row = read_label(entry.row);
@@ -117,7 +139,10 @@ ImportStep SeatCollector::add(const SeatEntry& entry) {
   if (!category) return error_in_line(entry.line, "the category " + category.error());
   if (row->empty()) return error_in_line(entry.line, "the row is missing");
   if (seat->empty()) return error_in_line(entry.line, "the seat number is missing");
-  const auto group = group_of(entry, *category);
+  const bool has_no_group = is_unsold_category(*category) ||
+                            (entry.kind == SeatKind::unsold && category->empty() && !entry.price);
+  const SeatKind kind = has_no_group ? SeatKind::unsold : entry.kind;
+  const auto group = has_no_group ? Group{0U} : group_of(entry, *category);
   if (!group) return tl::unexpected{group.error()};
 
   if (seat_lines_.empty()) {
@@ -143,13 +168,17 @@ ImportStep SeatCollector::add(const SeatEntry& entry) {
   auto& seats = draft_.rows[in_row->second].seats;
   const double next = seats.empty() ? 0 : seats.back().x + (entry.follows_aisle ? 2 : 1);
   seats.push_back({*seat, *group, entry.x.value_or(next), entry.y.value_or(0)});
-  ++groups_[*group].seats;
+  ++(has_no_group ? seats_without_group_ : groups_[*group].seats);
+  if (kind != SeatKind::ordinary) kinds_.emplace(first->first, kind);
   has_float_labels_ = has_float_labels_ && seat->size() > 2 && seat->ends_with(".0");
   return {};
 }
 
 SeatImport SeatCollector::finish() && {
   if (seat_lines_.empty()) return tl::unexpected<std::string>{"The file has no seats"};
+  if (groups_.empty())
+    return tl::unexpected<std::string>{"The file has no seats that are for sale"};
+  groups_.front().seats += seats_without_group_;
   seat_lines_.clear();  // the plan can use its memory
   for (const auto& group : groups_) draft_.categories.push_back(group.category);
   if (has_float_labels_)
@@ -173,6 +202,7 @@ SeatImport SeatCollector::finish() && {
     imported.plan = lay_out(std::move(draft_));
   }
   for (const SeatIndex aisle : aisles) imported.plan.seats[aisle].joins_previous = false;
+  imported.marks = marks_in(imported.plan);
   return imported;
 }
 

@@ -28,6 +28,7 @@ struct SeatEntry {
   std::optional<double> x = {};  // default: next to the previous seat of its row
   std::optional<double> y = {};
   bool follows_aisle = false;  // without x
+  SeatKind kind = SeatKind::ordinary;
 };
 
 class SeatCollector {
@@ -44,6 +45,8 @@ class SeatCollector {
 
   [[nodiscard]] Group group_of(const SeatEntry& entry, std::string name);
   [[nodiscard]] Group add_group(const SeatEntry& entry, const std::string& name);
+  [[nodiscard]] bool is_unsold_category(const std::string& name);
+  [[nodiscard]] SeatMarks marks_in(const SeatPlan& plan) const;
   [[nodiscard]] std::string name_for(Money price) const;
   [[nodiscard]] const std::string& key_for(const std::string& name);  // valid until the next call
 
@@ -56,7 +59,9 @@ class SeatCollector {
   std::map<std::string, std::uint32_t> section_numbers_;
   std::map<LabelIn, std::uint32_t> row_numbers_;
   std::map<LabelIn, std::size_t> seat_lines_;
-  bool has_float_labels_ = true;  // every seat is like "12.0"
+  std::map<LabelIn, SeatKind> kinds_;      // of the seats that are not ordinary
+  std::uint64_t seats_without_group_ = 0;  // they are never sold, and count in the first group
+  bool has_float_labels_ = true;           // every seat is like "12.0"
 };
 
 }  // namespace usher::http

@@ -10,9 +10,10 @@
 
 namespace usher::http {
 
-enum class SeatField : std::size_t { section, row, seat, category, price, x, y };
-inline constexpr std::array<std::string_view, 7> seat_field_names = {
-    "section", "row", "seat", "category", "price", "x", "y"};
+// `kind` is read only from a column that the seller maps, so that no existing file changes.
+enum class SeatField : std::size_t { section, row, seat, category, price, x, y, kind };
+inline constexpr std::array<std::string_view, 8> seat_field_names = {
+    "section", "row", "seat", "category", "price", "x", "y", "kind"};
 
 template <class Value>
 using PerSeatField = std::array<std::optional<Value>, seat_field_names.size()>;

@@ -24,6 +24,7 @@ struct ImportRules {
   bool allows_unpriced = false;            // new categories without a price, for a preview
   ColumnMapping columns = {};
   AisleChoice aisles = {};
+  std::vector<std::string> unsold_categories = {};  // of the file: their seats are never sold
 };
 
 struct ImportedSeats {
@@ -34,6 +35,7 @@ struct ImportedSeats {
   std::vector<SeatIndex> gaps = {};         // the first number gaps that have no aisle
   std::size_t gap_count = 0;                // all of them
   std::optional<SeatColumns> columns = {};  // of a CSV file
+  SeatMarks marks = {};
 };
 
 // The error names the line and the cause.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/market/domain/shows/production.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "base/text.hpp"
 #include "http/front/text.hpp"
@@ -13,10 +14,13 @@
 namespace usher::http {
 namespace {
 
+// They differ in which times move with the start.
+enum class FormOf { show, date, copy, production };
+
 class ShowFormReader {
  public:
-  ShowFormReader(const JsonNode& body, const ValidationLimits& limits)
-      : body_(body), limits_(limits) {}
+  ShowFormReader(const JsonNode& body, const ValidationLimits& limits, FormOf kind)
+      : body_(body), limits_(limits), kind_(kind) {}
 
   Validated<ShowForm> read(ShowForm form) && {
     Show::Details& show = form.details;
@@ -27,10 +31,11 @@ class ShowFormReader {
     check_characters(organizer, show.organizer, /*is_required=*/false);
     read_address(show);
     read_description(show.description);
-    read_times(show);
+    kind_ == FormOf::production ? read_relative_times(show) : read_times(show);
     read_sale_rules(show);
     if (const JsonNode* list = body_.find("categories")) form.categories = categories(*list);
     if (!complaints_.empty()) return tl::unexpected{std::move(complaints_)};
+    form.renames = std::move(renames_);
     return form;
   }
 
@@ -92,11 +97,47 @@ class ShowFormReader {
     check_characters(field, line, /*is_required=*/false);
   }
 
+  bool read_time_zone(Show::Details& show) {
+    if (body_.find("timeZone")) show.time_zone = body_.text_of("timeZone");
+    if (is_time_zone(show.time_zone)) return true;
+    complain({"timeZone", "Time zone"}, "must be an IANA name such as Europe/Berlin");
+    return false;
+  }
+
+  void read_relative_times(Show::Details& show) {
+    const std::string old_zone = show.time_zone;
+    if (!read_time_zone(show)) return;
+    if (!old_zone.empty() && show.time_zone != old_zone)
+      complain({"timeZone", "Time zone"}, "cannot be changed for a whole production");
+    show.starts_at = Production::model_start;
+    const auto relative = [&](const Field& field, int direction, std::optional<TimeMs> known) {
+      const JsonNode* node = body_.find(field.name);
+      if (!node) return known;
+      const auto minutes =
+          whole(*node, field, direction > 0 ? 1 : 0, ShowForm::relative_minutes_max);
+      if (!minutes) return std::optional<TimeMs>{};
+      return std::optional{show.starts_at + direction * static_cast<DurationMs>(*minutes) * 60'000};
+    };
+    show.doors_at = relative({"doorsMinutesBefore", "The door time"}, -1, show.doors_at);
+    show.ends_at = relative({"durationMinutes", "The duration"}, 1, show.ends_at);
+    show.sale_closes_at =
+        relative({"saleClosesMinutesBefore", "The end of the sale"}, -1, show.sale_closes_at);
+    for (const char* name : {"startsAt", "doorsAt", "endsAt", "saleClosesAt"})
+      if (body_.find(name))
+        complain({name, name},
+                 "belongs to one date. A production has dates, doorsMinutesBefore, "
+                 "durationMinutes and saleClosesMinutesBefore");
+    const JsonNode* opens = body_.find("saleOpensAt");
+    if (opens) show.sale_opens_at.reset();
+    if (!opens || is_blank(*opens)) return;
+    const auto parsed = parse_local_time(opens->text, show.time_zone);
+    if (!parsed) return complain({"saleOpensAt", "The start of the sale"}, parsed.error());
+    show.sale_opens_at = *parsed;
+  }
+
   void read_times(Show::Details& show) {
     const std::string old_zone = show.time_zone;
-    if (body_.find("timeZone")) show.time_zone = body_.text_of("timeZone");
-    if (!is_time_zone(show.time_zone))
-      return complain({"timeZone", "Time zone"}, "must be an IANA name such as Europe/Berlin");
+    if (!read_time_zone(show)) return;
     const auto time = [&](const Field& field, std::optional<TimeMs> known,
                           bool is_required) -> std::optional<TimeMs> {
       const JsonNode* node = body_.find(field.name);
@@ -111,7 +152,9 @@ class ShowFormReader {
     };
     const auto old_start = old_zone.empty() ? std::nullopt : std::optional{show.starts_at};
     const Occasion old = show.occasion();
-    show.starts_at = time({"startsAt", "The start"}, old_start, true).value_or(0);
+    show.starts_at =
+        time({"startsAt", "The start"}, kind_ == FormOf::copy ? std::nullopt : old_start, true)
+            .value_or(0);
     // Unless the edit names them, the doors and the end move with the start.
     const auto moving = [&](const Field& field, std::optional<TimeMs> before) {
       if (body_.find(field.name)) return time(field, std::nullopt, false);
@@ -122,8 +165,12 @@ class ShowFormReader {
     const bool keeps_default_end = old_start && !old.ends_at &&
                                    body_.text_of("endsAt") == local_time_text(old.end(), old_zone);
     if (!keeps_default_end) show.ends_at = moving({"endsAt", "The end"}, old.ends_at);
-    show.sale_opens_at = time({"saleOpensAt", "The start of the sale"}, show.sale_opens_at, false);
-    show.sale_closes_at = time({"saleClosesAt", "The end of the sale"}, show.sale_closes_at, false);
+    const Field opens{"saleOpensAt", "The start of the sale"};
+    const Field closes{"saleClosesAt", "The end of the sale"};
+    show.sale_opens_at = kind_ == FormOf::copy ? moving(opens, show.sale_opens_at)
+                                               : time(opens, show.sale_opens_at, false);
+    show.sale_closes_at = kind_ == FormOf::show ? time(closes, show.sale_closes_at, false)
+                                                : moving(closes, show.sale_closes_at);
   }
 
   std::optional<std::uint64_t> whole(const JsonNode& node, const Field& field, std::uint64_t min,
@@ -170,6 +217,9 @@ class ShowFormReader {
     if (!price) complain(field("price"), price.error());
     const auto shares = read_label(node.text_of("sharesWith"));
     if (!shares) complain(field("sharesWith"), shares.error());
+    const auto former = read_label(node.text_of("formerName"));
+    if (!former) complain(field("formerName"), former.error());
+    if (former && name && !former->empty()) renames_.push_back({*former, *name});
     const JsonNode* capacity = node.find("capacity");
     return {name.value_or(""), price.value_or(Money{}),
             capacity ? whole(*capacity, field("capacity"), 0, Show::places_max) : std::nullopt,
@@ -188,17 +238,101 @@ class ShowFormReader {
 
   const JsonNode& body_;
   const ValidationLimits& limits_;
+  const FormOf kind_;
   Complaints complaints_;
+  std::vector<Show::Rename> renames_;
 };
+
+Validated<JsonNode> form_body(std::string_view json) {
+  return parse_json_tree(json.empty() ? "{}" : json).map_error([](const std::string& cause) {
+    return Complaints{{code::invalid_show, cause}};
+  });
+}
+
+Validated<ShowForm> read_form(const JsonNode& body, const Show::State* current,
+                              const ValidationLimits& limits, FormOf kind) {
+  return ShowFormReader{body, limits, kind}.read(
+      current ? ShowForm{current->details, current->categories} : ShowForm{});
+}
+
+// The error continues a sentence that begins with the date's number.
+tl::expected<TimeMs, std::string> read_date(const JsonNode& node, const Show::Details& model,
+                                            TimeMs now) {
+  auto start = parse_local_time(node.text, model.time_zone);
+  if (!start) return start;
+  const TimeMs closes_at = model.moved_to(*start).sale_closes_at.value_or(*start);
+  if (*start >= Production::model_start) return tl::unexpected<std::string>{"is too far ahead"};
+  if (closes_at <= now) return tl::unexpected<std::string>{"is in the past, or too soon to sell"};
+  if (model.sale_opens_at >= closes_at)
+    return tl::unexpected<std::string>{"is before the start of the sale"};
+  return start;
+}
+
+Validated<std::vector<TimeMs>> dates_in(const JsonNode& body, const Show::Details& model,
+                                        TimeMs now) {
+  const JsonNode* list = body.find("dates");
+  if (!list || list->kind != JsonNode::Kind::array || list->children.empty() ||
+      list->children.size() > Production::dates_max)
+    return tl::unexpected{Complaints{
+        {code::invalid_show,
+         "Dates must be a list of 1 to " + std::to_string(Production::dates_max) + " start times",
+         "dates"}}};
+  std::vector<TimeMs> dates;
+  Complaints complaints;
+  for (std::size_t i = 0; i < list->children.size(); ++i) {
+    auto start = read_date(list->children[i], model, now);
+    if (start && std::ranges::count(dates, *start) > 0)
+      start = tl::unexpected<std::string>{"appears twice"};
+    if (start)
+      dates.push_back(*start);
+    else
+      complaints.push_back({code::invalid_show,
+                            "Date " + std::to_string(i + 1) + ' ' + start.error(),
+                            "dates[" + std::to_string(i) + ']'});
+  }
+  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  return dates;
+}
 
 }  // namespace
 
+Show::Edit ShowForm::edit_by(const UserId& seller) const {
+  Show::Edit edit{seller, details, categories};
+  if (!renames.empty()) edit.renames = renames;
+  return edit;
+}
+
 Validated<ShowForm> read_show_form(std::string_view json, const Show::State* current,
                                    const ValidationLimits& limits) {
-  const auto body = parse_json_tree(json.empty() ? "{}" : json);
-  if (!body) return tl::unexpected{Complaints{{code::invalid_show, body.error()}}};
-  return ShowFormReader{*body, limits}.read(
-      current ? ShowForm{current->details, current->categories} : ShowForm{});
+  const FormOf kind = current && current->origin ? FormOf::date : FormOf::show;
+  return form_body(json).and_then(
+      [&](const JsonNode& body) { return read_form(body, current, limits, kind); });
+}
+
+Validated<ShowForm> read_copy_form(std::string_view json, const Show::State& source,
+                                   const ValidationLimits& limits) {
+  auto form = form_body(json).and_then(
+      [&](const JsonNode& body) { return read_form(body, &source, limits, FormOf::copy); });
+  if (!form || form->categories == source.categories) return form;
+  return tl::unexpected{Complaints{
+      {code::invalid_show, "A copy has the same categories. Edit it afterwards", "categories"}}};
+}
+
+Validated<ShowForm> read_production_form(std::string_view json, const Show::State* model,
+                                         const ValidationLimits& limits, TimeMs now) {
+  const auto body = form_body(json);
+  if (!body) return tl::unexpected{body.error()};
+  auto form = read_form(*body, model, limits, FormOf::production);
+  if (!form || model) return form;
+  auto dates = dates_in(*body, form->details, now);
+  if (!dates) return tl::unexpected{std::move(dates.error())};
+  form->dates = *std::move(dates);
+  return form;
+}
+
+Validated<std::vector<TimeMs>> read_dates(std::string_view json, const Show::Details& model,
+                                          TimeMs now) {
+  return form_body(json).and_then([&](const JsonNode& body) { return dates_in(body, model, now); });
 }
 
 }  // namespace usher::http

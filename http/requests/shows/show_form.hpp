@@ -16,13 +16,28 @@ struct ShowForm {
   static constexpr std::uint64_t waiting_room_default = 500;
   static constexpr std::uint64_t offer_minutes_max = 7 * 24 * 60;
   static constexpr std::uint64_t resale_cap_percent_max = 1'000;
+  static constexpr std::uint64_t relative_minutes_max = 30 * 24 * 60;  // of a production's times
 
   Show::Details details;
   std::vector<Show::Category> categories;
+  std::vector<Show::Rename> renames = {};  // from the categories' `formerName`
+  std::vector<TimeMs> dates = {};          // of a new production
+
+  [[nodiscard]] Show::Edit edit_by(const UserId& seller) const;
 };
 
 // In an edit, absent fields keep their values from `current`, and times keep their local reading.
 [[nodiscard]] Validated<ShowForm> read_show_form(std::string_view json, const Show::State* current,
                                                  const ValidationLimits& limits);
+// As an edit of `source` that needs a new start. The sale's times move with it.
+[[nodiscard]] Validated<ShowForm> read_copy_form(std::string_view json, const Show::State& source,
+                                                 const ValidationLimits& limits);
+// Its times are minutes before or after each date's start. Only a new one has `dates`.
+[[nodiscard]] Validated<ShowForm> read_production_form(std::string_view json,
+                                                       const Show::State* model,
+                                                       const ValidationLimits& limits, TimeMs now);
+// The field `dates`, for a production with these details.
+[[nodiscard]] Validated<std::vector<TimeMs>> read_dates(std::string_view json,
+                                                        const Show::Details& model, TimeMs now);
 
 }  // namespace usher::http

@@ -15,7 +15,7 @@
 #include "http/routes/occasions.hpp"
 #include "http/routes/preconditions.hpp"
 #include "http/routes/repeats.hpp"
-#include "http/routes/sessions.hpp"
+#include "http/routes/sellers.hpp"
 #include "http/views/admission_view.hpp"
 #include "http/views/problem.hpp"
 
@@ -26,7 +26,7 @@ namespace {
 constexpr DurationMs scan_age_ms_max = DurationMs{30} * 86'400'000;
 constexpr std::size_t looked_up_max = 200;  // newest orders, and newest received tickets
 
-// A seller's own session counts as a link without a label or a show.
+// The seller's or a member's session counts as a link without a label or a show.
 asio::awaitable<tl::expected<StaffLink, Response>> link_of(Context& context,
                                                            const Request& request) {
   const std::string token{bearer_token(request).value_or("")};
@@ -38,11 +38,11 @@ asio::awaitable<tl::expected<StaffLink, Response>> link_of(Context& context,
     if (!is(link.error(), Rejection::not_found)) co_return tl::unexpected{problem(link.error())};
     co_return tl::unexpected{error_response(401, "This staff link is revoked or incomplete")};
   }
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return tl::unexpected{session.error()};
+  auto asking_who = seller_for(context, request, Action::admit);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return tl::unexpected{seller.error()};
   StaffLink link;
-  link.staff.seller = session->user;
+  link.staff.seller = *seller;
   co_return link;
 }
 

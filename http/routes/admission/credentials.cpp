@@ -11,7 +11,7 @@
 #include "http/front/json.hpp"
 #include "http/routes/admission/access.hpp"
 #include "http/routes/repeats.hpp"
-#include "http/routes/sessions.hpp"
+#include "http/routes/sellers.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -90,11 +90,11 @@ void write_link(JsonWriter& json, const StaffLink& link, const std::string& toke
 
 // GET /api/staff-links  ->  200 | 401 | 503
 asio::awaitable<Response> list_links(Context& context, const Request& request) {
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
-  auto reading = result_of(context.market.admission, &AdmissionService::staff, session->user,
-                           context.deadline());
+  auto asking_who = seller_for(context, request, Action::manage_staff_links);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
+  auto reading =
+      result_of(context.market.admission, &AdmissionService::staff, *seller, context.deadline());
   const auto staff = co_await std::move(reading);
   if (!staff && is(staff.error(), Rejection::not_found)) co_return private_json(200, "[]");
   if (!staff) co_return problem(staff.error());
@@ -108,23 +108,22 @@ asio::awaitable<Response> list_links(Context& context, const Request& request) {
 asio::awaitable<Response> add_link(bool is_replay, Context& context, const Request& request) {
   const auto body = parse_admission_body(context, request);
   if (!body) co_return problem(body.error());
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
+  auto asking_who = seller_for(context, request, Action::manage_staff_links);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
   const auto label = door_label_in(*body, "label");
   if (!label) co_return label.error();
   const auto show_id = optional_id<ShowId>(*body, "showId");
   if (!show_id) co_return show_id.error();
   if (*show_id) {
-    auto reading =
-        result_of(show_summary_for(context.call_by(session->user), Action::admit, **show_id));
+    auto reading = result_of(show_summary_for(context.call_by(*seller), Action::admit, **show_id));
     const auto show = co_await std::move(reading);
     if (!show) co_return problem(show.error());
   }
   auto claiming = attempt_of(context, request);
   const auto attempt = co_await std::move(claiming);
   if (!attempt) co_return attempt.error();
-  const Ticket::Staff wanted{session->user, *show_id};
+  const Ticket::Staff wanted{*seller, *show_id};
   const DoorStaffId record = record_for(wanted);
   std::string token = staff_token(record, attempt->secret);
   const StaffLink granted{.id = StaffLinkId{attempt->id},
@@ -132,17 +131,15 @@ asio::awaitable<Response> add_link(bool is_replay, Context& context, const Reque
                           .staff = wanted,
                           .digest = staff_token_digest(token),
                           .created_at = context.market.now()};
-  auto asking = is_replay
-                    ? result_of(context.market.admission, &AdmissionService::staff, session->user,
-                                context.deadline())
-                    : result_of(grant_staff_link(context.call_by(session->user), record, granted));
+  auto asking = is_replay ? result_of(context.market.admission, &AdmissionService::staff, *seller,
+                                      context.deadline())
+                          : result_of(grant_staff_link(context.call_by(*seller), record, granted));
   const auto staff = co_await std::move(asking);
   if (!staff) co_return problem(staff.error());
   for (const StaffLink& link : staff->state->links) {
     if (link.id != granted.id) continue;
     // The first request came before the cluster's upgrade.
-    if (link.digest != granted.digest)
-      token = staff_token(door_staff_of(session->user), attempt->secret);
+    if (link.digest != granted.digest) token = staff_token(door_staff_of(*seller), attempt->secret);
     co_return private_json(201, json_of([&](JsonWriter& json) { write_link(json, link, token); }));
   }
   co_return error_response(404, "The link that this request created has been revoked");
@@ -150,12 +147,12 @@ asio::awaitable<Response> add_link(bool is_replay, Context& context, const Reque
 
 // DELETE /api/staff-links/:id  ->  204 | 401 | 404 | 503
 asio::awaitable<Response> revoke_link(Context& context, const Request& request) {
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
+  auto asking_who = seller_for(context, request, Action::manage_staff_links);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
   const auto id = StaffLinkId::parse(request.path_param("id"));
   if (!id) co_return not_found();
-  auto asking = result_of(revoke_staff_link(context.call_by(session->user), session->user, *id));
+  auto asking = result_of(revoke_staff_link(context.call_by(*seller), *seller, *id));
   const auto staff = co_await std::move(asking);
   if (!staff) co_return problem(staff.error());
   co_await outlast_admission_caches();

@@ -12,6 +12,7 @@
 #include "http/routes/partial_lists.hpp"
 #include "http/routes/repeats.hpp"
 #include "http/routes/sales/seller_account.hpp"
+#include "http/routes/sellers.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/admission_view.hpp"
 #include "http/views/json_views.hpp"
@@ -300,10 +301,10 @@ asio::awaitable<Response> end_resale(Context& context, const Request& request) {
 asio::awaitable<Response> put_cap(Context& context, const Request& request) {
   const auto body = parse_admission_body(context, request);
   if (!body) co_return problem(body.error());
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
-  Ticket::CapResale command{session->user, {}};
+  auto asking_who = seller_for(context, request, Action::manage_listing);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
+  Ticket::CapResale command{*seller, {}};
   const JsonField* field = body->find("price");
   if (field && parse_money(field->text, context.options.currency()) == Money{}) {
     command.cap = Money{};

@@ -205,9 +205,19 @@ asio::awaitable<Response> take_down(Context& context, const Request& request) {
 
 void write_audit_row(JsonWriter& json, const AuditRow& row) {
   constexpr std::array<std::string_view, static_cast<std::size_t>(last_of(AuditAction::block))>
-      names = {"view_order", "view_account",   "block",          "unblock",
-               "take_down",  "cancel_show",    "take_down_show", "end_hold",
-               "pay_debt",   "release_payout", "accept_opening", "close_account"};
+      names = {"view_order",
+               "view_account",
+               "block",
+               "unblock",
+               "take_down",
+               "cancel_show",
+               "take_down_show",
+               "end_hold",
+               "pay_debt",
+               "release_payout",
+               "accept_opening",
+               "close_account",
+               "approve_organisation"};
   json.begin_object().field("id", row.id.hex()).field("at", iso_time(row.state.at));
   json.field("action", names.at(static_cast<std::size_t>(row.state.action) - 1));
   json.field("target", row.state.target).field("reason", row.state.reason);

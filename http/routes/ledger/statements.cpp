@@ -3,7 +3,7 @@
 
 #include "actors/market/ledger/ledger_service.hpp"
 #include "http/front/json.hpp"
-#include "http/routes/sessions.hpp"
+#include "http/routes/sellers.hpp"
 #include "http/views/ledger/statement_view.hpp"
 #include "http/views/problem.hpp"
 
@@ -13,14 +13,14 @@ namespace {
 
 // GET /api/seller/balance  ->  200 | 401 | 503
 asio::awaitable<Response> get_balance(Context& context, const Request& request) {
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
+  auto asking_who = seller_for(context, request, Action::view_money);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
   const LedgerService& ledger = context.market.ledger;
-  auto looking = result_of(ledger, &LedgerService::get_payee, session->user, context.deadline());
+  auto looking = result_of(ledger, &LedgerService::get_payee, *seller, context.deadline());
   const auto payee = co_await std::move(looking);
   if (!payee && !is(payee.error(), Rejection::not_found)) co_return problem(payee.error());
-  auto reading = result_of(ledger, &LedgerService::months_of, session->user);
+  auto reading = result_of(ledger, &LedgerService::months_of, *seller);
   const auto months = co_await std::move(reading);
   if (!months) co_return problem(months.error());
   Payouts payouts;
@@ -38,10 +38,10 @@ asio::awaitable<Response> statements_of(Context& context, UserId payee) {
 
 // GET /api/seller/statements  ->  200 | 401 | 503
 asio::awaitable<Response> get_own_statements(Context& context, const Request& request) {
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
-  auto answering = statements_of(context, session->user);
+  auto asking_who = seller_for(context, request, Action::view_money);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
+  auto answering = statements_of(context, *seller);
   co_return co_await std::move(answering);
 }
 

@@ -8,6 +8,7 @@
 
 #include "actors/market/admission/resale.hpp"
 #include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/organisations/membership.hpp"
 #include "base/shared_calls.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
@@ -21,7 +22,7 @@
 #include "http/routes/partial_lists.hpp"
 #include "http/routes/preconditions.hpp"
 #include "http/routes/sales/seller_account.hpp"
-#include "http/routes/sessions.hpp"
+#include "http/routes/sellers.hpp"
 #include "http/views/conditional.hpp"
 #include "http/views/json_views.hpp"
 #include "http/views/problem.hpp"
@@ -129,15 +130,15 @@ asio::awaitable<Response> list_tickets(FirstPages& first_pages, Context& context
 
 // GET /api/tickets/mine?limit&after  ->  200 | 400 | 401 | 410 | 503
 asio::awaitable<Response> list_my_tickets(Context& context, const Request& request) {
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
+  auto asking_who = seller_for(context, request, Action::view_draft);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
   const auto& limits = context.options.pages;
-  const auto scope = scope_of(context.history(), request, "/api/tickets/mine", session->user.text);
+  const auto scope = scope_of(context.history(), request, "/api/tickets/mine", seller->text);
   auto page_request = read_page(request, limits, scope);
   if (!page_request) co_return list_problem(page_request.error());
   page_request->may_be_partial = prefers_partial(request);
-  auto reading = result_of(context.market.tickets, &TicketService::tickets_of, session->user,
+  auto reading = result_of(context.market.tickets, &TicketService::tickets_of, *seller,
                            std::move(*page_request));
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
@@ -204,13 +205,18 @@ asio::awaitable<Response> get_ticket_history(Context& context, const Request& re
 asio::awaitable<Response> post_ticket(Context& context, const Request& request) {
   const auto body = parse_body(request, context.options.body);
   if (!body) co_return problem(body.error());
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
+  auto asking_who = seller_for(context, request, Action::manage_listing);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
   const auto offered = validate_offer(*body, context.options.validation, OfferRule::create);
   if (!offered) co_return problem(offered.error());
+  if (context.options.sellers_need_approval) {
+    auto checking = result_of(require_approval(context.call_by(*seller), *seller, std::string{}));
+    const auto approved = co_await std::move(checking);
+    if (!approved) co_return problem(approved.error());
+  }
   if (context.options.connect) {
-    auto checking = refuse_unready_seller(context, session->user);
+    auto checking = refuse_unready_seller(context, *seller);
     const auto refusal = co_await std::move(checking);
     if (refusal) co_return *refusal;
   }
@@ -218,10 +224,9 @@ asio::awaitable<Response> post_ticket(Context& context, const Request& request) 
   if (!key) co_return problem(Complaints{key.error()});
 
   const std::string price = to_decimal(offered->price, context.options.currency());
-  auto once = once_of(*key, request, session->user.text, "POST /api/tickets",
-                      {offered->title, price}, context.deadline());
-  auto offering =
-      offer(context.market, {session->user, offered->title, offered->price}, std::move(once));
+  auto once = once_of(*key, request, seller->text, "POST /api/tickets", {offered->title, price},
+                      context.deadline());
+  auto offering = offer(context.market, {*seller, offered->title, offered->price}, std::move(once));
   const auto ticket = co_await std::move(offering);
   if (!ticket) co_return problem(ticket.error());
   auto response = ticket_response(context, 201, ticket->id, 1, ticket->state);
@@ -308,9 +313,9 @@ asio::awaitable<Answered<Seen<Ticket>>> edit_once(Context& context, const Reques
 asio::awaitable<Response> put_ticket(Context& context, const Request& request) {
   const auto body = parse_body(request, context.options.body);
   if (!body) co_return problem(body.error());
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
+  auto asking_who = seller_for(context, request, Action::manage_listing);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
   const auto offer = validate_offer(*body, context.options.validation, OfferRule::update);
   if (!offer) co_return problem(offer.error());
   const auto conditions = conditions_of(request, context.history());
@@ -326,7 +331,7 @@ asio::awaitable<Response> put_ticket(Context& context, const Request& request) {
   const bool may_be_repeat = !version && *key && version.error().status == 412;
   if (!version && !may_be_repeat) co_return version.error();
 
-  Ticket::Edit edit{session->user, offer->title, offer->price};
+  Ticket::Edit edit{*seller, offer->title, offer->price};
   const AskOptions options{.deadline = context.deadline(),
                            .if_version = version ? *version : std::optional{never}};
   auto editing = *key ? edit_once(context, request, **key, *id, std::move(edit), options.if_version)
@@ -340,9 +345,9 @@ asio::awaitable<Response> put_ticket(Context& context, const Request& request) {
 
 // DELETE /api/tickets/:id  ->  202 | 204 | 400 | 401 | 404 | 409 | 412 | 503
 asio::awaitable<Response> delete_ticket(Context& context, const Request& request) {
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
+  auto asking_who = seller_for(context, request, Action::manage_listing);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
   const auto conditions = conditions_of(request, context.history());
   if (!conditions) co_return problem(Complaints{conditions.error()});
   const auto id = TicketId::parse(request.path_param("id"));
@@ -350,10 +355,10 @@ asio::awaitable<Response> delete_ticket(Context& context, const Request& request
   auto judging = version_to_write<Ticket>(context, context.market.tickets, *id, *conditions);
   const auto version = co_await std::move(judging);
   if (!version) co_return version.error();
-  auto asking = amend_ticket(context, *id, Ticket::Withdraw{session->user}, *version);
+  auto asking = amend_ticket(context, *id, Ticket::Withdraw{*seller}, *version);
   auto ticket = co_await std::move(asking);
   if (!ticket && is(ticket.error(), Rejection::resale_in_progress)) {
-    auto withdrawing = amend_ticket(context, *id, resale_withdrawal(session->user), *version);
+    auto withdrawing = amend_ticket(context, *id, resale_withdrawal(*seller), *version);
     ticket = co_await std::move(withdrawing);
     if (ticket && ticket->state->resale) co_return json_response(202, "{}");
   }

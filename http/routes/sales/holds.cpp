@@ -1,6 +1,7 @@
 // Unpaid orders, as the seller and the operator see and end them.
 #include <utility>
 
+#include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
@@ -60,7 +61,10 @@ asio::awaitable<Response> delete_hold(Context& context, const Request& request) 
   auto reading = result_of(read_sale(context.market, *id, context.deadline()));
   const auto sale = co_await std::move(reading);
   if (!sale) co_return problem(sale.error());
-  if (!sale->is_endable_by(*caller)) co_return not_authorized();
+  auto checking =
+      result_of(authorise(context.call_by(*caller), Action::end_hold, sale->first_seller()));
+  const auto allowed = co_await std::move(checking);
+  if (!allowed) co_return problem(allowed.error());
   auto judging = required_version<Order>(context, request, context.market.orders, *id);
   const auto version = co_await std::move(judging);
   if (!version) co_return version.error();
@@ -69,7 +73,7 @@ asio::awaitable<Response> delete_hold(Context& context, const Request& request) 
     const auto refusal = co_await std::move(auditing);
     if (refusal) co_return *refusal;
   }
-  auto ending = result_of(end_hold(context.call_by(*caller), *id, *version));
+  auto ending = result_of(end_hold(context.call_by(*allowed), *id, *version));
   const auto ended = co_await std::move(ending);
   co_return ended ? no_content() : problem(ended.error());
 }

@@ -24,8 +24,9 @@ asio::awaitable<tl::expected<SaleAccess, Response>> access_sale(Context& context
   auto reading = result_of(view_sale(context.call_by(caller), *id));
   const auto sale = co_await std::move(reading);
   if (!sale) co_return tl::unexpected{problem(sale.error())};
-  const SaleViewer viewer{.is_buyer = may(caller, Action::view_order, sale->order.state->buyer),
-                          .is_seller = may(caller, Action::view_sale, sale->seller),
+  const bool is_buyer = may(caller, Action::view_order, sale->order.state->buyer);
+  const SaleViewer viewer{.is_buyer = is_buyer,
+                          .is_seller = !is_buyer || may(caller, Action::view_sale, sale->seller),
                           .is_operator = caller.is_operator};
   SaleAccess access{*sale, *id, std::move(caller), viewer};
   co_return access;

@@ -6,6 +6,7 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/books.hpp"
+#include "actors/market/organisations/membership.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
@@ -43,6 +44,7 @@ Response refund_response(const Context& context, const Order::State& order, cons
 struct Refunder {
   OrderId order;
   Principal caller;
+  std::optional<UserId> acts_for;  // the seller or the holder; nullopt: the operator
   bool is_for_show = false;
   bool is_holder = false;  // who may only give free tickets back
 };
@@ -53,18 +55,22 @@ asio::awaitable<tl::expected<Refunder, Response>> refunder_of(Context& context,
   auto asking_who = caller_or_operator(context, request);
   const auto known = co_await std::move(asking_who);
   if (!known) co_return tl::unexpected{known.error()};
-  const Principal& caller = *known;
   const auto id = OrderId::parse(request.path_param("id"));
   if (!id) co_return tl::unexpected{not_found()};
   auto reading = result_of(read_sale(context.market, *id, context.deadline()));
   const auto sale = co_await std::move(reading);
   if (!sale) co_return tl::unexpected{problem(sale.error())};
-  const bool is_holder = !sale->is_refundable_by(caller);
+  auto looking = result_of(caller_at(context.call_by(*known), sale->seller));
+  const auto caller = co_await std::move(looking);
+  if (!caller) co_return tl::unexpected{problem(caller.error())};
+  const bool is_holder = !sale->is_refundable_by(*caller);
   const auto items = sale->order.state->items();
-  if (is_holder && std::none_of(items.begin(), items.end(),
-                                [](const LineItem& item) { return item.price == Money{}; }))
-    co_return tl::unexpected{not_authorized()};
-  Refunder refunder{*id, caller, sale->order.state->show.has_value(), is_holder};
+  const bool has_free_ticket = std::any_of(
+      items.begin(), items.end(), [](const LineItem& item) { return item.price == Money{}; });
+  if (is_holder && (!has_free_ticket || !caller->user))
+    co_return tl::unexpected{problem(refusal_for(*caller, sale->seller).value())};
+  Refunder refunder{*id, *caller, caller->user, sale->order.state->show.has_value(), is_holder};
+  if (!is_holder && !caller->is_operator) refunder.acts_for = sale->seller;
   co_return refunder;
 }
 
@@ -79,7 +85,7 @@ asio::awaitable<Response> post_refund(Context& context, const Request& request) 
   if (!refund) co_return problem(refund.error());
   if (refund->amount && sale->is_holder) co_return not_authorized();
   if (refund->amount && !all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
-  refund->seller = sale->caller.user;
+  refund->seller = sale->acts_for;
   const auto key = key_of(request, context.options.idempotency_key_length_max);
   if (!key) co_return problem(Complaints{key.error()});
 
@@ -102,12 +108,15 @@ asio::awaitable<Response> post_void(Context& context, const Request& request) {
   auto accessing = access_sale(context, request);
   const auto sale = co_await std::move(accessing);
   if (!sale) co_return sale.error();
-  if (!sale->is_refundable_by(sale->caller)) co_return not_authorized();
+  auto judging =
+      result_of(authorise(context.call_by(sale->caller), sale->refund_action(), sale->seller));
+  const auto allowed = co_await std::move(judging);
+  if (!allowed) co_return problem(allowed.error());
   auto wanted = read_void_request(request);
   if (!wanted) co_return problem(wanted.error());
   if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
   wanted->id = RefundId{context.market.ids.new_payment_id(sale->id.slot()).bytes()};
-  wanted->seller = sale->caller.user;
+  if (!sale->caller.is_operator) wanted->seller = sale->seller;
   auto voiding = result_of(refund_order(context.call_by(sale->caller), sale->id, *wanted));
   const auto order = co_await std::move(voiding);
   if (!order) co_return problem(order.error());

@@ -12,7 +12,7 @@
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/sales/payment_access.hpp"
-#include "http/routes/sessions.hpp"
+#include "http/routes/sellers.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -73,11 +73,11 @@ Response one_field_response(int status, std::string_view name, std::string_view 
 
 // GET /api/seller/account  ->  200 | 401 | 503
 asio::awaitable<Response> get_payout_account(Context& context, const Request& request) {
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
+  auto asking_who = seller_for(context, request, Action::view_draft);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
   if (!context.options.connect) co_return one_field_response(200, "status", "disabled");
-  auto reading = current_payout_account(context, session->user, AccountRefresh::always);
+  auto reading = current_payout_account(context, *seller, AccountRefresh::always);
   const auto account = co_await std::move(reading);
   if (account) co_return one_field_response(200, "status", account->ready ? "active" : "pending");
   if (!is(account.error(), Rejection::not_found)) co_return problem(account.error());
@@ -90,7 +90,7 @@ struct Onboarding {
 };
 
 Validated<Onboarding> read_onboarding(const Context& context, const Request& request,
-                                      const JsonBody& body, const Session& session) {
+                                      const JsonBody& body, const UserId& seller) {
   Complaints complaints;
   auto url = body.text("returnUrl").value_or("");
   if (url.size() > return_url_bytes_max || !std::all_of(url.begin(), url.end(), is_visible) ||
@@ -104,7 +104,8 @@ Validated<Onboarding> read_onboarding(const Context& context, const Request& req
     complaints.push_back(
         {code::invalid_onboarding, "Country must be a two-letter code, such as US", "country"});
   if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
-  return Onboarding{{session.user, session.email.value_or(""), std::move(country)}, std::move(url)};
+  const Session session = context.claimed_session(request).value_or(Session{});
+  return Onboarding{{seller, session.email.value_or(""), std::move(country)}, std::move(url)};
 }
 
 Response onboarding_problem(const AdminFailure& failure) {
@@ -119,23 +120,23 @@ Response onboarding_problem(const AdminFailure& failure) {
 asio::awaitable<Response> post_onboarding(Context& context, const Request& request) {
   const auto body = parse_body(request, context.options.body);
   if (!body) co_return problem(body.error());
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
+  auto asking_who = seller_for(context, request, Action::manage_payouts);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
   if (!context.options.connect) co_return without_connect();
-  const auto onboarding = read_onboarding(context, request, *body, *session);
+  const auto onboarding = read_onboarding(context, request, *body, *seller);
   if (!onboarding) co_return problem(onboarding.error());
-  const auto wait_s = context.gateway_requests.refuse(session->user.text, context.market.now());
+  const auto wait_s = context.gateway_requests.refuse(seller->text, context.market.now());
   if (wait_s) co_return too_many_requests(*wait_s);
 
-  auto reading = stored_payout_account(context, session->user);
+  auto reading = stored_payout_account(context, *seller);
   auto account = co_await std::move(reading);
   if (!account && is(account.error(), Rejection::not_found)) {
     auto creating =
         ask_gateway<std::string>(context, &GatewayAdmin::create_account, onboarding->seller);
     const auto id = co_await std::move(creating);
     if (!id) co_return onboarding_problem(id.error());
-    auto storing = store_payout_account(context, session->user, *id, /*ready=*/false);
+    auto storing = store_payout_account(context, *seller, *id, /*ready=*/false);
     account = co_await std::move(storing);
   }
   if (!account) co_return problem(account.error());
@@ -148,13 +149,13 @@ asio::awaitable<Response> post_onboarding(Context& context, const Request& reque
 
 // POST /api/seller/dashboard  ->  201 | 400 | 401 | 429 | 503
 asio::awaitable<Response> post_dashboard(Context& context, const Request& request) {
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
+  auto asking_who = seller_for(context, request, Action::manage_payouts);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
   if (!context.options.connect) co_return without_connect();
-  const auto wait_s = context.gateway_requests.refuse(session->user.text, context.market.now());
+  const auto wait_s = context.gateway_requests.refuse(seller->text, context.market.now());
   if (wait_s) co_return too_many_requests(*wait_s);
-  auto reading = stored_payout_account(context, session->user);
+  auto reading = stored_payout_account(context, *seller);
   const auto account = co_await std::move(reading);
   if (!account && is(account.error(), Rejection::not_found))
     co_return error_response(400, code::seller_not_ready, "Set up payouts first");

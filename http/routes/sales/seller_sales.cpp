@@ -7,7 +7,7 @@
 #include "http/routes/listing.hpp"
 #include "http/routes/occasions.hpp"
 #include "http/routes/sales/payment_access.hpp"
-#include "http/routes/sessions.hpp"
+#include "http/routes/sellers.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
@@ -26,15 +26,14 @@ std::string sales_json(const std::vector<OrderRow>& rows, const Currency& curren
 
 // GET /api/seller/sales?limit&after  ->  200 | 400 | 401 | 503
 asio::awaitable<Response> list_seller_sales(Context& context, const Request& request) {
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
-  const auto scope = scope_of(context.history(), request, seller_sales_path, session->user.text);
+  auto asking_who = seller_for(context, request, Action::view_sale);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
+  const auto scope = scope_of(context.history(), request, seller_sales_path, seller->text);
   auto wanted = read_page(request, context.options.pages, scope);
   if (!wanted) co_return list_problem(wanted.error());
   while (true) {
-    auto reading =
-        result_of(context.market.payments, &PaymentService::sales_of, session->user, *wanted);
+    auto reading = result_of(context.market.payments, &PaymentService::sales_of, *seller, *wanted);
     const auto page = co_await std::move(reading);
     if (!page) co_return list_problem(page.error());
     wanted->after = page->next;
@@ -74,12 +73,12 @@ asio::awaitable<Answered<SellerTotals>> summed_totals_of(Context& context, UserI
 
 // GET /api/seller/totals  ->  200 | 401 | 503
 asio::awaitable<Response> get_seller_totals(Context& context, const Request& request) {
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
+  auto asking_who = seller_for(context, request, Action::view_money);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
   auto reading = all_nodes_read_release_0_4()
-                     ? running_totals_of(context, session->user)
-                     : summed_totals_of(context, session->user, client_key(request.client));
+                     ? running_totals_of(context, *seller)
+                     : summed_totals_of(context, *seller, client_key(request.client));
   const auto totals = co_await std::move(reading);
   if (!totals) co_return problem(totals.error());
   co_return private_json(200, totals_json(*totals, context.options.currency()));

@@ -1,8 +1,10 @@
-// PUT /api/shows/:id/seats: parses the file on a worker, then stores the plan piece by piece.
+// PUT /api/{shows,productions}/:id/seats: parses the file on a worker, then stores the plan piece
+// by piece.
 #include "base/text.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/requests/idempotency.hpp"
+#include "http/requests/shows/cells.hpp"
 #include "http/requests/shows/seat_import.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/shows/show_access.hpp"
@@ -44,6 +46,7 @@ struct SeatQuery {
   bool is_columns_only = false;
   ColumnMapping columns = {};
   AisleChoice aisles = {};
+  std::vector<std::string> unsold = {};
 };
 
 // Owns its input, because the worker may outlive the request.
@@ -57,6 +60,7 @@ struct SeatUpload {
 
   std::string error;
   std::vector<Show::SeatGroup> groups;
+  SeatMarks marks;
   std::string result;  // the stored form, or the preview
   std::string digest;
 
@@ -98,7 +102,11 @@ struct SeatUpload {
     }
     groups = std::move(seats->groups);
     result = rules.allows_unpriced ? preview_of(*seats) : encode_plan(seats->plan);
-    const auto hash = fingerprint_of({result});
+    marks = std::move(seats->marks);
+    Parts parts{result};
+    if (!marks.empty())
+      parts.push_back(json_of([&](JsonWriter& json) { write_seat_kinds(json, marks); }));
+    const auto hash = fingerprint_of(parts);
     digest.assign(hash.begin(), hash.end());
   }
 
@@ -115,31 +123,42 @@ struct SeatUpload {
       for (const SeatIndex gap : seats.gaps) write_gap_warning(json, plan, gap);
       json.end_array().field("warningCount", seats.gap_count);
       if (seats.columns) write_columns(json.key("columns"), *seats.columns);
+      if (!seats.marks.empty()) write_seat_kinds(json.key("seatKinds"), seats.marks);
       json.key("plan").raw(plan_json(show, plan)).end_object();
     });
   }
 };
 
-asio::awaitable<Response> store_plan(Context& context, const Request& request, FoundShow show,
-                                     const SeatUpload& upload) {
-  constexpr std::size_t size = Show::plan_piece_bytes_max;
-  const std::size_t count = (upload.result.size() + size - 1) / size;
-  Show::StorePlanPiece piece{show.state->seller, upload.digest, upload.groups, 0, count, {}};
-  for (; piece.index < count; ++piece.index) {
-    piece.bytes = upload.result.substr(piece.index * size, size);
-    auto storing = ask<Show>(context.market.shows, show.id, piece, context.ask_options());
-    const auto stored = co_await std::move(storing);
-    if (!stored) co_return show_problem(stored.error());
-    show.state = stored->state;
-  }
-  auto answering = show_response(context, request, show, 200);
+asio::awaitable<Response> store_upload(PlanOwner owner, Context& context, const Request& request,
+                                       FoundShow show, SeatUpload& upload) {
+  const UserId& seller = show.state->seller;
+  Show::StorePlanPiece head{seller, upload.digest, upload.groups, 0, 0, {}};
+  if (!upload.marks.empty()) head.marks = upload.marks;
+  auto storing = result_of(
+      store_plan(context.call_by(seller), owner.change, show.id, head, std::move(upload.result)));
+  const auto stored = co_await std::move(storing);
+  if (!stored) co_return show_problem(stored.error());
+  auto answering = owner.get(context, request);
   co_return co_await std::move(answering);
+}
+
+// nullopt if there are too many, or one is no name.
+std::optional<std::vector<std::string>> names_in(std::string_view list) {
+  std::vector<std::string> names;
+  while (!list.empty()) {
+    const std::size_t end = std::min(list.find(','), list.size());
+    auto name = read_label(list.substr(0, end));
+    if (!name || names.size() == Show::categories_max) return std::nullopt;
+    if (!name->empty()) names.push_back(*std::move(name));
+    list.remove_prefix(std::min(end + 1, list.size()));
+  }
+  return names;
 }
 
 Validated<SeatQuery> read_seat_query(const Request& request) {
   Complaints complaints = unknown_parameters(
       request, {"preview", "columnsOnly", "aisles", "sectionColumn", "rowColumn", "seatColumn",
-                "categoryColumn", "priceColumn", "xColumn", "yColumn"});
+                "categoryColumn", "priceColumn", "xColumn", "yColumn", "kindColumn", "unsold"});
   const auto flag = [&](const std::string& name, const std::string& subject) {
     const auto value = request.query_param(name).value_or("false");
     if (value != "true" && value != "false")
@@ -158,12 +177,19 @@ Validated<SeatQuery> read_seat_query(const Request& request) {
                               std::to_string(AisleChoice::listed_max) +
                               " IDs of warnings, separated by commas",
                           "aisles"});
+  if (auto unsold = names_in(request.query_param("unsold").value_or("")))
+    query.unsold = *std::move(unsold);
+  else
+    complaints.push_back({code::invalid_parameter,
+                          "Unsold must be at most " + std::to_string(Show::categories_max) +
+                              " names of categories, separated by commas",
+                          "unsold"});
   if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
   return query;
 }
 
-asio::awaitable<Response> put_seats(Context& context, const Request& request) {
-  auto finding = own_show(context, request);
+asio::awaitable<Response> put_seats(PlanOwner owner, Context& context, const Request& request) {
+  auto finding = owner.own(context, request, Action::manage_show);
   const auto show = co_await std::move(finding);
   if (!show) co_return show.error();
   if (show->state->stage != Show::Stage::draft)
@@ -182,8 +208,12 @@ asio::awaitable<Response> put_seats(Context& context, const Request& request) {
     co_return error_response(400, code::invalid_parameter, "Only a CSV file has columns");
   upload->is_columns_only = query->is_columns_only;
   upload->show = show->id;
-  upload->rules = {context.options.validation, show->state->categories, query->is_preview,
-                   query->columns, query->aisles};
+  upload->rules = {context.options.validation,
+                   show->state->categories,
+                   query->is_preview,
+                   query->columns,
+                   query->aisles,
+                   query->unsold};
   upload->file = request.body;
 
   auto parsing = result_of(context.market.shows, &ShowService::compute, client_key(request.client),
@@ -193,21 +223,25 @@ asio::awaitable<Response> put_seats(Context& context, const Request& request) {
   if (!upload->error.empty()) co_return error_response(400, code::invalid_seats, upload->error);
   if (query->is_preview || query->is_columns_only)
     co_return json_response(200, std::move(upload->result));
-  auto storing = store_plan(context, request, *show, *upload);
+  auto storing = store_upload(owner, context, request, *show, *upload);
   co_return co_await std::move(storing);
 }
 
-asio::awaitable<Response> replay_seats(Context& context, const Request& request) {
+asio::awaitable<Response> replay_seats(PlanOwner owner, Context& context, const Request& request) {
   const auto query = read_seat_query(request);
   const bool stores_nothing = query && (query->is_preview || query->is_columns_only);
-  return stores_nothing ? put_seats(context, request) : get_show(context, request);
+  return stores_nothing ? put_seats(owner, context, request) : owner.get(context, request);
 }
 
 }  // namespace
 
 void add_seat_import_routes(Routes& routes) {
-  routes.on("PUT", "/api/shows/:id/seats", put_seats, Conditions::judged,
-            replayed_by(replay_seats));
+  const auto add = [&routes](std::string_view path, const PlanOwner& owner, Conditions conditions) {
+    routes.on("PUT", path, std::bind_front(put_seats, owner), conditions,
+              replayed_by(std::bind_front(replay_seats, owner)));
+  };
+  add("/api/shows/:id/seats", of_show, Conditions::judged);
+  add("/api/productions/:id/seats", of_production, Conditions::refused);
 }
 
 }  // namespace usher::http

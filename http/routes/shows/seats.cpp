@@ -4,6 +4,7 @@
 
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/shared_reads.hpp"
+#include "actors/market/shows/show_control.hpp"
 #include "http/front/json.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/shows/show_access.hpp"
@@ -31,45 +32,45 @@ struct LoadedPlan {
 using Plans = SharedReads<LoadedPlan>;
 using Updates = SharedReads<AvailabilityUpdates>;
 
-void load_plan(const ShowService* shows, const FoundShow& show, const Plans::Value&,
-               Callback<Plans::Value> done) {
-  shows->plan_bytes(show.id, show.state->plan,
-                    [shows, id = show.id, done](Answered<std::string> read) {
-                      if (!read) return done(tl::unexpected(read.error()));
-                      const auto loaded = std::make_shared<LoadedPlan>();
-                      auto render = [loaded, id, bytes = *std::move(read)] {
-                        if (!bytes.empty())
-                          loaded->plan = decode_plan(bytes).value();  // a worker reports the throw
-                        loaded->json = plan_json(id, loaded->plan);
-                        loaded->etag = content_etag(loaded->json);
-                      };
-                      shows->compute("seating plans", std::move(render),
-                                     [loaded, done](const Answered<std::monostate>& ran) {
-                                       if (!ran) return done(tl::unexpected(ran.error()));
-                                       done(Plans::Value{loaded});
-                                     });
-                    });
+Task<Plans::Value> load_plan(PlanOwner owner, Invocation call, FoundShow show) {
+  auto bytes = co_await owner.plan_bytes(call, show.id, show.state->plan);
+  if (!bytes) co_return tl::unexpected{bytes.error()};
+  const auto loaded = std::make_shared<LoadedPlan>();
+  const std::function<void()> render = [loaded, show, stored = *std::move(bytes)] {
+    if (!stored.empty()) loaded->plan = decode_plan(stored).value();  // a worker reports the throw
+    for (std::string& name : loaded->plan.categories) name = show.state->plan.category_for(name);
+    loaded->json = plan_json(show.id, loaded->plan);
+    loaded->etag = content_etag(loaded->json);
+  };
+  const std::string client = "seating plans";
+  const auto ran = co_await compute_on_worker(call.market, client, render);
+  if (!ran) co_return tl::unexpected{ran.error()};
+  co_return loaded;
 }
 
 asio::awaitable<Answered<Plans::Value>> plan_of(Plans& plans, Context& context,
-                                                const FoundShow& show) {
-  const Plans::Read read = std::bind_front(load_plan, &context.market.shows, show);
-  return answer_of<Plans::Value>(std::bind_front(
-      &Plans::get, &plans, show.id.hex() + show.state->plan.digest, context.steady_now(), read));
+                                                const PlanOwner& owner, const FoundShow& show) {
+  const Plans::Read read = [owner, call = context.call_by({}), show](const Plans::Value&,
+                                                                     Callback<Plans::Value> done) {
+    load_plan(owner, call, show)(std::move(done));
+  };
+  return answer_of<Plans::Value>(std::bind_front(&Plans::get, &plans,
+                                                 show.id.hex() + plan_identity(show.state->plan),
+                                                 context.steady_now(), read));
 }
 
-asio::awaitable<Response> get_plan(std::shared_ptr<Plans> plans, Context& context,
+asio::awaitable<Response> get_plan(std::shared_ptr<Plans> plans, PlanOwner owner, Context& context,
                                    const Request& request) {
-  auto finding = visible_show(context, request);
+  auto finding = owner.visible(context, request);
   const auto show = co_await std::move(finding);
   if (!show) co_return show.error();
-  auto loading = plan_of(*plans, context, *show);
+  auto loading = plan_of(*plans, context, owner, *show);
   const auto plan = co_await std::move(loading);
   if (!plan) co_return problem(plan.error());
   auto response = json_response(200, {});
   response.shared_body = std::shared_ptr<const std::string>(*plan, &(*plan)->json);
   response.header("ETag", (*plan)->etag);
-  if (show->state->was_published && !show->state->is_taken_down)
+  if (owner.is_show && show->state->was_published && !show->state->is_taken_down)
     response.header("Cache-Control", "public, max-age=3600");
   co_return response;
 }
@@ -105,6 +106,8 @@ Response seat_list(const ShowView& view, const SeatPlan& plan, SeatRange range) 
     json.field("section", plan.section_of(i)).field("row", plan.row_of(i).label);
     json.field("seat", seat.label).field("category", plan.categories[seat.category]);
     json.key("price").raw(prices[seat.category]).field("nextToPrevious", seat.joins_previous);
+    if (const SeatKind kind = mark_at(view.show.seat_marks(), i).kind; kind != SeatKind::ordinary)
+      json.field("kind", name_of(kind));
     json.field("available", is_seat_free(view.availability->free_seats, i)).end_object();
   }
   json.end_array();
@@ -122,7 +125,7 @@ asio::awaitable<Response> list_seats(std::shared_ptr<Plans> plans, Context& cont
   auto finding = visible_show(context, request);
   const auto show = co_await std::move(finding);
   if (!show) co_return show.error();
-  auto loading = plan_of(*plans, context, *show);
+  auto loading = plan_of(*plans, context, of_show, *show);
   const auto plan = co_await std::move(loading);
   if (!plan) co_return problem(plan.error());
   auto counting = read_allocation(context, *show, Allocator::ReadAvailability{true});
@@ -172,7 +175,9 @@ void add_show_seat_routes(Routes& routes) {
                                                           seat_routes::plan_cache_bytes_max);
   const auto updates = std::make_shared<seat_routes::Updates>(
       seat_routes::availability_age_ms_max, seat_routes::availability_cache_bytes_max);
-  routes.on("GET", "/api/shows/:id/plan", std::bind_front(seat_routes::get_plan, plans))
+  routes.on("GET", "/api/shows/:id/plan", std::bind_front(seat_routes::get_plan, plans, of_show))
+      .on("GET", "/api/productions/:id/plan",
+          std::bind_front(seat_routes::get_plan, plans, of_production))
       .on("GET", "/api/shows/:id/seats", std::bind_front(seat_routes::list_seats, plans))
       .on("GET", "/api/shows/:id/availability",
           std::bind_front(seat_routes::get_availability, updates));

@@ -1,39 +1,123 @@
 #include "http/routes/shows/show_access.hpp"
 
+#include <algorithm>
+
+#include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "http/front/json.hpp"
 #include "http/requests/error_codes.hpp"
 #include "http/routes/page_head.hpp"
+#include "http/routes/sales/seller_account.hpp"
 #include "http/routes/sessions.hpp"
 #include "http/views/problem.hpp"
 
 namespace usher::http {
 
-asio::awaitable<ShowLookup> visible_show(Context& context, const Request& request) {
+namespace show_access {
+namespace {
+
+bool is_public(const Show::State& show) { return show.was_published && !show.is_taken_down; }
+
+asio::awaitable<ShowLookup> any_show(Context& context, const Request& request) {
   const auto id = ShowId::parse(request.path_param("id"));
   if (!id) co_return tl::unexpected{not_found()};
   auto reading = get<Show>(context.market.shows, *id, context.deadline());
   const auto show = co_await std::move(reading);
   if (!show) co_return tl::unexpected{problem(show.error())};
-  if (!show->state->was_published || show->state->is_taken_down) {
-    auto asking_who = current_session(context, request);
-    const auto session = co_await std::move(asking_who);
-    if (!session) co_return tl::unexpected{problem(session.error())};
-    if (!*session || !may((*session)->user, Action::view_draft, show->state->seller))
-      co_return tl::unexpected{not_found()};
-  }
   co_return FoundShow{*id, show->state};
 }
 
-asio::awaitable<ShowLookup> own_show(Context& context, const Request& request) {
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return tl::unexpected{session.error()};
-  auto finding = visible_show(context, request);
+Task<std::string> plan_bytes(Invocation call, ShowId id, Show::StoredPlan plan) {
+  return task_of(call.market.shows, &ShowService::plan_bytes, id, std::move(plan));
+}
+
+}  // namespace
+}  // namespace show_access
+
+const PlanOwner of_show{visible_show, own_show, get_show, change_show, show_access::plan_bytes};
+
+asio::awaitable<tl::expected<bool, Response>> sees_drafts_of(Context& context,
+                                                             const Request& request,
+                                                             UserId seller) {
+  auto asking_who = user_or_key(context, request);
+  const auto caller = co_await std::move(asking_who);
+  if (!caller && caller.error().status == 503) co_return tl::unexpected{caller.error()};
+  if (!caller) co_return false;
+  auto judging = result_of(authorise(context.call_by(*caller), Action::view_draft, seller));
+  const auto allowed = co_await std::move(judging);
+  if (!allowed && std::holds_alternative<Failure>(allowed.error().why))
+    co_return tl::unexpected{problem(allowed.error())};
+  co_return allowed.has_value();
+}
+
+asio::awaitable<std::optional<Response>> refuse_unless_allowed(Context& context, Principal caller,
+                                                               Action action, UserId seller,
+                                                               bool is_public) {
+  auto judging =
+      result_of(authorise(context.call_by(std::move(caller)), action, std::move(seller)));
+  const auto allowed = co_await std::move(judging);
+  if (allowed) co_return std::nullopt;
+  if (!is_public && is(allowed.error(), Rejection::not_owner)) co_return not_found();
+  co_return problem(allowed.error());
+}
+
+asio::awaitable<ShowLookup> visible_show(Context& context, const Request& request) {
+  auto finding = show_access::any_show(context, request);
   auto show = co_await std::move(finding);
-  if (show && !may(session->user, Action::manage_show, show->state->seller))
-    co_return tl::unexpected{not_authorized()};
+  if (!show || show_access::is_public(*show->state)) co_return show;
+  auto judging = sees_drafts_of(context, request, show->state->seller);
+  const auto sees = co_await std::move(judging);
+  if (!sees) co_return tl::unexpected{sees.error()};
+  if (!*sees) co_return tl::unexpected{not_found()};
   co_return show;
+}
+
+asio::awaitable<ShowLookup> own_show(Context& context, const Request& request, Action action) {
+  auto asking_who = user_or_key(context, request);
+  const auto caller = co_await std::move(asking_who);
+  if (!caller) co_return tl::unexpected{caller.error()};
+  auto finding = show_access::any_show(context, request);
+  auto show = co_await std::move(finding);
+  if (!show) co_return show;
+  auto judging = refuse_unless_allowed(context, *caller, action, show->state->seller,
+                                       show_access::is_public(*show->state));
+  auto refusal = co_await std::move(judging);
+  if (refusal) co_return tl::unexpected{*std::move(refusal)};
+  co_return show;
+}
+
+asio::awaitable<std::optional<Response>> refuse_to_publish(Context& context, FoundShow show) {
+  const Show::State& state = *show.state;
+  if (!state.was_published) {
+    auto checking = result_of(
+        require_approval(context.call_by(state.seller), state.seller, state.details.organizer));
+    const auto approved = co_await std::move(checking);
+    if (!approved) co_return problem(approved.error());
+  }
+  const bool takes_money =
+      std::any_of(state.categories.begin(), state.categories.end(),
+                  [](const Show::Category& category) { return category.price.minor > 0; });
+  if (!context.options.connect || !takes_money) co_return std::nullopt;
+  auto checking = refuse_unready_seller(context, state.seller);
+  co_return co_await std::move(checking);
+}
+
+asio::awaitable<std::optional<Response>> refuse_organizer(Context& context, FoundShow show,
+                                                          std::string organizer) {
+  const Show::State& state = *show.state;
+  if (!state.was_published || organizer == state.details.organizer) co_return std::nullopt;
+  auto checking = result_of(
+      require_approval(context.call_by(state.seller), state.seller, std::move(organizer)));
+  const auto approved = co_await std::move(checking);
+  if (!approved) co_return problem(approved.error());
+  co_return std::nullopt;
+}
+
+asio::awaitable<void> name_organizer(Context& context, UserId seller, Show::Details& details) {
+  if (!details.organizer.empty()) co_return;
+  auto reading = result_of(name_of_seller(context.call_by(seller), seller));
+  const auto name = co_await std::move(reading);
+  details.organizer = name.value_or("");
 }
 
 // A tag is the version, alone or as the first part of the show's ETag.

@@ -5,6 +5,7 @@
 #include <string>
 #include <tl/expected.hpp>
 
+#include "actors/market/shows/plan_transfer.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "http/routes/context.hpp"
 #include "http/views/shows/show_view.hpp"
@@ -22,10 +23,43 @@ struct FoundShow {
 };
 using ShowLookup = tl::expected<FoundShow, Response>;
 
-// The show in the path. A draft, or a show that was taken down, is 404 to everybody but its seller.
+// The show in the path. A draft, or a show that was taken down, is 404 to everybody but its
+// seller's members.
 [[nodiscard]] asio::awaitable<ShowLookup> visible_show(Context& context, const Request& request);
-// Likewise, and 401 to everybody but its seller.
-[[nodiscard]] asio::awaitable<ShowLookup> own_show(Context& context, const Request& request);
+// Likewise, and 401 or 403 unless the caller may do this to it.
+[[nodiscard]] asio::awaitable<ShowLookup> own_show(Context& context, const Request& request,
+                                                   Action action);
+// Whether the request comes from the seller, a member or an API key. Otherwise 503.
+[[nodiscard]] asio::awaitable<tl::expected<bool, Response>> sees_drafts_of(Context& context,
+                                                                           const Request& request,
+                                                                           UserId seller);
+// nullopt if the caller may do this. A stranger gets 404 for what is not public.
+[[nodiscard]] asio::awaitable<std::optional<Response>> refuse_unless_allowed(
+    Context& context, Principal caller, Action action, UserId seller, bool is_public);
+// 400, 403 or 503 unless the seller is approved and can be paid.
+[[nodiscard]] asio::awaitable<std::optional<Response>> refuse_to_publish(Context& context,
+                                                                         FoundShow show);
+
+// The same for a new organizer of what is published.
+[[nodiscard]] asio::awaitable<std::optional<Response>> refuse_organizer(Context& context,
+                                                                        FoundShow show,
+                                                                        std::string organizer);
+// A missing organizer becomes the name of the seller's organisation, if that can be read.
+[[nodiscard]] asio::awaitable<void> name_organizer(Context& context, UserId seller,
+                                                   Show::Details& details);
+
+// What has a seating plan: a show, or the model of a production, which then has the production's
+// id.
+struct PlanOwner {
+  asio::awaitable<ShowLookup> (*visible)(Context&, const Request&);
+  asio::awaitable<ShowLookup> (*own)(Context&, const Request&, Action);
+  asio::awaitable<Response> (*get)(Context&, const Request&);
+  ShowChange change;
+  Task<std::string> (*plan_bytes)(Invocation, ShowId, Show::StoredPlan);
+  bool is_show = true;
+};
+extern const PlanOwner of_show;
+extern const PlanOwner of_production;
 
 // The version that If-Match requires, which is the show's; nullopt without one. Otherwise 400 or
 // 412.
@@ -52,5 +86,7 @@ void add_show_list_routes(Routes& routes);
 void add_show_seat_routes(Routes& routes);
 void add_seat_import_routes(Routes& routes);
 void add_show_sales_routes(Routes& routes);
+void add_seat_mark_routes(Routes& routes);
+void add_production_routes(Routes& routes);
 
 }  // namespace usher::http

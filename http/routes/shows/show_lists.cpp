@@ -9,7 +9,7 @@
 #include "http/requests/error_codes.hpp"
 #include "http/routes/listing.hpp"
 #include "http/routes/partial_lists.hpp"
-#include "http/routes/sessions.hpp"
+#include "http/routes/sellers.hpp"
 #include "http/routes/shows/show_access.hpp"
 
 namespace usher::http {
@@ -100,14 +100,14 @@ asio::awaitable<Response> list_shows(Context& context, const Request& request) {
 
 asio::awaitable<Response> list_my_shows(Context& context, const Request& request) {
   constexpr std::string_view path = "/api/shows/mine";
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
-  const auto scope = scope_of(context.history(), request, path, session->user.text);
+  auto asking_who = seller_for(context, request, Action::view_draft);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
+  const auto scope = scope_of(context.history(), request, path, seller->text);
   auto wanted = read_page(request, show_page_limits(context), scope);
   if (!wanted) co_return list_problem(wanted.error());
   wanted->may_be_partial = prefers_partial(request);
-  auto reading = result_of(context.market.shows, &ShowService::shows_of, session->user, *wanted);
+  auto reading = result_of(context.market.shows, &ShowService::shows_of, *seller, *wanted);
   const auto page = co_await std::move(reading);
   if (!page) co_return list_problem(page.error());
   auto rendering = show_list(context, request, path, scope, *page);

@@ -16,7 +16,7 @@ constexpr std::size_t sales_export_page_rows = 2'000;
 constexpr long sales_exports_max = 4;
 
 asio::awaitable<Response> get_show_sales(Context& context, const Request& request) {
-  auto finding = own_show(context, request);
+  auto finding = own_show(context, request, Action::view_sale);
   const auto show = co_await std::move(finding);
   if (!show) co_return show.error();
   auto counting = read_allocation(context, *show, Allocator::ReadSales{});
@@ -76,7 +76,7 @@ asio::awaitable<Answered<void>> write_sales(Context& context, ShowId show, PageR
 
 asio::awaitable<Response> export_show_sales(std::shared_ptr<std::atomic<long>> exports,
                                             Context& context, const Request& request) {
-  auto finding = own_show(context, request);
+  auto finding = own_show(context, request, Action::view_sale);
   const auto show = co_await std::move(finding);
   if (!show) co_return show.error();
   const auto separator = request.query_param("separator").value_or("comma");

@@ -1,6 +1,4 @@
-// One show: create, read, edit, publish, stop, cancel and take down.
-#include <algorithm>
-
+// One show: create, copy, read, edit, publish, stop, cancel and take down.
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/listings/hidden_listings.hpp"
@@ -10,8 +8,8 @@
 #include "http/requests/idempotency.hpp"
 #include "http/requests/shows/show_form.hpp"
 #include "http/routes/accounts/access.hpp"
-#include "http/routes/sales/seller_account.hpp"
-#include "http/routes/sessions.hpp"
+#include "http/routes/repeats.hpp"
+#include "http/routes/sellers.hpp"
 #include "http/routes/shows/show_access.hpp"
 #include "http/views/problem.hpp"
 
@@ -33,32 +31,9 @@ asio::awaitable<std::optional<Response>> refuse_over_quota(Context& context, Use
   co_return problem(within.error());
 }
 
-asio::awaitable<Response> post_show(Context& context, const Request& request) {
-  const auto body = parse_body(request, context.options.body);
-  if (!body) co_return problem(body.error());
-  auto asking_who = signed_in(context, request);
-  const auto session = co_await std::move(asking_who);
-  if (!session) co_return session.error();
-  const auto form = read_show_form(request.body, nullptr, context.options.validation);
-  if (!form) co_return problem(form.error());
-  const auto key = key_of(request, context.options.idempotency_key_length_max);
-  if (!key) co_return problem(Complaints{key.error()});
-
-  const Show::Command create = Show::Create{session->user, form->details, form->categories};
-  // Its encoding would lack fields, and the key would then not match after the upgrade.
-  if (!all_nodes_read(create)) co_return problem(awaits_upgrade().value());
-  const Parts parts(1, encode_command(create));
-  const auto once =
-      once_of(*key, request, session->user.text, "POST /api/shows", parts, context.deadline());
-  auto claiming =
-      result_of(usher::claim(context.market, once, context.market.ids.new_ticket_id().bytes()));
-  const auto claim = co_await std::move(claiming);
-  if (!claim) co_return problem(claim.error());
-  const ShowId id = aligned_show_id(claim->id);
-  auto counting = refuse_over_quota(context, session->user, id, claim->is_repeat);
-  const auto refusal = co_await std::move(counting);
-  if (refusal) co_return *refusal;
-  auto creating = ask<Show>(context.market.shows, id, create, context.ask_options());
+asio::awaitable<Response> respond_with_new(Context& context, const Request& request, ShowId id,
+                                           Task<Seen<Show>> create) {
+  auto creating = result_of(std::move(create));
   const auto show = co_await std::move(creating);
   if (!show) co_return show_problem(show.error());
   auto answering = show_response(context, request, {id, show->state}, 201);
@@ -67,20 +42,80 @@ asio::awaitable<Response> post_show(Context& context, const Request& request) {
   co_return response;
 }
 
+asio::awaitable<Response> post_show(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto asking_who = seller_for(context, request, Action::manage_show);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
+  const auto form = read_show_form(request.body, nullptr, context.options.validation);
+  if (!form) co_return problem(form.error());
+  const auto key = key_of(request, context.options.idempotency_key_length_max);
+  if (!key) co_return problem(Complaints{key.error()});
+
+  Show::Command create = Show::Create{*seller, form->details, form->categories};
+  // Its encoding would lack fields, and the key would then not match after the upgrade.
+  if (!all_nodes_read(create)) co_return problem(awaits_upgrade().value());
+  const Parts parts(1, encode_command(create));
+  const auto once =
+      once_of(*key, request, seller->text, "POST /api/shows", parts, context.deadline());
+  auto claiming =
+      result_of(usher::claim(context.market, once, context.market.ids.new_ticket_id().bytes()));
+  const auto claim = co_await std::move(claiming);
+  if (!claim) co_return problem(claim.error());
+  const ShowId id = aligned_show_id(claim->id);
+  auto counting = refuse_over_quota(context, *seller, id, claim->is_repeat);
+  const auto refusal = co_await std::move(counting);
+  if (refusal) co_return *refusal;
+  auto naming = name_organizer(context, *seller, std::get<Show::Create>(create).details);
+  co_await std::move(naming);
+  auto answering =
+      respond_with_new(context, request, id, change_show(context.call_by(*seller), id, create));
+  co_return co_await std::move(answering);
+}
+
+// POST /api/shows/:id/copy {startsAt, ...}  ->  201 | 400 | 401 | 403 | 404 | 409 | 503
+asio::awaitable<Response> post_copy(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto finding = own_show(context, request, Action::manage_show);
+  const auto source = co_await std::move(finding);
+  if (!source) co_return source.error();
+  const Show::State& state = *source->state;
+  if (state.is_taken_down)
+    co_return error_response(400, code::invalid_show, "A removed show cannot be copied");
+  const auto form = read_copy_form(request.body, state, context.options.validation);
+  if (!form) co_return problem(form.error());
+  auto claiming = attempt_of(context, request);
+  const auto attempt = co_await std::move(claiming);
+  if (!attempt) co_return attempt.error();
+  const ShowId id = aligned_show_id(attempt->id);
+  auto counting = refuse_over_quota(context, state.seller, id, attempt->is_repeat);
+  const auto refusal = co_await std::move(counting);
+  if (refusal) co_return *refusal;
+  auto answering = respond_with_new(
+      context, request, id,
+      copy_show(context.call_by(state.seller), source->id, state, id, form->details));
+  co_return co_await std::move(answering);
+}
+
 // The body is merged into the version that was read, so only that version may be replaced.
 asio::awaitable<Response> put_show(Context& context, const Request& request) {
   const auto body = parse_body(request, context.options.body);
   if (!body) co_return problem(body.error());
   for (int attempt = 1;; ++attempt) {
-    auto finding = own_show(context, request);
+    auto finding = own_show(context, request, Action::manage_show);
     const auto show = co_await std::move(finding);
     if (!show) co_return show.error();
     const Show::State& state = *show->state;
     const auto form = read_show_form(request.body, &state, context.options.validation);
     if (!form) co_return problem(form.error());
     if (const auto version = required_version(request, state); !version) co_return version.error();
+    auto checking = refuse_organizer(context, *show, form->details.organizer);
+    const auto refusal = co_await std::move(checking);
+    if (refusal) co_return *refusal;
 
-    const Show::Edit edit{state.seller, form->details, form->categories};
+    const Show::Edit edit = form->edit_by(state.seller);
     const AskOptions options{context.deadline(), state.version};
     auto editing = ask<Show>(context.market.shows, show->id, edit, options);
     const auto edited = co_await std::move(editing);
@@ -93,21 +128,17 @@ asio::awaitable<Response> put_show(Context& context, const Request& request) {
   }
 }
 
-bool takes_money(const Show::State& show) {
-  return std::any_of(show.categories.begin(), show.categories.end(),
-                     [](const Show::Category& category) { return category.price.minor > 0; });
-}
-
 asio::awaitable<Response> move_show(Show::Stage stage, Context& context, const Request& request) {
   const bool by_operator =
       stage == Show::Stage::cancelled && is_operator(context.options.auth, request);
-  auto finding = by_operator ? visible_show(context, request) : own_show(context, request);
+  const Action action = stage == Show::Stage::cancelled ? Action::cancel_show : Action::manage_show;
+  auto finding = by_operator ? visible_show(context, request) : own_show(context, request, action);
   const auto show = co_await std::move(finding);
   if (!show) co_return show.error();
   const auto version = required_version(request, *show->state);
   if (!version) co_return version.error();
-  if (stage == Show::Stage::published && context.options.connect && takes_money(*show->state)) {
-    auto checking = refuse_unready_seller(context, show->state->seller);
+  if (stage == Show::Stage::published) {
+    auto checking = refuse_to_publish(context, *show);
     const auto refusal = co_await std::move(checking);
     if (refusal) co_return *refusal;
   }
@@ -169,6 +200,7 @@ void add_show_routes(Routes& routes) {
   const Repeats as_it_is = replayed_by(get_show);
   const auto moving = [](Show::Stage stage) { return std::bind_front(move_show, stage); };
   routes.on("POST", "/api/shows", post_show, claims_key)
+      .on("POST", "/api/shows/:id/copy", post_copy, replayed_by(post_copy))
       .on("GET", "/api/shows/:id", get_show)
       .on("PUT", "/api/shows/:id", put_show, Conditions::judged, as_it_is)
       .on("POST", "/api/shows/:id/publish", moving(Show::Stage::published), Conditions::judged,
@@ -182,6 +214,8 @@ void add_show_routes(Routes& routes) {
   add_show_seat_routes(routes);
   add_seat_import_routes(routes);
   add_show_sales_routes(routes);
+  add_seat_mark_routes(routes);
+  add_production_routes(routes);
 }
 
 }  // namespace usher::http

@@ -66,6 +66,42 @@ std::string plan_json(const ShowId& id, const SeatPlan& plan) {
   });
 }
 
+std::string plan_identity(const Show::StoredPlan& plan) {
+  std::string identity = plan.digest;
+  for (const Show::SeatGroup& group : plan.groups) identity += '\n' + group.category;
+  return identity;
+}
+
+void write_seat_kinds(JsonWriter& json, const SeatMarks& marks) {
+  json.begin_array();
+  for (auto run = marks.begin(); run != marks.end();) {
+    MarkedSeats joined = *run;
+    while (++run != marks.end() && run->mark.kind == joined.mark.kind &&
+           run->first == joined.first + joined.count)
+      joined.count += run->count;
+    if (joined.mark.kind == SeatKind::ordinary) continue;
+    json.begin_object().field("first", joined.first).field("count", joined.count);
+    json.field("kind", name_of(joined.mark.kind)).end_object();
+  }
+  json.end_array();
+}
+
+std::string seat_marks_json(const ShowId& id, const SeatMarks& marks,
+                            const Availability& availability) {
+  return json_of([&](JsonWriter& json) {
+    json.begin_object().key("held").begin_array();
+    for (const MarkedSeats& range : marks)
+      for (auto seat = range.first; range.mark.is_held && seat < range.first + range.count; ++seat)
+        json.text(ticket_at(id, seat).hex());
+    json.end_array().key("taken").begin_array();
+    if (availability.held_but_taken)
+      for (const std::uint64_t seat : *availability.held_but_taken)
+        json.text(ticket_at(id, seat).hex());
+    write_seat_kinds(json.end_array().key("seatKinds"), marks);
+    json.end_object();
+  });
+}
+
 bool is_seat_free(std::string_view bitmap, std::size_t seat) {
   return seat / 8 < bitmap.size() && ((bitmap[seat / 8] >> (seat % 8)) & 1) != 0;
 }
@@ -81,7 +117,14 @@ AvailabilityUpdates::AvailabilityUpdates(const ShowView& view,
       json.field("available", view.availability->total.free).key("categories").begin_array();
       for (std::size_t i = 0; i < view.show.categories.size(); ++i)
         json.value(view.counts_of(i).free);
-      json.end_array().key(name).raw(seats).end_object();
+      json.end_array();
+      if (view.show.marks) {
+        json.key("accessible").begin_array();
+        for (std::size_t i = 0; i < view.show.categories.size(); ++i)
+          json.value(view.counts_of(i).accessible.value_or(0));
+        json.end_array();
+      }
+      json.key(name).raw(seats).end_object();
     });
   };
   whole_ = render("free", '"' + base64(*bitmap) + '"');

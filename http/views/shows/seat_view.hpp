@@ -14,6 +14,14 @@ namespace usher::http {
 // A row is a list of lines: evenly spaced neighbours of one category.
 [[nodiscard]] std::string plan_json(const ShowId& id, const SeatPlan& plan);
 
+// It changes whenever the plan's JSON does.
+[[nodiscard]] std::string plan_identity(const Show::StoredPlan& plan);
+
+// The runs of seats that are not ordinary. Holds are the seller's business, and are left out.
+void write_seat_kinds(JsonWriter& json, const SeatMarks& marks);
+[[nodiscard]] std::string seat_marks_json(const ShowId& id, const SeatMarks& marks,
+                                          const Availability& availability);
+
 [[nodiscard]] bool is_seat_free(std::string_view bitmap, std::size_t seat);
 
 // The answers about one moment of a show, rendered once for all visitors. A cursor is a hash of the

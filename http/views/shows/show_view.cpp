@@ -3,8 +3,10 @@
 #include <cctype>
 
 #include "actors/market/shows/local_time.hpp"
+#include "http/front/etag.hpp"
 #include "http/front/json.hpp"
 #include "http/views/occasion_view.hpp"
+#include "http/views/shows/seat_view.hpp"
 
 namespace usher::http {
 namespace {
@@ -15,6 +17,8 @@ std::optional<std::uint64_t> unless_zero(std::uint64_t number) {
 
 std::uint64_t total_capacity(const Show::State& show) {
   std::uint64_t sum = show.plan.seats();
+  for (const MarkedSeats& range : show.seat_marks())
+    if (range.mark.kind == SeatKind::unsold) sum -= range.count;
   for (const auto& category : show.categories) sum += category.capacity.value_or(0);
   return sum;
 }
@@ -29,6 +33,8 @@ void write_show_category(JsonWriter& json, const ShowView& view, std::size_t num
   if (!category.shares.empty()) json.field("sharesWith", owner.name);
   if (!owner.capacity) json.field("seats", quota.capacity);
   if (view.availability) json.field("available", view.counts_of(number).free);
+  if (const auto accessible = view.counts_of(number).accessible)
+    json.field("accessible", *accessible);
   json.end_object();
 }
 
@@ -67,7 +73,31 @@ Availability availability_of_draft(const Show::State& show) {
   all.total.free = total_capacity(show);
   for (const Show::Quota& quota : show.quotas()) all.categories.push_back({quota.capacity, 0, 0});
   all.free_seats.assign((show.plan.seats() + 7) / 8, '\xff');
+  for (const MarkedSeats& range : show.seat_marks()) {
+    if (!range.mark.is_off_sale()) continue;
+    if (range.mark.kind != SeatKind::unsold) all.total.free -= range.count;
+    for (std::uint64_t seat = range.first; seat < range.first + range.count; ++seat)
+      all.free_seats[seat / 8] &= static_cast<char>(~(1U << (seat % 8)));
+  }
   return all;
+}
+
+void write_sale_rules(JsonWriter& json, const ShowView& view) {
+  const Show::State& show = view.show;
+  const Show::Details& details = show.details;
+  json.field("limitPerBuyer", unless_zero(details.limit_per_buyer));
+  json.field("waitingRoom", unless_zero(details.waiting_room));
+  json.field("offerMinutes", details.offer_ms / 60'000);
+  json.field("resaleCapPercent", details.resale_cap_percent);
+  json.field("seats", show.plan.seats()).field("capacity", total_capacity(show));
+  if (show.plan.seats() > 0) json.field("planTag", hex_hash(plan_identity(show.plan)));
+}
+
+void write_categories(JsonWriter& json, const ShowView& view) {
+  json.key("categories").begin_array();
+  const auto quotas = view.show.quotas();
+  for (std::size_t i = 0; i < quotas.size(); ++i) write_show_category(json, view, i, quotas[i]);
+  json.end_array();
 }
 
 void write_show(JsonWriter& json, const ShowView& view) {
@@ -86,21 +116,17 @@ void write_show(JsonWriter& json, const ShowView& view) {
   json.field("hasDefaultEnd", !occasion.ends_at);
   write_show_time(json, "saleOpensAt", details.sale_opens_at, details.time_zone);
   write_show_time(json, "saleClosesAt", details.sale_closes_at, details.time_zone);
-  json.field("limitPerBuyer", unless_zero(details.limit_per_buyer));
-  json.field("waitingRoom", unless_zero(details.waiting_room));
-  json.field("offerMinutes", details.offer_ms / 60'000);
-  json.field("resaleCapPercent", details.resale_cap_percent);
-  json.field("seats", show.plan.seats()).field("capacity", total_capacity(show));
+  write_sale_rules(json, view);
   if (view.availability) json.field("available", view.availability->total.free);
   json.field("soldOut", show.is_listed() && (view.availability ? view.availability->total.free == 0
                                                                : view.is_sold_out));
   if (show.is_taken_down) json.field("takenDown", true);
   if (show.stage == Show::Stage::cancelled)
     json.field("cancellationFinished", show.cancellation_finished);
-  json.key("categories").begin_array();
-  const auto quotas = show.quotas();
-  for (std::size_t i = 0; i < quotas.size(); ++i) write_show_category(json, view, i, quotas[i]);
-  json.end_array().end_object();
+  if (show.origin) json.field("productionId", show.origin->production.hex());
+  if (view.availability && show.marks) write_seat_kinds(json.key("seatKinds"), *show.marks);
+  write_categories(json, view);
+  json.end_object();
 }
 
 std::string show_schema_json(const ShowView& view, std::string_view url) {

@@ -22,10 +22,13 @@ struct ShowView {
   [[nodiscard]] QuotaCounts counts_of(std::size_t category) const;
 };
 
-// Every place is free.
+// Every place is free, unless its mark takes it off sale. The categories still count those.
 [[nodiscard]] Availability availability_of_draft(const Show::State& show);
 
 void write_show(JsonWriter& json, const ShowView& view);
+// Fields that a production has too.
+void write_sale_rules(JsonWriter& json, const ShowView& view);
+void write_categories(JsonWriter& json, const ShowView& view);
 // A schema.org Event. `url` is the show's page, or empty.
 [[nodiscard]] std::string show_schema_json(const ShowView& view, std::string_view url);
 // Needs the availability.

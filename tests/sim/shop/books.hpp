@@ -28,6 +28,8 @@ struct ShowFacts {
   bool is_released = false;
   bool is_advanced = false;
   std::map<TimeMs, std::map<std::string, Cents>> former_prices = {};  // by when they ended
+  // The seat, and from the acknowledged hold until its release is asked for.
+  std::vector<std::tuple<TicketId, TimeMs, TimeMs>> holds = {};
 
   [[nodiscard]] Cents price_at(TimeMs time, const std::string& category) const {
     const auto former = former_prices.upper_bound(time);

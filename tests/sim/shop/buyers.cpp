@@ -81,6 +81,11 @@ Sale& enter_order(Shop& shop, const OrderId& id, const Order::State& order) {
   sale.payee = sale.show->seller;
   for (const OrderedSeat& seat : order.show->seats)
     sale.lines.push_back({seat.ticket, sale.show->price_at(order.placed_at, seat.category)});
+  for (const auto& [ticket, from, until] : sale.show->holds)
+    for (const Line& line : sale.lines)
+      shop.expect(order.resale || line.ticket != ticket || order.placed_at <= from ||
+                      order.placed_at >= until,
+                  "holds", "order " + id.hex() + " got the held seat " + ticket.hex());
   return sale;
 }
 

@@ -20,6 +20,18 @@ Story put_on_show(Shop& shop, bool is_seated);  // publishes and edits it, and m
 Story list_ticket(Shop& shop);
 Story take_ticket_down(Shop& shop);
 
+// ---- season.cpp
+// Sets `show.id`. The show has its seats when this ends, and is published if its seller is active.
+Story open_season(Shop& shop, ShowFacts& show, Show::Create create, Show::StorePlanPiece plan);
+Story manage_season(Shop& shop);
+Story hold_seat(Shop& shop);
+Story compare_season(Shop& shop);
+
+// ---- team.cpp
+Story invite_team(Shop& shop);
+Story work_in_team(Shop& shop);
+Story compare_team(Shop& shop);
+
 // ---- buyers.cpp
 Story go_shopping(Shop& shop);
 Story use_waiting_list(Shop& shop);

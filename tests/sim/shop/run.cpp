@@ -20,12 +20,13 @@ struct Activity {
 };
 
 // A feature joins the simulation with a line here, or with an episode (episodes.cpp).
-constexpr std::array activities{Activity{go_shopping, 3},          Activity{play_episode, 1},
-                                Activity{list_ticket, 20},         Activity{use_waiting_list, 12},
-                                Activity{deliver_webhook, 3},      Activity{send_mail, 15},
-                                Activity{pay_payees, 25},          Activity{block_somebody, 120},
-                                Activity{close_an_account, 250},   Activity{take_ticket_down, 200},
-                                Activity{instruct_about_show, 900}};
+constexpr std::array activities{Activity{go_shopping, 3},           Activity{play_episode, 1},
+                                Activity{list_ticket, 20},          Activity{use_waiting_list, 12},
+                                Activity{deliver_webhook, 3},       Activity{send_mail, 15},
+                                Activity{pay_payees, 25},           Activity{block_somebody, 120},
+                                Activity{close_an_account, 250},    Activity{take_ticket_down, 200},
+                                Activity{instruct_about_show, 900}, Activity{manage_season, 100},
+                                Activity{hold_seat, 150},           Activity{work_in_team, 40}};
 
 bool has_ended(const Shop& shop) { return shop.cluster.findings.any(); }
 
@@ -161,6 +162,8 @@ void judge_tickets(Shop& shop) {
   await(shop, compare_orders(shop));
   await(shop, compare_availability(shop));
   await(shop, compare_stranded_tickets(shop));
+  await(shop, compare_season(shop));
+  await(shop, compare_team(shop));
   await(shop, try_every_code(shop));
   compare_mail(shop);
   pass(shop, retry_round_ms);
@@ -237,6 +240,7 @@ Outcome play_seed(Seed seed) {
   watch_payouts(shop);
   shop.client.run_what_is_due();
   await(shop, sign_everybody_up(shop));
+  await(shop, invite_team(shop));
   const TimeMs until =
       shop.now() + shop.dice.between(3'000, trading_ticks * MovingCluster::tick_ms);
   if (!has_ended(shop)) trade(shop);

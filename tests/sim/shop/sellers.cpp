@@ -124,12 +124,14 @@ Story put_on_show(Shop& shop, bool is_seated) {
   if (is_seated) show.prices["Adult"] = dice.between(1'900, 2'300);
   if (is_seated) show.prices["Child"] = dice.between(600, 800);
 
-  const Show::Command create = Show::Create{show.seller, details, categories_of(show, 12)};
-  co_await change(shop, show, create);
+  const Show::Create create{show.seller, details, categories_of(show, 12)};
   const std::vector<Show::SeatGroup> groups(1, Show::SeatGroup{"Adult", seat_count, {}});
-  const Show::Command plan =
-      Show::StorePlanPiece{show.seller, "plan", groups, 0, 1, encode_plan(hall())};
-  if (is_seated) co_await change(shop, show, plan);
+  const Show::StorePlanPiece plan{show.seller, "plan", groups, 0, 1, encode_plan(hall())};
+  const Show::Command alone = create;
+  if (is_seated)
+    co_await open_season(shop, show, create, plan);
+  else
+    co_await change(shop, show, alone);
   const auto published = co_await move_to(shop, show, Show::Stage::published);
   shop.expect(published.has_value(), "shows", "a show could not be published");
 

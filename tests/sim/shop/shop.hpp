@@ -34,6 +34,21 @@ struct Listed {
   Cents price = 0;
 };
 
+// The production of the seated show. Its other dates are far ahead, and nobody buys them.
+struct Season {
+  ProductionId id;
+  std::set<ShowId> other_dates;
+  std::string description;
+  std::set<std::uint64_t> held_seats;
+  bool is_ready = false;  // it is published, and nobody is changing it
+};
+
+// The first seller's own organisation.
+struct Team {
+  std::map<UserId, MemberRole> roles;  // without the seller
+  bool is_busy = false;
+};
+
 // The members are destroyed from the last to the first, and a node that stops still answers.
 struct Shop {
   explicit Shop(Seed from);
@@ -64,6 +79,8 @@ struct Shop {
   Bank bank;
   JudgesBooks books;
   std::vector<Person> people;  // the sellers come first
+  Season season;
+  Team team;
   std::set<UserId> closed_accounts;
   std::map<TicketId, Listed> listings;
   std::vector<Sale*> first_sales;  // that are paid

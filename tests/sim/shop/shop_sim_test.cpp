@@ -29,6 +29,7 @@ const std::vector<std::string> counted_cases{
     // shows and accounts
     "show edited", "prices changed", "mail show_changed", "called off",
     "cancelled before its release", "cancelled after its release", "blocked", "account closed",
+    "production changed", "seat held", "member removed", "role_forbids",
     // refunds
     "whole refund", "ticket refunded", "amount refunded", "voided", "relisted", "not relisted",
     "refund_too_large", "refund bounced", "refund waits for funds", "refund not covered",

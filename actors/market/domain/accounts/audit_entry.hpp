@@ -27,8 +27,9 @@ enum class AuditAction : std::uint8_t {
   release_payout,
   accept_opening,
   close_account,
+  approve_organisation,
 };
-constexpr AuditAction last_of(AuditAction) { return AuditAction::close_account; }
+constexpr AuditAction last_of(AuditAction) { return AuditAction::approve_organisation; }
 
 struct AuditEntry {
   using Key = AuditId;

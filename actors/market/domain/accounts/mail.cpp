@@ -29,7 +29,8 @@ std::string_view name_of(MailKind kind) {
                                 "voided",
                                 "refund_returned",
                                 "payout_reversed",
-                                "ticket_reinstated"};
+                                "ticket_reinstated",
+                                "invitation"};
   static_assert(names.size() == static_cast<std::size_t>(last_of(MailKind::sale)));
   return names.at(static_cast<std::size_t>(kind) - 1);
 }

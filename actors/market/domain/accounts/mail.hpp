@@ -45,8 +45,9 @@ enum class MailKind : std::uint8_t {
   refund_returned,    // to the buyer, whose bank sent a refund back: order id, title, amount
   payout_reversed,    // to the payee: amount
   ticket_reinstated,  // to the holder, with the PDF: ticket id, title
+  invitation,         // `to` is the organisation: invitation id, title (its name), until
 };
-constexpr MailKind last_of(MailKind) { return MailKind::ticket_reinstated; }
+constexpr MailKind last_of(MailKind) { return MailKind::invitation; }
 [[nodiscard]] std::string_view name_of(MailKind kind);
 
 // Someone is waiting for it, so it goes ahead of a backlog of receipts.
@@ -61,7 +62,8 @@ constexpr MailKind last_of(MailKind) { return MailKind::ticket_reinstated; }
   return kind == MailKind::confirmation || kind == MailKind::transfer_received ||
          kind == MailKind::refund || kind == MailKind::show_cancelled ||
          kind == MailKind::waiting_list_offer || kind == MailKind::show_changed ||
-         kind == MailKind::ticket_voided || kind >= MailKind::resale_undone;
+         kind == MailKind::ticket_voided ||
+         (kind >= MailKind::resale_undone && kind != MailKind::invitation);
 }
 
 // Its recipient may have no other copy of the ticket, so it is still sent to a closed account.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/market/domain/permission.hpp"
+#include "actors/market/domain/shows/show_merge.hpp"
 #include "base/text.hpp"
 
 namespace usher {
@@ -81,6 +82,9 @@ std::string fault_of(Show::State show) {
     if (show.categories[*found].capacity || !show.categories[*found].shares.empty())
       return about(group.category) + "has seats, so it can neither have a capacity nor share one";
   }
+  if (show.seat_marks().size() > marked_ranges_max)
+    return "A show can have at most " + std::to_string(marked_ranges_max) +
+           " separate runs of held or marked seats";
   extend_standing(show);
   if (show.places() > Show::places_max)
     return "A show can have at most " + std::to_string(Show::places_max) + " places";
@@ -90,10 +94,16 @@ std::string fault_of(Show::State show) {
   return {};
 }
 
-Outcome checked(const Show::State* show, Show::Event event) {
-  if (auto fault = fault_of(Show::evolve(show, event)); !fault.empty())
-    return invalid(std::move(fault));
-  return Events{std::move(event)};
+Show::State after(const Show::State* show, const Events& events) {
+  Show::State state = show ? *show : Show::State{};
+  for (const Show::Event& event : events) state = Show::evolve(&state, event);
+  return state;
+}
+
+Outcome checked(const Show::State* show, Events events) {
+  if (events.empty()) return events;
+  if (auto fault = fault_of(after(show, events)); !fault.empty()) return invalid(std::move(fault));
+  return events;
 }
 
 Outcome handle(const Show::State& show, const Show::Create& create, TimeMs) {
@@ -106,30 +116,52 @@ bool concerns_tickets(const Show::Details& before, const Show::Details& after) {
          before.resale_cap_percent != after.resale_cap_percent;
 }
 
-Outcome handle(const Show::State& show, const Show::Edit& edit, TimeMs now) {
-  if (!may(edit.by, Action::manage_show, show.seller)) return refused(Rejection::not_owner);
-  if (show.stage == Stage::cancelled) return invalid("A cancelled show cannot be edited");
+// Those that change something, each with the old name as the show spells it.
+std::vector<Show::Rename> effective_renames(const Show::State& show, const Show::Edit& edit) {
+  std::vector<Show::Rename> renames;
+  const Show::CategoryIndex index{show.categories};
+  for (const Show::Rename& each : edit.renames.value_or(renames))
+    if (const auto found = index.find(each.from); found && show.categories[*found].name != each.to)
+      renames.push_back({show.categories[*found].name, each.to});
+  return renames;
+}
+
+// The caller checks the result, which may need a new plan too.
+Outcome edit_events(const Show::State& show, const Show::Edit& edit, TimeMs now) {
+  const auto renames = effective_renames(show, edit);
   const Categories wanted = with_exact_shares(edit.categories);
   const Show::CategoryIndex index{wanted};
   std::vector<bool> is_added(wanted.size(), true);
   Categories ordered;
   for (std::size_t i = 0; show.was_published && i < show.categories.size(); ++i) {  // S1
     const Show::Category& old = show.categories[i];
-    const auto found = index.find(old.name);
-    if (!found) return invalid(about(old.name) + "cannot be removed or renamed once published");
+    const auto found = index.find(renamed(old.name, renames));
+    if (!found || !is_added[*found])
+      return invalid(about(old.name) +
+                     "cannot be removed once published. To rename it, give its formerName");
     const Show::Category& next = wanted[*found];
-    if (folded(next.shares) != folded(old.shares) || (old.capacity && !next.capacity))
+    if (folded(next.shares) != folded(renamed(old.shares, renames)) ||
+        (old.capacity && !next.capacity))
       return invalid(about(old.name) + "must keep its kind of places once published");
     ordered.push_back(next);
     is_added[*found] = false;
   }
   for (std::size_t i = 0; i < wanted.size(); ++i)
     if (is_added[i]) ordered.push_back(wanted[i]);
-  if (edit.details == show.details && ordered == show.categories) return Events{};
+  if (edit.details == show.details && ordered == show.categories && renames.empty())
+    return Events{};
   Show::Edited edited{edit.details, std::move(ordered), now};
   if (show.was_published && concerns_tickets(show.details, edit.details))
     edited.follows_up = edit.follows_up;
-  return checked(&show, std::move(edited));
+  if (!renames.empty()) edited.renames = renames;
+  return Events{std::move(edited)};
+}
+
+Outcome handle(const Show::State& show, const Show::Edit& edit, TimeMs now) {
+  if (!may(edit.by, Action::manage_show, show.seller)) return refused(Rejection::not_owner);
+  if (show.stage == Stage::cancelled) return invalid("A cancelled show cannot be edited");
+  auto events = edit_events(show, edit, now);
+  return events ? checked(&show, *std::move(events)) : events;
 }
 
 Show::PlanAdopted adoption(Categories categories, std::vector<Show::SeatGroup> groups) {
@@ -151,13 +183,19 @@ Outcome handle(const Show::State& show, const Show::StorePlanPiece& piece, TimeM
       piece.bytes.size() > Show::plan_piece_bytes_max)
     return invalid("The seating plan is too large");
   const Show::PlanAdopted adopted = adoption(show.categories, piece.groups);
-  if (auto fits = checked(&show, adopted); !fits) return fits;
-  if (show.plan.digest == piece.digest && adopted.categories == show.categories) return Events{};
+  Events adopting{adopted};
+  if (piece.marks) adopting.emplace_back(Show::SeatsMarked{*piece.marks});
+  if (auto fits = checked(&show, adopting); !fits) return fits;
+  const bool has_plan =
+      show.plan.digest == piece.digest &&
+      std::ranges::equal(show.plan.groups, piece.groups, {}, &Show::SeatGroup::name_in_plan,
+                         &Show::SeatGroup::name_in_plan);
+  if (has_plan && adopted.categories == show.categories) return Events{};
   const std::size_t stored = show.upload.digest == piece.digest ? show.upload.pieces.size() : 0;
   if (piece.index < stored) return Events{};
   if (piece.index > stored) return invalid("Another import of seats has replaced this one");
   Events events{Show::PlanPieceStored{piece.digest, piece.index, piece.bytes}};
-  if (piece.index + 1 == piece.count) events.emplace_back(adopted);
+  if (piece.index + 1 == piece.count) events.insert(events.end(), adopting.begin(), adopting.end());
   return events;
 }
 
@@ -195,12 +233,70 @@ Outcome handle(const Show::State& show, const Show::TakeDown&, TimeMs now) {
   return events;
 }
 
+Outcome handle(const Show::State& show, const Show::MarkSeats& wanted, TimeMs) {
+  if (!may(wanted.by, Action::hold_seats, show.seller)) return refused(Rejection::not_owner);
+  if (show.stage == Stage::cancelled) return invalid("A cancelled show cannot be edited");
+  auto by_seat = marks_by_seat(show.seat_marks(), show.plan.seats());
+  for (const std::uint64_t seat : wanted.seats) {
+    if (seat >= by_seat.size())
+      return invalid(
+          "Only seats of the plan can be held or marked. For other places, change the capacity");
+    SeatMark& mark = by_seat[seat];
+    mark = {wanted.kind.value_or(mark.kind), wanted.is_held.value_or(mark.is_held)};
+  }
+  SeatMarks marks = ranges_of(by_seat);
+  if (marks == show.seat_marks()) return Events{};
+  return checked(&show, {Show::SeatsMarked{std::move(marks)}});
+}
+
+Outcome events_for_model(const Show::State& show, const Show::Model& model, TimeMs now) {
+  auto events = edit_events(show, merged_edit(show, model), now);
+  if (!events) return events;
+  const bool takes_plan = show.takes_plan_of(model);
+  if (takes_plan)
+    events->emplace_back(Show::PlanAdopted{model.plan.groups, after(&show, *events).categories});
+  SeatMarks marks = takes_plan ? model.marks : merged_marks(show, model);
+  if (takes_plan ? !marks.empty() : marks != show.seat_marks())
+    events->emplace_back(Show::SeatsMarked{std::move(marks)});
+  return checked(&show, *std::move(events));
+}
+
+// Dates that are over stay as they were, so their holders get no mail and no refund.
+Outcome handle(const Show::State& show, const Show::Follow& follow, TimeMs now) {  // S5
+  if (!show.origin) return refused(Rejection::not_owner);
+  const bool is_over = show.was_published && now >= show.trade_ends_at();
+  if (show.origin->revision >= follow.revision || show.stage == Stage::cancelled || is_over)
+    return Events{};
+  std::optional<Stage> stage;
+  if (follow.move && follow.move->revision > show.origin->revision) stage = follow.move->stage;
+  if (stage == Stage::cancelled) return Events{Show::Moved{Stage::cancelled, now}};
+  const Show::StoredPlan& plan = follow.model.plan;
+  if (show.takes_plan_of(follow.model) &&
+      (show.upload.digest != plan.digest || show.upload.pieces.size() != plan.pieces.size()))
+    return refused(Rejection::stale_version);
+
+  const Outcome merged = events_for_model(show, follow.model, now);
+  Show::Origin origin{show.origin->production, follow.revision,
+                      merged ? follow.model : show.origin->model,
+                      merged ? "" : merged.error().message};
+  Events events = merged.value_or(Events{});
+  // A date that could not follow would go on sale on the wrong terms.
+  if (stage == Stage::published ? merged.has_value() : stage && show.was_published) {
+    const Outcome moved = handle(after(&show, events), Show::MoveTo{{}, *stage, true}, now);
+    if (moved) events.insert(events.end(), moved->begin(), moved->end());
+    if (!moved) origin.problem = moved.error().message;
+  }
+  events.emplace_back(Show::Followed{std::move(origin)});
+  return events;
+}
+
 Outcome outcome_of(const Show::State* show, const Show::Command& command, TimeMs now) {
   if (show) return std::visit([&](const auto& each) { return handle(*show, each, now); }, command);
   const auto* create = std::get_if<Show::Create>(&command);
   if (!create) return refused(Rejection::not_found);
-  return checked(nullptr, Show::Created{create->seller, create->details,
-                                        with_exact_shares(create->categories), now});
+  return checked(nullptr,
+                 {Show::Created{create->seller, create->details,
+                                with_exact_shares(create->categories), now, create->origin}});
 }
 
 void fold(Show::State& show, const Show::Created& event) {
@@ -208,6 +304,20 @@ void fold(Show::State& show, const Show::Created& event) {
   show.details = event.details;
   show.categories = event.categories;
   show.created_at = show.changed_at = event.at;
+  show.origin = event.origin;
+}
+
+void rename_groups(Show::State& show, const std::vector<Show::Rename>& renames) {
+  const Show::CategoryIndex index{show.categories};
+  for (Show::SeatGroup& group : show.plan.groups) {
+    const auto found = index.find(group.category);
+    if (!found) continue;
+    const std::string& old = show.categories[*found].name;
+    std::string name = renamed(old, renames);
+    if (name == old) continue;
+    if (!group.name_in_plan) group.name_in_plan = group.category;
+    group.category = std::move(name);
+  }
 }
 
 void start_follow_up(Show::State& show, TimeMs at) {
@@ -215,6 +325,7 @@ void start_follow_up(Show::State& show, TimeMs at) {
 }
 
 void fold(Show::State& show, const Show::Edited& event) {
+  if (event.renames) rename_groups(show, *event.renames);
   if (event.follows_up) {
     start_follow_up(show, event.at);
     if (Occasion before = show.details.occasion(); before != event.details.occasion())
@@ -234,7 +345,15 @@ void fold(Show::State& show, const Show::PlanAdopted& event) {
   show.plan = std::exchange(show.upload, {});
   show.plan.groups = event.groups;
   show.categories = event.categories;
+  show.marks.reset();
 }
+
+void fold(Show::State& show, const Show::SeatsMarked& event) {
+  show.marks.reset();
+  if (!event.marks.empty()) show.marks = event.marks;
+}
+
+void fold(Show::State& show, const Show::Followed& event) { show.origin = event.origin; }
 
 void fold(Show::State& show, const Show::Moved& event) {
   if (event.follows_up) start_follow_up(show, event.at);
@@ -257,6 +376,7 @@ void fold(Show::State& show, const Show::TakenDown& event) {
   details.description = details.venue = details.organizer = "";
   details.address.reset();
   show.notice.reset();
+  if (show.origin) show.origin->model = {};
   show.is_taken_down = true;
   if (show.was_published) start_follow_up(show, event.at);
 }
@@ -294,6 +414,22 @@ std::uint64_t Show::StoredPlan::seats() const {
   std::uint64_t sum = 0;
   for (const SeatGroup& group : groups) sum += group.seats;
   return sum;
+}
+
+std::string Show::StoredPlan::category_for(const std::string& name_in_plan) const {
+  for (const SeatGroup& group : groups)
+    if (group.name_in_plan.as_optional() == name_in_plan) return group.category;
+  return name_in_plan;
+}
+
+const SeatMarks& Show::State::seat_marks() const {
+  static const SeatMarks none;
+  return marks ? *marks : none;
+}
+
+bool Show::State::takes_plan_of(const Model& model) const {
+  return origin && stage == Stage::draft && plan.digest == origin->model.plan.digest &&
+         plan.digest != model.plan.digest;
 }
 
 std::uint64_t Show::State::places() const {
@@ -337,6 +473,15 @@ std::string Show::Details::searchable_text() const {
   return title + ' ' + venue + ' ' + address.value_or("") + ' ' + description;
 }
 
+Show::Details Show::Details::moved_to(TimeMs start) const {
+  Details moved = *this;
+  moved.starts_at = start;
+  if (doors_at) *moved.doors_at += start - starts_at;
+  if (ends_at) *moved.ends_at += start - starts_at;
+  if (sale_closes_at) *moved.sale_closes_at += start - starts_at;
+  return moved;
+}
+
 Occasion Show::Details::occasion() const {
   return {title,
           venue,
@@ -360,7 +505,8 @@ Show::Decision Show::decide(const State* state, const Command& command, TimeMs n
   if (!events) return reject(events.error().why);
   Accepted<Event, Effect> accepted{*std::move(events), {}};
   if (!state) return accepted;
-  const bool is_public = state->was_published || std::holds_alternative<MoveTo>(command);
+  const bool is_public = state->was_published || std::holds_alternative<MoveTo>(command) ||
+                         std::holds_alternative<Follow>(command);
   const bool resumes = std::holds_alternative<Remind>(command) && !reminders(*state).empty();
   if (resumes || (is_public && !accepted.events.empty())) accepted.effects.emplace_back(Changed{});
   return accepted;

@@ -7,6 +7,7 @@
 //   S3  A quota is a category with either seats or a capacity. Other categories may share it.
 //   S4  A change that concerns tickets or orders sets the reminder `follow_up`. The allocator
 //   clears it once all of them have followed, without writing to the show (sale_progress.hpp).
+//   S5  A date of a production follows each revision of it once, and keeps what was changed here.
 #pragma once
 
 #include <cstddef>
@@ -22,6 +23,7 @@
 #include "actors/market/domain/occasion.hpp"
 #include "actors/market/domain/rejection.hpp"
 #include "actors/market/domain/reminder_name.hpp"
+#include "actors/market/domain/shows/seat_marks.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/runtime/model/added_field.hpp"
 #include "actors/runtime/model/decision.hpp"
@@ -57,6 +59,8 @@ struct Show {
     bool operator==(const Details&) const = default;
     [[nodiscard]] Occasion occasion() const;
     [[nodiscard]] std::string searchable_text() const;
+    // The doors, the end and the end of the sale move with the start.
+    [[nodiscard]] Details moved_to(TimeMs start) const;
   };
   struct Category {
     std::string name;
@@ -70,7 +74,13 @@ struct Show {
     std::string category;
     std::uint64_t seats = 0;
     std::optional<Money> price;  // from the file: sets the price, or adds the category
+    AddedField<std::string, 13> name_in_plan = {};  // if the category has been renamed
     bool operator==(const SeatGroup&) const = default;
+  };
+  struct Rename {  // of a category
+    std::string from;
+    std::string to;
+    bool operator==(const Rename&) const = default;
   };
   // The plan's bytes are in events only, because every commit stores the whole state.
   struct StoredPlan {
@@ -79,6 +89,8 @@ struct Show {
     std::vector<SeatGroup> groups;
     bool operator==(const StoredPlan&) const = default;
     [[nodiscard]] std::uint64_t seats() const;
+    // The present name of a category that the plan's bytes name.
+    [[nodiscard]] std::string category_for(const std::string& name_in_plan) const;
   };
   // Consecutive general admission places. Raising a capacity appends a range.
   struct StandingRange {
@@ -107,17 +119,43 @@ struct Show {
   // The stage together with the sale window.
   enum class Status { draft, scheduled, on_sale, stopped, ended, cancelled };
 
+  // What all dates of a production have in common. Its times count only relative to its start.
+  struct Model {
+    Details details;
+    std::vector<Category> categories;
+    std::vector<std::uint64_t> numbers;  // of the categories; a renamed one keeps its number
+    StoredPlan plan = {};                // its pieces are in the production's stream
+    SeatMarks marks = {};
+    bool operator==(const Model&) const = default;
+  };
+  // What a date of a production has followed last. Whatever differs from it is the date's own.
+  struct Origin {
+    ProductionId production;
+    std::uint64_t revision = 0;
+    Model model;
+    std::string problem = {};  // why the date could not follow that revision
+    bool operator==(const Origin&) const = default;
+  };
+  // The latest request to publish, stop or cancel all dates.
+  struct CommonMove {
+    Stage stage = Stage::published;
+    std::uint64_t revision = 0;
+    bool operator==(const CommonMove&) const = default;
+  };
+
   struct Create {
     UserId seller;
     Details details;
     std::vector<Category> categories;
+    AddedField<Origin, 13> origin = {};
     bool operator==(const Create&) const = default;
   };
   struct Edit {  // categories are matched by name
     UserId by;
     Details details;
     std::vector<Category> categories;
-    AddedField<bool, 13> follows_up = {};  // S4; ShowService sets it once all nodes can
+    AddedField<bool, 13> follows_up = {};              // S4; ShowService sets it once all nodes can
+    AddedField<std::vector<Rename>, 13> renames = {};  // all at once; unknown names are skipped
     bool operator==(const Edit&) const = default;
   };
   struct StorePlanPiece {  // in order; another plan's first piece abandons this import
@@ -127,6 +165,7 @@ struct Show {
     std::uint64_t index = 0;
     std::uint64_t count = 0;
     std::string bytes;
+    AddedField<SeatMarks, 13> marks = {};  // they replace those of the former plan
     bool operator==(const StorePlanPiece&) const = default;
   };
   struct MoveTo {              // publish or resume, stop, cancel
@@ -146,14 +185,32 @@ struct Show {
     static constexpr std::uint16_t since = 13;
     bool operator==(const TakeDown&) const = default;
   };
-  using Command =
-      std::variant<Create, Edit, StorePlanPiece, MoveTo, FinishCancellation, Remind, TakeDown>;
+  // A seat that an order has stays with it, and the mark applies if it comes back.
+  struct MarkSeats {
+    static constexpr std::uint16_t since = 13;
+    UserId by;
+    std::vector<std::uint64_t> seats;
+    std::optional<bool> is_held;   // nullopt: unchanged
+    std::optional<SeatKind> kind;  // likewise
+    bool operator==(const MarkSeats&) const = default;
+  };
+  // S5. Rejected as stale_version if the date takes the model's plan and has not all its pieces.
+  struct Follow {
+    static constexpr std::uint16_t since = 13;
+    std::uint64_t revision = 0;
+    Model model;
+    std::optional<CommonMove> move;
+    bool operator==(const Follow&) const = default;
+  };
+  using Command = std::variant<Create, Edit, StorePlanPiece, MoveTo, FinishCancellation, Remind,
+                               TakeDown, MarkSeats, Follow>;
 
   struct Created {
     UserId seller;
     Details details;
     std::vector<Category> categories;
     TimeMs at = 0;
+    AddedField<Origin, 13> origin = {};
     bool operator==(const Created&) const = default;
   };
   struct Edited {
@@ -161,6 +218,7 @@ struct Show {
     std::vector<Category> categories;
     TimeMs at = 0;
     AddedField<bool, 13> follows_up = {};
+    AddedField<std::vector<Rename>, 13> renames = {};
     bool operator==(const Edited&) const = default;
   };
   struct PlanPieceStored {
@@ -187,8 +245,16 @@ struct Show {
     TimeMs at = 0;
     bool operator==(const TakenDown&) const = default;
   };
+  struct SeatsMarked {
+    SeatMarks marks;  // all that the show has now
+    bool operator==(const SeatsMarked&) const = default;
+  };
+  struct Followed {
+    Origin origin;
+    bool operator==(const Followed&) const = default;
+  };
   using Event = std::variant<Created, Edited, PlanPieceStored, PlanAdopted, Moved,
-                             CancellationFinished, TakenDown>;
+                             CancellationFinished, TakenDown, SeatsMarked, Followed>;
 
   // A change of which the holders are told.
   struct Notice {
@@ -213,8 +279,13 @@ struct Show {
     AddedField<TimeMs, 13> follow_up_at = {};  // of the latest one; always grows
     AddedField<Notice, 13> notice = {};        // the latest one
     AddedField<bool, 13> is_taken_down = {};   // true or empty
+    AddedField<SeatMarks, 13> marks = {};      // never an empty list
+    AddedField<Origin, 13> origin = {};
     bool operator==(const State&) const = default;
 
+    [[nodiscard]] const SeatMarks& seat_marks() const;
+    // It is a draft, has no plan of its own, and lacks that of the model.
+    [[nodiscard]] bool takes_plan_of(const Model& model) const;
     [[nodiscard]] bool is_listed() const { return was_published && stage != Stage::cancelled; }
     // Of a published show. Lowering a capacity removes no place, so check quotas() too.
     [[nodiscard]] std::uint64_t places() const;

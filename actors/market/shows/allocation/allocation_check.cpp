@@ -74,6 +74,8 @@ void check_allocations(const ReplayedStates<Show>& shows, const ReplayedStates<T
       if (order.resale) continue;
       const Show::CategoryIndex index{show.categories};
       auto owner = index.find(seat.category);
+      // The order has the name that the category had then.
+      if (ticket && ticket->seat.category < show.categories.size()) owner = ticket->seat.category;
       if (owner && !show.categories[*owner].shares.empty())
         owner = index.find(show.categories[*owner].shares);
       const auto& quota = owner ? show.categories[*owner].name : seat.category;

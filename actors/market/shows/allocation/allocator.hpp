@@ -34,6 +34,7 @@ struct QuotaCounts {
   std::uint64_t free = 0;
   std::uint64_t held = 0;
   std::uint64_t sold = 0;
+  AddedField<std::uint64_t, 13> accessible = {};  // of `free`, which have to be chosen; never 0
   bool operator==(const QuotaCounts&) const = default;
 };
 
@@ -42,6 +43,8 @@ struct Availability {
   std::vector<QuotaCounts> categories;  // `free` is the quota's; the others are the category's own
   std::string free_seats;     // seat i is bit i % 8 of byte i / 8, least significant first
   std::uint64_t waiting = 0;  // buyers on the waiting list
+  // With `free_seats`: the held seats that an order has all the same. Never an empty list.
+  AddedField<std::vector<std::uint64_t>, 13> held_but_taken = {};
 };
 
 struct WaitingPlace {

@@ -48,11 +48,12 @@ Inventory::Inventory(ShowId id, Show::State show, SeatPlan plan)
   const std::uint64_t seats = show.plan.seats();
   free_seats_.assign(seats / 8, '\xff');
   if (seats % 8 != 0) free_seats_.push_back(static_cast<char>((1U << (seats % 8)) - 1));
+  is_accessible_.resize(plan_.seats.size());
   update(std::move(show));
 }
 
 void Inventory::update(Show::State show) {
-  show_ = std::move(show);
+  const Show::State before = std::exchange(show_, std::move(show));
   index_ = Show::CategoryIndex{show_.categories};
   const auto quotas = show_.quotas();
   categories_.resize(quotas.size());
@@ -61,6 +62,21 @@ void Inventory::update(Show::State show) {
     categories_[i].capacity = quotas[i].owner == i ? quotas[i].capacity : 0;
   }
   place_count_ = show_.stage == Show::Stage::draft ? plan_.seats.size() : show_.places();
+  if (before.marks == show_.marks) return;
+  for (const SeatMarks* marks : {&before.seat_marks(), &show_.seat_marks()})
+    for (const MarkedSeats& range : *marks)
+      for (std::uint64_t seat = range.first; seat < range.first + range.count; ++seat)
+        apply_mark(seat);
+}
+
+// A free seat is taken out under its old mark, and put back under the new one.
+void Inventory::apply_mark(std::uint64_t seat) {
+  if (seat >= plan_.seats.size()) return;
+  const SeatMark mark = mark_at(show_.seat_marks(), seat);
+  if (places_.get(seat).use == Use::free)
+    occupy({seat, quota_at(seat)}, Use::withheld, {show_.seller, {}, 0});
+  is_accessible_[seat] = mark.is_accessible();
+  if (places_.get(seat).use == Use::withheld && !mark.is_off_sale()) vacate(seat);
 }
 
 std::size_t Inventory::quota_at(std::uint64_t place) const {
@@ -74,7 +90,12 @@ std::size_t Inventory::quota_at(std::uint64_t place) const {
 
 void Inventory::mark_seat(std::uint64_t seat, bool is_free) {
   const auto index = static_cast<SeatIndex>(seat);
-  is_free ? picker_.release(index) : picker_.take(index);
+  if (is_accessible_[seat]) {
+    std::uint64_t& count = categories_[quota_at(seat)].accessible;
+    count = is_free ? count + 1 : count - 1;
+  } else {
+    is_free ? picker_.release(index) : picker_.take(index);
+  }
   const unsigned bit = 1U << (seat % 8);
   const unsigned byte = static_cast<unsigned char>(free_seats_[seat / 8]);
   free_seats_[seat / 8] = static_cast<char>(is_free ? byte | bit : byte & ~bit);
@@ -88,7 +109,7 @@ void Inventory::occupy(const Pick& pick, Use use, const Taker& taker) {
   place.order = taker.order;
   ++categories_[quota_at(pick.place)].taken;
   if (pick.place < plan_.seats.size()) mark_seat(pick.place, false);
-  if (use == Use::blocked) return;
+  if (use == Use::blocked || use == Use::withheld) return;
   place.buyer = count_ticket(taker, use == Use::sold);
   ++(use == Use::held ? categories_[pick.category].held : categories_[pick.category].sold);
 }
@@ -126,7 +147,7 @@ void Inventory::vacate(std::uint64_t index) {
     mark_seat(index, true);
   else if (index < quota.fresh && !std::exchange(place.is_spare, true))
     quota.spare.push_back(static_cast<std::uint32_t>(index));
-  if (use == Use::blocked) return;
+  if (use == Use::blocked || use == Use::withheld) return;
   --(use == Use::held ? categories_[place.category].held : categories_[place.category].sold);
   auto* buyer = std::exchange(place.buyer, nullptr);
   if (use == Use::held) end_unpaid(*buyer, place.order);
@@ -170,7 +191,10 @@ void Inventory::observe(std::uint64_t place, const Ticket::State* ticket,
   }
   vacate(place);
   known.has_ticket = ticket != nullptr;
-  if (!ticket || (ticket->is_unsold() && ticket->listing.show == id_)) return;
+  if (!ticket || (ticket->is_unsold() && ticket->listing.show == id_)) {
+    if (mark_at(show_.seat_marks(), place).is_off_sale()) apply_mark(place);
+    return;
+  }
   const Pick pick{place, ticket->seat.category};
   if (ticket->hold && !sale)
     return occupy(pick, Use::held, {ticket->buyer, ticket->hold->order, ticket->hold->deadline});
@@ -280,6 +304,11 @@ Answered<void> Inventory::take_items(const std::vector<WantedItem>& items, const
     const std::size_t quota = key.second;
     const std::string& name = show_.categories[party.front()].name;
     if (free_in(quota) < party.size()) return too_few_left(name, free_in(quota));
+    if (pickable_in(quota) < party.size())
+      return refused_for(Rejection::sold_out,
+                         name + " has only " + tickets_text(pickable_in(quota)) +
+                             " left besides wheelchair and companion places, which you can choose "
+                             "on the map");
     const auto found = best(quota, party.size(), !key.first);
     if (found.empty())
       return refused_for(Rejection::no_seats_together,
@@ -303,6 +332,8 @@ Answered<Inventory::Pick> Inventory::chosen(const WantedItem& item) const {
                          "Not sold as " + item.category + ": " + seat_text(describe(pick)));
     pick.category = *category;
   }
+  if (places_.get(*index).use == Use::withheld)
+    return refused_for(Rejection::ticket_reserved, "Not for sale: " + seat_text(describe(pick)));
   if (places_.get(*index).use != Use::free)
     return refused_for(Rejection::ticket_reserved, "Already taken: " + seat_text(describe(pick)));
   if (free_in(quota) == 0) return too_few_left(show_.categories[pick.category].name, 0);
@@ -335,6 +366,11 @@ std::uint64_t Inventory::free_in(std::size_t category) const {
   if (show_.stage == Show::Stage::cancelled) return 0;
   const Category& quota = categories_[categories_[category].quota];
   return quota.capacity - std::min(quota.capacity, quota.taken);
+}
+
+std::uint64_t Inventory::pickable_in(std::size_t category) const {
+  const std::uint64_t free = free_in(category);
+  return free - std::min(free, categories_[quota_of(category)].accessible);
 }
 
 std::optional<TimeMs> Inventory::held_until(const OrderId& order) const {
@@ -393,11 +429,21 @@ Availability Inventory::availability(bool with_seats) const {
   for (std::size_t i = 0; i < categories_.size(); ++i) {
     const Category& category = categories_[i];
     counts.categories.push_back({free_in(i), category.held, category.sold});
+    if (pickable_in(i) < free_in(i))
+      counts.categories.back().accessible = free_in(i) - pickable_in(i);
     if (category.quota == i) counts.total.free += free_in(i);
     counts.total.held += category.held;
     counts.total.sold += category.sold;
   }
-  if (with_seats) counts.free_seats = free_seats_;
+  if (!with_seats) return counts;
+  counts.free_seats = free_seats_;
+  std::vector<std::uint64_t> taken;
+  for (const MarkedSeats& range : show_.seat_marks())
+    for (std::uint64_t seat = range.first; range.mark.is_held && seat < range.first + range.count;
+         ++seat)
+      if (const Use use = places_.get(seat).use; use == Use::held || use == Use::sold)
+        taken.push_back(seat);
+  if (!taken.empty()) counts.held_but_taken = std::move(taken);
   return counts;
 }
 

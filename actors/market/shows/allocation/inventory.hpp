@@ -64,6 +64,8 @@ class Inventory {
     return categories_[category].quota;
   }
   [[nodiscard]] std::uint64_t free_in(std::size_t category) const;
+  // Without the wheelchair and companion places.
+  [[nodiscard]] std::uint64_t pickable_in(std::size_t category) const;
   // Its deadline, until its tickets have recorded its end.
   [[nodiscard]] std::optional<TimeMs> held_until(const OrderId& order) const;
   [[nodiscard]] OrderedSeat describe(const Pick& pick) const;
@@ -73,7 +75,8 @@ class Inventory {
   [[nodiscard]] std::size_t bytes() const;  // an estimate
 
  private:
-  enum class Use : std::uint8_t { free, held, sold, blocked };  // blocked: void or taken down
+  // blocked: void or taken down. withheld: off sale by its mark.
+  enum class Use : std::uint8_t { free, held, sold, blocked, withheld };
   struct Buyer {
     std::uint32_t tickets = 0;
     std::uint32_t live_orders = 0;
@@ -95,6 +98,7 @@ class Inventory {
     // The rest is set only in the category that owns the quota.
     std::uint64_t capacity = 0;
     std::uint64_t taken = 0;
+    std::uint64_t accessible = 0;  // free seats that the picker does not have
     // General admission. Every free place below `fresh` is in `spare`, which may have others too.
     std::uint64_t fresh = 0;
     std::vector<std::uint32_t> spare;
@@ -124,6 +128,7 @@ class Inventory {
   void uncount_ticket(Buyers::value_type& buyer);
   void observe_resales(std::uint64_t place, const Ticket::State* ticket,
                        const UserId* resale_buyer);
+  void apply_mark(std::uint64_t seat);
   void mark_seat(std::uint64_t seat, bool is_free);
   Answered<void> take_items(const std::vector<WantedItem>& items, const Taker& taker,
                             std::vector<Pick>& picks);
@@ -138,7 +143,8 @@ class Inventory {
   std::uint64_t place_count_ = 0;
   SparseArray<Place> places_;
   std::vector<Category> categories_;
-  std::string free_seats_;  // see Availability
+  std::string free_seats_;           // see Availability
+  std::vector<bool> is_accessible_;  // by seat
   Buyers buyers_;
   std::unordered_map<OrderId, LiveOrder> live_orders_;
   std::unordered_map<std::uint64_t, std::vector<ResaleOrder>> resales_;  // by place

@@ -32,10 +32,10 @@ const WaitingList::Entry* WaitingList::find(const UserId& buyer) const {
 std::optional<std::size_t> WaitingList::category_for(const Waiter::Wish& wish,
                                                      const Inventory& inventory) {
   if (wish.category)
-    return inventory.free_in(*wish.category) >= wish.quantity ? wish.category : std::nullopt;
+    return inventory.pickable_in(*wish.category) >= wish.quantity ? wish.category : std::nullopt;
   const auto& categories = inventory.show().categories;
   for (std::size_t i = 0; i < categories.size(); ++i)
-    if (categories[i].shares.empty() && inventory.free_in(i) >= wish.quantity) return i;
+    if (categories[i].shares.empty() && inventory.pickable_in(i) >= wish.quantity) return i;
   return std::nullopt;
 }
 

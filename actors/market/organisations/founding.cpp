@@ -1,0 +1,58 @@
+#include "actors/market/organisations/founding.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace usher {
+
+Task<Seen<Organisation>> read_organisation(Invocation call, UserId seller) {
+  return task_of(call.market.organisations, &OrganisationService::get, std::move(seller),
+                 call.deadline());
+}
+
+Task<Seen<Organisation>> change_organisation(Invocation call, UserId seller,
+                                             Organisation::Command command) {
+  return task_of(call.market.organisations, &OrganisationService::ask, std::move(seller),
+                 std::move(command), call.ask_options());
+}
+
+Task<std::vector<OrganisationRow>> organisations_of(Invocation call, UserId user) {
+  constexpr std::size_t rows_per_page = 100;
+  std::vector<OrganisationRow> all;
+  PageRequest wanted{rows_per_page, {}, user.text};
+  do {
+    const auto page =
+        co_await task_of(call.market.organisations, &OrganisationService::list, user, wanted);
+    if (!page) co_return tl::unexpected{page.error()};
+    all.insert(all.end(), page->rows.begin(), page->rows.end());
+    wanted.after = page->next;
+  } while (wanted.after);
+  co_return all;
+}
+
+Task<Seen<Organisation>> found_organisation(Invocation call, UserId seller, std::string name) {
+  const auto known = co_await organisations_of(call, call.user());
+  if (!known) co_return tl::unexpected{known.error()};
+  const auto owned = std::ranges::count_if(*known, [&](const OrganisationRow& row) {
+    const Organisation::Member* member = row.state.member(call.user());
+    return row.state.seller != seller && member && member->role == MemberRole::owner;
+  });
+  if (static_cast<std::size_t>(owned) >= owned_organisations_max)
+    co_return rejected_as(
+        Rejection::organisation_limit,
+        "An account can own at most " + std::to_string(owned_organisations_max) + " organisations");
+  const Organisation::Command found = Organisation::Found{seller, call.user(), std::move(name)};
+  co_return co_await change_organisation(call, seller, found);
+}
+
+Task<Seen<Organisation>> name_organisation(Invocation call, UserId seller, std::string name) {
+  if (seller == call.user()) {
+    const Organisation::Command found = Organisation::Found{seller, seller, name};
+    auto own = co_await change_organisation(call, seller, found);
+    if (!own || own->state->name == name) co_return own;
+  }
+  const Organisation::Command rename = Organisation::Rename{call.user(), std::move(name)};
+  co_return co_await change_organisation(call, seller, rename);
+}
+
+}  // namespace usher

@@ -1,0 +1,27 @@
+// Founding, naming and listing a user's organisations.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "actors/market/core/task.hpp"
+#include "actors/market/market.hpp"
+#include "actors/market/organisations/organisation_service.hpp"
+
+namespace usher {
+
+// A user who owns this many cannot found another. Concurrent requests are not counted.
+inline constexpr std::size_t owned_organisations_max = 20;
+
+Task<Seen<Organisation>> read_organisation(Invocation call, UserId seller);
+Task<Seen<Organisation>> change_organisation(Invocation call, UserId seller,
+                                             Organisation::Command command);
+// Every one with a record of which the user is a member, newest first.
+Task<std::vector<OrganisationRow>> organisations_of(Invocation call, UserId user);
+// The caller becomes its owner. It can be repeated.
+Task<Seen<Organisation>> found_organisation(Invocation call, UserId seller, std::string name);
+// The first name of the caller's own organisation creates its record.
+Task<Seen<Organisation>> name_organisation(Invocation call, UserId seller, std::string name);
+
+}  // namespace usher

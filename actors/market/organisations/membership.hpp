@@ -1,0 +1,37 @@
+// What a caller is to a seller. A role is read for every request, so a removal counts at once. A
+// user who acts for their own id needs no read. Other features need no Organisation type for this.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <variant>
+
+#include "actors/market/core/task.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+// The caller, with the role that they have at this seller, if any.
+Task<Principal> caller_at(Invocation call, UserId seller);
+// Likewise, if may() then allows the action. A member is rejected as role_forbids, or as
+// organisation_blocked, and anybody else as not_owner.
+Task<Principal> authorise(Invocation call, Action action, UserId seller);
+[[nodiscard]] tl::unexpected<Refusal> refusal_for(const Principal& caller, const UserId& seller);
+
+[[nodiscard]] std::string api_key_token(const UserId& seller, std::string_view secret);
+[[nodiscard]] std::string api_key_digest(std::string_view token);
+[[nodiscard]] bool is_api_key(std::string_view token);  // by its form
+// Rejected as not_owner if the key is unknown or revoked.
+Task<Principal> holder_of_api_key(Invocation call, std::string token);
+
+// With ShopRules::sellers_need_approval, rejected as seller_not_approved unless the operator has
+// approved the seller, and `organizer` is empty or the approved name.
+Task<std::monostate> require_approval(Invocation call, UserId seller, std::string organizer);
+// Empty if the seller has no name.
+Task<std::string> name_of_seller(Invocation call, UserId seller);
+
+enum class SellerStatus { active, blocked, closed };
+// Of an organisation, or else of the account. A seller without either is active.
+Task<SellerStatus> status_of_seller(Invocation call, UserId seller);
+
+}  // namespace usher

@@ -1,0 +1,141 @@
+#include "actors/market/shows/productions/dates.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+#include "actors/market/core/sealing.hpp"
+#include "actors/market/organisations/membership.hpp"
+#include "actors/market/shows/plan_transfer.hpp"
+#include "base/bytes.hpp"
+
+namespace usher {
+namespace production_dates {
+namespace {
+
+// One run reads the plan once.
+struct Run {
+  ProductionId id;
+  Seen<Production> production;
+  std::string plan_digest = {};
+  std::string plan_bytes = {};
+};
+
+// The seller may have been blocked since asking, and a date may name another organizer.
+Task<bool> may_publish(Invocation call, Show::State show) {
+  const auto status = co_await status_of_seller(call, show.seller);
+  if (!status) co_return tl::unexpected{status.error()};
+  if (*status != SellerStatus::active || show.was_published)
+    co_return *status == SellerStatus::active;
+  const auto approved = co_await require_approval(call, show.seller, show.details.organizer);
+  if (!approved && !is(approved.error(), Rejection::seller_not_approved))
+    co_return tl::unexpected{approved.error()};
+  co_return approved.has_value();
+}
+
+Task<Seen<Show>> send_plan(Invocation call, Run& run, ShowId show) {
+  const Show::State& model = run.production.state->show;
+  if (run.plan_digest != model.plan.digest) {
+    auto bytes = co_await model_plan_bytes(call, run.id, model.plan);
+    if (!bytes) co_return tl::unexpected{bytes.error()};
+    run.plan_digest = model.plan.digest;
+    run.plan_bytes = *std::move(bytes);
+  }
+  const Show::StorePlanPiece head{model.seller, model.plan.digest, {}, 0, 0, {}};
+  co_return co_await store_plan(call, change_show, show, head, run.plan_bytes,
+                                /*awaits_follow=*/true);
+}
+
+// A rejection means that something else has changed the date meanwhile, so a later run tries again.
+Task<Seen<Production>> update_date(Invocation call, Run& run, Production::Date date) {
+  const Production::State& state = *run.production.state;
+  const Show::Command create = state.first_draft(run.id, date);
+  auto show = co_await change_show(call, date.show, create);
+  if (!show) co_return tl::unexpected{show.error()};
+  Show::Follow follow{state.revision, state.model(), date.move};
+  if (follow.move && follow.move->stage == Show::Stage::published &&
+      follow.move->revision > date.revision) {
+    const auto allowed = co_await may_publish(call, *show->state);
+    if (!allowed) co_return tl::unexpected{allowed.error()};
+    if (!*allowed) follow.move.reset();
+  }
+  if (show->state->takes_plan_of(follow.model)) show = co_await send_plan(call, run, date.show);
+  const Show::Command following = std::move(follow);
+  if (show) show = co_await change_show(call, date.show, following);
+  if (!show) co_return tl::unexpected{show.error()};
+  const Production::Command finish = Production::FinishDate{date.show, state.revision};
+  co_return co_await task_of(call.market.productions, &ProductionService::ask, run.id, finish,
+                             call.ask_options());
+}
+
+// It never fails, and answers with the latest state that it has seen.
+Task<Seen<Production>> update_until(Invocation call, Run run, TimeMs until) {
+  for (std::size_t i = 0; i < run.production.state->dates.size() && call.market.now() < until;
+       ++i) {
+    const Production::Date date = run.production.state->dates[i];
+    if (!run.production.state->is_behind(date)) continue;
+    const auto updated = co_await update_date(call, run, date);
+    if (updated) run.production = *updated;
+  }
+  co_return run.production;
+}
+
+}  // namespace
+}  // namespace production_dates
+
+std::vector<Production::Date> dates_at(const std::vector<TimeMs>& starts,
+                                       const ShowId::Bytes& drawn) {
+  const ShowId source{drawn};
+  std::vector<Production::Date> dates;
+  for (const TimeMs start : starts) {
+    const std::string hash = hmac_of(source.hex(), std::to_string(start));
+    ByteReader random{hash};
+    const Slot slot = random.u16();
+    const ShowId id = ShowId::mint(source.made_at(), slot, random.u64());
+    dates.push_back({aligned_show_id(id.bytes()), start});
+  }
+  return dates;
+}
+
+Task<Seen<Production>> change_production(Invocation call, ProductionId id,
+                                         Production::Command command,
+                                         std::optional<Version> if_version) {
+  const AskOptions options{call.deadline(), if_version};
+  const auto changed = co_await task_of(call.market.productions, &ProductionService::ask, id,
+                                        std::move(command), options);
+  if (!changed) co_return changed;
+  const production_dates::Run run{id, *changed};
+  co_return co_await production_dates::update_until(call, run, call.deadline());
+}
+
+Seen<Show> model_in(const Seen<Production>& production) {
+  return {production.version, {production.state, &production.state->show}};
+}
+
+Task<Seen<Show>> change_model(Invocation call, ShowId id, Show::Command command) {
+  const ProductionId production{id.bytes()};
+  const Production::Command change = Production::Change{std::move(command)};
+  const auto changed = co_await change_production(call, production, change);
+  co_return changed.map(model_in);
+}
+
+Task<Seen<Production>> update_dates(Invocation call, ProductionId id) {
+  const auto production =
+      co_await task_of(call.market.productions, &ProductionService::get, id, call.deadline());
+  if (!production) co_return production;
+  const production_dates::Run run{id, *production};
+  co_return co_await production_dates::update_until(call, run, std::numeric_limits<TimeMs>::max());
+}
+
+Task<std::string> model_plan_bytes(Invocation call, ProductionId id, Show::StoredPlan plan) {
+  std::string bytes;
+  for (const Version version : plan.pieces) {
+    const auto page =
+        co_await task_of(call.market.productions, &ProductionService::plan_piece, id, version);
+    if (!page) co_return tl::unexpected{page.error()};
+    for (const std::string& piece : page->rows) bytes += piece;
+  }
+  co_return bytes;
+}
+
+}  // namespace usher

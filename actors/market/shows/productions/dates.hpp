@@ -1,0 +1,35 @@
+// Changing a production, and bringing its dates up to it. Every step can be repeated, and several
+// runs for one production may overlap.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "actors/market/core/task.hpp"
+#include "actors/market/market.hpp"
+#include "actors/market/shows/productions/production_service.hpp"
+
+namespace usher {
+
+// Their ids follow from `drawn`, so a repeated request makes the same dates, and each has a slot of
+// its own.
+[[nodiscard]] std::vector<Production::Date> dates_at(const std::vector<TimeMs>& starts,
+                                                     const ShowId::Bytes& drawn);
+
+// Succeeds once the change is stored. It then updates dates for the time of one step, and the
+// reminder does the rest.
+Task<Seen<Production>> change_production(Invocation call, ProductionId id,
+                                         Production::Command command,
+                                         std::optional<Version> if_version = {});
+// The same as a ShowChange. `id` has the production's bytes.
+Task<Seen<Show>> change_model(Invocation call, ShowId id, Show::Command command);
+[[nodiscard]] Seen<Show> model_in(const Seen<Production>& production);
+
+// For the reminder. A date that cannot be reached does not stop the others.
+Task<Seen<Production>> update_dates(Invocation call, ProductionId id);
+
+// For decode_plan(). Empty for a production without seats.
+Task<std::string> model_plan_bytes(Invocation call, ProductionId id, Show::StoredPlan plan);
+
+}  // namespace usher

@@ -1,0 +1,20 @@
+// The fields of requests about organisations.
+#pragma once
+
+#include <cstddef>
+#include <string>
+
+#include "actors/market/domain/permission.hpp"
+#include "http/requests/validation.hpp"
+
+namespace usher::http {
+
+inline constexpr std::size_t organisation_name_length_max = 200;  // characters; also a key's label
+
+[[nodiscard]] tl::expected<JsonBody, BodyError> organisation_body(const Request& request,
+                                                                  BodyRules rules);
+// One line of text, trimmed and in normal form.
+[[nodiscard]] Validated<std::string> read_name(const JsonBody& body, const std::string& field);
+[[nodiscard]] Validated<MemberRole> read_role(const JsonBody& body);
+
+}  // namespace usher::http

@@ -1,0 +1,119 @@
+// For the operator: listing, approving and blocking organisations. /api/admin/organisations
+#include <utility>
+
+#include "actors/market/customers/blocking.hpp"
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/routes/accounts/access.hpp"
+#include "http/routes/listing.hpp"
+#include "http/routes/organisations/access.hpp"
+#include "http/views/organisation_view.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace approval_routes {
+namespace {
+
+using Ruling = Organisation::Ruling;
+
+constexpr std::string_view list_path = "/api/admin/organisations";
+
+// Addresses are left out, because the operator looks them up with a reason.
+void write_for_operator(JsonWriter& json, const Organisation::State& organisation) {
+  begin_organisation(json, organisation).field("createdAt", iso_time(organisation.created_at));
+  json.key("members").array(organisation.members, [](JsonWriter& out, const auto& member) {
+    begin_member(out, member).end_object();
+  });
+  json.end_object();
+}
+
+Response operator_response(const Organisation::State& organisation) {
+  return private_json(200,
+                      json_of([&](JsonWriter& json) { write_for_operator(json, organisation); }));
+}
+
+// GET /api/admin/organisations?limit&after  ->  200 | 400 | 401 | 410 | 503
+asio::awaitable<Response> list_all(Context& context, const Request& request) {
+  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+  const ListScope scope{std::string{list_path}, context.history()};
+  PageLimits limits = context.options.pages;
+  limits.unpaged_rows_max = limits.rows_max;
+  const auto wanted = read_page(request, limits, scope);
+  if (!wanted) co_return list_problem(wanted.error());
+  auto reading =
+      result_of(context.market.organisations, &OrganisationService::list, std::nullopt, *wanted);
+  const auto page = co_await std::move(reading);
+  if (!page) co_return list_problem(page.error());
+  const auto write = [](JsonWriter& json, const OrganisationRow& row) {
+    write_for_operator(json, row.state);
+  };
+  auto response =
+      private_json(200, json_of([&](JsonWriter& json) { json.array(page->rows, write); }));
+  add_next_link(response, request, list_path, scope, page->next, limits);
+  co_return response;
+}
+
+asio::awaitable<Answered<Seen<Organisation>>> named_in(Context& context, const Request& request) {
+  return result_of(read_organisation(context.call_by(Principal::the_operator()),
+                                     UserId{std::string{request.path_param("id")}}));
+}
+
+asio::awaitable<Response> replay_ruling(Context& context, const Request& request) {
+  auto reading = named_in(context, request);
+  const auto found = co_await std::move(reading);
+  co_return found ? operator_response(*found->state) : problem(found.error());
+}
+
+// POST /api/admin/organisations/:id/{approve,block,unblock} {reason, name?}
+//   ->  200 | 400 | 401 | 404 | 409 | 503
+asio::awaitable<Response> rule(Ruling ruling, AuditAction action, Context& context,
+                               const Request& request) {
+  if (!is_operator(context.options.auth, request)) co_return not_authorized();
+  const auto body = organisation_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto reading = named_in(context, request);
+  const auto found = co_await std::move(reading);
+  if (!found) co_return problem(found.error());
+  const Organisation::State& before = *found->state;
+  if (before.is_personal && ruling != Ruling::approve)
+    co_return error_response(400, code::invalid_organisation,
+                             "This is a user's own organisation: block or unblock the account");
+  const bool approves = ruling == Ruling::approve;
+  if (approves && body->find("name") && body->text("name") != before.name)
+    co_return error_response(409, code::invalid_organisation,
+                             "The organisation has another name now: " + before.name);
+  auto auditing = refuse_unless_audited(context, request, action, before.seller.text);
+  const auto refusal = co_await std::move(auditing);
+  if (refusal) co_return *refusal;
+  const Organisation::Command command = Organisation::Rule{ruling};
+  const AskOptions options{context.deadline(),
+                           approves ? std::optional{found->version} : std::nullopt};
+  auto asking = result_of(context.market.organisations, &OrganisationService::ask, before.seller,
+                          command, options);
+  const auto ruled = co_await std::move(asking);
+  if (!ruled && is(ruled.error(), Rejection::stale_version))
+    co_return problem(failed_with(Failure::unavailable).value());  // a repeat checks the name again
+  if (!ruled) co_return problem(ruled.error());
+  if (approves || before.standing.is_dissolved) co_return operator_response(*ruled->state);
+  const auto follow = ruling == Ruling::block ? stop_activity : resume_listings;
+  auto following = result_of(follow(context.call_by(Principal::the_operator()), before.seller));
+  const auto followed = co_await std::move(following);
+  if (!followed) co_return problem(failed_with(Failure::unknown).value());  // a repeat finishes it
+  co_return operator_response(*ruled->state);
+}
+
+}  // namespace
+}  // namespace approval_routes
+
+void add_approval_routes(Routes& routes) {
+  using namespace approval_routes;
+  const auto add = [&routes](std::string_view path, Ruling ruling, AuditAction action) {
+    routes.on("POST", path, std::bind_front(rule, ruling, action), replayed_by(replay_ruling));
+  };
+  routes.on("GET", list_path, list_all);
+  add("/api/admin/organisations/:id/approve", Ruling::approve, AuditAction::approve_organisation);
+  add("/api/admin/organisations/:id/block", Ruling::block, AuditAction::block);
+  add("/api/admin/organisations/:id/unblock", Ruling::unblock, AuditAction::unblock);
+}
+
+}  // namespace usher::http

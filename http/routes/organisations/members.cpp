@@ -1,0 +1,174 @@
+// An organisation's invitations, members and API keys.
+#include <algorithm>
+#include <utility>
+
+#include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/organisations/membership.hpp"
+#include "http/front/json.hpp"
+#include "http/front/text.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/routes/accounts/access.hpp"
+#include "http/routes/organisations/access.hpp"
+#include "http/routes/repeats.hpp"
+#include "http/views/organisation_view.hpp"
+#include "http/views/problem.hpp"
+
+namespace usher::http {
+namespace member_routes {
+namespace {
+
+using Asked = OrganisationRequest;
+
+// POST /api/organisations/:id/invitations {email, role}  ->  201 | 400 | 401 | 403 | 409 | 503
+asio::awaitable<Response> invite(bool is_replay, Context& context, const Request& request) {
+  auto parsing = organisation_request(context, request);
+  const auto asked = co_await std::move(parsing);
+  if (!asked) co_return asked.error();
+  const std::string email{without_blanks(asked->body.text("email").value_or(""))};
+  if (!is_email(email)) co_return field_error(code::invalid_email, "Email must be valid", "email");
+  const auto role = read_role(asked->body);
+  if (!role) co_return problem(role.error());
+  auto claiming = attempt_of(context, request);
+  const auto attempt = co_await std::move(claiming);
+  if (!attempt) co_return attempt.error();
+  const InvitationId id{attempt->id};
+  const Organisation::Command command = Organisation::Invite{asked->user, id, *role, email};
+  auto asking = is_replay ? owned_organisation(context, *asked)
+                          : changed_organisation(context, *asked, command);
+  const auto organisation = co_await std::move(asking);
+  if (!organisation) co_return organisation.error();
+  const Organisation::Invitation* invitation = organisation->state->invitation(id);
+  if (!invitation) co_return error_response(404, "The invitation of this request has ended");
+  co_return private_json(201, json_of([&](JsonWriter& json) {
+                           begin_invitation(json, *invitation)
+                               .field("path", invitation_path(context, asked->seller, id));
+                           json.end_object();
+                         }));
+}
+
+// POST /api/organisations/:id/keys {label, role}  ->  201 | 400 | 401 | 403 | 409 | 503
+asio::awaitable<Response> add_key(bool is_replay, Context& context, const Request& request) {
+  auto parsing = organisation_request(context, request);
+  const auto asked = co_await std::move(parsing);
+  if (!asked) co_return asked.error();
+  const auto label = read_name(asked->body, "label");
+  if (!label) co_return problem(label.error());
+  const auto role = read_role(asked->body);
+  if (!role) co_return problem(role.error());
+  auto claiming = attempt_of(context, request);
+  const auto attempt = co_await std::move(claiming);
+  if (!attempt) co_return attempt.error();
+  const ApiKeyId id{attempt->id};
+  const std::string token = api_key_token(asked->seller, attempt->secret);
+  const Organisation::Command command = Organisation::AddKey{
+      {id, *role, asked->user, *label, api_key_digest(token), context.market.now()}};
+  auto asking = is_replay ? owned_organisation(context, *asked)
+                          : changed_organisation(context, *asked, command);
+  const auto organisation = co_await std::move(asking);
+  if (!organisation) co_return organisation.error();
+  const auto& keys = organisation->state->keys;
+  const auto key = std::ranges::find(keys, id, &Organisation::ApiKey::id);
+  if (key == keys.end()) co_return error_response(404, "The key of this request has been revoked");
+  co_return private_json(201, json_of([&](JsonWriter& json) {
+                           begin_api_key(json, *key).field("token", token).end_object();
+                         }));
+}
+
+// Each makes the command for the path's last part. An id of another form matches nothing.
+using CommandFor = Validated<Organisation::Command> (*)(const Asked&, const std::string& part);
+
+Validated<Organisation::Command> disinvite(const Asked& asked, const std::string& part) {
+  return Organisation::Disinvite{asked.user, InvitationId::parse(part).value_or(InvitationId{})};
+}
+Validated<Organisation::Command> revoke_key(const Asked& asked, const std::string& part) {
+  return Organisation::RevokeKey{asked.user, ApiKeyId::parse(part).value_or(ApiKeyId{})};
+}
+Validated<Organisation::Command> remove_member(const Asked& asked, const std::string& part) {
+  return Organisation::Remove{asked.user, {part}};
+}
+Validated<Organisation::Command> set_role(const Asked& asked, const std::string& part) {
+  const auto role = read_role(asked.body);
+  if (!role) return tl::unexpected{role.error()};
+  return Organisation::SetRole{asked.user, {part}, *role};
+}
+
+// ->  204 | 400 | 401 | 403 | 404 | 409 | 503
+asio::awaitable<Response> change(CommandFor command_for, Context& context, const Request& request) {
+  auto parsing = organisation_request(context, request);
+  const auto asked = co_await std::move(parsing);
+  if (!asked) co_return asked.error();
+  const auto command = command_for(*asked, std::string{request.path_params.back().second});
+  if (!command) co_return problem(command.error());
+  auto asking = changed_organisation(context, *asked, *command);
+  const auto changed = co_await std::move(asking);
+  co_return changed ? no_content() : changed.error();
+}
+
+Response invalid_invitation() {
+  return problem(rejected_as(Rejection::invalid_invitation).value());
+}
+
+tl::expected<InvitationLink, Response> link_in(const Context& context, const Request& request) {
+  const auto body = organisation_body(request, context.options.body);
+  if (!body) return tl::unexpected{problem(body.error())};
+  auto link = read_invitation_token(context.options.auth.key, body->text("token").value_or(""));
+  if (!link) return tl::unexpected{invalid_invitation()};
+  return *std::move(link);
+}
+
+// POST /api/invitations/look-up {token}  ->  200 | 400 | 503
+asio::awaitable<Response> look_up(Context& context, const Request& request) {
+  const auto link = link_in(context, request);
+  if (!link) co_return link.error();
+  auto reading = result_of(read_organisation(context.call_by({}), link->seller));
+  const auto organisation = co_await std::move(reading);
+  if (!organisation && !is(organisation.error(), Rejection::not_found))
+    co_return problem(organisation.error());
+  const InvitationId id = InvitationId::parse(link->invitation).value();
+  const auto* invitation = organisation ? organisation->state->invitation(id) : nullptr;
+  if (!invitation || context.market.now() >= invitation->until) co_return invalid_invitation();
+  co_return private_json(200, json_of([&](JsonWriter& json) {
+                           json.begin_object().field("name", organisation->state->name);
+                           json.field("role", name_of(invitation->role)).end_object();
+                         }));
+}
+
+// POST /api/invitations/accept {token}  ->  200 | 400 | 401 | 403 | 503
+asio::awaitable<Response> accept_invitation(Context& context, const Request& request) {
+  const auto link = link_in(context, request);
+  if (!link) co_return link.error();
+  auto looking = own_account(context, request);
+  const auto account = co_await std::move(looking);
+  if (!account) co_return account.error();
+  const UserId& user = account->state.user;
+  const Organisation::Command join =
+      Organisation::Join{user, InvitationId::parse(link->invitation).value()};
+  auto asking = result_of(change_organisation(context.call_by(user), link->seller, join));
+  const auto joined = co_await std::move(asking);
+  if (!joined && is(joined.error(), Rejection::not_found)) co_return invalid_invitation();
+  co_return joined ? summary_response(200, *joined->state, user) : problem(joined.error());
+}
+
+}  // namespace
+}  // namespace member_routes
+
+void add_member_routes(Routes& routes) {
+  using namespace member_routes;
+  const auto creating = [&routes](std::string_view path, auto route) {
+    routes.on("POST", path, std::bind_front(route, false),
+              replayed_by(std::bind_front(route, true)));
+  };
+  creating("/api/organisations/:id/invitations", invite);
+  creating("/api/organisations/:id/keys", member_routes::add_key);
+  const auto changing = [](CommandFor each) {
+    return std::bind_front(member_routes::change, each);
+  };
+  routes.on("DELETE", "/api/organisations/:id/invitations/:invitationId", changing(disinvite))
+      .on("DELETE", "/api/organisations/:id/keys/:keyId", changing(member_routes::revoke_key))
+      .on("PUT", "/api/organisations/:id/members/:userId", changing(set_role))
+      .on("DELETE", "/api/organisations/:id/members/:userId", changing(remove_member))
+      .on("POST", "/api/invitations/look-up", member_routes::look_up, harmless_repeats)
+      .on("POST", "/api/invitations/accept", accept_invitation, harmless_repeats);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,299 @@
+// Productions: create, read, list, edit, add dates, and publish, stop or cancel all dates.
+#include <algorithm>
+#include <utility>
+
+#include "actors/market/shows/allocation/allocation_service.hpp"
+#include "actors/market/shows/productions/dates.hpp"
+#include "actors/market/shows/show_control.hpp"
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/requests/shows/show_form.hpp"
+#include "http/routes/listing.hpp"
+#include "http/routes/repeats.hpp"
+#include "http/routes/sellers.hpp"
+#include "http/routes/sessions.hpp"
+#include "http/routes/shows/show_access.hpp"
+#include "http/views/problem.hpp"
+#include "http/views/shows/production_view.hpp"
+
+namespace usher::http {
+namespace production_routes {
+namespace {
+
+constexpr int edit_attempts_max = 10;
+
+struct Found {
+  ProductionId id;
+  Seen<Production> production;
+
+  [[nodiscard]] const Show::State& show() const { return production.state->show; }
+  [[nodiscard]] FoundShow model() const { return {ShowId{id.bytes()}, model_in(production).state}; }
+};
+using Lookup = tl::expected<Found, Response>;
+
+asio::awaitable<Lookup> read_production(Context& context, std::optional<ProductionId> id) {
+  if (!id) co_return tl::unexpected{not_found()};
+  auto reading = get<Production>(context.market.productions, *id, context.deadline());
+  const auto production = co_await std::move(reading);
+  if (!production) co_return tl::unexpected{problem(production.error())};
+  co_return Found{*id, *production};
+}
+
+asio::awaitable<Lookup> own_production(Context& context, const Request& request, Action action) {
+  auto asking_who = user_or_key(context, request);
+  const auto caller = co_await std::move(asking_who);
+  if (!caller) co_return tl::unexpected{caller.error()};
+  auto reading = read_production(context, ProductionId::parse(request.path_param("id")));
+  auto found = co_await std::move(reading);
+  if (!found) co_return found;
+  auto judging = refuse_unless_allowed(context, *caller, action, found->show().seller,
+                                       found->show().was_published);
+  auto refusal = co_await std::move(judging);
+  if (refusal) co_return tl::unexpected{*std::move(refusal)};
+  co_return found;
+}
+
+asio::awaitable<ShowLookup> own_model(Context& context, const Request& request, Action action) {
+  auto finding = own_production(context, request, action);
+  const auto found = co_await std::move(finding);
+  if (!found) co_return tl::unexpected{found.error()};
+  co_return found->model();
+}
+
+asio::awaitable<ShowLookup> visible_model(Context& context, const Request& request) {
+  return own_model(context, request, Action::view_draft);
+}
+
+Task<std::string> plan_bytes(Invocation call, ShowId id, Show::StoredPlan plan) {
+  return model_plan_bytes(std::move(call), ProductionId{id.bytes()}, std::move(plan));
+}
+
+// A date that cannot be read has no show, so one shard does not hide the others.
+asio::awaitable<std::vector<DateView>> read_dates_of(Context& context, Found found,
+                                                     bool is_recent) {
+  std::vector<DateView> dates;
+  std::vector<ShowId> listed;
+  for (const Production::Date& date : found.production.state->dates) {
+    auto reading =
+        result_of(context.market.shows, is_recent ? &ShowService::get_recent : &ShowService::get,
+                  date.show, context.deadline());
+    const auto show = co_await std::move(reading);
+    DateView view{date, show ? show->state : nullptr};
+    if (view.show && view.show->is_listed()) listed.push_back(date.show);
+    dates.push_back(std::move(view));
+  }
+  auto reading = result_of(context.market.allocation, &AllocationService::sold_out_among, listed);
+  const auto sold_out = co_await std::move(reading);
+  for (DateView& view : dates)
+    view.is_sold_out = sold_out && std::ranges::count(*sold_out, view.date.show) > 0;
+  co_return dates;
+}
+
+asio::awaitable<Response> respond(Context& context, Found found, int status, bool is_member) {
+  auto reading = read_dates_of(context, found, /*is_recent=*/!is_member);
+  std::vector<DateView> dates = co_await std::move(reading);
+  if (!is_member) {
+    const bool is_complete = std::ranges::all_of(dates, [&](const DateView& view) {
+      return view.show || found.production.state->is_behind(view.date);
+    });
+    std::erase_if(dates, [](const DateView& view) {
+      return !view.show || !view.show->was_published || view.show->is_taken_down;
+    });
+    if (dates.empty())
+      co_return is_complete ? not_found() : problem(failed_with(Failure::unavailable).value());
+  }
+  const ProductionView view{found.id, *found.production.state, context.options.currency(),
+                            context.market.now(), is_member};
+  co_return private_json(status, production_json(view, std::move(dates)));
+}
+
+// GET /api/productions/:id  ->  200 | 404 | 503
+asio::awaitable<Response> get_production(Context& context, const Request& request) {
+  auto reading = read_production(context, ProductionId::parse(request.path_param("id")));
+  const auto found = co_await std::move(reading);
+  if (!found) co_return found.error();
+  auto judging = sees_drafts_of(context, request, found->show().seller);
+  const auto is_member = co_await std::move(judging);
+  auto answering = respond(context, *found, 200, is_member.value_or(false));
+  co_return co_await std::move(answering);
+}
+
+asio::awaitable<Response> change_and_respond(Context& context, ProductionId id,
+                                             Production::Command command, int status) {
+  auto asking = result_of(change_production(context.call_by({}), id, std::move(command)));
+  const auto changed = co_await std::move(asking);
+  if (!changed) co_return show_problem(changed.error());
+  const Found found{id, *changed};
+  auto answering = respond(context, found, status, /*is_member=*/true);
+  co_return co_await std::move(answering);
+}
+
+asio::awaitable<std::optional<Response>> refuse_over_show_quota(Context& context, UserId seller,
+                                                                std::size_t more) {
+  auto counting = result_of(require_show_quota(context.call_by(std::move(seller)), more));
+  const auto within = co_await std::move(counting);
+  if (!within) co_return problem(within.error());
+  co_return std::nullopt;
+}
+
+// POST /api/productions {dates, ...}  ->  201 | 400 | 401 | 403 | 409 | 503
+asio::awaitable<Response> post_production(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto asking_who = seller_for(context, request, Action::manage_show);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
+  auto form =
+      read_production_form(request.body, nullptr, context.options.validation, context.market.now());
+  if (!form) co_return problem(form.error());
+  auto claiming = attempt_of(context, request);
+  const auto attempt = co_await std::move(claiming);
+  if (!attempt) co_return attempt.error();
+  const ProductionId id{aligned_show_id(attempt->id).bytes()};
+  auto reading = read_production(context, id);
+  const auto known = co_await std::move(reading);
+  auto counting = refuse_over_show_quota(context, *seller, form->dates.size());
+  const auto refusal = co_await std::move(counting);
+  if (refusal && !known) co_return *refusal;
+  auto naming = name_organizer(context, *seller, form->details);
+  co_await std::move(naming);
+  const Production::Command create = Production::Create{{*seller, form->details, form->categories},
+                                                        dates_at(form->dates, attempt->id)};
+  auto answering = change_and_respond(context, id, create, 201);
+  Response response = co_await std::move(answering);
+  if (response.status == 201) response.header("Location", "/api/productions/" + id.hex());
+  co_return response;
+}
+
+// PUT /api/productions/:id  ->  200 | 400 | 401 | 403 | 404 | 412 | 503
+// The body is merged into the version that was read, so only that version may be replaced.
+asio::awaitable<Response> put_production(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  for (int attempt = 0; attempt < edit_attempts_max; ++attempt) {
+    auto finding = own_production(context, request, Action::manage_show);
+    auto found = co_await std::move(finding);
+    if (!found) co_return found.error();
+    const auto form = read_production_form(request.body, &found->show(), context.options.validation,
+                                           context.market.now());
+    if (!form) co_return problem(form.error());
+    auto checking = refuse_organizer(context, found->model(), form->details.organizer);
+    const auto refusal = co_await std::move(checking);
+    if (refusal) co_return *refusal;
+    const Production::Command edit = Production::Change{form->edit_by(found->show().seller)};
+    auto editing = result_of(
+        change_production(context.call_by({}), found->id, edit, found->production.version));
+    const auto edited = co_await std::move(editing);
+    if (!edited && is(edited.error(), Rejection::stale_version)) continue;
+    if (!edited) co_return show_problem(edited.error());
+    found->production = *edited;
+    auto answering = respond(context, *found, 200, /*is_member=*/true);
+    co_return co_await std::move(answering);
+  }
+  co_return problem(failed_with(Failure::overloaded).value());
+}
+
+// Leaves out the dates that an earlier attempt of this request has added.
+Validated<std::vector<Production::Date>> without_known(std::vector<Production::Date> wanted,
+                                                       const std::vector<DateView>& known) {
+  std::vector<Production::Date> added;
+  for (std::size_t i = 0; i < wanted.size(); ++i) {
+    const auto is_same = [&](const DateView& view) { return view.date.show == wanted[i].show; };
+    const auto clashes = [&](const DateView& view) {
+      return view.starts_at() == wanted[i].starts_at &&
+             (!view.show || view.show->stage != Show::Stage::cancelled);
+    };
+    if (std::ranges::any_of(known, is_same)) continue;
+    if (std::ranges::any_of(known, clashes))
+      return tl::unexpected{Complaints{
+          {code::invalid_show, "The production has date " + std::to_string(i + 1) + " already",
+           "dates[" + std::to_string(i) + ']'}}};
+    added.push_back(wanted[i]);
+  }
+  return added;
+}
+
+// POST /api/productions/:id/dates {dates}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
+asio::awaitable<Response> post_dates(Context& context, const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto finding = own_production(context, request, Action::manage_show);
+  const auto found = co_await std::move(finding);
+  if (!found) co_return found.error();
+  const auto starts = read_dates(request.body, found->show().details, context.market.now());
+  if (!starts) co_return problem(starts.error());
+  auto claiming = attempt_of(context, request);
+  const auto attempt = co_await std::move(claiming);
+  if (!attempt) co_return attempt.error();
+  auto reading = read_dates_of(context, *found, /*is_recent=*/false);
+  const auto known = co_await std::move(reading);
+  const auto dates = without_known(dates_at(*starts, attempt->id), known);
+  if (!dates) co_return problem(dates.error());
+  auto counting = refuse_over_show_quota(context, found->show().seller, dates->size());
+  const auto refusal = co_await std::move(counting);
+  if (refusal && !dates->empty()) co_return *refusal;
+  const Production::Command add = Production::AddDates{found->show().seller, *dates};
+  auto answering = change_and_respond(context, found->id, add, 200);
+  co_return co_await std::move(answering);
+}
+
+// POST /api/productions/:id/{publish,stop,cancel}  ->  200 | 400 | 401 | 403 | 404 | 503
+asio::awaitable<Response> move_all(Show::Stage stage, Context& context, const Request& request) {
+  const Action action = stage == Show::Stage::cancelled ? Action::cancel_show : Action::manage_show;
+  auto finding = own_production(context, request, action);
+  const auto found = co_await std::move(finding);
+  if (!found) co_return found.error();
+  if (stage == Show::Stage::published) {
+    auto checking = refuse_to_publish(context, found->model());
+    const auto refusal = co_await std::move(checking);
+    if (refusal) co_return *refusal;
+  }
+  const Production::Command move = Production::Change{Show::MoveTo{found->show().seller, stage}};
+  auto answering = change_and_respond(context, found->id, move, 200);
+  co_return co_await std::move(answering);
+}
+
+// GET /api/productions/mine?limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
+asio::awaitable<Response> list_mine(Context& context, const Request& request) {
+  constexpr std::string_view path = "/api/productions/mine";
+  auto asking_who = seller_for(context, request, Action::view_draft);
+  const auto seller = co_await std::move(asking_who);
+  if (!seller) co_return seller.error();
+  const auto scope = scope_of(context.history(), request, path, seller->text);
+  const auto wanted = read_page(request, context.options.pages, scope);
+  if (!wanted) co_return list_problem(wanted.error());
+  auto reading =
+      result_of(context.market.productions, &ProductionService::productions_of, *seller, *wanted);
+  const auto page = co_await std::move(reading);
+  if (!page) co_return list_problem(page.error());
+  const auto write = [](JsonWriter& json, const ProductionRow& row) {
+    write_production_summary(json, row.id, row.state);
+  };
+  auto response =
+      private_json(200, json_of([&](JsonWriter& json) { json.array(page->rows, write); }));
+  add_next_link(response, request, path, scope, page->next, context.options.pages);
+  co_return response;
+}
+
+}  // namespace
+}  // namespace production_routes
+
+const PlanOwner of_production{production_routes::visible_model,  production_routes::own_model,
+                              production_routes::get_production, change_model,
+                              production_routes::plan_bytes,     /*is_show=*/false};
+
+void add_production_routes(Routes& routes) {
+  using namespace production_routes;
+  const Repeats as_it_is = replayed_by(get_production);
+  const auto moving = [](Show::Stage stage) { return std::bind_front(move_all, stage); };
+  routes.on("POST", "/api/productions", post_production, replayed_by(post_production))
+      .on("GET", "/api/productions/mine", list_mine)
+      .on("GET", "/api/productions/:id", get_production)
+      .on("PUT", "/api/productions/:id", put_production, as_it_is)
+      .on("POST", "/api/productions/:id/dates", post_dates, as_it_is)
+      .on("POST", "/api/productions/:id/publish", moving(Show::Stage::published), as_it_is)
+      .on("POST", "/api/productions/:id/stop", moving(Show::Stage::stopped), as_it_is)
+      .on("POST", "/api/productions/:id/cancel", moving(Show::Stage::cancelled), as_it_is);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,139 @@
+// Held seats, and wheelchair, companion and unsold places, of a show or of all dates of a
+// production.
+#include <algorithm>
+#include <utility>
+
+#include "http/front/json.hpp"
+#include "http/requests/error_codes.hpp"
+#include "http/requests/shows/cells.hpp"
+#include "http/requests/shows/json_tree.hpp"
+#include "http/routes/shows/show_access.hpp"
+#include "http/views/problem.hpp"
+#include "http/views/shows/seat_view.hpp"
+
+namespace usher::http {
+namespace mark_routes {
+namespace {
+
+constexpr std::size_t marked_at_once_max = 2'000;
+
+enum class Marking { hold, release, kind };
+
+Validated<Show::MarkSeats> read_marking(Marking marking, std::string_view json,
+                                        const FoundShow& show) {
+  const auto refused = [](std::string message, std::string field) {
+    return tl::unexpected{Complaints{{code::invalid_seats, std::move(message), std::move(field)}}};
+  };
+  const auto body = parse_json_tree(json.empty() ? "{}" : json);
+  const JsonNode* list = body ? body->find("ticketIds") : nullptr;
+  if (!list || list->kind != JsonNode::Kind::array || list->children.empty() ||
+      list->children.size() > marked_at_once_max)
+    return refused(
+        "TicketIds must be a list of 1 to " + std::to_string(marked_at_once_max) + " seats",
+        "ticketIds");
+  Show::MarkSeats command{show.state->seller, {}, {}, {}};
+  for (const JsonNode& node : list->children) {
+    const auto ticket = TicketId::parse(node.text);
+    const auto seat = ticket ? place_of(show.id, *ticket) : std::nullopt;
+    if (!seat || *seat >= show.state->plan.seats())
+      return refused(quoted_cell(node.text) + " is not a seat of this seating plan",
+                     "ticketIds[" + std::to_string(command.seats.size()) + ']');
+    command.seats.push_back(*seat);
+  }
+  if (marking != Marking::kind) {
+    command.is_held = marking == Marking::hold;
+    return command;
+  }
+  if (!body->text_of("kind").empty()) command.kind = read_seat_kind(body->text_of("kind"));
+  if (!command.kind)
+    return refused("Kind must be ordinary, wheelchair, companion or unsold", "kind");
+  return command;
+}
+
+// A production has no orders of its own.
+asio::awaitable<Answered<Availability>> availability_of(const PlanOwner& owner, Context& context,
+                                                        FoundShow show) {
+  if (!owner.is_show) co_return availability_of_draft(*show.state);
+  auto counting = read_allocation(context, std::move(show), Allocator::ReadAvailability{true});
+  const auto counts = co_await std::move(counting);
+  if (!counts) co_return tl::unexpected{counts.error()};
+  co_return counts->state->availability;
+}
+
+asio::awaitable<Response> marks_response(const PlanOwner& owner, Context& context, FoundShow show) {
+  auto counting = availability_of(owner, context, show);
+  const auto counts = co_await std::move(counting);
+  if (!counts) co_return problem(counts.error());
+  co_return private_json(200, seat_marks_json(show.id, show.state->seat_marks(), *counts));
+}
+
+// GET .../:id/seat-marks  ->  200 | 401 | 403 | 404 | 503
+asio::awaitable<Response> get_marks(PlanOwner owner, Context& context, const Request& request) {
+  auto finding = owner.own(context, request, Action::hold_seats);
+  const auto show = co_await std::move(finding);
+  if (!show) co_return show.error();
+  auto answering = marks_response(owner, context, *show);
+  co_return co_await std::move(answering);
+}
+
+// This only spares the seller a surprise. The answer names any seat that is taken after it.
+asio::awaitable<std::optional<Response>> refuse_taken(const PlanOwner& owner, Context& context,
+                                                      FoundShow show,
+                                                      const std::vector<std::uint64_t>& seats) {
+  auto counting = availability_of(owner, context, show);
+  const auto counts = co_await std::move(counting);
+  if (!counts) co_return problem(counts.error());
+  for (std::size_t i = 0; i < seats.size(); ++i)
+    if (!is_seat_free(counts->free_seats, seats[i]) &&
+        !mark_at(show.state->seat_marks(), seats[i]).is_off_sale())
+      co_return problem(Complaints{{code::ticket_reserved,
+                                    "The seat " + ticket_at(show.id, seats[i]).hex() + " is taken",
+                                    "ticketIds[" + std::to_string(i) + ']'}});
+  co_return std::nullopt;
+}
+
+// POST .../:id/holds, .../holds/release {ticketIds}, and .../seat-kinds {ticketIds, kind}
+//   ->  200 | 400 | 401 | 403 | 404 | 503
+asio::awaitable<Response> mark(PlanOwner owner, Marking marking, Context& context,
+                               const Request& request) {
+  const auto body = parse_body(request, context.options.body);
+  if (!body) co_return problem(body.error());
+  auto finding = owner.own(context, request,
+                           marking == Marking::kind ? Action::manage_show : Action::hold_seats);
+  auto show = co_await std::move(finding);
+  if (!show) co_return show.error();
+  const auto command = read_marking(marking, request.body, *show);
+  if (!command) co_return problem(command.error());
+  if (marking == Marking::hold || command->kind == SeatKind::unsold) {
+    auto checking = refuse_taken(owner, context, *show, command->seats);
+    const auto refusal = co_await std::move(checking);
+    if (refusal) co_return *refusal;
+  }
+  auto asking = result_of(owner.change(context.call_by(command->by), show->id, *command));
+  const auto marked = co_await std::move(asking);
+  if (!marked) co_return show_problem(marked.error());
+  show->state = marked->state;
+  auto answering = marks_response(owner, context, *show);
+  co_return co_await std::move(answering);
+}
+
+}  // namespace
+}  // namespace mark_routes
+
+void add_seat_mark_routes(Routes& routes) {
+  using mark_routes::Marking;
+  for (const PlanOwner* owner : {&of_show, &of_production}) {
+    const std::string path = owner->is_show ? "/api/shows/:id" : "/api/productions/:id";
+    const Route read = std::bind_front(mark_routes::get_marks, *owner);
+    const auto add = [&](const char* last, Marking marking) {
+      routes.on("POST", path + last, std::bind_front(mark_routes::mark, *owner, marking),
+                replayed_by(read));
+    };
+    routes.on("GET", path + "/seat-marks", read);
+    add("/holds", Marking::hold);
+    add("/holds/release", Marking::release);
+    add("/seat-kinds", Marking::kind);
+  }
+}
+
+}  // namespace usher::http

@@ -1,0 +1,204 @@
+"""Every route of a seller in every role, by session and by API key, and from outside."""
+import re
+import sys
+import unittest
+from pathlib import Path
+
+from person import SHOW, floor
+from shared_shop import SharedShop
+from team import Team
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "routes"))
+
+from operations import TEXT, blocks  # noqa: E402
+
+ROLES = ["owner", "manager", "editor", "box_office", "door"]
+# The table in docs/organisations.md.
+SEE = set(ROLES)
+ADMIT = SEE - {"editor"}
+SALES = SEE - {"door"}
+EDIT = {"owner", "manager", "editor"}
+MANAGE = {"owner", "manager"}
+OWN = {"owner"}
+SEATS = b"row,seat,category\nA,1,Stalls\nA,2,Stalls\n"
+SEATED = [{"name": "Stalls", "price": 20}]
+SEASON = {"title": "Hamlet", "venue": "Hall", "timeZone": "UTC", "dates": ["2037-06-14T19:30"],
+          "categories": SEATED}
+
+
+def operations_with(scheme):
+    return {re.search(r"operationId: (\w+)", text)[1]
+            for _, item in blocks(TEXT, 2, r"/\S*")
+            for _, text in blocks(item, 4, "get|post|put|delete") if scheme in text}
+
+
+class Roles(SharedShop):
+    settings = {"payments.connect": "true", "orders.live_per_buyer_max": "0"}
+
+    def setUp(self):
+        super().setUp()
+        self.team = Team(self, self.seller)
+        self.owner = self.team.owner
+        self.origin = f"http://127.0.0.1:{self.node.port}"
+        self.owner.does("POST", "seller/onboarding", returnUrl=self.origin)
+        self.show = self.owner.publish(capacity=1000)
+        self.draft = self.seated("shows", SHOW | {"categories": SEATED})
+        self.season = self.seated("productions", SEASON)
+        self.owner.does("POST", f"productions/{self.season}/publish")
+        self.paid = self.ann.book(self.show)[0]
+
+    def seated(self, kind, form):
+        made = self.owner.does("POST", kind, **form)["id"]
+        self.node.call("PUT", f"/api/{kind}/{made}/seats", SEATS,
+                       self.owner.headers | {"Content-Type": "text/csv"}, 200)
+        return made
+
+    def seat_of(self, path):
+        return {"ticketIds": [self.owner.does("GET", f"{path}/plan")["firstTicketId"]]}
+
+    def sale(self):
+        return self.ben.book(self.show)[0]
+
+    def requests(self):
+        """By operation: who may, and a function that gives the method, the path and the body."""
+        owner, show, draft = self.owner, f"shows/{self.show}", f"shows/{self.draft}"
+        season, order = f"productions/{self.season}", f"orders/{self.paid['orderId']}"
+        days = iter(range(1, 28))
+
+        def new(kind, form):
+            return f"{kind}/{owner.does('POST', kind, **form)['id']}"
+
+        def fixed(method, path, body=None):
+            return lambda: (method, path, body)
+
+        table = {
+            "listMyTickets": (SEE, fixed("GET", "tickets/mine")),
+            "createTicket": (EDIT, fixed("POST", "tickets", {"title": "Box", "price": 20})),
+            "updateTicket": (EDIT, lambda: ("PUT", f"tickets/{owner.sell()}",
+                                            {"title": "Box", "price": 5})),
+            "withdrawTicket": (EDIT, lambda: ("DELETE", f"tickets/{owner.sell()}", None)),
+            "capResale": (EDIT, lambda: ("PUT", f"tickets/{owner.sell()}/resale-cap",
+                                            {"price": 5})),
+            "createShow": (EDIT, fixed("POST", "shows", SHOW | {"categories": floor()})),
+            "copyShow": (EDIT, fixed("POST", f"{show}/copy", {"startsAt": "2038-01-01T20:00"})),
+            "listMyShows": (SEE, fixed("GET", "shows/mine")),
+            "editShow": (EDIT, fixed("PUT", show, {"description": "New"})),
+            "publishShow": (EDIT, fixed("POST", f"{show}/publish")),
+            "stopShow": (EDIT, lambda: ("POST", f"shows/{owner.publish()}/stop", None)),
+            "cancelShow": (MANAGE, lambda: ("POST", f"shows/{owner.publish()}/cancel", None)),
+            "importSeats": (EDIT, fixed("PUT", f"{draft}/seats", SEATS)),
+            "getShowSales": (SALES, fixed("GET", f"{show}/sales")),
+            "exportShowSales": (SALES, fixed("GET", f"{show}/sales.csv")),
+            "listHolds": (SALES, fixed("GET", f"{show}/holds")),
+            "endHold": (SALES, lambda: ("DELETE", f"orders/{self.ben.hold(self.show)['id']}/hold",
+                                        None)),
+            "getSale": (SALES, fixed("GET", f"{order}/payment")),
+            "syncSale": (SALES, fixed("POST", f"{order}/payment/sync")),
+            "listRefunds": (SALES, fixed("GET", f"{order}/refunds")),
+            "createRefund": (MANAGE, lambda: ("POST", f"orders/{self.sale()['orderId']}/refunds",
+                                              None)),
+            "voidTickets": (MANAGE, lambda: ("POST", f"orders/{self.sale()['orderId']}/void",
+                                             {"reason": "Fraud"})),
+            "listSales": (SALES, fixed("GET", "seller/sales")),
+            "getSellerTotals": (MANAGE, fixed("GET", "seller/totals")),
+            "getSellerBalance": (MANAGE, fixed("GET", "seller/balance")),
+            "getSellerStatements": (MANAGE, fixed("GET", "seller/statements")),
+            "getSellerAccount": (SEE, fixed("GET", "seller/account")),
+            "startOnboarding": (OWN, fixed("POST", "seller/onboarding", {"returnUrl": self.origin})),
+            "createDashboardLink": (OWN, fixed("POST", "seller/dashboard")),
+            "checkIn": (ADMIT, lambda: ("POST", "check-ins", {"code": self.sale()["code"]})),
+            "undoCheckIn": (ADMIT, fixed("DELETE", f"check-ins/{self.paid['id']}")),
+            "listDoorTickets": (ADMIT, fixed("GET", f"door/lists/{self.show}")),
+            "lookUpTickets": (ADMIT, fixed("POST", "door/look-up", {"email": self.ann.email})),
+            "listStaffLinks": (MANAGE, fixed("GET", "staff-links")),
+            "createStaffLink": (MANAGE, fixed("POST", "staff-links", {"showId": self.show})),
+            "revokeStaffLink": (MANAGE, lambda: ("DELETE", f"staff-links/{owner.hire()[1]['id']}",
+                                                 None)),
+            "createProduction": (EDIT, fixed("POST", "productions", SEASON)),
+            "listMyProductions": (SEE, fixed("GET", "productions/mine")),
+            "editProduction": (EDIT, fixed("PUT", season, {"description": "New"})),
+            "addDates": (EDIT, lambda: ("POST", f"{season}/dates",
+                                        {"dates": [f"2038-01-{next(days):02}T20:00"]})),
+            "publishProduction": (EDIT, fixed("POST", f"{season}/publish")),
+            "stopProduction": (EDIT, fixed("POST", f"{season}/stop")),
+            "cancelProduction": (MANAGE, lambda: ("POST", f"{new('productions', SEASON)}/cancel",
+                                                  None)),
+            "importProductionSeats": (EDIT, lambda: ("PUT", f"{new('productions', SEASON)}/seats",
+                                                     SEATS)),
+            "getProductionPlan": (SEE, fixed("GET", f"{season}/plan"))}
+        for path, name in ((draft, ""), (season, "Production")):
+            seat = self.seat_of(path)
+            table |= {
+                f"hold{name}Seats": (SALES, fixed("POST", f"{path}/holds", seat)),
+                f"release{name}Seats": (SALES, fixed("POST", f"{path}/holds/release", seat)),
+                f"set{name}SeatKind": (EDIT, fixed("POST", f"{path}/seat-kinds",
+                                                   seat | {"kind": "wheelchair"})),
+                f"get{name}SeatMarks": (SALES, fixed("GET", f"{path}/seat-marks"))}
+        return table
+
+    def send(self, person, request):
+        method, path, body = request
+        kind = {"Content-Type": "text/csv"} if isinstance(body, bytes) else {}
+        return self.node.call(method, f"/api/{path}", body, person.headers | kind)
+
+    def check(self, table, insiders, outsiders):
+        for operation, (allowed, make) in table.items():
+            with self.subTest(operation):
+                request = make()
+                for name, person in outsiders.items():
+                    self.assertIn(self.send(person, request).status, (401, 404), name)
+                for role, person in insiders:
+                    answer = self.send(person, make() if role in allowed else request)
+                    if role in allowed and operation == "createDashboardLink":
+                        self.assertIn("has no dashboard", answer.text)  # the sandbox's answer
+                    elif role in allowed:
+                        self.assertLess(answer.status, 300, f"{role}: {answer.text}")
+                    else:
+                        self.assertEqual((answer.status, answer.json["errors"][0]["code"]),
+                                         (403, "role_forbids"), role)
+
+    def outsiders(self):
+        rival = Team(self, self.person())
+        removed, revoked = self.team.add("owner"), self.team.key("owner")
+        self.team.remove(removed)
+        last_key = self.owner.does("GET", self.team.path)["keys"][-1]["id"]
+        self.owner.does("DELETE", f"{self.team.path}/keys/{last_key}")
+        return {"visitor": self.visitor, "removed member": removed, "revoked key": revoked,
+                "owner of another": self.team.acting(rival.founder),
+                "key of another": self.person(rival.key("owner").headers
+                                              | {"Usher-Organisation": self.team.id})}
+
+    def test_members_and_keys_can_do_what_their_role_allows_and_nobody_else_can(self):
+        table = self.requests()
+        self.assertEqual(set(table), operations_with("{apiKey: []}"))
+        insiders = [(role, make(role)) for role in ROLES for make in (self.team.add, self.team.key)]
+        self.check(table, insiders, self.outsiders())
+
+    def test_only_owners_manage_the_team_and_keys_never_do(self):
+        path, team = self.team.path, self.team
+
+        def made(kind, **body):
+            return f"{path}/{kind}/{self.owner.does('POST', f'{path}/{kind}', **body)['id']}"
+
+        invitation, key = {"email": "kim@example.com", "role": "door"}, {"label": "A", "role": "door"}
+        table = {
+            "read": (MANAGE, lambda: ("GET", path, None)),
+            "rename": (OWN, lambda: ("PUT", path, {"name": "Stage"})),
+            "invite": (OWN, lambda: ("POST", f"{path}/invitations", invitation)),
+            "withdraw": (OWN, lambda: ("DELETE", made("invitations", **invitation), None)),
+            "set role": (OWN, lambda: ("PUT", f"{path}/members/{team.add('door').id}",
+                                       {"role": "editor"})),
+            "remove": (OWN, lambda: ("DELETE", f"{path}/members/{team.add('door').id}", None)),
+            "add key": (OWN, lambda: ("POST", f"{path}/keys", key)),
+            "revoke key": (OWN, lambda: ("DELETE", made("keys", **key), None))}
+        self.check(table, [(role, team.add(role)) for role in ROLES],
+                   self.outsiders() | {"its own key": team.key("owner")})
+
+    def test_no_role_acts_as_the_buyer(self):
+        for person in (self.owner, self.team.key("owner")):
+            for path in (f"orders/{self.paid['orderId']}", f"tickets/{self.paid['id']}/code"):
+                self.assertEqual(person.call("GET", path).status, 401)
+
+
+if __name__ == "__main__":
+    unittest.main()
