@@ -6,7 +6,7 @@ import { typeErrors } from '../stripe/parameters';
 import { errorReply, type Reply } from '../stripe/standIn';
 import { sendWebhook } from '../stripe/webhooks';
 import { Parties, payoutSettings } from './parties';
-import { challenge_card, expectReconciled, onboardedSeller, openShop, Purchase, with_connect } from './scene';
+import { approve, challenge_card, expectReconciled, onboardedSeller, openShop, Purchase, with_connect } from './scene';
 
 const create = 'POST /v1/payment_intents';
 const confirm = 'POST /v1/payment_intents/:id/confirm';
@@ -382,6 +382,7 @@ describe('payouts and amounts', () => {
     const shop = await openShop({ settings: { 'payments.gateway': 'sandbox' } });
     const { seller, sale } = await Purchase.paid(shop, { card: 'tok_visa' });
     await shop.restart({ production: true, settings: { 'payments.gateway': 'stripe_intents', 'auth.cookie_name': 'express:sess' } });
+    await approve(shop, seller);
     await Purchase.paid(shop, { seller, buyer: seller, price: '7' });
     expect((await sale()).test).toBe(true);
     expect(await seller.ok('GET', '/api/seller/totals')).toMatchObject({ live: { count: 1, sales: 7 }, test: { count: 1, sales: 20 } });

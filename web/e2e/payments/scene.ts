@@ -21,6 +21,13 @@ export async function openShop(options: ShopOptions = {}): Promise<Shop> {
   return shop;
 }
 
+/** The production profile lets only a named and approved seller publish. */
+export async function approve(shop: Shop, seller: Caller, name = 'Town Theatre'): Promise<void> {
+  const [own] = await seller.ok<{ id: string }[]>('GET', '/api/organisations');
+  await seller.ok('PUT', `/api/organisations/${own?.id}`, { name });
+  await shop.operator.ok('POST', `/api/admin/organisations/${own?.id}/approve`, { reason: 'Known to us', name });
+}
+
 export async function onboardedSeller(shop: Shop): Promise<{ seller: Caller; account: Account }> {
   const seller = await shop.person();
   const { url } = await seller.ok<{ url: string }>('POST', '/api/seller/onboarding', { returnUrl: `${shop.node().url}/sales` });

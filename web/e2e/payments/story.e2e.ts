@@ -12,7 +12,7 @@ import { newEmail } from '../support/client';
 import { exportJournal, hledgerObjections } from '../support/hledger';
 import { inspect } from '../support/inspect';
 import { operator_token } from '../support/node';
-import { expectReconciled, onboardedSeller, openShop, with_connect } from './scene';
+import { approve, expectReconciled, onboardedSeller, openShop, with_connect } from './scene';
 import { Caller, type Shop } from './shop';
 
 let browser: Browser;
@@ -87,6 +87,7 @@ test('two shows sell with a resale and a dispute, one is cancelled, the other is
 
   // The seller onboards, lists a single ticket at 84, and publishes a gala at 100 and a recital at 40.
   const sellerApi = await signUp(seller);
+  await approve(shop, sellerApi);
   await seller.goto('/tickets/new');
   await press(seller.page, 'Set up payouts');
   await press(seller.page, 'Submit details');
@@ -225,6 +226,7 @@ test.runIf(process.env.USHER_TEST_LONG)('a resale is undone, a ticket is voided,
   const [ann, operator] = [await arrive(shop, 'ann', 0, phone), await arrive(shop, 'operator', 0, phone)];
   const [{ seller, account }, ben, annApi] = [await onboardedSeller(shop), await shop.person(), await signUp(ann)];
   const annAccount = await onboard(shop, ann, annApi);
+  await approve(shop, seller);
   const gala = await publish(seller, 'Gala', 100);
   const anns = await buy(annApi, places(gala, 1));
   await annApi.ok('POST', `/api/tickets/${anns.ticket.id}/resale`, { price: 60 });

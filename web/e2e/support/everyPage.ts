@@ -95,6 +95,12 @@ export async function everyPage(house: House): Promise<Tour> {
   await me.send('POST', `/api/orders/${refunded.id}/refunds`, {});
   const taken = buyer.email;
 
+  const theatre = await seller.send('POST', '/api/organisations', { name: 'Town Theatre' });
+  const invitation = await seller.send<{ path: string }>('POST', `/api/organisations/${theatre.id}/invitations`, { email: 'kim@example.com', role: 'editor' });
+  const nights = { title: 'The Tempest', venue: 'Main Stage', timeZone: 'Europe/Berlin', dates: ['2047-09-05T19:30', '2047-09-06T19:30', '2047-09-08T15:00'], categories: [{ name: 'Floor', price: 30, capacity: 80 }] };
+  const production = await me.send('POST', '/api/productions', nights);
+  await me.send('POST', `/api/productions/${production.id}/publish`);
+
   const charge = async () => {
     const order = await me.order((await seller.sell('The Slowest Bank in Town', 15)).id);
     void me.pay(order.id, 'tok_slow').catch(() => undefined);
@@ -196,6 +202,11 @@ export async function everyPage(house: House): Promise<Tour> {
         await page.getByText('Password must be').waitFor();
       },
     },
+    { name: 'production', who: 'stranger', path: `/productions/${production.id}`, shows: 'Times in Europe/Berlin' },
+    { name: 'production-new', who: 'ada', path: '/productions/new', shows: 'A series of dates', then: (page) => page.getByRole('button', { name: 'Add a single date' }).click() },
+    { name: 'production-manage', who: 'ada', path: `/productions/${production.id}/manage`, shows: 'Dates on sale: 3 of 3' },
+    { name: 'organisation', who: 'newcomer', path: '/organisation', shows: 'Name your own organisation' },
+    { name: 'join', who: 'stranger', path: invitation.path, shows: 'Your role: Editor' },
     { name: 'signed-out', who: 'stranger', path: '/auth/signout', shows: 'You are signed out' },
     { name: 'api', who: 'stranger', path: '/docs', shows: 'OpenAPI description' },
     { name: 'not-found', who: 'stranger', path: '/nowhere', shows: 'No such seat' },

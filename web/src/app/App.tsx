@@ -17,12 +17,14 @@ import './translated';
 
 const ticket = () => import('./pages/TicketPage');
 const order = () => import('./pages/OrderPage');
+const payment = () => import('@/features/orders/PaymentPanel');
 const outcome = () => import('@/features/orders/Outcome');
 const mine = () => import('./pages/mine');
 const account = () => import('./pages/account');
 const notice = () => import('./SessionNotice');
 const selling = () => import('./pages/organiser/selling');
 const manage = () => import('./pages/organiser/ManageShowPage');
+const production = () => import('./pages/organiser/ManageProductionPage');
 
 // The first pattern that fits wins. http/routes/page.cpp lists the same patterns in the same order.
 const routes: Route[] = [
@@ -32,9 +34,9 @@ const routes: Route[] = [
   ['/tickets/:id/edit', 'organiser', later(selling, 'EditTicketPage')],
   ['/my-tickets', 'buyer', later(mine, 'MyTicketsPage'), { rank: 3, label: msg`My tickets`, icon: OrdersIcon, only: 'users' }],
   ['/selling', 'organiser', later(selling, 'ListingsPage'), { rank: 2, label: msg`Listings` }],
-  ['/sales', 'organiser', later(() => import('./pages/organiser/SalesPage'), 'SalesPage'), { rank: 3, label: msg`Sales` }],
+  ['/sales', 'organiser', later(() => import('./pages/organiser/SalesPage'), 'SalesPage'), { rank: 3, label: msg`Sales`, needs: 'sales' }],
   ['/wallet', 'buyer', later(() => import('./pages/WalletPage'), 'WalletPage')],
-  ['/door', 'organiser', later(() => import('./pages/organiser/DoorPage'), 'DoorPage'), { rank: 4, label: msg`Check-in` }],
+  ['/door', 'organiser', later(() => import('./pages/organiser/DoorPage'), 'DoorPage'), { rank: 4, label: msg`Check-in`, needs: 'admit' }],
   ['/orders', 'buyer', later(mine, 'MyOrdersPage')],
   ['/orders/:id', 'buyer', later(order, 'OrderPage')],
   ['/auth/signin', 'buyer', later(account, 'SignInPage'), { rank: 3, label: msg`Sign in`, icon: SignInIcon, only: 'guests', to: wayIn }],
@@ -50,6 +52,11 @@ const routes: Route[] = [
   ['/shows/mine', 'organiser', later(() => import('./pages/organiser/MyShowsPage'), 'MyShowsPage'), { rank: 1, label: msg`My shows` }],
   ['/shows/:id', 'buyer', later(() => import('./pages/ShowPage'), 'ShowPage')],
   ['/shows/:id/manage', 'organiser', later(manage, 'ManageShowPage')],
+  ['/productions/new', 'organiser', later(production, 'NewProductionPage')],
+  ['/productions/:id', 'buyer', later(() => import('./pages/ProductionPage'), 'ProductionPage')],
+  ['/productions/:id/manage', 'organiser', later(production, 'ManageProductionPage')],
+  ['/organisation', 'organiser', later(() => import('./pages/organiser/OrganisationPage'), 'OrganisationPage'), { rank: 5, label: msg`Organisation` }],
+  ['/join', 'organiser', later(() => import('./pages/organiser/JoinPage'), 'JoinPage')],
 ];
 
 export function App({ client }: { client: QueryClient }) {
@@ -67,4 +74,4 @@ export function App({ client }: { client: QueryClient }) {
 }
 
 /** What a buyer is likely to need next: for when the browser has nothing better to do. */
-export const fetchPages = () => void Promise.allSettled([ticket, order, outcome, account, mine, notice].map((load) => patiently<unknown>(load)));
+export const fetchPages = () => void Promise.allSettled([ticket, order, payment, outcome, account, mine, notice].map((load) => patiently<unknown>(load)));

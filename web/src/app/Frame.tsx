@@ -19,13 +19,17 @@ const SessionNotice = later(() => import('./SessionNotice'), 'SessionNotice');
 // Shows its children once the rest of the catalogue is here. The operator's pages share parts with the organiser's.
 const WithAllMessages = later(() => loadOrganiserMessages().then(() => ({ Loaded: ({ children }: { children: ReactNode }) => children })), 'Loaded');
 
+const organiser = () => Promise.all([import('./pages/organiser/area'), loadOrganiserMessages()]).then(([script]) => script);
+const Switcher = later(organiser, 'Switcher');
+const surroundings = { buyer: Fragment, organiser: later(organiser, 'OrganiserArea'), operator: WithAllMessages };
+
 export function Frame({ routes }: { routes: Route[] }) {
   useLingui(); // another language renders everything below again, and keeps what was typed
   const { turn, elsewhere } = useWhoIsHere();
   const live = useLiveFeed();
   const { path } = useLocation();
   const { area, Page, id } = resolve(routes, path);
-  const Messages = area === 'buyer' ? Fragment : WithAllMessages;
+  const Surroundings = surroundings[area];
   const isIncomplete = useSyncExternalStore(watchLists, areListsIncomplete);
   const news = (elsewhere !== undefined || isIncomplete) && (
     <Suspense fallback={null}>
@@ -33,14 +37,19 @@ export function Frame({ routes }: { routes: Route[] }) {
       {isIncomplete && <IncompleteNotice />}
     </Suspense>
   );
+  const switcher = (
+    <Suspense fallback={null}>
+      <Switcher />
+    </Suspense>
+  );
   return (
     <LiveContext value={live}>
-      <Shell routes={routes} area={area} notice={news}>
+      <Shell routes={routes} area={area} notice={news} switcher={switcher}>
         <CrashBoundary key={`${turn} ${path}`}>
           <Suspense fallback={<TicketSkeletons count={1} />}>
-            <Messages>
+            <Surroundings>
               <Page id={id} />
-            </Messages>
+            </Surroundings>
           </Suspense>
         </CrashBoundary>
       </Shell>

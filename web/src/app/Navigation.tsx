@@ -3,6 +3,7 @@ import { i18n } from '@lingui/core';
 import { t } from '@lingui/core/macro';
 import type { ReactNode } from 'react';
 import { Link, useLocation } from '@/lib/router';
+import { useSeller } from '@/lib/seller';
 import { useCurrentUser } from '@/lib/session';
 import { SellingIcon } from './Icons';
 import { type Area, placesIn, type Route } from './routes';
@@ -11,12 +12,13 @@ import css from './Shell.module.css';
 function Places({ routes, area }: { routes: Route[]; area: Area }) {
   const { path, search } = useLocation();
   const visitor = useCurrentUser() ? 'users' : 'guests';
+  const { may } = useSeller();
   const isCurrent = (href: string): boolean => {
     const { pathname, searchParams } = new URL(href, window.location.origin);
     return pathname === path && searchParams.get('tab') === search.get('tab');
   };
   return placesIn(routes, area)
-    .filter(({ only = visitor }) => only === visitor)
+    .filter(({ only = visitor, needs }) => only === visitor && (!needs || may(needs)))
     .map(({ href, label, icon: Icon }) => (
       <Link key={href} to={href} aria-current={isCurrent(href) ? 'page' : undefined}>
         {Icon && <Icon />}

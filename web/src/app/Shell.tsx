@@ -17,7 +17,7 @@ import css from './Shell.module.css';
 import { useTheme } from './theme';
 import { useFocusKept, useFocusOnNavigation } from './useFocus';
 
-export function Shell({ routes, area, notice, children }: { routes: Route[]; area: Area; notice: ReactNode; children: ReactNode }) {
+export function Shell({ routes, area, notice, switcher, children }: { routes: Route[]; area: Area; notice: ReactNode; switcher: ReactNode; children: ReactNode }) {
   const { path } = useLocation();
   useFocusOnNavigation(path);
   useFocusKept();
@@ -36,7 +36,7 @@ export function Shell({ routes, area, notice, children }: { routes: Route[]; are
             {area === 'buyer' && <BuyerNavigation routes={routes} />}
             <Account />
           </div>
-          {area === 'organiser' && <AreaBar routes={routes} area={area} name={t`Organiser`} />}
+          {area === 'organiser' && <AreaBar routes={routes} area={area} name={t`Organiser`} switcher={switcher} />}
           {area === 'operator' && <AreaBar routes={routes} area={area} name="Operator" />}
         </header>
         <LineBanner />

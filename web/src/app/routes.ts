@@ -2,6 +2,7 @@
 import type { MessageDescriptor } from '@lingui/core';
 import type { ComponentType } from 'react';
 import { match } from '@/lib/router';
+import type { Permission } from '@/lib/seller';
 import { NotFoundPage } from './pages/NotFoundPage';
 
 export type Area = 'buyer' | 'organiser' | 'operator';
@@ -11,6 +12,7 @@ export interface Place {
   label: MessageDescriptor | string; // the operator's are plain English
   icon?: ComponentType; // for the buyer's bar on a phone
   only?: 'users' | 'guests';
+  needs?: Permission; // in the organisation that the user works for
   to?: () => string; // if the link needs more than the route's pattern
 }
 

@@ -1345,7 +1345,615 @@ export interface paths {
          */
         get: operations["listHolds"];
         put?: never;
+        /**
+         * Take seats off sale.
+         * @description It is refused with `ticket_reserved` if an order has one of them. `taken` names a seat that an order got at the same moment.
+         */
+        post: operations["holdSeats"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/organisations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The user's own organisation, and then those in which the user is a member. */
+        get: operations["listOrganisations"];
+        put?: never;
+        /** Found an organisation. The caller becomes its owner. */
+        post: operations["createOrganisation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/organisations/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** An organisation with its members, invitations and API keys, for its owners and managers. */
+        get: operations["getOrganisation"];
+        /** Name an organisation. A new name needs a new approval. */
+        put: operations["renameOrganisation"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/organisations/{id}/invitations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Mail an invitation, which works once and for seven days.
+         * @description It replaces an open invitation to the same address. Whoever has the link can accept it with any account.
+         */
+        post: operations["inviteMember"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/organisations/{id}/invitations/{invitationId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+                invitationId: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** Withdraw an invitation. */
+        delete: operations["withdrawInvitation"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/organisations/{id}/members/{userId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+                userId: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Change a member's role.
+         * @description A member who is no longer an owner loses the invitations and API keys that they made.
+         */
+        put: operations["setMemberRole"];
+        post?: never;
+        /**
+         * Remove a member, or leave.
+         * @description It counts from the next request, and ends the invitations and API keys that the member made.
+         */
+        delete: operations["removeMember"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/organisations/{id}/keys": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Create an API key with a role. */
+        post: operations["createApiKey"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/organisations/{id}/keys/{keyId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+                keyId: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** Revoke an API key. */
+        delete: operations["revokeApiKey"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/invitations/look-up": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** What an invitation offers. */
+        post: operations["lookUpInvitation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/invitations/accept": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Join an organisation. It changes nothing for a member. */
+        post: operations["acceptInvitation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/organisations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** All organisations that have a name, newest first. */
+        get: operations["listAllOrganisations"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/organisations/{id}/approve": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Let an organisation sell under its present name. With `name`, only if it still has that name. */
+        post: operations["approveOrganisation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/organisations/{id}/block": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Stop its sales, freeze its payouts and lock its members out. After a 503, repeat the request. */
+        post: operations["blockOrganisation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/organisations/{id}/unblock": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Lift a block. Its members resume the shows. */
+        post: operations["unblockOrganisation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/productions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Create a production, with a draft show for each date. */
+        post: operations["createProduction"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/productions/mine": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The seller's productions, newest first. */
+        get: operations["listMyProductions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/productions/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** A production with its dates. Only members see its terms and its drafts. */
+        get: operations["getProduction"];
+        /** Change all dates that are not over. A value that was changed on a date stays. */
+        put: operations["editProduction"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/productions/{id}/dates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Add dates, as drafts. */
+        post: operations["addDates"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/productions/{id}/publish": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Put all drafts on sale, and resume all stopped dates. */
+        post: operations["publishProduction"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/productions/{id}/stop": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Stop the sale of all dates. */
+        post: operations["stopProduction"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/productions/{id}/cancel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Cancel all dates that are not over, and refund their buyers. This cannot be undone. */
+        post: operations["cancelProduction"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/productions/{id}/seats": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        /** Replace the seats of a draft production and of its dates, as for a show. */
+        put: operations["importProductionSeats"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/productions/{id}/plan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** The seating plan, for members. Its ticket IDs name seats in the requests of this production. */
+        get: operations["getProductionPlan"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/holds/release": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Put held seats on sale. The waiting list gets them first. */
+        post: operations["releaseSeats"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/seat-kinds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Mark seats as wheelchair or companion places, or as never sold. */
+        post: operations["setSeatKind"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/seat-marks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** The held and marked seats. */
+        get: operations["getSeatMarks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/productions/{id}/holds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Take seats off sale on all dates.
+         * @description A seat that an order has stays with it, and is held if it comes back.
+         */
+        post: operations["holdProductionSeats"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/productions/{id}/holds/release": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Put held seats on sale on all dates. The waiting list gets them first. */
+        post: operations["releaseProductionSeats"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/productions/{id}/seat-kinds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Mark seats as wheelchair or companion places, or as never sold on all dates. */
+        post: operations["setProductionSeatKind"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/productions/{id}/seat-marks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        /** The held and marked seats. */
+        get: operations["getProductionSeatMarks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/shows/{id}/copy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make a draft with the same texts, categories, plan and marked seats.
+         * @description `startsAt` is required, and the other times move with it. Any field but `categories` can be given. After a 503, repeat the request with its `Idempotency-Key`.
+         */
+        post: operations["copyShow"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2016,6 +2624,26 @@ export interface paths {
         };
         /** Proceeds that the shop still holds, the oldest payment first. */
         get: operations["listHeldProceeds"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/ledger/stranded": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Valid tickets that came back to a closed account, the oldest first.
+         * @description A ticket leaves the list when it is refunded or voided, or when its order gets the instruction `accept`.
+         */
+        get: operations["listStrandedTickets"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2701,6 +3329,12 @@ export interface components {
          *     - `nothing_to_print`: The caller has no valid ticket there.
          *     - `reason_required`: The action needs a reason.
          *     - `waiting_room`: The show's waiting room has not admitted the caller.
+         *     - `invalid_organisation`: A name, label or role is not valid, or the organisation needs a name first.
+         *     - `role_forbids`: The member's or the API key's role does not allow this.
+         *     - `organisation_blocked`: The operator has blocked the organisation, or its only owner.
+         *     - `organisation_limit`: A limit of organisations, members, invitations or API keys is reached.
+         *     - `last_owner`: The organisation would be left without its owner.
+         *     - `seller_not_approved`: The operator has not approved the seller, or not under this name.
          *     - `too_many_payments`: Too many payments for this order were declined.
          *     - `too_many_reservations`: The buyer's reservation limit is reached.
          *     - `email_in_use`: There is an account for this address.
@@ -2768,7 +3402,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show" | "take_down_show" | "end_hold" | "pay_debt" | "release_payout" | "accept_opening" | "close_account";
+            action: "view_order" | "view_account" | "block" | "unblock" | "take_down" | "cancel_show" | "take_down_show" | "end_hold" | "pay_debt" | "release_payout" | "accept_opening" | "close_account" | "approve_organisation";
             target: string;
             reason: string;
             /** @description The operator's network address. */
@@ -2785,7 +3419,7 @@ export interface components {
         };
         Mail: {
             id: string;
-            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed and ticket_reinstated. New kinds may come. */
+            /** @description One of confirm_address, reset_password, password_changed, confirmation, sale, refund, show_cancelled, waiting_list_offer, transfer_received, transfer_sent, show_changed, hold_ended, ticket_voided, resale_ended, resale_undone, dispute_opened, dispute_lost, payment_returned, voided, refund_returned, payout_reversed, ticket_reinstated and invitation. New kinds may come. */
             kind: string;
             userId: string;
             /** Format: date-time */
@@ -3110,6 +3744,8 @@ export interface components {
             capacity?: number | string | null;
             /** @description The category whose places it sells. */
             sharesWith?: string;
+            /** @description In an edit, the name that the category has had so far. */
+            formerName?: string;
         };
         ShowForm: {
             title?: string;
@@ -3147,6 +3783,8 @@ export interface components {
             seats?: number;
             /** @description Free places of its quota. */
             available?: number;
+            /** @description The wheelchair and companion places among them, which have to be chosen. Absent if there are none. */
+            accessible?: number;
         };
         Show: {
             id: components["schemas"]["Id"];
@@ -3186,7 +3824,161 @@ export interface components {
             /** @description Present if the operator has taken it down. */
             takenDown?: boolean;
             cancellationFinished?: boolean;
+            productionId?: components["schemas"]["Id"];
+            /** @description Changes whenever the plan does. Absent without seats. */
+            planTag?: string;
+            /** @description Absent if no seat is marked, and in lists. */
+            seatKinds?: components["schemas"]["SeatKindRun"][];
             categories: components["schemas"]["ShowCategory"][];
+        };
+        /** @enum {string} */
+        SeatKind: "ordinary" | "wheelchair" | "companion" | "unsold";
+        /** @description Consecutive seats of the plan. */
+        SeatKindRun: {
+            /** @description The first seat of the plan is 0. */
+            first: number;
+            count: number;
+            kind: components["schemas"]["SeatKind"];
+        };
+        SeatMarks: {
+            held: components["schemas"]["Id"][];
+            /** @description The held seats that an order has all the same. */
+            taken: components["schemas"]["Id"][];
+            seatKinds: components["schemas"]["SeatKindRun"][];
+        };
+        /** @description A new production needs `title`, `venue`, `timeZone` and `dates`. In an edit, absent fields keep their values. */
+        ProductionForm: {
+            /** @description Local start times, such as `2027-06-14T19:30`. An edit ignores them. */
+            dates?: string[];
+            doorsMinutesBefore?: number | null;
+            durationMinutes?: number | null;
+            saleClosesMinutesBefore?: number | null;
+            title?: string;
+            description?: string;
+            venue?: string;
+            address?: string;
+            organizer?: string;
+            /** @description An IANA name. */
+            timeZone?: string;
+            /** @description By default on publication. */
+            saleOpensAt?: string | null;
+            limitPerBuyer?: number | string | null;
+            /** @description How many may shop at once. True means 500. */
+            waitingRoom?: number | string | boolean | null;
+            /** @description How long a waiting-list offer lasts. By default a day. */
+            offerMinutes?: number | string | null;
+            /** @description Of the original price. 0 forbids resale. */
+            resaleCapPercent?: number | string | null;
+            categories?: components["schemas"]["CategoryForm"][];
+        };
+        /**
+         * @description What was last asked for all dates.
+         * @enum {string}
+         */
+        ProductionStatus: "draft" | "published" | "stopped" | "cancelled";
+        ProductionSummary: {
+            id: components["schemas"]["Id"];
+            userId: string;
+            status: components["schemas"]["ProductionStatus"];
+            title: string;
+            venue: string;
+            timeZone: string;
+            dateCount: number;
+        };
+        ProductionDate: {
+            /** @description The show. */
+            id: components["schemas"]["Id"];
+            /**
+             * @description `unavailable`: it is not created yet, or its shard is down.
+             * @enum {string}
+             */
+            status: "draft" | "scheduled" | "on_sale" | "stopped" | "ended" | "cancelled" | "unavailable";
+            startsAt: string;
+            startsAtUtc: string;
+            soldOut: boolean;
+            lowestPrice?: number;
+            /** @description For members. It has yet to follow the latest change. */
+            pending?: boolean;
+            /** @description For members. Why it could not follow the latest change. */
+            problem?: string;
+        };
+        /** @description The fields that are not required are for members. */
+        Production: {
+            id: components["schemas"]["Id"];
+            userId: string;
+            status: components["schemas"]["ProductionStatus"];
+            title: string;
+            venue: string;
+            timeZone: string;
+            description: string;
+            organizer: string;
+            address: string;
+            doorsMinutesBefore?: number | null;
+            durationMinutes?: number | null;
+            saleClosesMinutesBefore?: number | null;
+            saleOpensAt?: string | null;
+            saleOpensAtUtc?: string | null;
+            limitPerBuyer?: number | null;
+            waitingRoom?: number | null;
+            resaleCapPercent?: number | null;
+            offerMinutes?: number;
+            seats?: number;
+            capacity?: number;
+            /** @description Changes whenever the plan does. Absent without seats. */
+            planTag?: string;
+            categories?: components["schemas"]["ShowCategory"][];
+            /** @description By their start. */
+            dates: components["schemas"]["ProductionDate"][];
+        };
+        /** @enum {string} */
+        Role: "owner" | "manager" | "editor" | "box_office" | "door";
+        OrganisationFacts: {
+            /** @description The `userId` of its shows and listings. */
+            id: string;
+            /** @description Empty until a user names their own organisation. */
+            name: string;
+            /** @description It is a user's own, and has that user's ID. */
+            personal: boolean;
+            approved: boolean;
+            blocked: boolean;
+        };
+        Organisation: components["schemas"]["OrganisationFacts"] & {
+            role: components["schemas"]["Role"];
+        };
+        OrganisationDetails: components["schemas"]["Organisation"] & {
+            members: {
+                userId: string;
+                role: components["schemas"]["Role"];
+                email: string;
+            }[];
+            invitations: components["schemas"]["Invitation"][];
+            keys: components["schemas"]["ApiKey"][];
+        };
+        OperatorOrganisation: components["schemas"]["OrganisationFacts"] & {
+            /** Format: date-time */
+            createdAt: string;
+            members: {
+                userId: string;
+                role: components["schemas"]["Role"];
+            }[];
+        };
+        Invitation: {
+            id: components["schemas"]["Id"];
+            email: string;
+            role: components["schemas"]["Role"];
+            /** Format: date-time */
+            expiresAt: string;
+            /** @description For owners: the link that was mailed, without the origin. */
+            path?: string;
+        };
+        ApiKey: {
+            id: components["schemas"]["Id"];
+            label: string;
+            role: components["schemas"]["Role"];
+            createdBy: string;
+            /** Format: date-time */
+            createdAt: string;
+            token?: string;
         };
         ShowSeat: {
             id: components["schemas"]["Id"];
@@ -3197,6 +3989,8 @@ export interface components {
             price: number;
             nextToPrevious: boolean;
             available: boolean;
+            /** @description Absent for an ordinary seat. */
+            kind?: components["schemas"]["SeatKind"];
         };
         SeatLine: {
             category: number;
@@ -3239,6 +4033,7 @@ export interface components {
                 price?: string;
                 x?: string;
                 y?: string;
+                kind?: string;
             };
             ignored: string[];
             /** @description Includes those that are not listed. */
@@ -3262,6 +4057,8 @@ export interface components {
             /** @description Includes those that are not listed. */
             warningCount?: number;
             columns?: components["schemas"]["SeatColumns"];
+            /** @description Absent if no seat is marked. */
+            seatKinds?: components["schemas"]["SeatKindRun"][];
             plan: components["schemas"]["SeatPlan"];
         };
         ShowAvailability: {
@@ -3275,6 +4072,8 @@ export interface components {
             free?: string;
             /** @description Instead of free: lengths of alternating runs of unchanged and changed seats. */
             changes?: number[];
+            /** @description For each category, the free wheelchair and companion places. Absent if no seat is marked. */
+            accessible?: number[];
         };
         CategorySales: {
             name: string;
@@ -3522,6 +4321,13 @@ export interface components {
             /** @description Five sixths of the limit have passed, and it will not be released before `limitAt`. */
             nearsLimit: boolean;
         };
+        StrandedTicket: components["schemas"]["LedgerPayment"] & {
+            ticketId: components["schemas"]["Id"];
+            /** @description The closed account. It is not the buyer if the ticket was a gift. */
+            holderId: string;
+            /** Format: date-time */
+            since: string;
+        };
         LedgerEntry: {
             /** Format: date-time */
             at: string;
@@ -3541,7 +4347,7 @@ export interface components {
         };
         Instruction: {
             /**
-             * @description `pay` sends what the buyer is owed now, from the shop's own money if necessary. `release` releases held proceeds early. `accept` ends a review, so that the order is treated like any other.
+             * @description `pay` sends what the buyer is owed now, from the shop's own money if necessary. `release` releases held proceeds early. `accept` ends a review, so that the order is treated like any other, and takes its tickets off the list of stranded ones.
              * @enum {string}
              */
             instruction: "pay" | "release" | "accept";
@@ -4034,6 +4840,8 @@ export interface components {
             gateway: "sandbox" | "stripe_intents" | "stripe";
             /** @description Present if sellers are paid through payout accounts. */
             connect?: boolean;
+            /** @description Present if the operator has to approve sellers. */
+            sellersNeedApproval?: boolean;
             /** @description Present with `connect`. 100 is 1%. */
             platformFeeBasisPoints?: number;
             stripePublishableKey: string | null;
@@ -4156,6 +4964,15 @@ export interface components {
         };
         /** @description Malformed, invalid, or not possible in the present state. */
         BadRequest: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Errors"];
+            };
+        };
+        /** @description `role_forbids`, `organisation_blocked`, `seller_not_approved`, or a write from a page of another origin. */
+        Forbidden: {
             headers: {
                 [name: string]: unknown;
             };
@@ -4529,6 +5346,8 @@ export interface components {
         };
     };
     parameters: {
+        /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+        Organisation: string;
         /** @description Node number. */
         Node: number;
         /** @description 24 hex digits; anything else is 404. */
@@ -5631,6 +6450,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
                 /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
@@ -5652,7 +6473,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
@@ -5668,6 +6489,8 @@ export interface operations {
                 after?: components["parameters"]["After"];
             };
             header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
                 /**
                  * @description With `partial`, the list leaves out shards that are down instead of answering 503. Such an answer has the header `Preference-Applied: partial`, and no ETag.
                  * @example partial
@@ -5684,6 +6507,7 @@ export interface operations {
             304: components["responses"]["NotModified"];
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             410: components["responses"]["Gone"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -5728,6 +6552,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
                 /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
                 /**
@@ -5757,7 +6583,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             412: components["responses"]["Stale"];
             422: components["responses"]["KeyReused"];
@@ -5769,6 +6595,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
                 /**
                  * @description The ETag of the ticket, order or show that the change is based on; `*` for any.
                  * @example "3"
@@ -5803,7 +6631,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /** @description `resale_in_progress`, instead of 202 until all nodes of a cluster run 0.4.0. */
             409: {
@@ -6164,7 +6992,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             412: components["responses"]["Stale"];
             422: components["responses"]["KeyReused"];
@@ -6332,6 +7160,7 @@ export interface operations {
                 };
             };
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
@@ -6371,7 +7200,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["GatewayMismatch"];
             429: components["responses"]["TooManyRequests"];
@@ -6401,6 +7230,7 @@ export interface operations {
                 };
             };
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
@@ -6501,7 +7331,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /** @description `resale_in_progress`. */
             409: {
@@ -6870,6 +7700,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
                 /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
                 /**
@@ -6902,7 +7734,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             412: components["responses"]["Stale"];
             422: components["responses"]["KeyReused"];
@@ -6915,6 +7747,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
                 /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
@@ -7000,6 +7834,8 @@ export interface operations {
                 scanId?: components["schemas"]["Id"];
             };
             header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
                 /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
                 /**
@@ -7025,7 +7861,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             412: components["responses"]["Stale"];
             422: components["responses"]["KeyReused"];
@@ -7042,7 +7878,10 @@ export interface operations {
                 /** @description Cursor from a `Link` header. */
                 after?: components["parameters"]["After"];
             };
-            header?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
             path: {
                 /** @description A show's ID, or `standalone`. */
                 id: string;
@@ -7062,6 +7901,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             410: components["responses"]["Gone"];
             429: components["responses"]["TooManyRequests"];
@@ -7072,7 +7912,10 @@ export interface operations {
     lookUpTickets: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -7095,7 +7938,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -7104,7 +7947,10 @@ export interface operations {
     listStaffLinks: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -7120,6 +7966,7 @@ export interface operations {
                 };
             };
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -7129,6 +7976,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
                 /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
@@ -7156,7 +8005,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /** @description `too_many_staff_links`. */
             409: {
@@ -7177,6 +8026,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
                 /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
                 /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
@@ -7198,7 +8049,7 @@ export interface operations {
                 content?: never;
             };
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             412: components["responses"]["OtherETag"];
             422: components["responses"]["KeyReused"];
@@ -7359,6 +8210,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
                 /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
             };
@@ -7382,7 +8235,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             /** @description `too_many_shows`. */
             409: {
                 headers: {
@@ -7406,6 +8259,8 @@ export interface operations {
                 after?: components["parameters"]["After"];
             };
             header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
                 /**
                  * @description With `partial`, the list leaves out shards that are down instead of answering 503. Such an answer has the header `Preference-Applied: partial`, and no ETag.
                  * @example partial
@@ -7429,6 +8284,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             410: components["responses"]["Gone"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -7495,7 +8351,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             412: components["responses"]["Stale"];
             422: components["responses"]["KeyReused"];
@@ -7534,7 +8390,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             412: components["responses"]["Stale"];
             422: components["responses"]["KeyReused"];
@@ -7573,7 +8429,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             412: components["responses"]["Stale"];
             422: components["responses"]["KeyReused"];
@@ -7618,7 +8474,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             412: components["responses"]["Stale"];
             422: components["responses"]["KeyReused"];
@@ -7680,6 +8536,10 @@ export interface operations {
                 xColumn?: string;
                 /** @description Title of the CSV column with the y position. Empty: none. */
                 yColumn?: string;
+                /** @description Title of the CSV column that says `wheelchair`, `companion` or `unsold`. It is read only if it is named here. */
+                kindColumn?: string;
+                /** @description Categories of the file whose seats are never sold, separated by commas. The show does not need to have them. */
+                unsold?: string;
                 /** @description Where to add aisles: `all` for every warning, or up to 200 IDs of warnings, separated by commas. */
                 aisles?: string;
             };
@@ -7716,7 +8576,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             412: components["responses"]["Stale"];
             422: components["responses"]["KeyReused"];
@@ -7736,7 +8596,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The plan. It never changes once the show is published. */
+            /** @description The plan. Once the show is published, only the names of its categories can change. Add `?_v=` with the show's `planTag` to get past caches. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -7827,6 +8687,7 @@ export interface operations {
                 };
             };
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -7858,6 +8719,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
@@ -7893,13 +8755,475 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             410: components["responses"]["Gone"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
         };
     };
-    listSales: {
+    holdSeats: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    ticketIds: components["schemas"]["Id"][];
+                };
+            };
+        };
+        responses: {
+            /** @description All marks. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SeatMarks"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listOrganisations: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description All of them. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Organisation"][];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    createOrganisation: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    name: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The organisation. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Organisation"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getOrganisation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The organisation. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrganisationDetails"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    renameOrganisation: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    name: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The organisation. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrganisationDetails"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    inviteMember: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    email: string;
+                    role: components["schemas"]["Role"];
+                };
+            };
+        };
+        responses: {
+            /** @description The invitation. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Invitation"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    withdrawInvitation: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+                invitationId: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    setMemberRole: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+                userId: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    role: components["schemas"]["Role"];
+                };
+            };
+        };
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    removeMember: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+                userId: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    createApiKey: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    label: string;
+                    role: components["schemas"]["Role"];
+                };
+            };
+        };
+        responses: {
+            /** @description Only this response and its repeats have the token. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ApiKey"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    revokeApiKey: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+                keyId: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    lookUpInvitation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    token: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The invitation is open. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        name: string;
+                        role: components["schemas"]["Role"];
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    acceptInvitation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    token: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The organisation. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Organisation"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listAllOrganisations: {
         parameters: {
             query?: {
                 /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
@@ -7920,11 +9244,828 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    "application/json": components["schemas"]["OperatorOrganisation"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            410: components["responses"]["Gone"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    approveOrganisation: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    reason: string;
+                    name?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The organisation. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OperatorOrganisation"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    blockOrganisation: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    reason: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The organisation. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OperatorOrganisation"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    unblockOrganisation: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    reason: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The organisation. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OperatorOrganisation"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    createProduction: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProductionForm"];
+            };
+        };
+        responses: {
+            /** @description The production. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Production"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listMyProductions: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page of at most 50. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProductionSummary"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            410: components["responses"]["Gone"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getProduction: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The production. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Production"];
+                };
+            };
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    editProduction: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProductionForm"];
+            };
+        };
+        responses: {
+            /** @description The production. A date that is `pending` follows within seconds. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Production"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    addDates: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    dates: string[];
+                };
+            };
+        };
+        responses: {
+            /** @description The production. A date that is `pending` follows within seconds. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Production"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    publishProduction: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The production. A date that is `pending` follows within seconds. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Production"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    stopProduction: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The production. A date that is `pending` follows within seconds. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Production"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    cancelProduction: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The production. A date that is `pending` follows within seconds. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Production"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    importProductionSeats: {
+        parameters: {
+            query?: {
+                /** @description Read the file without storing it. */
+                preview?: boolean;
+                /** @description Return only the columns of a CSV file, even if it cannot be imported. Stores nothing. */
+                columnsOnly?: boolean;
+                /** @description Title of the CSV column with the section. Empty: none. */
+                sectionColumn?: string;
+                /** @description Title of the CSV column with the row. Empty: none. */
+                rowColumn?: string;
+                /** @description Title of the CSV column with the seat. Empty: none. */
+                seatColumn?: string;
+                /** @description Title of the CSV column with the category. Empty: none. */
+                categoryColumn?: string;
+                /** @description Title of the CSV column with the price. Empty: none. */
+                priceColumn?: string;
+                /** @description Title of the CSV column with the x position. Empty: none. */
+                xColumn?: string;
+                /** @description Title of the CSV column with the y position. Empty: none. */
+                yColumn?: string;
+                /** @description Title of the CSV column that says `wheelchair`, `companion` or `unsold`. It is read only if it is named here. */
+                kindColumn?: string;
+                /** @description Categories of the file whose seats are never sold, separated by commas. The show does not need to have them. */
+                unsold?: string;
+                /** @description Where to add aisles: `all` for every warning, or up to 200 IDs of warnings, separated by commas. */
+                aisles?: string;
+            };
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The ETag of a GET of the same path, which is compared just before the write. If the path has no GET, only `*` matches. */
+                "If-Match"?: components["parameters"]["IfMatchETag"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "text/csv": string;
+                "application/json": Record<string, never>;
+            };
+        };
+        responses: {
+            /** @description The production, the preview, or the columns. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Production"] | components["schemas"]["SeatPreview"] | components["schemas"]["SeatColumns"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["OtherETag"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getProductionPlan: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The plan. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SeatPlan"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    releaseSeats: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    ticketIds: components["schemas"]["Id"][];
+                };
+            };
+        };
+        responses: {
+            /** @description All marks. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SeatMarks"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    setSeatKind: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    ticketIds: components["schemas"]["Id"][];
+                    kind: components["schemas"]["SeatKind"];
+                };
+            };
+        };
+        responses: {
+            /** @description All marks. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SeatMarks"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getSeatMarks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description All marks. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SeatMarks"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    holdProductionSeats: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    ticketIds: components["schemas"]["Id"][];
+                };
+            };
+        };
+        responses: {
+            /** @description All marks. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SeatMarks"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    releaseProductionSeats: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    ticketIds: components["schemas"]["Id"][];
+                };
+            };
+        };
+        responses: {
+            /** @description All marks. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SeatMarks"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    setProductionSeatKind: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    ticketIds: components["schemas"]["Id"][];
+                    kind: components["schemas"]["SeatKind"];
+                };
+            };
+        };
+        responses: {
+            /** @description All marks. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SeatMarks"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    getProductionSeatMarks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description All marks. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SeatMarks"];
+                };
+            };
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    copyShow: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique key of visible ASCII characters, chosen by the client for each operation. Keys are scoped to the caller and the route, but all callers without a session share one namespace, so use random values. For an order or a payment, a key that begins with `scoped:` is stored with the show or ticket, so that the request works while other shards are down. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description 24 hex digits; anything else is 404. */
+                id: components["parameters"]["Id"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ShowForm"];
+            };
+        };
+        responses: {
+            /** @description The copy. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listSales: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
                     "application/json": components["schemas"]["Sale"][];
                 };
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             410: components["responses"]["Gone"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
@@ -7934,7 +10075,10 @@ export interface operations {
     getSellerTotals: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -7950,6 +10094,7 @@ export interface operations {
                 };
             };
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -7958,7 +10103,10 @@ export interface operations {
     getSellerBalance: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -7974,6 +10122,7 @@ export interface operations {
                 };
             };
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -7982,7 +10131,10 @@ export interface operations {
     getSellerStatements: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -7998,6 +10150,7 @@ export interface operations {
                 };
             };
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -8006,7 +10159,10 @@ export interface operations {
     createDashboardLink: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -8026,7 +10182,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -8035,7 +10191,10 @@ export interface operations {
     getSellerAccount: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -8051,6 +10210,7 @@ export interface operations {
                 };
             };
             401: components["responses"]["NotAuthorized"];
+            403: components["responses"]["Forbidden"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -8059,7 +10219,10 @@ export interface operations {
     startOnboarding: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The ID of the organisation that a member acts for. Without it, a user acts for their own, and an API key for the organisation that it belongs to. */
+                "Usher-Organisation"?: components["parameters"]["Organisation"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -8091,7 +10254,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["NotAuthorized"];
-            403: components["responses"]["ForeignPage"];
+            403: components["responses"]["Forbidden"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Refused"];
@@ -9104,6 +11267,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["HeldProceeds"][];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["NotAuthorized"];
+            410: components["responses"]["Gone"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Refused"];
+        };
+    };
+    listStrandedTickets: {
+        parameters: {
+            query?: {
+                /** @description Page size. If omitted, the whole list is returned up to a configured limit; with a cursor, and for histories, the default is 20. */
+                limit?: components["parameters"]["Limit"];
+                /** @description Cursor from a `Link` header. */
+                after?: components["parameters"]["After"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    Link: components["headers"]["Link"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StrandedTicket"][];
                 };
             };
             400: components["responses"]["BadRequest"];

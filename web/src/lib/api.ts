@@ -65,6 +65,7 @@ export interface Options {
   bearer?: string;
   own?: boolean; // it reads what is the signed-in user's own
   actsFor?: string | null; // a user's id; whoever is shown as signed in, unless it says otherwise
+  organisation?: string; // that a seller's request is for (lib/seller.ts); the user's own, unless it says otherwise
   fresh?: boolean; // past the browser's cache: the answer says how much time is left
   patience_ms?: number; // then the server is unreachable
   signal?: AbortSignal;
@@ -107,6 +108,7 @@ export async function send<T>(method: Method, path: string, options: Options = {
   if (options.body !== undefined) headers.set('Content-Type', 'application/json');
   if (options.idempotencyKey) headers.set('Idempotency-Key', options.idempotencyKey);
   if (options.ifMatch !== undefined) headers.set('If-Match', `"${options.ifMatch}${historyMark ?? ''}"`);
+  if (options.organisation) headers.set('Usher-Organisation', options.organisation);
   if (options.bearer) headers.set('Authorization', `Bearer ${options.bearer}`);
 
   const init: RequestInit = { method, headers };

@@ -32,8 +32,12 @@ export function pendingBody<T>(name: string): T | null {
   return intent ? (JSON.parse(intent.body) as T) : null;
 }
 
+/** The same wish for another organisation is another intent. */
+export const intentFor = (name: string, organisation: string | undefined): string => (organisation ? `${name}@${organisation}` : name);
+
 /** Sends what a person wants once, under the intent's key until its answer is definite. */
-export async function once<T>(name: string, path: string, body: object, options: Options = {}): Promise<T> {
+export async function once<T>(wish: string, path: string, body: object, options: Options = {}): Promise<T> {
+  const name = intentFor(wish, options.organisation);
   try {
     const data = await command<T>('POST', path, { ...options, body, idempotencyKey: keyFor(name, body) });
     settle(name);

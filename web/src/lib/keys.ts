@@ -15,7 +15,7 @@ export const keys = {
   tickets: ['tickets'] as const,
   ticketLists: ['tickets', 'for-sale'] as const,
   ticketList: (search: TicketSearch) => ['tickets', 'for-sale', search] as const,
-  myTickets: ['tickets', 'mine'] as const,
+  myTickets: ['tickets', 'mine'] as const, // followed by the seller's ID
   ticket: (id: string) => ['tickets', 'one', id] as const,
   history: (id: string) => ['tickets', 'history', id] as const,
   lastEvents: (id: string, version: number) => ['tickets', 'last-events', id, version] as const,

@@ -30,6 +30,12 @@ const reasons: Partial<Record<ErrorCode, MessageDescriptor>> = {
   invalid_show: msg`The show cannot be saved like this.`,
   invalid_seats: msg`The seats cannot be imported.`,
   too_many_shows: msg`The account has reached its limit of shows.`,
+  invalid_organisation: msg`The organisation cannot be changed like this.`,
+  role_forbids: msg`Your role does not allow this`,
+  organisation_blocked: msg`This organisation is blocked. Contact the operator of the shop.`,
+  organisation_limit: msg`A limit of organisations, members or keys is reached.`,
+  last_owner: msg`An organisation needs an owner. Make somebody else an owner first.`,
+  seller_not_approved: msg`The shop has not approved you under this name.`,
   ticket_reserved: msg`Somebody else has reserved or bought this ticket.`,
   ticket_locked: msg`A reserved ticket cannot be changed.`,
   ticket_withdrawn: msg`The ticket is not for sale.`,
@@ -90,7 +96,7 @@ const reasons: Partial<Record<ErrorCode, MessageDescriptor>> = {
 };
 
 // Each of these stands for many faults, and only the server's text says which one it is.
-const broad_codes: ErrorCode[] = ['account_in_use', 'invalid_onboarding', 'invalid_order', 'invalid_refund', 'invalid_seats', 'invalid_show', 'wrong_door'];
+const broad_codes: ErrorCode[] = ['account_in_use', 'invalid_onboarding', 'invalid_order', 'invalid_organisation', 'invalid_refund', 'invalid_seats', 'invalid_show', 'organisation_limit', 'seller_not_approved', 'wrong_door'];
 
 /** The server writes English and names the details, so its text is kept for English readers, and for codes without a message. */
 export function reasonText({ message, code }: { message: string; code?: string }): string {

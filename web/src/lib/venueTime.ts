@@ -3,7 +3,8 @@
 import { i18n } from '@lingui/core';
 import { t } from '@lingui/core/macro';
 
-function wallClock(local: string): string {
+/** Without the zone, for a list that names it once. */
+export function wallClock(local: string): string {
   const format = new Intl.DateTimeFormat(i18n.locale, { weekday: 'short', day: '2-digit', month: 'short', year: 'numeric', timeZone: 'UTC' });
   const parts = format.formatToParts(new Date(`${local.slice(0, 10)}T00:00Z`));
   const { weekday = '', day = '', month = '', year = '' } = Object.fromEntries(parts.map(({ type, value }) => [type, value]));

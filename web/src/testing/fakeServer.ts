@@ -2,7 +2,7 @@
 // test wants to go wrong it says with `failNext`.
 import { vi } from 'vitest';
 import { FakeFeed } from './FakeFeed';
-import type { Config, CurrentUser, Order, OrderHistoryEntry, Sale, Ticket, TicketHistoryEntry } from '@/lib/schema';
+import type { Config, CurrentUser, Order, OrderHistoryEntry, Organisation, Sale, Ticket, TicketHistoryEntry } from '@/lib/schema';
 
 export const config: Config = {
   currency: 'usd',
@@ -42,6 +42,7 @@ export function newId(): string {
 
 export class FakeServer {
   user: CurrentUser | null = null;
+  memberships: Organisation[] = [];
   tickets: Ticket[] = [];
   orders: Order[] = [];
   ticketHistory = new Map<string, TicketHistoryEntry[]>();
@@ -156,6 +157,10 @@ export class FakeServer {
         return { status: 200, body: config };
       case 'GET users':
         return { status: 200, body: { currentUser: this.user } };
+      case 'GET organisations':
+        return { status: 200, body: [{ id: this.user?.id, name: '', personal: true, approved: false, blocked: false, role: 'owner' }, ...this.memberships] };
+      case 'GET admin':
+        return ['/api/admin/organisations', '/api/admin/ledger/stranded'].includes(request.path) ? { status: 200, body: [] } : refused(404, 'Not Found');
       case 'POST users':
         return this.enter(id, request.body as { email: string; password: string });
       case 'GET tickets':

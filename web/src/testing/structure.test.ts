@@ -58,7 +58,7 @@ test('the node knows every address of the page', () => {
 });
 
 test('words for people are messages, except in the operator’s area', () => {
-  const operators = /operator|moderation|ledger\/(Decisions|PaymentLists)/i;
+  const operators = /operator|moderation|ledger\/(Decisions|PaymentLists|StrandedActions)/i;
   const bare_text = /(?:[^=]>\s*|\b(?:label|title|hint|lead|placeholder|done)=")([A-Z][a-z]+(?: [a-z’]+)*[^<>{}"(),;]*)[<"]/g;
   const wrong: string[] = [];
   for (const file of files.filter((name) => name.endsWith('.tsx') && !/\.test\.|^testing/.test(name) && !operators.test(name))) {

@@ -11,18 +11,20 @@ import css from '@/features/shows/shows.module.css';
 import { WaitingList } from '@/features/waitingList/WaitingList';
 import { WaitingRoom } from '@/features/waitingRoom/WaitingRoom';
 import { Link } from '@/lib/router';
+import { useIsOurs } from '@/lib/seller';
 import { useCurrentUser } from '@/lib/session';
 import { venueTime } from '@/lib/venueTime';
 import { showStates } from '@/features/shows/states';
 
 export function ShowPage({ id }: { id: string }) {
-  const user = useCurrentUser();
+  const isOurs = useIsOurs();
   const links = (show: Show) => (
     <>
+      {show.productionId && <Link to={`/productions/${show.productionId}`}>{t`Other dates`}</Link>}
       <a href={`/api/shows/${id}/calendar.ics`} download>
         {t`Add to calendar`}
       </a>
-      {user?.id === show.userId && <Link to={`/shows/${id}/manage`}>{t`Manage this show`}</Link>}
+      {isOurs(show.userId) && <Link to={`/shows/${id}/manage`}>{t`Manage this show`}</Link>}
     </>
   );
   return (

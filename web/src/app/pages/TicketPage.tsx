@@ -10,8 +10,9 @@ import { HeldNotice, SoldNotice, TicketDetails } from '@/features/tickets/Ticket
 import type { TicketState } from '@/features/tickets/useTicketState';
 import { useAnnounced } from '@/lib/announce';
 import { money } from '@/lib/format';
-import { settle } from '@/lib/intent';
+import { intentFor, settle } from '@/lib/intent';
 import type { Order, Ticket } from '@/lib/schema';
+import { useIsOurs, useSeller } from '@/lib/seller';
 import { useCurrency, useCurrentUser } from '@/lib/session';
 import css from './pages.module.css';
 
@@ -45,8 +46,8 @@ interface Props {
 /** What this visitor should know about the ticket now. */
 function Situation({ ticket, state, buy }: Props) {
   const order = useOwnOrder(ticket);
-  const user = useCurrentUser();
-  const isStrangersListing = state.is === 'open' && !ticket.showId && user?.id !== ticket.userId;
+  const isOurs = useIsOurs();
+  const isStrangersListing = state.is === 'open' && !ticket.showId && !isOurs(ticket.userId);
   const price = money(ticket.price, useCurrency());
   const unavailable = ticket.status === 'suspended' ? t`It is not for sale at the moment.` : t`It is no longer available.`;
   const news = {
@@ -73,6 +74,9 @@ function Situation({ ticket, state, buy }: Props) {
 
 function Standing({ ticket, state, order }: { ticket: Ticket; state: TicketState; order: Order | null }) {
   const user = useCurrentUser();
+  const { id: sellerId, may } = useSeller();
+  const organisation = user?.id === ticket.userId ? undefined : ticket.userId;
+  const isOurs = !organisation || organisation === sellerId;
   if (order && order.status !== 'cancelled' && !order.ticketStatus) {
     const bought = order.status === 'complete';
     return (
@@ -91,16 +95,17 @@ function Standing({ ticket, state, order }: { ticket: Ticket; state: TicketState
     );
   }
   if (state.is === 'held') return <HeldNotice since={state.since} isResale={ticket.status === 'on_resale'} />;
-  if (state.is === 'sold') return user?.id === ticket.userId ? <Notice tone="good" title={t`You sold this ticket`} /> : <SoldNotice wasKept={state.wasKept} />;
+  if (state.is === 'sold') return isOurs ? <Notice tone="good" title={t`You sold this ticket`} /> : <SoldNotice wasKept={state.wasKept} />;
   if (ticket.status === 'on_resale') return <Notice>{t`Resale: the buyer gets a new code, and the old one stops working.`}</Notice>;
-  if (state.is === 'open' && user?.id === ticket.userId) {
+  if (state.is === 'open' && isOurs && (!organisation || may('edit'))) {
+    const like = new URLSearchParams({ title: ticket.title, price: `${ticket.price}`, ...(ticket.userId === sellerId ? {} : { organisation: ticket.userId }) });
     return (
       <Notice
         title={t`Your ticket`}
         actions={
           <>
             <ButtonLink to={`/tickets/${ticket.id}/edit`}>{t`Change title or price`}</ButtonLink>
-            <ButtonLink to={`/tickets/new?${new URLSearchParams({ title: ticket.title, price: `${ticket.price}` })}`} onClick={() => settle('sell')}>
+            <ButtonLink to={`/tickets/new?${like}`} onClick={() => settle(intentFor('sell', organisation))}>
               {t`Sell another like it`}
             </ButtonLink>
           </>

@@ -36,8 +36,15 @@ const signal_storage = 'usher:scanner-signals';
 
 const admits = ({ state }: Scan): boolean => state === 'admitted' || state === 'queued';
 
-export function Scanner({ showId, token, change }: { showId: string | undefined; token: string | undefined; change: ReactNode }): ReactNode {
-  const [door] = useState(() => new Door(showId, token));
+interface Props {
+  showId: string | undefined;
+  token: string | undefined;
+  organisation: string | undefined;
+  change: ReactNode;
+}
+
+export function Scanner({ showId, token, organisation, change }: Props): ReactNode {
+  const [door] = useState(() => new Door(showId, token, organisation));
   useSyncExternalStore(door.subscribe, door.revision);
   const [device, setDevice] = useState(() => readStored<string>('local', device_storage) ?? t`Scanner ${{ id: randomId().slice(0, 4) }}`);
   const [last, setLast] = useState<Scan>();

@@ -25,6 +25,7 @@ interface Choice {
 
 interface Props {
   token: string | undefined;
+  organisation: string | undefined;
   skipsIfEmpty: boolean;
   onChoose: (show: string) => void; // a show's ID, or "standalone"
 }
@@ -37,14 +38,14 @@ function byRelevance(a: Show, b: Show): number {
   return isPast(a) - isPast(b) || a.startsAtUtc.localeCompare(b.startsAtUtc);
 }
 
-export function ShowChoice({ token, skipsIfEmpty, onChoose }: Props): ReactNode {
+export function ShowChoice({ token, organisation, skipsIfEmpty, onChoose }: Props): ReactNode {
   const [text, setText] = useState('');
   const [search, setSearch] = useState('');
   // A staff link cannot list its seller's shows, so staff search the public ones.
   const path = token ? `/api/shows?${new URLSearchParams({ limit: '20', ...(search ? { q: search } : {}) })}` : '/api/shows/mine';
   const list = useInfiniteQuery({
-    queryKey: [...keys.shows, 'list', path],
-    queryFn: ({ pageParam, signal }) => send<Show[]>('GET', pageParam, { signal }),
+    queryKey: [...keys.shows, 'list', path, organisation],
+    queryFn: ({ pageParam, signal }) => send<Show[]>('GET', pageParam, { signal, organisation }),
     initialPageParam: path,
     getNextPageParam: (page) => page.rest,
     placeholderData: keepPreviousData,
@@ -58,7 +59,7 @@ export function ShowChoice({ token, skipsIfEmpty, onChoose }: Props): ReactNode 
   }, [skips, onChoose]);
 
   // Kept so that a scanner without a connection can reach its saved list.
-  const storage_name = `usher:door-show:${doorOwner(token)}`;
+  const storage_name = `usher:door-show:${doorOwner(token, organisation)}`;
   const last = list.failureReason && !shows ? readStored<Choice>('local', storage_name) : null;
   const choose = useMutation({
     mutationFn: async (choice: Choice) => {

@@ -17,12 +17,12 @@ const scopeNames = () => ({ all: t`All your tickets`, here: t`This show`, other:
 
 const path = '/api/staff-links';
 
-export function StaffLinks({ userId, showId }: { userId: string; showId: string | undefined }): ReactNode {
+export function StaffLinks({ userId, organisation, showId }: { userId: string; organisation: string | undefined; showId: string | undefined }): ReactNode {
   const [label, setLabel] = useState('');
-  const links = useQuery({ queryKey: ['staff-links', userId], queryFn: async () => (await send<StaffLink[]>('GET', path, { own: true })).data });
+  const links = useQuery({ queryKey: ['staff-links', userId, organisation], queryFn: async () => (await send<StaffLink[]>('GET', path, { own: true, organisation })).data });
   const onSettled = (): void => void links.refetch();
-  const create = useMutation({ mutationFn: async () => (await send<StaffLink>('POST', path, { body: { label: label.trim(), showId } })).data, onSettled });
-  const revoke = useMutation({ mutationFn: (id: string) => send('DELETE', `${path}/${id}`), onSettled });
+  const create = useMutation({ mutationFn: async () => (await send<StaffLink>('POST', path, { body: { label: label.trim(), showId }, organisation })).data, onSettled });
+  const revoke = useMutation({ mutationFn: (id: string) => send('DELETE', `${path}/${id}`, { organisation }), onSettled });
   const address = create.data?.path && create.data.id !== revoke.variables ? window.location.origin + create.data.path : null;
   return (
     <Section title={t`Staff links`}>

@@ -60,6 +60,8 @@ export const randomId = (): string => hex(crypto.getRandomValues(new Uint8Array(
 export const timeText = (at: number | string): string => new Date(at).toLocaleString(locale(), { dateStyle: 'short', timeStyle: 'medium' });
 export const isWaiting = ({ state }: Scan): boolean => state === 'queued' || state === 'undoing';
 
+const isLockout = (errors: ErrorEntry[] = []): boolean => errors.some(({ code }) => code === 'role_forbids' || code === 'organisation_blocked');
+
 const alreadyAdmitted = (time: string, device: string | undefined): string => (device ? t`Already admitted at ${time} by ${device}` : t`Already admitted at ${time}`);
 
 /** Why a ticket does not admit for now, although it may again later. */
@@ -67,7 +69,7 @@ export const pauseOf = ({ beingRefunded, beingResold }: DoorTicket): string | un
   beingRefunded ? refusals().beingRefunded : beingResold ? refusals().beingResold : undefined;
 
 /** A token starts with its seller, so a new link takes over what a revoked one has stored. */
-export const doorOwner = (token: string | undefined): string => token?.slice(0, 29) ?? 'own';
+export const doorOwner = (token: string | undefined, organisation?: string): string => token?.slice(0, 29) ?? organisation ?? 'own';
 
 export class Door {
   line: 'online' | 'offline' | 'unauthorized' = 'online';
@@ -84,8 +86,9 @@ export class Door {
   constructor(
     readonly showId: string | undefined,
     readonly token: string | undefined,
+    readonly organisation?: string,
   ) {
-    this.name = `usher:door:${showId ?? doorOwner(token)}`;
+    this.name = `usher:door:${showId ?? doorOwner(token, organisation)}`;
     this.turn = this.restoreList().catch(() => undefined);
   }
 
@@ -152,7 +155,7 @@ export class Door {
 
   async lookUp(query: string): Promise<DoorTicket[]> {
     if (query.includes('@')) {
-      const { data } = await send<DoorTicket[]>('POST', '/api/door/look-up', { body: { email: query.trim() }, bearer: this.token, own: false });
+      const { data } = await send<DoorTicket[]>('POST', '/api/door/look-up', { body: { email: query.trim() }, bearer: this.token, organisation: this.organisation, own: false });
       const found = data.filter((ticket) => ticket.showId === this.showId);
       for (const ticket of found) this.tickets.set(ticket.id, ticket);
       return found;
@@ -182,7 +185,7 @@ export class Door {
     try {
       await this.loadList();
     } catch (error) {
-      this.setLine(hasStatus(error, 401) ? 'unauthorized' : 'offline');
+      this.setLine(hasStatus(error, 401) || (hasStatus(error, 403) && isLockout(error.errors)) ? 'unauthorized' : 'offline');
     } finally {
       this.isLoading = false;
     }
@@ -265,13 +268,15 @@ export class Door {
 
   /** Null unless the shop itself gave a definite answer. Unlike lib/api.ts, it keeps a refusal's body. */
   private async request(method: string, path: string, content?: object): Promise<Reply | null> {
-    const headers = { 'Content-Type': 'application/json', ...(this.token ? { Authorization: `Bearer ${this.token}` } : {}) };
+    const headers = { 'Content-Type': 'application/json', ...(this.token ? { Authorization: `Bearer ${this.token}` } : {}), ...(this.organisation ? { 'Usher-Organisation': this.organisation } : {}) };
     try {
       const response = await fetch(path, { method, headers, body: JSON.stringify(content), signal: AbortSignal.timeout(answer_ms_max) });
       const { status } = response;
       const body = status === 204 ? {} : ((await response.json()) as Reply['body']);
-      const isDefinite = [201, 204].includes(status) || ([400, 403, 404, 409, 410].includes(status) && body.errors !== undefined);
-      this.setLine(isDefinite ? 'online' : status === 401 ? 'unauthorized' : 'offline');
+      // A member who is locked out has learned nothing about the ticket, so the scan keeps waiting.
+      const isLockedOut = status === 401 || isLockout(body.errors);
+      const isDefinite = [201, 204].includes(status) || ([400, 403, 404, 409, 410].includes(status) && body.errors !== undefined && !isLockedOut);
+      this.setLine(isDefinite ? 'online' : isLockedOut ? 'unauthorized' : 'offline');
       return isDefinite ? { status, body } : null;
     } catch {
       this.setLine('offline');
@@ -282,7 +287,7 @@ export class Door {
   private async loadList(): Promise<void> {
     const list: List = { at: Date.now(), tickets: [], keys: [] };
     for (let path: string | null = `/api/door/lists/${this.showId ?? 'standalone'}`; path; ) {
-      const page: { data: DoorTicket[]; rest: string | null } = await send<DoorTicket[]>('GET', path, { bearer: this.token });
+      const page: { data: DoorTicket[]; rest: string | null } = await send<DoorTicket[]>('GET', path, { bearer: this.token, organisation: this.organisation });
       this.setLine('online');
       list.tickets.push(...page.data);
       path = page.rest;

@@ -8,6 +8,7 @@ import { ErrorNotice, Notice } from '@/components/Notice';
 import { Section } from '@/components/Page';
 import { durationText, formatDateTime, money } from '@/lib/format';
 import type { SellerBalance } from '@/lib/schema';
+import { useSeller } from '@/lib/seller';
 import { useConfig, useCurrency } from '@/lib/session';
 import { dashboardAddress, usePolled } from './api';
 import css from './ledger.module.css';
@@ -86,7 +87,8 @@ function Transfers({ transfers }: Pick<SellerBalance, 'transfers'>): ReactNode {
 
 /** The link works once, so it is fetched on demand. */
 export function DashboardLink(): ReactNode {
-  const link = useMutation({ mutationFn: dashboardAddress });
+  const { organisation } = useSeller();
+  const link = useMutation({ mutationFn: () => dashboardAddress(organisation) });
   return (
     <>
       <Button busy={link.isPending} onClick={() => link.mutate(undefined, { onSuccess: (url) => window.location.assign(url) })}>

@@ -10,7 +10,7 @@ import { useCurrency } from '@/lib/session';
 import { decide, type Decision } from './api';
 import css from './ledger.module.css';
 
-const reason_field: CommandField = { name: 'reason', label: 'Reason', hint: 'It is kept permanently.', autoComplete: 'off', check: (text) => (text.trim() ? undefined : 'Enter the reason.') };
+export const reason_field: CommandField = { name: 'reason', label: 'Reason', hint: 'It is kept permanently.', autoComplete: 'off', check: (text) => (text.trim() ? undefined : 'Enter the reason.') };
 
 const orders = (count: number): string => (count === 1 ? '1 order' : `${formatCount(count)} orders`);
 const final = 'This cannot be undone.';

@@ -11,7 +11,7 @@ import type { HeldProceeds, Ledger } from '@/lib/schema';
 import { useConfig, useCurrency } from '@/lib/session';
 import { rowsOf, runPayouts, usePayments, usePolled } from './api';
 import css from './ledger.module.css';
-import { Debts, Disputes, HeldMoney } from './PaymentLists';
+import { Debts, Disputes, HeldMoney, StrandedTickets } from './PaymentLists';
 import { SellerStatements } from './Statements';
 import { monthText, Table } from './Table';
 import { Unavailable } from './Unavailable';
@@ -76,6 +76,7 @@ export function OperatorLedger({ token }: { token: string }): ReactNode {
         <div className={css.tools}>
           <Debts token={token} />
           <Disputes token={token} />
+          <StrandedTickets token={token} />
           {(connect || ledger.books.some(({ held }) => held !== 0)) && <HeldMoney token={token} />}
           {connect && <PayoutRun token={token} />}
           <div className={css.wide}>

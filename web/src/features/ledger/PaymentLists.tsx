@@ -5,11 +5,12 @@ import { Notice } from '@/components/Notice';
 import { Section } from '@/components/Page';
 import { announce } from '@/lib/announce';
 import { formatDateTime, money } from '@/lib/format';
-import type { Debt, HeldProceeds, LedgerPayment, OpenDispute } from '@/lib/schema';
+import type { Debt, HeldProceeds, LedgerPayment, OpenDispute, StrandedTicket } from '@/lib/schema';
 import { useCurrency } from '@/lib/session';
 import { type Decision, isPayable, isUnderWay, type PaymentPages, rowsOf, usePayments } from './api';
 import { Decisions } from './Decisions';
 import css from './ledger.module.css';
+import { StrandedActions } from './StrandedActions';
 import { Unavailable } from './Unavailable';
 
 const when = (at: string): string => formatDateTime(new Date(at));
@@ -21,6 +22,7 @@ interface Description {
   warning?: string | false;
   decisions?: Decision[];
   amount?: number; // that a decision is about
+  actions?: (report: (result: string) => void) => ReactNode; // other than decisions
 }
 
 export function Debts({ token }: { token: string }): ReactNode {
@@ -69,6 +71,15 @@ export function HeldMoney({ token }: { token: string }): ReactNode {
   return <PaymentList title="Held money" none="No money is held." pages={usePayments<HeldProceeds>('held', token)} describe={describe} token={token} />;
 }
 
+export function StrandedTickets({ token }: { token: string }): ReactNode {
+  const describe = (ticket: StrandedTicket): Description => ({
+    key: `${ticket.orderId} ${ticket.ticketId}`,
+    sentences: [`The ticket ${ticket.ticketId} came back to the closed account ${ticket.holderId} on ${when(ticket.since)}.`, 'It is paid for, and its holder cannot reach it.'],
+    actions: (report) => <StrandedActions ticket={ticket} token={token} onDone={report} />,
+  });
+  return <PaymentList title="Stranded tickets" none="No ticket has come back to a closed account." pages={usePayments<StrandedTicket>('stranded', token)} describe={describe} token={token} />;
+}
+
 interface ListProps<Row> {
   title: string;
   none: string;
@@ -97,11 +108,12 @@ function PaymentList<Row extends LedgerPayment>({ title, none, pages, describe, 
       {rows.length > 0 && (
         <ul className={css.rows}>
           {rows.map((row) => {
-            const { key, decisions = [], amount = 0, ...facts } = describe(row);
+            const { key, decisions = [], amount = 0, actions, ...facts } = describe(row);
             return (
               <li key={key}>
                 <Facts payment={row} {...facts} />
                 {decisions.length > 0 && <Decisions payment={row} amount={amount} offered={decisions} token={token} onDone={report} />}
+                {actions?.(report)}
               </li>
             );
           })}

@@ -3,7 +3,8 @@ import { type InfiniteData, useInfiniteQuery, type UseInfiniteQueryResult, useQu
 import { type Answer, command, type Options, send, sendForAll } from '@/lib/api';
 import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
-import type { Debt, LedgerPayment } from '@/lib/schema';
+import type { Debt, LedgerPayment, StrandedTicket } from '@/lib/schema';
+import { useSeller } from '@/lib/seller';
 
 // Below the orders' key, so that a refund or a change of user refreshes it.
 const ledger_key = [...keys.orders, 'ledger'];
@@ -12,11 +13,13 @@ const orders_per_page = 10;
 
 const by = (bearer?: string): Options => (bearer ? { bearer, own: false, fresh: true } : { own: true, fresh: true });
 
-/** Polls `path`: as the operator with `bearer`, otherwise as the signed-in user. */
+/** Polls `path`: as the operator with `bearer`, otherwise for the chosen organisation. */
 export function usePolled<T>(path: string, bearer?: string): UseQueryResult<T> {
+  const seller = useSeller();
+  const organisation = bearer ? undefined : seller.organisation;
   return useQuery({
-    queryKey: [...ledger_key, path],
-    queryFn: async ({ signal }) => (await send<T>('GET', path, { ...by(bearer), signal })).data,
+    queryKey: [...ledger_key, path, organisation],
+    queryFn: async ({ signal }) => (await send<T>('GET', path, { ...by(bearer), organisation, signal })).data,
     gcTime: 0,
     refetchInterval: poll_ms,
   });
@@ -24,7 +27,7 @@ export function usePolled<T>(path: string, bearer?: string): UseQueryResult<T> {
 
 export type PaymentPages<Row> = UseInfiniteQueryResult<InfiniteData<Answer<Row[]>>>;
 
-export function usePayments<Row>(list: 'debts' | 'disputes' | 'held', bearer: string): PaymentPages<Row> {
+export function usePayments<Row>(list: 'debts' | 'disputes' | 'held' | 'stranded', bearer: string): PaymentPages<Row> {
   return useInfiniteQuery({
     queryKey: [...ledger_key, list],
     queryFn: ({ pageParam, signal }) => send<Row[]>('GET', pageParam, { ...by(bearer), signal }),
@@ -37,11 +40,15 @@ export function usePayments<Row>(list: 'debts' | 'disputes' | 'held', bearer: st
 
 export const rowsOf = <Row>({ data }: PaymentPages<Row>): Row[] => data?.pages.flatMap((page) => page.data) ?? [];
 
-export async function dashboardAddress(): Promise<string> {
-  return (await send<{ url: string }>('POST', '/api/seller/dashboard')).data.url;
+export async function dashboardAddress(organisation: string | undefined): Promise<string> {
+  return (await send<{ url: string }>('POST', '/api/seller/dashboard', { organisation })).data.url;
 }
 
 export const runPayouts = (bearer: string): Promise<void> => command('POST', '/api/admin/payouts', by(bearer));
+
+export function refundStranded({ orderId, ticketId }: StrandedTicket, bearer: string): Promise<unknown> {
+  return once(`stranded:${orderId}:${ticketId}`, `/api/orders/${orderId}/refunds`, { ticketIds: [ticketId] }, by(bearer));
+}
 
 /** The gateway has the refund or is being asked for it, so paying in another way would pay twice. */
 export const isUnderWay = ({ awaitsCover, refundStatus }: Debt): boolean => !awaitsCover && (refundStatus === 'requested' || refundStatus === 'pending');

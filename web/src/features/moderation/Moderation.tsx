@@ -24,6 +24,7 @@ const audit_actions = {
   pay_debt: 'Instructed to pay debts',
   release_payout: 'Instructed to release held money',
   close_account: 'Closed account',
+  approve_organisation: 'Approved organisation',
   accept_opening: 'Instructed to end a review',
 };
 

@@ -16,7 +16,6 @@ import { reasonText } from '@/lib/reasons';
 import { orderHistoryQuery, orderQuery } from './api';
 import { OrderSeats } from './OrderSeats';
 import type { OutcomeProps } from './Outcome';
-import { PaymentPanel } from './PaymentPanel';
 import { hasNoTicketLeft, lossOf, totalOf, wasLost } from './summary';
 import css from './OrderView.module.css';
 
@@ -57,6 +56,7 @@ const cancellations = () => ({
 } as Record<string, string>);
 
 const AfterSale = lazy(async () => ({ default: (await patiently(() => import('./AfterSale'))).AfterSale }));
+const PaymentPanel = lazy(async () => ({ default: (await patiently(() => import('./PaymentPanel'))).PaymentPanel }));
 const Outcome = lazy(async () => ({ default: (await patiently(() => import('./Outcome'))).Outcome }));
 
 export function OrderView({ id, codes }: { id: string; codes?: (order: Order, onLoaded: (passes: Pass[]) => void) => ReactNode }) {
@@ -127,9 +127,11 @@ function Stage(props: OutcomeProps) {
   useAnnounced(outcomeOf(order, expired));
   if (order.status === 'created' || order.status === 'awaiting:payment') {
     return (
-      <Panel>
-        <PaymentPanel order={order} declined={last?.event === 'payment_declined' && last.reason ? { reason: last.reason, code: last.code } : null} />
-      </Panel>
+      <Suspense key="open" fallback={<TicketSkeletons count={1} />}>
+        <Panel>
+          <PaymentPanel order={order} declined={last?.event === 'payment_declined' && last.reason ? { reason: last.reason, code: last.code } : null} />
+        </Panel>
+      </Suspense>
     );
   }
   // The placeholder takes the focus from the payment panel, and hands it on to the outcome.

@@ -7,6 +7,7 @@ import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
 import { ErrorNotice, fieldErrors, Notice } from '@/components/Notice';
 import { locale } from '@/lib/format';
+import { useSeller } from '@/lib/seller';
 import { useConfig } from '@/lib/session';
 import { startOnboarding, usePayoutAccount } from './api';
 import css from './sales.module.css';
@@ -19,6 +20,7 @@ const onboardingSteps = () => ({
 /** `whenActive` are the actions of a seller whose account is ready. */
 export function Payouts({ whenActive }: { whenActive?: ReactNode }): ReactNode {
   const { connect = false, platformFeeBasisPoints = 0 } = useConfig();
+  const { may } = useSeller();
   const account = usePayoutAccount(connect);
   const status = account.data?.status;
   if (!status || status === 'disabled') return <ErrorNotice error={account.failureReason} />;
@@ -29,14 +31,15 @@ export function Payouts({ whenActive }: { whenActive?: ReactNode }): ReactNode {
     <Notice tone="wait" title={onboardingSteps()[status].title}>
       <p>{onboardingSteps()[status].body}</p>
       {fee}
-      <Onboarding status={status} />
+      {may('own') ? <Onboarding status={status} /> : <p>{t`Only an owner of the organisation can do this.`}</p>}
     </Notice>
   );
 }
 
 function Onboarding({ status }: { status: 'none' | 'pending' }): ReactNode {
   const [country, setCountry] = useState('');
-  const start = useMutation({ mutationFn: startOnboarding });
+  const { organisation } = useSeller();
+  const start = useMutation({ mutationFn: (code: string) => startOnboarding(code, organisation) });
   const submit = (): void => start.mutate(country.trim().toLowerCase(), { onSuccess: (url) => window.location.assign(url) });
   return (
     <div className={css.narrow}>

@@ -6,6 +6,7 @@ import { SaleStatus } from '@/components/SaleStatus';
 import { formatDateTime, money } from '@/lib/format';
 import { occasionText } from '@/lib/occasion';
 import type { Sale } from '@/lib/schema';
+import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
 import { Amounts } from './Amounts';
 import { isNotCovered, isValid } from './refundable';
@@ -22,6 +23,7 @@ interface Props {
 
 export function SaleCard({ sale, operatorToken }: Props): ReactNode {
   const { total, fee = 0, refunded, disputed, owed, net = 0, payout } = sale;
+  const { may } = useSeller();
   const covered = payout ? payout.covered - payout.withheld : 0;
   const isPaid = sale.orderStatus === 'complete';
   // A new refund or a lost ticket closes the forms.
@@ -48,7 +50,7 @@ export function SaleCard({ sale, operatorToken }: Props): ReactNode {
             : t`This sale was already paid out, and the money could not be taken back. The tickets stay valid. Try again when your Stripe balance or your due amount covers it, or ask the operator to refund it.`}
         </Notice>
       )}
-      {isPaid && (operatorToken !== undefined || !sale.operatorRefunds) && <SaleActions key={stage} sale={sale} operatorToken={operatorToken} />}
+      {isPaid && (operatorToken !== undefined || (!sale.operatorRefunds && may('manage'))) && <SaleActions key={stage} sale={sale} operatorToken={operatorToken} />}
     </article>
   );
 }

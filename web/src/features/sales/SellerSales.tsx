@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { Button } from '@/components/Button';
 import { Empty, LoadFailure, Section, TicketSkeletons } from '@/components/Page';
 import type { Sale, SellerTotals } from '@/lib/schema';
+import { useSeller } from '@/lib/seller';
 import { useConfig, useCurrency } from '@/lib/session';
 import { Amounts } from './Amounts';
 import { rowsOf, useSales, useTotals } from './api';
@@ -14,12 +15,13 @@ const sales_per_page = 20;
 /** `children` stand between the totals and the list. */
 export function SellerSales({ children }: { children?: ReactNode }): ReactNode {
   const list = useSales(Math.min(sales_per_page, useConfig().pageLimitMax));
+  const { may } = useSeller();
   const sales = rowsOf(list.data);
   if (!list.data) return list.failureReason ? <LoadFailure error={list.failureReason} retry={() => void list.refetch()} /> : <TicketSkeletons count={1} />;
   if (sales.length === 0 && !list.hasNextPage) return <Empty title={t`No sales yet`}>{t`A sale appears here when its buyer has paid.`}</Empty>;
   return (
     <>
-      <Totals shown={sales} />
+      {may('manage') && <Totals shown={sales} />}
       {children}
       <Section title={t`Orders`}>
         {sales.map((sale) => (

@@ -4,6 +4,7 @@ import { type Answer, type Options, send } from '@/lib/api';
 import { once } from '@/lib/intent';
 import { keys } from '@/lib/keys';
 import type { Refund, Sale, SellerAccount, SellerTotals } from '@/lib/schema';
+import { useSeller } from '@/lib/seller';
 
 // Below the orders' key, which is cleared when the signed-in user changes.
 const sales_key = [...keys.orders, 'sales'];
@@ -16,9 +17,10 @@ const poll_ms = (sales: Sale[]): number => (sales.some(({ refunds }) => refunds.
 export const rowsOf = (list: { pages: Answer<Sale[]>[] } | undefined): Sale[] => list?.pages.flatMap((page) => page.data) ?? [];
 
 export function useSales(pageLimit: number): UseInfiniteQueryResult<InfiniteData<Answer<Sale[]>>> {
+  const { organisation } = useSeller();
   return useInfiniteQuery({
-    queryKey: [...sales_key, 'list'],
-    queryFn: ({ pageParam, signal }) => send<Sale[]>('GET', pageParam, { ...own, signal }),
+    queryKey: [...sales_key, 'list', organisation],
+    queryFn: ({ pageParam, signal }) => send<Sale[]>('GET', pageParam, { ...own, organisation, signal }),
     initialPageParam: `/api/seller/sales?limit=${pageLimit}`,
     getNextPageParam: (page) => page.rest,
     staleTime: 0,
@@ -28,9 +30,10 @@ export function useSales(pageLimit: number): UseInfiniteQueryResult<InfiniteData
 
 /** The totals are read again only when one of the `shown` sales changes. */
 export function useTotals(shown: Sale[]): UseQueryResult<SellerTotals> {
+  const { organisation } = useSeller();
   return useQuery({
-    queryKey: [...sales_key, 'totals', shown.map(({ orderId, net, refunded }) => [orderId, net, refunded])],
-    queryFn: async ({ signal }) => (await send<SellerTotals>('GET', '/api/seller/totals', { ...own, signal })).data,
+    queryKey: [...sales_key, 'totals', organisation, shown.map(({ orderId, net, refunded }) => [orderId, net, refunded])],
+    queryFn: async ({ signal }) => (await send<SellerTotals>('GET', '/api/seller/totals', { ...own, organisation, signal })).data,
     placeholderData: (previous) => previous,
   });
 }
@@ -45,19 +48,20 @@ export function useOperatorSale(orderId: string, bearer: string): UseQueryResult
 }
 
 export function usePayoutAccount(enabled: boolean): UseQueryResult<SellerAccount> {
+  const { organisation } = useSeller();
   return useQuery({
-    queryKey: [...sales_key, 'account'],
-    queryFn: async ({ signal }) => (await send<SellerAccount>('GET', '/api/seller/account', { ...own, signal })).data,
+    queryKey: [...sales_key, 'account', organisation],
+    queryFn: async ({ signal }) => (await send<SellerAccount>('GET', '/api/seller/account', { ...own, organisation, signal })).data,
     enabled,
     refetchInterval: ({ state }) => state.data?.status === 'pending' && account_poll_ms,
   });
 }
 
 /** The address of the gateway's onboarding form, which leads back to this page. */
-export async function startOnboarding(country: string): Promise<string> {
+export async function startOnboarding(country: string, organisation: string | undefined): Promise<string> {
   const { origin, pathname } = window.location;
   const body = { returnUrl: origin + pathname, ...(country ? { country } : {}) };
-  return (await send<{ url: string }>('POST', '/api/seller/onboarding', { body })).data.url;
+  return (await send<{ url: string }>('POST', '/api/seller/onboarding', { body, organisation })).data.url;
 }
 
 /** Without `ticketIds`, it is the rest of the sale. */

@@ -5,6 +5,7 @@ import { useCallback, useMemo } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { ErrorNotice } from '@/components/Notice';
 import { LoadFailure, Panel, TicketSkeletons } from '@/components/Page';
+import { Select } from '@/components/Select';
 import { announce, useAnnounced } from '@/lib/announce';
 import { isRefusal } from '@/lib/api';
 import { money } from '@/lib/format';
@@ -15,10 +16,10 @@ import type { Order } from '@/lib/schema';
 import { useCurrency, useCurrentUser } from '@/lib/session';
 import { hasPlaces, isSameName, planQuery, type Show, type ShowCategory } from './api';
 import { isSet, useAvailability } from './availability';
-import { type Hall, nameOf, type Seat, type SeatState, ticketIdOf, unpack } from './map/hall';
+import { type Hall, type Seat, type SeatState, ticketIdOf, unpack } from './map/hall';
+import { nameWithKind } from './map/kinds';
 import { SeatList } from './map/SeatList';
 import { SeatMap } from './map/SeatMap';
-import { Select } from './Select';
 import css from './shows.module.css';
 import { Stepper } from './Stepper';
 import { type Cart, forgetCart, useCart } from './useCart';
@@ -40,7 +41,7 @@ export function BuyTickets({ show }: { show: Show }) {
   const currency = useCurrency();
   const live = useAvailability(show, 'live');
   const plan = useQuery(planQuery(show));
-  const hall = useMemo(() => plan.data && unpack(plan.data), [plan.data]);
+  const hall = useMemo(() => plan.data && unpack(plan.data, show.seatKinds), [plan.data, show.seatKinds]);
   const [cart, change] = useCart(show.id);
   const counts = show.categories.map((_, i) => (cart.quantities[i] ?? 0) + cart.seats.filter((seat) => seat.category === i).length);
   const count = counts.reduce((sum, each) => sum + each, 0);
@@ -54,7 +55,7 @@ export function BuyTickets({ show }: { show: Show }) {
       <Panel>
         <h2>{t`Tickets`}</h2>
         <ul className={css.stack}>
-          {show.categories.map((category, i) => hasPlaces(category) && <Quantity key={category.name} {...shop} category={category} number={i} left={live?.categories[i] ?? category.available ?? 0} />)}
+          {show.categories.map((category, i) => hasPlaces(category) && <Quantity key={category.name} {...shop} category={category} number={i} left={live?.categories[i] ?? category.available ?? 0} accessible={(live ? live.accessible?.[i] : category.accessible) ?? 0} />)}
         </ul>
         {seated > 1 && (
           <label className={css.check}>
@@ -86,9 +87,9 @@ export function BuyTickets({ show }: { show: Show }) {
   );
 }
 
-function Quantity({ category, number, left, cart, change, room, priced }: Shop & { category: ShowCategory; number: number; left: number }) {
+function Quantity({ category, number, left, accessible, cart, change, room, priced }: Shop & { category: ShowCategory; number: number; left: number; accessible: number }) {
   const quantity = cart.quantities[number] ?? 0;
-  const most = Math.max(quantity, Math.min(left, quantity + room));
+  const most = Math.max(quantity, Math.min(left - accessible, quantity + room));
   const kind = category.seats === undefined ? t`General admission` : t`Best available seats`;
   return (
     <li className={css.line}>
@@ -97,6 +98,7 @@ function Quantity({ category, number, left, cart, change, room, priced }: Shop &
         <p className={css.small}>
           {category.sharesWith ? t`Same places as ${{ name: category.sharesWith }}` : kind} · {left === 0 ? <strong className={css.lost}>{t`Sold out`}</strong> : plural({ count: left }, { one: '# left', other: '# left' })}
         </p>
+        {accessible > 0 && <p className={css.small}>{t`Wheelchair or companion places among them: ${{ count: accessible }}. Choose those on the map.`}</p>}
       </div>
       <Stepper category={category.name} value={quantity} most={most} onChange={(value) => change({ quantities: { ...cart.quantities, [number]: value } })} />
     </li>
@@ -110,7 +112,7 @@ function ChosenSeats({ show, hall, cart, change, bits, priced }: Shop & { hall: 
     <ul className={css.stack}>
       {cart.seats.map((chosen) => {
         const seat = hall.seats[chosen.index];
-        const name = seat ? nameOf(seat) : '';
+        const name = seat ? nameWithKind(seat) : '';
         const prices = show.categories.flatMap((each, i): [number, string][] => (quotaOf(each) === quotaOf(show.categories[chosen.category]) ? [[i, priced(each)]] : []));
         const reprice = (value: string) => change({ seats: cart.seats.map((each) => (each === chosen ? { ...each, category: Number(value) } : each)) });
         return (
@@ -132,7 +134,7 @@ function ChosenSeats({ show, hall, cart, change, bits, priced }: Shop & { hall: 
 
 function OwnSeats({ show, hall, cart, change, room, most, bits, priced }: Shop & { hall: Hall; most: number }) {
   const chosen = useMemo(() => new Set(cart.seats.map(({ index }) => index)), [cart.seats]);
-  const stateOf = useCallback(({ index }: Seat): SeatState => (chosen.has(index) ? 'chosen' : !bits || isSet(bits, index) ? 'free' : 'taken'), [bits, chosen]);
+  const stateOf = useCallback(({ index, kind }: Seat): SeatState => (chosen.has(index) ? 'chosen' : (bits ? isSet(bits, index) : kind !== 'unsold') ? 'free' : 'taken'), [bits, chosen]);
   const numbers = hall.categories.map((name) => show.categories.findIndex((each) => isSameName(each.name, name)));
   const legend = numbers.map((number) => show.categories[number]).map((category) => (category ? priced(category) : ''));
   const onToggle = (seat: Seat) => {

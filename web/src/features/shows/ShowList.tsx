@@ -9,7 +9,8 @@ import { money } from '@/lib/format';
 import { Link, navigate, useLocation } from '@/lib/router';
 import { useCurrency } from '@/lib/session';
 import { venueTime } from '@/lib/venueTime';
-import { hasPlaces, type Show, showListQuery } from './api';
+import { hasPlaces, showListQuery } from './api';
+import { type Card, cardsOf } from './cards';
 import css from './shows.module.css';
 import { showStates } from './states';
 
@@ -42,16 +43,16 @@ export function ShowSearch() {
   );
 }
 
-export function ShowList({ path, manage = false }: { path: string; manage?: boolean }) {
-  const list = useInfiniteQuery({ ...showListQuery(path), placeholderData: keepPreviousData });
+export function ShowList({ path, manage = false, organisation }: { path: string; manage?: boolean; organisation?: string }) {
+  const list = useInfiniteQuery({ ...showListQuery(path, organisation), placeholderData: keepPreviousData });
   if (!list.data) return list.failureReason ? <LoadFailure error={list.failureReason} retry={() => void list.refetch()} /> : <TicketSkeletons count={2} />;
   const shows = list.data.pages.flatMap((page) => page.data);
   if (shows.length === 0 && !list.hasNextPage) return <Empty title={t`No shows found`} />;
   return (
     <>
       <ul className={css.cards}>
-        {shows.map((show) => (
-          <ShowCard key={show.id} show={show} to={`/shows/${show.id}${manage ? '/manage' : ''}`} />
+        {cardsOf(shows).map((card) => (
+          <ShowCard key={card.id} card={card} to={`/${card.lead.productionId ? 'productions' : 'shows'}/${card.id}${manage ? '/manage' : ''}`} />
         ))}
       </ul>
       {list.hasNextPage && (
@@ -63,13 +64,14 @@ export function ShowList({ path, manage = false }: { path: string; manage?: bool
   );
 }
 
-function ShowCard({ show, to }: { show: Show; to: string }) {
+function ShowCard({ card: { id, dates, lead: show }, to }: { card: Card; to: string }) {
   const currency = useCurrency();
-  const prices = show.categories.filter(hasPlaces).map(({ price }) => price);
+  const prices = dates.filter(({ status }) => status === show.status).flatMap(({ categories }) => categories.filter(hasPlaces)).map(({ price }) => price);
   const isSoldOut = show.status === 'on_sale' && show.soldOut;
   return (
-    <li className={css.card} data-stock={parseInt(show.id.slice(8, 16), 16) % paper_stocks}>
+    <li className={css.card} data-stock={parseInt(id.slice(8, 16), 16) % paper_stocks}>
       <time dateTime={show.startsAtUtc}>{venueTime(show.startsAt, show.timeZone)}</time>
+      {dates.length > 1 && <p className={css.moreDates}>{t`and other dates`}</p>}
       <h2 dir="auto">
         <Link to={to}>{show.title}</Link>
       </h2>

@@ -10,9 +10,11 @@ import { isStale } from '@/lib/api';
 import { useDocumentTitle } from '@/lib/documentTitle';
 import { type Currency, money } from '@/lib/format';
 import { keys } from '@/lib/keys';
+import { useSwitchTo } from '@/lib/organisations';
 import { navigate } from '@/lib/router';
 import type { Ticket } from '@/lib/schema';
-import { useCurrency, useCurrentUser } from '@/lib/session';
+import { useSeller } from '@/lib/seller';
+import { useCurrency } from '@/lib/session';
 import { applyTicket, newest } from './cache';
 import { changeTicket, isListedAs, type Listing } from './listing';
 import { ListingForm } from './ListingForm';
@@ -29,8 +31,9 @@ interface Change {
 
 export function EditTicket({ id }: { id: string }) {
   const query = useQuery(ticketQuery(id));
-  const user = useCurrentUser();
+  const { may } = useSeller();
   const ticket = query.data;
+  const owner = useSwitchTo(ticket?.userId);
   // Kept here, so that it outlives a buyer with second thoughts, and a ticket that is asked for anew.
   const draft = useDraft<Change>(id);
   useDocumentTitle(ticket && t`Change your ticket: ${{ title: ticket.title }}`);
@@ -39,7 +42,9 @@ export function EditTicket({ id }: { id: string }) {
     return <LoadFailure error={query.failureReason} retry={() => void query.refetch()} />;
   }
   const back = <ButtonLink to={`/tickets/${id}`}>{t`To the ticket`}</ButtonLink>;
-  if (user?.id !== ticket.userId) return <Notice tone="bad" title={t`Only its seller can change this ticket.`} actions={back} />;
+  if (owner === 'waiting') return null;
+  if (owner === 'foreign') return <Notice tone="bad" title={t`Only its seller can change this ticket.`} actions={back} />;
+  if (!may('edit')) return <Notice tone="bad" title={t`Your role does not allow this`} actions={back} />;
   if (ticket.orderId !== undefined) {
     return (
       <Notice tone="wait" title={t`It is on hold or sold`} actions={back}>
@@ -58,13 +63,14 @@ const listingOf = (ticket: Ticket, currency: Currency): Listing => ({
 function EditForm({ current, draft }: { current: Ticket; draft: Draft<Change> }) {
   const client = useQueryClient();
   const currency = useCurrency();
+  const { organisation } = useSeller();
   const now = listingOf(current, currency);
   const { base, listing } = draft.typed ?? { base: current, listing: { ...now, price: inField(now.price) } };
   const was = listingOf(base, currency);
   const mine: Listing = { title: listing.title.trim(), price: readPrice(listing.price, currency) ?? '' };
 
   const save = useMutation({
-    mutationFn: (over: Ticket) => changeTicket(current.id, over.version, mine),
+    mutationFn: (over: Ticket) => changeTicket(current.id, over.version, mine, organisation),
     onSuccess: (ticket) => {
       draft.forget();
       applyTicket(client, ticket);

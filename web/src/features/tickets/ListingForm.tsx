@@ -1,6 +1,7 @@
 // Title and price, with the ticket as it will look beside them.
 import { plural, t } from '@lingui/core/macro';
 import { type ReactNode } from 'react';
+import { approvalAction } from '@/components/Approval';
 import { Button } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { Form } from '@/components/Form';
@@ -43,7 +44,7 @@ export function ListingForm({ id, value, onChange, onSubmit, busy, error, submit
     <div className={css.split}>
       <Form onSubmit={onSubmit} error={error} label={label}>
         {before}
-        <ErrorNotice error={error} fields={['title', 'price']} />
+        <ErrorNotice error={error} fields={['title', 'price']} actions={approvalAction(error)} />
         <Field
           label={t`What is it for?`}
           hint={t`Show, date and seat: what a buyer wants to know first.`}

@@ -8,6 +8,7 @@ import { formatDateTime } from '@/lib/format';
 import { Link } from '@/lib/router';
 import type { Ticket } from '@/lib/schema';
 import { useMore } from '@/components/useMore';
+import { useSeller } from '@/lib/seller';
 import { occasionOf } from './occasionOf';
 import { myTicketsQuery } from './oneTicket';
 import { SellerActions } from './SellerActions';
@@ -23,7 +24,8 @@ const listingStates = () => ({
 });
 
 export function MyTickets() {
-  const query = useQuery(myTicketsQuery);
+  const seller = useSeller();
+  const query = useQuery(myTicketsQuery(seller));
   const { shown, more } = useMore(query.data ?? []);
   if (!query.data) {
     return query.failureReason ? (
@@ -32,6 +34,8 @@ export function MyTickets() {
       <TicketSkeletons count={2} />
     );
   }
+  // A member's own tickets are not the organisation's to resell.
+  if (query.data.length === 0 && seller.organisation) return <Empty title={t`You are not selling anything yet`} />;
   if (query.data.length === 0) {
     return (
       <Empty
@@ -64,6 +68,7 @@ export function MyTickets() {
 }
 
 function Row({ ticket }: { ticket: Ticket }) {
+  const { may } = useSeller();
   const state = useTicketState(ticket);
   const isResale = ticket.status === 'on_resale' && state.is !== 'sold';
   const is = isResale ? 'sold' : state.is === 'taken' ? 'held' : state.is;
@@ -87,7 +92,7 @@ function Row({ ticket }: { ticket: Ticket }) {
           {status ? listingStates()[status] : words[is]}
         </p>
         <p className={css.links}>
-          {is === 'open' && (
+          {is === 'open' && may('edit') && (
             <Link to={`/tickets/${ticket.id}/edit`} aria-label={t`Change: ${{ title: ticket.title }}`}>
               {t`Change`}
             </Link>

@@ -3,6 +3,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { announce } from '@/lib/announce';
 import { keys } from '@/lib/keys';
 import { navigate, useLocation } from '@/lib/router';
+import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
 import { applyTicket, newest } from './cache';
 import { type Listing, listTicket } from './listing';
@@ -13,12 +14,13 @@ import { useDraft } from './useDraft';
 export function SellTicket() {
   const client = useQueryClient();
   const currency = useCurrency();
+  const { organisation } = useSeller();
   const { search } = useLocation(); // what another ticket like it says
   const draft = useDraft<Listing>(`new${search}`);
   const price = Number(search.get('price'));
   const listing = draft.typed ?? { title: search.get('title') ?? '', price: price > 0 ? inField(price.toFixed(currency.decimals)) : '' };
   const sell = useMutation({
-    mutationFn: listTicket,
+    mutationFn: (sent: Listing) => listTicket(sent, organisation),
     onSuccess: (ticket) => {
       draft.forget();
       client.setQueryData(keys.ticket(ticket.id), newest(ticket));

@@ -11,6 +11,7 @@ import { command } from '@/lib/api';
 import { keys } from '@/lib/keys';
 import { inField, tidyPrice } from '@/lib/price';
 import type { Ticket } from '@/lib/schema';
+import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
 import css from './listing.module.css';
 
@@ -24,8 +25,10 @@ type Action = 'withdraw' | 'hold' | 'cap';
 
 export function SellerActions({ ticket, isHeld }: { ticket: Ticket; isHeld: boolean }): ReactNode {
   const [open, setOpen] = useState<Action | null>(null);
+  const { may } = useSeller();
   if (ticket.status && ticket.status !== 'on_resale') return null;
-  const actions: Action[] = isHeld ? ['hold', 'cap'] : ticket.orderId || ticket.status ? ['cap'] : ['withdraw', 'cap'];
+  const possible: Action[] = isHeld ? ['hold', 'cap'] : ticket.orderId || ticket.status ? ['cap'] : ['withdraw', 'cap'];
+  const actions = possible.filter((action) => may(action === 'hold' ? 'sales' : 'edit'));
   return (
     <>
       <p className={css.links}>
@@ -43,14 +46,15 @@ export function SellerActions({ ticket, isHeld }: { ticket: Ticket; isHeld: bool
 function ActionForm({ ticket, action, close }: { ticket: Ticket; action: Action; close: () => void }): ReactNode {
   const client = useQueryClient();
   const currency = useCurrency();
+  const { organisation } = useSeller();
   const [cap, setCap] = useState(inField(String(ticket.resaleCap ?? '')));
   const words = actionWords()[action];
   const path = `/api/tickets/${ticket.id}`;
   const [orderId] = useState(ticket.orderId); // the hold that the seller saw, not a later buyer's
   const requests = {
-    withdraw: () => command<object | undefined>('DELETE', path, {}),
+    withdraw: () => command<object | undefined>('DELETE', path, { organisation }),
     hold: () => command<undefined>('DELETE', `/api/orders/${orderId}/hold`, {}),
-    cap: () => command<undefined>('PUT', `${path}/resale-cap`, { body: { price: tidyPrice(cap, currency) || null } }),
+    cap: () => command<undefined>('PUT', `${path}/resale-cap`, { body: { price: tidyPrice(cap, currency) || null }, organisation }),
   };
   const { mutate, data: deferred, error, isPending } = useMutation({
     mutationFn: () => requests[action](),

@@ -1,7 +1,7 @@
 // Puts what the feed says about tickets into every list and page that shows them, in place.
-import { hashKey, type InfiniteData, partialMatchKey, type Query, type QueryClient, type QueryKey } from '@tanstack/react-query';
+import { type InfiniteData, partialMatchKey, type Query, type QueryClient, type QueryKey } from '@tanstack/react-query';
 import { keys, type Page, type TicketSearch } from '@/lib/keys';
-import type { CurrentUser, Ticket } from '@/lib/schema';
+import type { Ticket } from '@/lib/schema';
 
 /** A ticket in a list, with what the list learned by watching. */
 export interface ListedTicket extends Ticket {
@@ -68,15 +68,14 @@ export function applyTicket(client: QueryClient, ticket: Ticket): void {
   void client.invalidateQueries({ queryKey: keys.history(ticket.id) });
 
   for (const [key] of client.getQueriesData({ queryKey: keys.ticketLists })) putInto(client, key, ticket);
-  putInto(client, keys.myTickets, ticket);
+  putInto(client, [...keys.myTickets, ticket.userId], ticket);
 }
 
 /** Into the list that has this key; other keys are left alone. */
 function putInto(client: QueryClient, key: QueryKey, ticket: Ticket): void {
   const wasInvalidated = client.getQueryState(key)?.isInvalidated;
-  if (hashKey(key) === hashKey(keys.myTickets)) {
-    const user = client.getQueryData<CurrentUser | null>(keys.session);
-    client.setQueryData<Ticket[]>(key, (rows) => (rows && ticket.userId === user?.id ? withMine(rows, ticket) : rows));
+  if (partialMatchKey(key, keys.myTickets)) {
+    client.setQueryData<Ticket[]>(key, (rows) => (rows && ticket.userId === key[2] ? withMine(rows, ticket) : rows));
   } else if (partialMatchKey(key, keys.ticketLists)) {
     const list = client.setQueryData<List>(key, (old) => old && updated(old, ticket, key[2] as TicketSearch));
     if (list?.pages.some(isFull)) loadListsSoon(client);

@@ -13,18 +13,18 @@ export interface Listing {
 export const isListedAs = (ticket: Ticket, { title, price }: Listing) =>
   ticket.title.normalize() === title.normalize() && ticket.price === Number(price);
 
-export async function listTicket(listing: Listing): Promise<Ticket> {
+export async function listTicket(listing: Listing, organisation: string | undefined): Promise<Ticket> {
   try {
-    return await once<Ticket>('sell', '/api/tickets', listing);
+    return await once<Ticket>('sell', '/api/tickets', listing, { organisation });
   } catch (error) {
     throw inWords(error, listing);
   }
 }
 
 /** Saves over exactly the version that was seen; ApiError 412 when there is a newer one. */
-export async function changeTicket(id: string, version: number, listing: Listing): Promise<Ticket> {
+export async function changeTicket(id: string, version: number, listing: Listing, organisation: string | undefined): Promise<Ticket> {
   try {
-    return await command<Ticket>('PUT', `/api/tickets/${id}`, { body: listing, ifMatch: version });
+    return await command<Ticket>('PUT', `/api/tickets/${id}`, { body: listing, ifMatch: version, organisation });
   } catch (error) {
     // It may say so already: by a first try whose answer was lost, or by the first of two clicks.
     if (isStale(error)) {

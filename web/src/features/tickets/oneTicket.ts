@@ -3,6 +3,7 @@ import { infiniteQueryOptions, queryOptions } from '@tanstack/react-query';
 import { send, sendForAll } from '@/lib/api';
 import { keys, type Page } from '@/lib/keys';
 import type { Ticket, TicketHistoryEntry } from '@/lib/schema';
+import type { Seller } from '@/lib/seller';
 import { newest } from './cache';
 
 export function ticketQuery(id: string) {
@@ -12,11 +13,13 @@ export function ticketQuery(id: string) {
   });
 }
 
-/** Everything the signed-in user sells, newest first. The server lists it in order of creation. */
-export const myTicketsQuery = queryOptions({
-  queryKey: keys.myTickets,
-  queryFn: async ({ signal }) => (await sendForAll<Ticket>('/api/tickets/mine', { signal, own: true })).map(newest).reverse(),
-});
+/** Everything that the seller sells, newest first. The server lists it in order of creation. */
+export function myTicketsQuery({ id, organisation }: Seller) {
+  return queryOptions({
+    queryKey: [...keys.myTickets, id],
+    queryFn: async ({ signal }) => (await sendForAll<Ticket>('/api/tickets/mine', { signal, organisation, own: true })).map(newest).reverse(),
+  });
+}
 
 export function historyQuery(id: string) {
   return infiniteQueryOptions({

@@ -1,6 +1,7 @@
-// What somebody has typed for sale. It is kept in this tab, for whoever typed it: the page may be loaded
+// What somebody has typed for sale. It is kept in this tab, for whoever typed it and their organisation: the page may be loaded
 // again, and a session may end before it is sent.
 import { useState } from 'react';
+import { useSeller } from '@/lib/seller';
 import { useCurrentUser } from '@/lib/session';
 import { readStored, removeStored, writeStored } from '@/lib/storage';
 
@@ -12,7 +13,7 @@ export interface Draft<T> {
 }
 
 export function useDraft<T>(of: string): Draft<T> {
-  const name = `usher:draft:${useCurrentUser()?.id}:${of}`;
+  const name = `usher:draft:${useCurrentUser()?.id}:${useSeller().id}:${of}`;
   const [typed, setTyped] = useState(() => readStored<T>('session', name));
   const forget = () => removeStored('session', name);
   return {

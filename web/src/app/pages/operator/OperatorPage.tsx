@@ -3,6 +3,7 @@ import { Page, PageHead } from '@/components/Page';
 import { OperatorHolds } from '@/features/holds/Holds';
 import { LedgerNotices, OperatorLedger } from '@/features/ledger/OperatorLedger';
 import { Moderation } from '@/features/moderation/Moderation';
+import { Organisations } from '@/features/moderation/Organisations';
 import { Outbox } from '@/features/moderation/Outbox';
 import { ControlRoom } from '@/features/operator/ControlRoom';
 import { Engine } from '@/features/operator/Engine';
@@ -14,9 +15,10 @@ import { type OperatorTab, tabIn } from '../../operatorTabs';
 
 const tabs: Record<OperatorTab, { lead: string; content: (token: string, readings: Readings) => ReactNode }> = {
   support: {
-    lead: 'Accounts, listings, shows and holds, with the audit log.',
+    lead: 'Accounts, organisations, listings, shows and holds, with the audit log.',
     content: (token) => (
       <Moderation token={token}>
+        <Organisations token={token} />
         <OperatorHolds token={token} />
       </Moderation>
     ),

@@ -1,21 +1,24 @@
 import { t } from '@lingui/core/macro';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import { Page, PageHead } from '@/components/Page';
 import { Scanner } from '@/features/admission/Scanner';
 import { ShowChoice } from '@/features/admission/ShowChoice';
 import { StaffLinks } from '@/features/admission/StaffLinks';
 import { Link, navigate, Redirect, useLocation, wayIn } from '@/lib/router';
+import { useSeller } from '@/lib/seller';
 import { useCurrentUser } from '@/lib/session';
+import { NotPermitted } from './Permitted';
 
 const tokenInAddress = (): string | undefined => /^#(door_\w+)/.exec(window.location.hash)?.[1];
 
 // The choice is part of the address, so that a reload without a connection opens the same scanner.
-const addressFor = (show: string): string => `/door?show=${show}${window.location.hash}`;
-const choose = (show: string): void => navigate(addressFor(show), { replace: true });
+const addressFor = (show: string, organisation: string | undefined): string => `/door?${new URLSearchParams({ show, ...(organisation ? { organisation } : {}) })}${window.location.hash}`;
 
 export function DoorPage(): ReactNode {
   const user = useCurrentUser();
-  const chosen = useLocation().search.get('show');
+  const seller = useSeller();
+  const { search } = useLocation();
+  const chosen = search.get('show');
   const showId = /^[0-9a-f]{24}$/.exec(chosen ?? '')?.[0];
   const [token, setToken] = useState(tokenInAddress);
   useEffect(() => {
@@ -23,16 +26,21 @@ export function DoorPage(): ReactNode {
     window.addEventListener('hashchange', follow);
     return () => window.removeEventListener('hashchange', follow);
   }, []);
+  const own = token ? undefined : seller.organisation;
+  // The address comes first: offline nobody is known to be signed in, and waiting scans must not be sent for another seller.
+  const organisation = token ? undefined : (search.get('organisation') ?? own);
+  const choose = useCallback((show: string): void => navigate(addressFor(show, own), { replace: true }), [own]);
   if (!token && user === null) return <Redirect to={wayIn()} />;
+  if (!token && !seller.may('admit')) return <NotPermitted />;
   return (
     <Page narrow title={t`Check-in`}>
       <PageHead title={t`Check-in`} lead={t`Scan with the camera or a hand scanner, or look a ticket up.`} />
       {showId || chosen === 'standalone' ? (
-        <Scanner key={`${showId} ${token}`} showId={showId} token={token} change={<Link to={addressFor('')}>{t`Choose another show`}</Link>} />
+        <Scanner key={`${showId} ${token} ${organisation}`} showId={showId} token={token} organisation={organisation} change={<Link to={addressFor('', own)}>{t`Choose another show`}</Link>} />
       ) : (
-        <ShowChoice key={token} token={token} skipsIfEmpty={chosen === null} onChoose={choose} />
+        <ShowChoice key={token} token={token} organisation={own} skipsIfEmpty={chosen === null} onChoose={choose} />
       )}
-      {!token && user && <StaffLinks userId={user.id} showId={showId} />}
+      {!token && user && seller.may('manage') && <StaffLinks userId={user.id} organisation={own} showId={showId} />}
     </Page>
   );
 }

@@ -1,69 +1,92 @@
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
+import { ApprovalNotice } from '@/components/Approval';
+import { Notice } from '@/components/Notice';
 import { Page, PageHead, Section } from '@/components/Page';
 import { SellerHolds } from '@/features/holds/Holds';
 import { Payouts } from '@/features/sales/Payouts';
 import type { Show } from '@/features/shows/api';
+import { CopyShow } from '@/features/shows/seller/CopyShow';
 import { SalesView } from '@/features/shows/seller/SalesView';
 import { SeatImport } from '@/features/shows/seller/SeatImport';
+import { ShowSeatMarks } from '@/features/shows/seller/SeatMarks';
 import { ShowForm } from '@/features/shows/seller/ShowForm';
 import { StageControls } from '@/features/shows/seller/StageControls';
 import { ShowFrame } from '@/features/shows/ShowFrame';
-import { Link, Redirect } from '@/lib/router';
-import { useCurrentUser } from '@/lib/session';
+import { Link } from '@/lib/router';
+import { useSeller } from '@/lib/seller';
 import { SignedIn } from '../SignedIn';
+import { AsOwner, Permitted } from './Permitted';
 
-const links = ({ id, status }: Show) => (
-  <>
-    <Link to={`/shows/${id}`}>{t`View as a buyer`}</Link>
-    {status !== 'draft' && status !== 'cancelled' && <a href={`/door?show=${id}`}>{t`Check in at the door`}</a>}
-  </>
-);
+function Links({ show: { id, status, userId } }: { show: Show }) {
+  const { id: sellerId, organisation, may } = useSeller();
+  const isAtDoor = status !== 'draft' && status !== 'cancelled' && sellerId === userId && may('admit');
+  return (
+    <>
+      <Link to={`/shows/${id}`}>{t`View as a buyer`}</Link>
+      {isAtDoor && <a href={`/door?${new URLSearchParams({ show: id, ...(organisation ? { organisation } : {}) })}`}>{t`Check in at the door`}</a>}
+    </>
+  );
+}
 
 export function NewShowPage() {
   return (
-    <SignedIn>
+    <Permitted to="edit">
       <Page title={t`Create a show`}>
-        <PageHead title={t`Create a show`} lead={t`It starts as a draft that only you can see. Seats come in the next step.`} />
+        <PageHead title={t`Create a show`} lead={t`It starts as a draft that buyers cannot see. Seats come in the next step.`}>
+          <Link to="/productions/new">{t`Many dates? Create a production`}</Link>
+        </PageHead>
+        <ApprovalNotice />
         <Payouts />
-        <ShowForm />
+        <ShowForm kind="show" />
       </Page>
-    </SignedIn>
+    </Permitted>
   );
 }
 
 export function ManageShowPage({ id }: { id: string }) {
   return (
     <SignedIn>
-      <ShowFrame id={id} links={links}>
-        {(show) => <Controls show={show} />}
+      <ShowFrame id={id} links={(show) => <Links show={show} />}>
+        {(show) => (
+          <AsOwner id={show.userId} otherwise={`/shows/${id}`}>
+            <Controls show={show} />
+          </AsOwner>
+        )}
       </ShowFrame>
     </SignedIn>
   );
 }
 
 function Controls({ show }: { show: Show }) {
-  const user = useCurrentUser();
+  const { may } = useSeller();
   const [hasUnsavedSeats, setUnsavedSeats] = useState(false);
   const [hasUnsavedDetails, setUnsavedDetails] = useState(false);
   const unsaved = [hasUnsavedSeats ? t`Import or discard the previewed seats first.` : [], hasUnsavedDetails ? t`Save your changes to the details first.` : []].flat();
-  if (user?.id !== show.userId) return <Redirect to={`/shows/${show.id}`} />;
+  const [isDraft, isOpen] = [show.status === 'draft', show.status !== 'cancelled'];
   return (
     <>
+      {show.productionId && (
+        <Notice title={t`This date belongs to a production`} actions={<Link to={`/productions/${show.productionId}/manage`}>{t`Manage the production`}</Link>}>
+          {t`What you change here applies to this date only, and stays when the production changes.`}
+        </Notice>
+      )}
+      {isDraft && <ApprovalNotice />}
       <StageControls show={show} unsaved={unsaved} />
-      {show.status === 'draft' ? (
+      {isDraft && may('edit') && (
         <Section title={t`Seats`}>
           <SeatImport show={show} onUnsaved={setUnsavedSeats} />
         </Section>
-      ) : (
-        <SalesView show={show} />
       )}
-      {show.status !== 'draft' && show.status !== 'cancelled' && <SellerHolds showId={show.id} />}
-      {show.status !== 'cancelled' && (
+      {!isDraft && may('sales') && <SalesView show={show} />}
+      {!isDraft && isOpen && may('sales') && <SellerHolds showId={show.id} />}
+      {isOpen && show.seats > 0 && !hasUnsavedSeats && may('sales') && <ShowSeatMarks show={show} />}
+      {isOpen && may('edit') && (
         <Section title={t`Details`}>
-          <ShowForm show={show} onUnsaved={setUnsavedDetails} />
+          <ShowForm kind="show" show={show} onUnsaved={setUnsavedDetails} />
         </Section>
       )}
+      {may('edit') && !show.takenDown && <CopyShow show={show} />}
     </>
   );
 }

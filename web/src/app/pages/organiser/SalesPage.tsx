@@ -5,19 +5,19 @@ import { Balance, DashboardLink } from '@/features/ledger/Balance';
 import { OwnStatements } from '@/features/ledger/Statements';
 import { Payouts } from '@/features/sales/Payouts';
 import { SellerSales } from '@/features/sales/SellerSales';
-import { SignedIn } from '../SignedIn';
+import { useSeller } from '@/lib/seller';
+import { Permitted } from './Permitted';
 
 export function SalesPage(): ReactNode {
+  const { may } = useSeller();
   return (
-    <SignedIn>
+    <Permitted to="sales">
       <Page title={t`Sales and payouts`}>
         <PageHead title={t`Sales and payouts`} lead={t`What you have sold, and what is left after fees and refunds.`} />
-        <Payouts whenActive={<DashboardLink />} />
-        <Balance />
-        <SellerSales>
-          <OwnStatements />
-        </SellerSales>
+        <Payouts whenActive={may('own') && <DashboardLink />} />
+        {may('manage') && <Balance />}
+        <SellerSales>{may('manage') && <OwnStatements />}</SellerSales>
       </Page>
-    </SignedIn>
+    </Permitted>
   );
 }

@@ -1,11 +1,12 @@
 // The map's choice as form controls, one row at a time, for screen readers.
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
+import { Select } from '@/components/Select';
 import { useMore } from '@/components/useMore';
 import { formatCount } from '@/lib/format';
-import { Select } from '../Select';
 import css from '../shows.module.css';
-import { nameOf, type Row } from './hall';
+import type { Row } from './hall';
+import { nameWithKind } from './kinds';
 import type { SeatChoice } from './SeatMap';
 
 export function SeatList(choice: SeatChoice) {
@@ -22,7 +23,7 @@ function RowPicker({ hall, legend, stateOf, onToggle }: SeatChoice) {
   const [at, setAt] = useState({ section: 0, row: 0 });
   const rows = hall.sections[at.section]?.rows ?? [];
   const { shown, more } = useMore(rows[at.row]?.seats ?? []);
-  const freeIn = (some: Row[]) => some.reduce((sum, row) => sum + row.seats.filter((seat) => stateOf(seat) !== 'taken').length, 0);
+  const freeIn = (some: Row[]) => some.reduce((sum, row) => sum + row.seats.filter((seat) => stateOf(seat) !== 'taken' && stateOf(seat) !== 'held' && seat.kind !== 'unsold').length, 0);
   const withFree = (name: string, some: Row[]) => t`${name} (${{ free: formatCount(freeIn(some)) }} available)`;
   return (
     <div className={css.stack}>
@@ -37,7 +38,7 @@ function RowPicker({ hall, legend, stateOf, onToggle }: SeatChoice) {
           <li key={seat.index}>
             <label className={css.check}>
               <input type="checkbox" checked={stateOf(seat) === 'chosen'} aria-disabled={stateOf(seat) === 'taken'} onChange={() => onToggle?.(seat)} />
-              {nameOf(seat)}: {stateOf(seat) === 'taken' ? t`taken` : legend[seat.category]}
+              {nameWithKind(seat)}: {stateOf(seat) === 'taken' ? t`taken` : stateOf(seat) === 'held' ? t`held` : legend[seat.category]}
             </label>
           </li>
         ))}

@@ -4,10 +4,11 @@ import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 
 import { Button } from '@/components/Button';
 import css from '../shows.module.css';
 import { colourOf, drawHall, isInView } from './draw';
-import { type Hall, nameOf, neighbour, pitch, type Point, type Seat, seatAt, type SeatState, stageSide } from './hall';
+import { type Hall, neighbour, pitch, type Point, type Seat, seatAt, type SeatState, stageSide } from './hall';
+import { kind_signs, kindNames, nameWithKind } from './kinds';
 import { useGestures, useView } from './useView';
 
-const seatStates = () => ({ free: t`available`, taken: t`taken`, chosen: t`chosen` });
+const seatStates = () => ({ free: t`available`, taken: t`taken`, chosen: t`chosen`, held: t`held` });
 
 const arrows: Record<string, Point> = { ArrowLeft: { x: -1, y: 0 }, ArrowRight: { x: 1, y: 0 }, ArrowUp: { x: 0, y: -1 }, ArrowDown: { x: 0, y: 1 } };
 const zoom_step = 1.8;
@@ -24,7 +25,8 @@ export interface SeatChoice {
   onToggle?: (seat: Seat) => void;
 }
 
-export function SeatMap({ hall, legend, stateOf, onToggle }: SeatChoice) {
+/** `hasHeld` explains the sign of held seats, which only sellers see. */
+export function SeatMap({ hall, legend, stateOf, onToggle, hasHeld = false }: SeatChoice & { hasHeld?: boolean }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const helpId = useId();
   const stage = useMemo(() => stageSide(hall), [hall]);
@@ -77,6 +79,16 @@ export function SeatMap({ hall, legend, stateOf, onToggle }: SeatChoice) {
             <span className={css.swatch} style={{ background: colourOf(category) }} /> <bdi>{name}</bdi>
           </li>
         ))}
+        {hall.kinds.map((kind) => (
+          <li key={kind}>
+            <span aria-hidden="true">{kind_signs[kind]}</span> <span>{kindNames()[kind]}</span>
+          </li>
+        ))}
+        {hasHeld && (
+          <li>
+            <span aria-hidden="true">○</span> <span>{t`Held seat`}</span>
+          </li>
+        )}
       </ul>
       <div className={css.hall}>
         {stage && <p className={css.stage} data-side={stage}>{t`Stage`}</p>}
@@ -87,7 +99,7 @@ export function SeatMap({ hall, legend, stateOf, onToggle }: SeatChoice) {
         <Button onClick={() => zoom(zoom_step)}>{t`Zoom in`}</Button>
         <Button onClick={() => zoom(1 / zoom_step)}>{t`Zoom out`}</Button>
         <Button onClick={() => zoom(0)}>{t`Reset`}</Button>
-        <p role="status">{cursor && `${nameOf(cursor)}: ${legend[cursor.category]}, ${seatStates()[stateOf(cursor)]}`}</p>
+        <p role="status">{cursor && (cursor.kind === 'unsold' && stateOf(cursor) !== 'chosen' ? nameWithKind(cursor) : `${nameWithKind(cursor)}: ${legend[cursor.category]}, ${seatStates()[stateOf(cursor)]}`)}</p>
       </div>
       <p id={helpId} className={css.small}>
         {onToggle && t`Tap to zoom in and choose, drag to move. By keyboard: arrows move, N finds the next free seat, Enter chooses, + and − zoom.`}

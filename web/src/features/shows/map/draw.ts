@@ -28,6 +28,41 @@ function circle(pen: Pen, { x, y }: Point, radius: number): void {
   pen.arc(x, y, radius, 0, 2 * Math.PI);
 }
 
+// Each kind has a shape of its own, which the legend repeats (kinds.ts).
+function shape(pen: Pen, seat: Seat, radius: number): void {
+  const { x, y, kind } = seat;
+  if (kind === 'ordinary') return circle(pen, seat, radius);
+  const reach = 1.25 * radius;
+  pen.beginPath();
+  if (kind === 'wheelchair') return pen.rect(x - radius, y - radius, 2 * radius, 2 * radius);
+  if (kind === 'companion') {
+    pen.moveTo(x - reach, y);
+    pen.lineTo(x, y - reach);
+    pen.lineTo(x + reach, y);
+    pen.lineTo(x, y + reach);
+    return pen.closePath();
+  }
+  for (const side of [-0.7 * radius, 0.7 * radius]) {
+    pen.moveTo(x - side, y - 0.7 * radius);
+    pen.lineTo(x + side, y + 0.7 * radius);
+  }
+}
+
+// From far away these are drawn larger than life, so that they can be found.
+function drawMarked(pen: Pen, seats: Seat[], view: View, stateOf: StateOf, { ink, paper }: { ink: string; paper: string }): void {
+  const radius = Math.max(0.4 * pitch, 2.5 / view.scale);
+  pen.lineWidth = Math.max(0.1 * pitch, 1 / view.scale);
+  for (const seat of seats) {
+    const state = stateOf(seat);
+    if (state === 'chosen' || (state === 'taken' && seat.kind !== 'unsold')) continue;
+    pen.fillStyle = state === 'held' ? paper : colourOf(seat.category);
+    pen.strokeStyle = seat.kind === 'unsold' ? taken_colour : ink;
+    shape(pen, seat, radius);
+    pen.fill();
+    pen.stroke();
+  }
+}
+
 function drawStrokes(pen: Pen, seats: Seat[], stateOf: StateOf): void {
   pen.lineWidth = 0.8 * pitch;
   pen.lineCap = 'square';
@@ -48,6 +83,7 @@ function drawStrokes(pen: Pen, seats: Seat[], stateOf: StateOf): void {
 // Taken seats are smaller too, so that colour is not the only sign.
 function drawDots(pen: Pen, seats: Seat[], stateOf: StateOf): void {
   for (const seat of seats) {
+    if (seat.kind === 'unsold') continue;
     const isTaken = stateOf(seat) === 'taken';
     pen.fillStyle = isTaken ? taken_colour : colourOf(seat.category);
     circle(pen, seat, (isTaken ? 0.18 : 0.4) * pitch);
@@ -107,6 +143,7 @@ export function drawHall(canvas: HTMLCanvasElement, hall: Hall, view: View, stat
 
   const seats = hall.seats.filter((seat) => isInView(seat, view, pitch));
   (view.scale * pitch < dots_from ? drawStrokes : drawDots)(pen, seats, stateOf);
+  drawMarked(pen, seats.filter((seat) => seat.kind !== 'ordinary' || stateOf(seat) === 'held'), view, stateOf, { ink, paper });
   Object.assign(pen, { fillStyle: ink, strokeStyle: paper, lineWidth: 4 / view.scale, lineJoin: 'round', textBaseline: 'middle' });
   drawRowNames(pen, seats, view, font);
   drawSectionNames(pen, hall, view, font);
@@ -123,8 +160,8 @@ export function drawHall(canvas: HTMLCanvasElement, hall: Hall, view: View, stat
   if (view.scale * pitch < seat_labels_from) return;
   pen.textAlign = 'center';
   pen.font = font(0.34 * pitch);
-  for (const seat of seats.filter((each) => stateOf(each) !== 'taken')) {
-    pen.fillStyle = stateOf(seat) === 'chosen' ? paper : '#fff';
+  for (const seat of seats.filter((each) => stateOf(each) !== 'taken' && each.kind !== 'unsold')) {
+    pen.fillStyle = stateOf(seat) === 'chosen' ? paper : stateOf(seat) === 'held' ? ink : '#fff';
     pen.fillText(seat.label, seat.x, seat.y, 0.7 * pitch);
   }
 }

@@ -1,6 +1,6 @@
 // A seating plan unpacked for drawing and for finding seats.
 import { seatText } from '@/lib/seat';
-import type { SeatPlan } from '../api';
+import type { SeatKind, SeatKindRun, SeatPlan } from '../api';
 
 export const pitch = 10; // between neighbours
 
@@ -12,6 +12,7 @@ export interface Seat extends Point {
   index: number;
   label: string;
   category: number;
+  kind: SeatKind;
   row: Row;
   startsLine: boolean;
 }
@@ -31,16 +32,17 @@ export interface Section {
 export interface Hall {
   firstTicketId: string;
   categories: string[];
+  kinds: SeatKind[]; // that occur in it, besides ordinary seats
   sections: Section[];
   seats: Seat[];
   width: number;
   height: number;
 }
-export type SeatState = 'free' | 'taken' | 'chosen';
+export type SeatState = 'free' | 'taken' | 'chosen' | 'held'; // only sellers can tell held from taken
 
-export function unpack({ firstTicketId, categories, ...plan }: SeatPlan): Hall {
+export function unpack({ firstTicketId, categories, ...plan }: SeatPlan, runs: SeatKindRun[] = []): Hall {
   const sections = plan.sections.map((name): Section => ({ name, rows: [], left: Infinity, right: 0, top: Infinity, bottom: 0 }));
-  const hall: Hall = { firstTicketId, categories, sections, seats: [], width: 0, height: 0 };
+  const hall: Hall = { firstTicketId, categories, kinds: [...new Set(runs.map(({ kind }) => kind))], sections, seats: [], width: 0, height: 0 };
   for (const packed of plan.rows) {
     const section = sections[packed.section];
     if (!section) continue;
@@ -48,7 +50,7 @@ export function unpack({ firstTicketId, categories, ...plan }: SeatPlan): Hall {
     section.rows.push(row);
     for (const line of packed.lines) {
       for (const [i, label] of line.seats.entries()) {
-        const seat = { index: hall.seats.length, label, category: line.category, row, x: line.x + i * line.dx, y: line.y + i * line.dy, startsLine: i === 0 };
+        const seat: Seat = { index: hall.seats.length, label, category: line.category, kind: 'ordinary', row, x: line.x + i * line.dx, y: line.y + i * line.dy, startsLine: i === 0 };
         row.seats.push(seat);
         hall.seats.push(seat);
         section.left = Math.min(section.left, seat.x);
@@ -60,10 +62,13 @@ export function unpack({ firstTicketId, categories, ...plan }: SeatPlan): Hall {
       }
     }
   }
+  for (const { first, count, kind } of runs) for (const seat of hall.seats.slice(first, first + count)) seat.kind = kind;
   return hall;
 }
 
 export const ticketIdOf = (hall: Hall, seat: Seat): string => (BigInt(`0x${hall.firstTicketId}`) + BigInt(seat.index)).toString(16).padStart(24, '0');
+
+export const indexOf = (hall: Hall, ticketId: string): number => Number(BigInt(`0x${ticketId}`) - BigInt(`0x${hall.firstTicketId}`));
 
 export const nameOf = (seat: Seat): string => seatText({ section: seat.row.section.name, row: seat.row.label, seat: seat.label });
 

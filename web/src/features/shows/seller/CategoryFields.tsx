@@ -3,9 +3,9 @@ import { t } from '@lingui/core/macro';
 import { Button } from '@/components/Button';
 import { Field } from '@/components/Field';
 import { fieldErrors } from '@/components/Notice';
+import { Select } from '@/components/Select';
 import { signOf } from '@/lib/price';
 import { useCurrency } from '@/lib/session';
-import { Select } from '../Select';
 import css from '../shows.module.css';
 
 const shared = 'shared:';
@@ -15,7 +15,8 @@ export interface CategoryDraft {
   price: string;
   capacity: string | null;
   sharesWith: string;
-  isFixed: boolean; // it is published or has seats, so only price and capacity may change
+  isFixed: boolean; // it is published or has seats, so it cannot be removed or get other places
+  storedName?: string; // absent for a new one
 }
 
 interface Props {
@@ -39,7 +40,7 @@ export function CategoryFields({ categories, error, onChange }: Props) {
         return (
           <fieldset key={i} className={css.group}>
             <legend>{t`Category ${{ number: i + 1 }}`}</legend>
-            <Field label={t`Name`} value={name} readOnly={isFixed} errors={errors('name')} onChange={(event) => set({ name: event.target.value })} />
+            <Field label={t`Name`} value={name} errors={errors('name')} onChange={(event) => set({ name: event.target.value })} />
             <Field label={t`Price`} value={price} affix={signOf(currency)} inputMode="decimal" errors={errors('price')} onChange={(event) => set({ price: event.target.value })} />
             <Select
               label={t`Places`}

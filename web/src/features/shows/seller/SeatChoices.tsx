@@ -1,9 +1,9 @@
-// What a seller can correct without editing the file: the meaning of columns, and missing aisles.
+// What a seller can correct without editing the file: the meaning of columns, seats that are never sold, and missing aisles.
 import { plural, t } from '@lingui/core/macro';
 import { Button } from '@/components/Button';
 import { Notice } from '@/components/Notice';
+import { Select } from '@/components/Select';
 import type { SeatColumns, SeatPreview } from '../api';
-import { Select } from '../Select';
 import css from '../shows.module.css';
 import type { SeatFile } from './seatFile';
 
@@ -15,6 +15,7 @@ const columnLabels = () => ({
   price: t`Price column`,
   x: t`X position column`,
   y: t`Y position column`,
+  kind: t`Kind of seat column`,
 });
 
 interface Props {
@@ -44,6 +45,24 @@ export function ColumnChoices({ columns, source, onChange }: Props & { columns: 
       </fieldset>
       {columns.ignoredCount > 0 && <Notice tone="wait">{unlisted > 0 ? t`Ignored: ${ignored} and ${plural(unlisted, { one: '# more', other: '# more' })}.` : t`Ignored: ${ignored}.`}</Notice>}
     </>
+  );
+}
+
+export function UnsoldChoices({ found, source, onChange }: Props & { found: SeatPreview }) {
+  // The request separates the names by commas, so it cannot name a category that has one.
+  const names = [...new Set([...found.categories.map(({ name }) => name), ...source.unsold])].filter((name) => !name.includes(',')).sort();
+  const toggle = (name: string) => onChange({ ...source, unsold: names.filter((each) => source.unsold.includes(each) !== (each === name)) });
+  if (names.length < 2) return null;
+  return (
+    <fieldset className={css.group}>
+      <legend>{t`Categories that are never sold, such as a sound desk`}</legend>
+      {names.map((name) => (
+        <label key={name} className={css.check}>
+          <input type="checkbox" checked={source.unsold.includes(name)} onChange={() => toggle(name)} />
+          <bdi>{name}</bdi>
+        </label>
+      ))}
+    </fieldset>
   );
 }
 

@@ -1,6 +1,6 @@
 // Gives a draft its seats: choose a source, look at the preview, price new categories, import.
 import { plural, t } from '@lingui/core/macro';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Field } from '@/components/Field';
@@ -10,26 +10,25 @@ import { command } from '@/lib/api';
 import { money } from '@/lib/format';
 import { readPrice, signOf } from '@/lib/price';
 import { useCurrency } from '@/lib/session';
-import { isSameName, planQuery, type SeatPlan, type SeatPreview, type Show, showKey } from '../api';
+import { isProduction, isSameName, keyOf, pathOf, type SeatPreview, type Staged } from '../api';
 import { type SeatState, unpack } from '../map/hall';
 import { SeatMap } from '../map/SeatMap';
 import css from '../shows.module.css';
 import { BlockForm } from './BlockForm';
 import { type Block, csvOf } from './blocks';
-import { AisleChoices, ColumnChoices } from './SeatChoices';
+import { AisleChoices, ColumnChoices, UnsoldChoices } from './SeatChoices';
 import { type Reading, readSeats, type SeatFile, seatsPath } from './seatFile';
 import { upload } from './upload';
 import { type OnUnsaved, useUnsaved } from './useUnsaved';
 
 const allFree = (): SeatState => 'free';
 
-export function SeatImport({ show, onUnsaved }: { show: Show; onUnsaved?: OnUnsaved }) {
-  const current = useQuery(planQuery(show)).data;
+export function SeatImport({ show, onUnsaved }: { show: Staged; onUnsaved?: OnUnsaved }) {
   const [share, setShare] = useState(0);
   const [source, setSource] = useState<SeatFile>();
   // The last reading stays on the page while a changed choice is previewed.
   const [{ found, columns, error }, setReading] = useState<Reading>({});
-  const preview = useMutation({ mutationFn: (next: SeatFile) => readSeats(show.id, next, setShare) });
+  const preview = useMutation({ mutationFn: (next: SeatFile) => readSeats(pathOf(show), next, setShare) });
   useUnsaved(found !== undefined || preview.isPending, onUnsaved);
   const change = (next: SeatFile) => {
     setSource(next);
@@ -41,7 +40,7 @@ export function SeatImport({ show, onUnsaved }: { show: Show; onUnsaved?: OnUnsa
   };
   const open = (file: File, isUploaded: boolean) => {
     setReading({});
-    change({ file, isUploaded, mapping: {}, aisles: [] });
+    change({ file, isUploaded, mapping: {}, aisles: [], unsold: [] });
   };
   const openBlocks = (blocks: Block[]) => {
     try {
@@ -62,12 +61,7 @@ export function SeatImport({ show, onUnsaved }: { show: Show; onUnsaved?: OnUnsa
       {/* Stays mounted, so that discarding a preview keeps what was typed. */}
       <div hidden={found !== undefined}>
         <div className={css.stack}>
-          <p role="status">
-            {show.seats > 0
-              ? t`This show has ${plural({ count: show.seats }, { one: '# seat', other: '# seats' })}. Another import replaces them.`
-              : t`This show has no numbered seats yet. General admission needs none.`}
-          </p>
-          {current && <PlanMap plan={current} />}
+          <p role="status">{seatsText(show)}</p>
           <Field type="file" accept=".csv,.tsv,.txt,.json" label={t`CSV file or pretix seating plan`} hint={t`CSV needs the columns section, row, seat, and category or price. You can map columns with other names. List each row from left to right. At most 250,000 seats.`} onChange={(event) => choose(event.target)} />
           {preview.isPending && !found && <Progress share={share} />}
           <ErrorNotice error={error} />
@@ -78,8 +72,16 @@ export function SeatImport({ show, onUnsaved }: { show: Show; onUnsaved?: OnUnsa
   );
 }
 
-function PlanMap({ plan }: { plan: SeatPlan }) {
-  const hall = useMemo(() => unpack(plan), [plan]);
+function seatsText(show: Staged): string {
+  const count = show.seats;
+  if (count === 0) return t`There are no numbered seats yet. General admission needs none.`;
+  return isProduction(show)
+    ? t`Each date has ${plural(count, { one: '# seat', other: '# seats' })}. Another import replaces them, and ends all holds and marks.`
+    : t`This show has ${plural(count, { one: '# seat', other: '# seats' })}. Another import replaces them, and ends all holds and marks.`;
+}
+
+function PlanMap({ found: { plan, seatKinds } }: { found: SeatPreview }) {
+  const hall = useMemo(() => unpack(plan, seatKinds), [plan, seatKinds]);
   return <SeatMap hall={hall} legend={hall.categories} stateOf={allFree} />;
 }
 
@@ -93,7 +95,7 @@ function Progress({ share }: { share: number }) {
 }
 
 interface PreviewProps {
-  show: Show;
+  show: Staged;
   source: SeatFile;
   found: SeatPreview;
   /** The preview does not show the latest choice yet. */
@@ -113,11 +115,12 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
       const added = found.categories.flatMap(({ name }, i) => (known[i] === undefined ? { name, price: readPrice(typed.get(name) ?? '', currency) } : []));
       const unpriced = added.find(({ price }) => price === null);
       if (unpriced) throw new Error(t`Enter a price for ${{ category: unpriced.name }}.`);
-      if (added.length > 0) await command('PUT', `/api/shows/${show.id}`, { body: { categories: [...show.categories, ...added] } });
-      return upload<Show>(seatsPath(show.id, source), source.file, setShare);
+      if (added.length > 0) await command('PUT', pathOf(show), { body: { categories: [...show.categories, ...added] } });
+      return upload<Staged>(seatsPath(pathOf(show), source), source.file, setShare);
     },
     onSuccess: (stored) => {
-      client.setQueryData(showKey(show.id), stored);
+      client.setQueryData(keyOf(show), stored);
+      void client.invalidateQueries({ queryKey: [...keyOf(show), 'marks'] }); // also the same plan ends them
       onClose();
     },
   });
@@ -125,7 +128,8 @@ function Preview({ show, source, found, isStale, onChange, onClose }: PreviewPro
     <Form label={t`Preview`} error={store.error} onSubmit={() => !isStale && store.mutate()}>
       <h3 {...outcomeProps}>{t`Preview: ${plural({ seats: found.seats }, { one: '# seat', other: '# seats' })} in ${plural({ rows: found.plan.rows.length }, { one: '# row', other: '# rows' })}`}</h3>
       <AisleChoices found={found} source={source} onChange={onChange} />
-      <PlanMap plan={found.plan} />
+      <PlanMap found={found} />
+      {source.isUploaded && <UnsoldChoices found={found} source={source} onChange={onChange} />}
       <div className={css.fields}>
         {found.categories.map(({ name, seats }, i) =>
           known[i] === undefined ? (

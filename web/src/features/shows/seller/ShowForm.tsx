@@ -1,7 +1,8 @@
-// Creates or edits a show. An edit sends only what was typed, and times stay text in the venue's zone.
+// Creates or edits a show or a production. An edit sends only what was typed, and times stay text in the venue's zone.
 import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type InputHTMLAttributes, useId, useMemo, useState } from 'react';
+import { approvalAction } from '@/components/Approval';
 import { Button } from '@/components/Button';
 import controls from '@/components/controls.module.css';
 import { Field } from '@/components/Field';
@@ -12,11 +13,13 @@ import type { Currency } from '@/lib/format';
 import { once } from '@/lib/intent';
 import { inField, tidyPrice } from '@/lib/price';
 import { navigate } from '@/lib/router';
+import { useSeller } from '@/lib/seller';
 import { useCurrency } from '@/lib/session';
-import { type Show, showKey } from '../api';
+import { keyOf, pathOf, type Staged } from '../api';
+import { dateFieldNames, DateFields } from '../productions/DateFields';
 import css from '../shows.module.css';
 import { type CategoryDraft, CategoryFields } from './CategoryFields';
-import { withTimeFields } from './timeErrors';
+import { timeInputType, withTimeFields } from './timeErrors';
 import { type OnUnsaved, useUnsaved } from './useUnsaved';
 
 const fieldLabels = () => ({
@@ -31,6 +34,9 @@ const fieldLabels = () => ({
   timeZone: t`Time zone`,
   saleOpensAt: t`Sale opens`,
   saleClosesAt: t`Sale closes`,
+  doorsMinutesBefore: t`Doors open`,
+  durationMinutes: t`Duration`,
+  saleClosesMinutesBefore: t`Sale closes`,
   limitPerBuyer: t`Limit per buyer`,
   waitingRoom: t`Waiting room`,
   offerMinutes: t`Waiting-list offers`,
@@ -45,6 +51,9 @@ const fieldHints = () => ({
   timeZone: t`Of the venue. All times are in this zone.`,
   saleOpensAt: t`Empty: when you publish.`,
   saleClosesAt: t`Empty: at the start of the show.`,
+  doorsMinutesBefore: t`Optional. Minutes before the start.`,
+  durationMinutes: t`Minutes. Empty: three hours.`,
+  saleClosesMinutesBefore: t`Minutes before the start. Empty: at the start.`,
   limitPerBuyer: t`Tickets. Empty: no limit.`,
   waitingRoom: t`How many may shop at once. Empty: no waiting room.`,
   offerMinutes: t`Minutes for which an offer is held. Empty: a day.`,
@@ -52,18 +61,32 @@ const fieldHints = () => ({
 } as Record<string, string>);
 
 type Name = keyof ReturnType<typeof fieldLabels>;
-type Edits = Partial<Record<Name, string>> & { categories?: CategoryDraft[] };
+type Edits = Partial<Record<Name, string>> & { categories?: CategoryDraft[]; dates?: string[] };
 
-const draftsOf = (show: Show, currency: Currency): CategoryDraft[] =>
+const minute_fields = ['doorsMinutesBefore', 'durationMinutes', 'saleClosesMinutesBefore'] as const;
+
+const draftsOf = (show: Staged, currency: Currency): CategoryDraft[] =>
   show.categories.map(({ name, price, capacity, sharesWith = '', seats }) => ({
     name,
     price: inField(price.toFixed(currency.decimals)),
     capacity: capacity?.toString() ?? null,
     sharesWith,
+    storedName: name,
     isFixed: show.status !== 'draft' || (Boolean(seats) && !sharesWith),
   }));
 
-export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsaved }) {
+function bodyOf(edits: Edits, show: Staged | undefined, currency: Currency): object {
+  // What is not a number goes as it was typed, and the server names the field.
+  const minutes = minute_fields.map((name) => [name, edits[name]?.trim()] as const).map(([name, text]) => [name, text === '' ? null : /^\d+$/.test(text ?? '') ? Number(text) : text] as const);
+  const categories = edits.categories?.map(({ name, price, capacity, sharesWith, storedName }) => {
+    const isRenamed = storedName !== name && show?.categories.some((each) => each.name === storedName);
+    return { name, price: tidyPrice(price, currency), capacity, sharesWith, formerName: isRenamed ? storedName : undefined };
+  });
+  return { ...edits, ...Object.fromEntries(minutes), categories };
+}
+
+export function ShowForm({ kind, show, onUnsaved }: { kind: 'show' | 'production'; show?: Staged; onUnsaved?: OnUnsaved }) {
+  const { organisation } = useSeller();
   const client = useQueryClient();
   const currency = useCurrency();
   const id = useId();
@@ -72,27 +95,27 @@ export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsav
   const categories = edits.categories ?? (show ? draftsOf(show, currency) : []);
   const save = useMutation({
     mutationFn: (sent: Edits) => {
-      const body = { ...sent, categories: sent.categories?.map(({ name, price, capacity, sharesWith }) => ({ name, price: tidyPrice(price, currency), capacity, sharesWith })) };
-      return show ? command<Show>('PUT', `/api/shows/${show.id}`, { body }) : once<Show>('create-show', '/api/shows', body);
+      const body = bodyOf(sent, show, currency);
+      return show ? command<Staged>('PUT', pathOf(show), { body }) : once<Staged>(`create-${kind}`, `/api/${kind}s`, body, { organisation });
     },
   });
   const error = useMemo(() => withTimeFields(save.error), [save.error]);
-  const onSuccess = (saved: Show, sent: Edits) => {
-    client.setQueryData(showKey(saved.id), saved);
+  const onSuccess = (saved: Staged, sent: Edits) => {
+    client.setQueryData(keyOf(saved), saved);
     if (show) setEdits((now) => (now === sent ? {} : now));
-    else navigate(`/shows/${saved.id}/manage`);
+    else navigate(`/${kind}s/${saved.id}/manage`);
   };
 
-  const valueOf = (name: Name) => edits[name] ?? (name === 'endsAt' && show?.hasDefaultEnd ? '' : String(show?.[name] ?? ''));
+  const stored: Partial<Record<Name, string | number | null>> & { hasDefaultEnd?: boolean } = show ?? {};
+  const valueOf = (name: Name) => edits[name] ?? (name === 'endsAt' && stored.hasDefaultEnd ? '' : String(stored[name] ?? ''));
   const field = (name: Name, input: InputHTMLAttributes<HTMLInputElement> = {}) => (
     <Field label={fieldLabels()[name]} hint={fieldHints()[name]} value={valueOf(name)} errors={fieldErrors(error, name)} onChange={(event) => setEdits({ ...edits, [name]: event.target.value })} {...input} />
   );
-  // A time that occurs twice needs its UTC offset, which the browser's picker cannot hold.
-  const time = (name: Name) => {
-    const needsOffset = /T.*[+Z-]/.test(valueOf(name) + fieldErrors(error, name).map((message) => /T\d\S+/.exec(message)).join());
-    return field(name, { type: needsOffset ? 'text' : 'datetime-local' });
-  };
-  const shownAtFields = [...Object.keys(fieldLabels()).filter((name) => name !== 'description'), ...categories.flatMap((_, i) => ['name', 'price', 'capacity'].map((name) => `categories[${i}].${name}`))];
+  const time = (name: Name) => field(name, { type: timeInputType(valueOf(name), fieldErrors(error, name)) });
+  const minutes = (name: Name) => field(name, { inputMode: 'numeric' });
+  const isShow = kind === 'show';
+  const absent: readonly string[] = isShow ? minute_fields : ['startsAt', 'doorsAt', 'endsAt', 'saleClosesAt'];
+  const shownAtFields = [...Object.keys(fieldLabels()).filter((name) => name !== 'description' && !absent.includes(name)), ...dateFieldNames(save.variables?.dates), ...categories.flatMap((_, i) => ['name', 'price', 'capacity'].map((name) => `categories[${i}].${name}`))];
 
   return (
     <Form label={t`Details`} error={error} onSubmit={() => save.mutate(edits, { onSuccess })}>
@@ -108,13 +131,14 @@ export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsav
         </label>
         <textarea id={id} className={controls.input} rows={3} dir="auto" value={valueOf('description')} onChange={(event) => setEdits({ ...edits, description: event.target.value })} />
       </div>
+      {!isShow && !show && <DateFields dates={edits.dates ?? []} onChange={(dates) => setEdits({ ...edits, dates })} error={error} sent={save.variables?.dates} />}
       <div className={css.fields}>
-        {time('startsAt')}
-        {time('doorsAt')}
-        {time('endsAt')}
-        {field('timeZone', { list: `${id}-zones` })}
+        {isShow && time('startsAt')}
+        {isShow ? time('doorsAt') : minutes('doorsMinutesBefore')}
+        {isShow ? time('endsAt') : minutes('durationMinutes')}
+        {field('timeZone', show && !isShow ? { readOnly: true } : { list: `${id}-zones` })}
         {time('saleOpensAt')}
-        {time('saleClosesAt')}
+        {isShow ? time('saleClosesAt') : minutes('saleClosesMinutesBefore')}
         {field('limitPerBuyer', { inputMode: 'numeric' })}
         {field('waitingRoom', { inputMode: 'numeric' })}
         {field('offerMinutes', { inputMode: 'numeric' })}
@@ -127,7 +151,7 @@ export function ShowForm({ show, onUnsaved }: { show?: Show; onUnsaved?: OnUnsav
       </datalist>
       <CategoryFields categories={categories} error={error} onChange={(changed) => setEdits({ ...edits, categories: changed })} />
       {show && show.status !== 'draft' && <p className={css.small}>{t`If you change the title, place or times, ticket holders get a mail with a new PDF.`}</p>}
-      <ErrorNotice error={error} fields={shownAtFields} />
+      <ErrorNotice error={error} fields={shownAtFields} actions={approvalAction(error)} />
       <div className={css.row}>
         <Button type="submit" look="primary" busy={save.isPending}>
           {show ? t`Save changes` : t`Create draft`}

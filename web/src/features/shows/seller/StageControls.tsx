@@ -2,9 +2,11 @@
 import { t } from '@lingui/core/macro';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
+import { approvalAction } from '@/components/Approval';
 import { Button } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
 import { command } from '@/lib/api';
+import { useSeller } from '@/lib/seller';
 import { venueTime } from '@/lib/venueTime';
 import { type Show, showKey } from '../api';
 import { showStates } from '../states';
@@ -14,6 +16,7 @@ type Action = 'publish' | 'stop' | 'cancel';
 /** `unsaved` says what the seller must finish before the sale can start. */
 export function StageControls({ show, unsaved }: { show: Show; unsaved: string[] }) {
   const client = useQueryClient();
+  const { may } = useSeller();
   const [isAsking, setAsking] = useState(false);
   const [wasRefused, setRefused] = useState(false);
   if (wasRefused && unsaved.length === 0) setRefused(false);
@@ -36,14 +39,16 @@ export function StageControls({ show, unsaved }: { show: Show; unsaved: string[]
       <Button onClick={() => setAsking(false)}>{t`Keep the show`}</Button>
     </>
   );
-  const actions = status !== 'cancelled' && (
+  const actions = status !== 'cancelled' && may('edit') && (
     <>
       {status === 'draft' && button('publish', t`Publish`)}
       {status === 'stopped' && button('publish', t`Resume selling`)}
       {(status === 'on_sale' || status === 'scheduled') && button('stop', t`Stop selling`)}
-      <Button look="danger" onClick={() => setAsking(true)}>
-        {status === 'draft' ? t`Discard the draft` : t`Cancel the show`}
-      </Button>
+      {may('manage') && (
+        <Button look="danger" onClick={() => setAsking(true)}>
+          {status === 'draft' ? t`Discard the draft` : t`Cancel the show`}
+        </Button>
+      )}
     </>
   );
   return (
@@ -62,7 +67,7 @@ export function StageControls({ show, unsaved }: { show: Show; unsaved: string[]
           {unsaved.join(' ')}
         </Notice>
       )}
-      <ErrorNotice error={move.error} />
+      <ErrorNotice error={move.error} actions={approvalAction(move.error)} />
     </>
   );
 }

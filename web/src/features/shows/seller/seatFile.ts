@@ -10,6 +10,8 @@ export interface SeatFile {
   mapping: SeatColumns['used'];
   /** IDs of warnings. */
   aisles: number[] | 'all';
+  /** Categories of the file whose seats are never sold. */
+  unsold: string[];
 }
 
 export interface Reading {
@@ -18,20 +20,22 @@ export interface Reading {
   error?: unknown;
 }
 
-export function seatsPath(showId: string, { mapping, aisles }: SeatFile, flag?: 'preview' | 'columnsOnly'): string {
+/** `owner` is the path of a show or a production. */
+export function seatsPath(owner: string, { mapping, aisles, unsold }: SeatFile, flag?: 'preview' | 'columnsOnly'): string {
   const query = new URLSearchParams(flag && { [flag]: 'true' });
   for (const [field, title] of Object.entries(mapping)) query.set(`${field}Column`, title);
   if (aisles.length > 0) query.set('aisles', String(aisles));
-  return `/api/shows/${showId}/seats?${query}`.replace(/\?$/, '');
+  if (unsold.length > 0) query.set('unsold', String(unsold));
+  return `${owner}/seats?${query}`.replace(/\?$/, '');
 }
 
 /** A refused CSV file still has columns, so that the seller can map them. */
-export async function readSeats(showId: string, source: SeatFile, onProgress: (share: number) => void): Promise<Reading> {
+export async function readSeats(owner: string, source: SeatFile, onProgress: (share: number) => void): Promise<Reading> {
   try {
-    const found = await upload<SeatPreview>(seatsPath(showId, source, 'preview'), source.file, onProgress);
+    const found = await upload<SeatPreview>(seatsPath(owner, source, 'preview'), source.file, onProgress);
     return { found, columns: found.columns };
   } catch (error) {
     if (!hasStatus(error, 400) || !source.isUploaded || (await isPlan(source.file))) return { error };
-    return { error, columns: await upload<SeatColumns>(seatsPath(showId, source, 'columnsOnly'), source.file, onProgress).catch(() => undefined) };
+    return { error, columns: await upload<SeatColumns>(seatsPath(owner, source, 'columnsOnly'), source.file, onProgress).catch(() => undefined) };
   }
 }

@@ -1,0 +1,42 @@
+// The steps of a first production, for the story and for the guide's pictures.
+import type { Page } from 'playwright-core';
+
+export const press = (page: Page, name: string): Promise<void> => page.getByRole('main').getByRole('button', { name, exact: true }).click();
+export const sees = (page: Page, text: string | RegExp): Promise<void> => page.getByRole('main').getByText(text).first().waitFor();
+
+export async function fill(page: Page, values: Record<string, string>): Promise<void> {
+  for (const [label, value] of Object.entries(values)) await page.getByLabel(label, { exact: true }).fill(value);
+}
+
+/** Thursday to Saturday, for four weeks. */
+export async function enterTwelveNights(page: Page): Promise<void> {
+  await fill(page, { Title: 'Hamlet', Venue: 'Main Stage', 'Time zone': 'Europe/Berlin', 'Doors open': '30', 'First day': '2047-09-02', 'Last day': '2047-09-29' });
+  for (const day of ['Mon', 'Tue', 'Wed', 'Sun']) await page.getByRole('checkbox', { name: day }).uncheck();
+  await press(page, 'Add 12 dates to the list');
+}
+
+/** A pretix plan with 48 seats in the stalls, 21 in the circle, and a sound desk. */
+function seatingPlan(): Buffer {
+  const categoryOf = (row: number, seat: number): string => (row < 4 ? 'Stalls' : row === 5 && seat > 8 ? 'Sound desk' : 'Circle');
+  const rows = Array.from({ length: 6 }, (_, row) => ({
+    row_number: row + 1,
+    seats: Array.from({ length: 12 }, (__, seat) => ({ seat_number: `${seat + 1}`, category: categoryOf(row, seat), position: { x: 30 * seat, y: 30 * row } })),
+  }));
+  return Buffer.from(JSON.stringify({ zones: [{ name: 'Floor', rows }] }));
+}
+
+export async function importPlan(page: Page): Promise<void> {
+  await page.getByLabel('CSV file').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer: seatingPlan() });
+  await page.getByRole('checkbox', { name: 'Sound desk' }).check();
+  await page.getByLabel('Price of Sound desk').waitFor({ state: 'detached' });
+  await fill(page, { 'Price of Stalls': '30', 'Price of Circle': '20' });
+  await press(page, 'Import 72 seats');
+  await sees(page, 'Each date has 72 seats');
+}
+
+/** Seats of the first row, by their numbers. */
+export async function chooseSeats(page: Page, ...numbers: number[]): Promise<void> {
+  const seats = page.getByRole('list', { name: 'Seats' });
+  if (!(await seats.isVisible())) await page.getByText('Choose from a list of seats').click();
+  for (const number of numbers) await seats.getByRole('checkbox').nth(number - 1).check();
+}

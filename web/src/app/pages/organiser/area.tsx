@@ -1,0 +1,34 @@
+// What surrounds every page of the organiser's area: the organisation that it is for.
+import { t } from '@lingui/core/macro';
+import { useQueryClient } from '@tanstack/react-query';
+import { Fragment, type ReactNode } from 'react';
+import { Button } from '@/components/Button';
+import { Notice } from '@/components/Notice';
+import { TicketSkeletons } from '@/components/Page';
+import { isolated } from '@/lib/format';
+import { namesResource, useSwitchTo } from '@/lib/organisations';
+import { useLocation } from '@/lib/router';
+import { updateChoice, useSeller } from '@/lib/seller';
+import { useCurrentUser } from '@/lib/session';
+
+export { Switcher } from '@/features/organisations/Switcher';
+
+export function OrganiserArea({ children }: { children: ReactNode }): ReactNode {
+  const client = useQueryClient();
+  const user = useCurrentUser();
+  const { organisation, may: _may, lost, ...chosen } = useSeller();
+  const { path, search } = useLocation();
+  // A page about one show or ticket switches to its owner itself.
+  const asked = useSwitchTo(namesResource(path) ? undefined : (search.get('organisation') ?? undefined));
+  if (asked === 'waiting') return <TicketSkeletons count={1} />;
+  const dismiss = <Button onClick={() => updateChoice(client, chosen.id, chosen)}>{t`Dismiss`}</Button>;
+  return (
+    <>
+      {lost !== undefined && <Notice tone="wait" title={t`You are no longer a member of ${{ name: isolated(lost) }}`} actions={dismiss} />}
+      {user && asked === 'foreign' && lost === undefined && <Notice tone="wait" title={t`This link is for an organisation that you cannot work for now`} />}
+      {chosen.blocked && <Notice tone="bad">{t`This organisation is blocked. Contact the operator of the shop.`}</Notice>}
+      {/* Nothing that was typed for one organisation is sent for another. */}
+      <Fragment key={organisation}>{children}</Fragment>
+    </>
+  );
+}
