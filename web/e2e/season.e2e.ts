@@ -19,7 +19,7 @@ test('a theatre puts twelve nights on sale with an editor, postpones one, cancel
   // The owner founds the theatre and invites an editor, who signs up on the way in.
   await owner.goto('/organisation');
   await fill(owner.page, { 'Name of the new organisation': 'Town Theatre' });
-  await press(owner.page, 'Found it');
+  await press(owner.page, 'Found the organisation');
   await sees(owner.page, 'Waiting for the shop’s approval');
   await fill(owner.page, { 'E-mail': editor.email });
   await press(owner.page, 'Invite');
@@ -78,7 +78,7 @@ test('a theatre puts twelve nights on sale with an editor, postpones one, cancel
   await inspect(buyer.page, 'season-buying');
   await press(buyer.page, 'Reserve 1 ticket for $30.00');
   await press(buyer.page, 'Pay $30.00');
-  await sees(buyer.page, 'It is yours');
+  await sees(buyer.page, 'The ticket is yours');
 
   // The editor postpones the second night and sees the sale, but can neither cancel nor refund.
   await follow(editor.page, 'Fri 06 Sep 2047, 19:30');

@@ -18,6 +18,9 @@ const below = ({ userId }: Member): string => `/members/${encodeURIComponent(use
 export function Members({ team }: { team: Team }): ReactNode {
   const { may } = useSeller();
   const user = useCurrentUser();
+  const owners = team.members.filter(({ role }) => role === 'owner');
+  // A user stays the owner of their own organisation, and so does any organisation's only owner.
+  const isFixed = ({ userId, role }: Member): boolean => userId === team.id || (role === 'owner' && owners.length === 1);
   return (
     <Section title={t`Members`}>
       <ul className={css.rows}>
@@ -27,8 +30,7 @@ export function Members({ team }: { team: Team }): ReactNode {
               <bdi>{member.email || member.userId}</bdi>
               <small>{roleNames()[member.role]}</small>
             </p>
-            {/* A user stays the owner of their own organisation. */}
-            {may('own') && member.userId !== team.id && (
+            {may('own') && !isFixed(member) && (
               <Disclosure
                 about={member.email}
                 items={[

@@ -47,7 +47,7 @@ export function Founding(): ReactNode {
     <Section title={t`Found a separate organisation`}>
       <p className={css.about}>{t`This suits a venue or a company. It has its own shows and money, and can change owners.`}</p>
       <div className={css.narrow}>
-        <CommandForm label={t`Found it`} look="plain" fields={[{ name: 'name', label: t`Name of the new organisation`, dir: 'auto', autoComplete: 'off' }]} run={found} />
+        <CommandForm label={t`Found the organisation`} look="plain" fields={[{ name: 'name', label: t`Name of the new organisation`, dir: 'auto', autoComplete: 'off' }]} run={found} />
       </div>
     </Section>
   );
