@@ -87,7 +87,7 @@ test.runIf(forGuide)('the pictures of the guide to a first production', async ()
     await page.evaluate(() => scrollTo(0, 0));
     const [top, bottom] = [await first.boundingBox(), await last.boundingBox()];
     if (!top || !bottom) throw new Error(`${name} is not on the page`);
-    await page.screenshot({ path: `../docs/images/${name}.png`, fullPage: true, clip: { x: 0, y: top.y - 16, width: 1000, height: bottom.y + bottom.height - top.y + 32 } });
+    await page.screenshot({ path: `../docs/images/${name}.png`, fullPage: true, clip: { x: 0, y: top.y - 16, width: 1000, height: bottom.y + bottom.height - top.y + 26 } });
   };
   await seller.goto('/productions/new');
   await enterTwelveNights(page);

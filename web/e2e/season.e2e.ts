@@ -7,14 +7,17 @@ import { inspect } from './support/inspect';
 import { operator_token } from './support/node';
 import { chooseSeats, enterTwelveNights, fill, importPlan, press, sees } from './support/season';
 
-const house = withNode('--set', 'accounts.sellers_need_approval=true');
+const house = withNode('--set', 'accounts.sellers_need_approval=true', '--set', 'journal.shard_count=4', '--set', 'accounts.scrypt_n=1024');
+// Small windows cost the least to run.
+const phone = { viewport: { width: 390, height: 600 } };
 
 const follow = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('link', { name, exact: true }).click();
 const buttons = (page: Page, name: RegExp): Promise<string[]> => page.getByRole('main').getByRole('button', { name }).allTextContents();
 const dates = (page: Page): Promise<string[]> => page.getByRole('region', { name: 'Dates', exact: true }).getByRole('listitem').allTextContents();
 
 test('a theatre puts twelve nights on sale with an editor, postpones one, cancels one, and removes the editor', async () => {
-  const [[owner], [buyer], editor] = [await house.signedIn('owner'), await house.signedIn('buyer', { viewport: { width: 390, height: 800 } }), await house.visitor()];
+  const [[owner], [buyer], editor] = [await house.signedIn('owner', phone), await house.signedIn('buyer', phone), await house.visitor(phone)];
+  for (const { page } of [owner, buyer, editor]) await page.addInitScript(() => (window.requestIdleCallback = () => 0)); // nothing is fetched ahead
 
   // The owner founds the theatre and invites an editor, who signs up on the way in.
   await owner.goto('/organisation');

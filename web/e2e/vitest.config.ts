@@ -2,8 +2,8 @@
 // have been built (npm run build).
 import { defineConfig } from 'vitest/config';
 
-// Typography, many tabs and the example application take minutes, and run with the long tests.
-const long = ['e2e/reading.e2e.ts', 'e2e/tabs.e2e.ts', 'e2e/blog.e2e.ts'];
+// Typography, many tabs, the example application and a whole season are slow, and run with the long tests.
+const long = ['e2e/reading.e2e.ts', 'e2e/tabs.e2e.ts', 'e2e/blog.e2e.ts', 'e2e/season.e2e.ts'];
 
 export default defineConfig({
   test: {

@@ -15,7 +15,7 @@ const columnLabels = () => ({
   price: t`Price column`,
   x: t`X position column`,
   y: t`Y position column`,
-  kind: t`Kind of seat column`,
+  kind: t`Kind column`,
 });
 
 interface Props {
