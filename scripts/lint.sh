@@ -39,6 +39,7 @@ lint_new() {  # [PATH...]: each language's linters on the files that are not in 
     mapfile -t paths <<<"$new"
   fi
   new=$(source_files "${paths[@]}" | python3 -B scripts/lint/new_files.py)
+  [ -z "${USHER_WEB_IS_LINTED:-}" ] || new=$(sed -E '/^web\/.*\.[cm]?[jt]sx?$/d' <<<"$new")
   if grep -qE '\.(go|[ch]pp|h)$' <<<"$new"; then
     need build
     need_cluster

@@ -19,8 +19,7 @@ test_deploy() {
   need build test package deploy
   need_kubernetes
   build release --target usher
-  ctest --test-dir build/release --output-on-failure --no-tests=error "${selection[@]}" \
-    -R '^deploy_' "$@"
+  ctest --test-dir build/release --output-on-failure --no-tests=error -R '^deploy_' "$@"
 }
 
 # Only that folder's programs are built. A folder of several (consensus_raft_tests, integration_crash)
@@ -103,7 +102,8 @@ test_all() {
   [ -z "$in_chromium" ] || end_beside || web_failed=1
   if [ -n "$with_lint" ] && [ -z "$web_failed" ]; then
     need lint
-    begin_beside nice -n 19 ./dev lint --quick  # in the time that the tests leave idle
+    # It runs in the time that the tests leave idle. test_page has linted all of web/ already.
+    begin_beside env USHER_WEB_IS_LINTED="$with_page" nice -n 19 ./dev lint --quick
   fi
   say "testing ($preset)"
   # The summary of ctest stays last, unless the page has failed. Most tests wait most of the time, so

@@ -61,6 +61,6 @@ if(Python3_FOUND AND TARGET usher AND TARGET usher_raft)
   resize_test(short calm --shards 12 --rate 30)
   resize_test(calm calm)
   resize_test(faults faults)
-  set_tests_properties(cluster_resize_calm cluster_resize_faults cluster_recovery_force
-                       cluster_recovery_forcefrombackup PROPERTIES LABELS long)
+  set_tests_properties(cluster_resize_short cluster_resize_calm cluster_resize_faults
+                       cluster_recovery_force cluster_recovery_forcefrombackup PROPERTIES LABELS long)
 endif()

@@ -17,5 +17,5 @@ if(Python3_FOUND AND TARGET usher AND NOT USHER_ASAN)
     set_tests_properties(deploy_nats_replicas PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77)
   endif()
   # COST: it begins early, as it is long.
-  set_tests_properties(deploy_containers PROPERTIES TIMEOUT 900 COST 110)
+  set_tests_properties(deploy_containers PROPERTIES TIMEOUT 900 COST 110 LABELS long)
 endif()

@@ -24,4 +24,4 @@ add_executable(explore_tests explore_test.cpp $<TARGET_OBJECTS:usher_races>
                $<TARGET_OBJECTS:usher_test_main>)
 target_link_libraries(explore_tests PRIVATE usher_explore dep_doctest)
 add_test(NAME explore COMMAND explore_tests)
-set_tests_properties(explore PROPERTIES TIMEOUT 360)
+set_tests_properties(explore PROPERTIES TIMEOUT 360 LABELS long)
