@@ -90,7 +90,7 @@ test('import a pretix plan, publish, buy four seats together, refund one, check 
   }
   expect(statuses).toEqual([true, true, true, false]);
   await page.goto(manage);
-  await expect.poll(() => page.locator('dl').textContent()).toContain('Takings$75.00Sold3Held0Available1,054Checked in3');
+  await expect.poll(() => page.locator('dl').textContent()).toContain('Takings$75.00Sold3In unpaid orders0Available1,054Checked in3');
   await inspect(page, 'shows-sales');
 });
 

@@ -3896,10 +3896,11 @@ export interface components {
             startsAt: string;
             startsAtUtc: string;
             soldOut: boolean;
+            /** @description Of the categories that have places. */
             lowestPrice?: number;
             /** @description For members. It has yet to follow the latest change. */
             pending?: boolean;
-            /** @description For members. Why it could not follow the latest change. */
+            /** @description For members. Why a change for all dates does not apply to it. */
             problem?: string;
         };
         /** @description The fields that are not required are for members. */

@@ -194,15 +194,15 @@ test('the operator reads a seller’s statements', async () => {
   expect(cellsOf('Real money: statements')[1]).toEqual(['June 2047', '1', '$100.00', '$5.00', '$0.00', '$95.00']);
 });
 
-test('a stranded ticket is refunded by itself, or its claim is recorded as settled', async () => {
+test('a stranded ticket is refunded by itself, or its claim is ended', async () => {
   const stranded = { ...paymentOf(), ticketId: newId(), holderId: 'cleo', since: at };
   const [refunds, instructions] = [`/api/orders/${stranded.orderId}/refunds`, `/api/admin/orders/${stranded.orderId}/instructions`];
   answer(server, 'GET /api/admin/ledger/stranded', [stranded]);
   for (const path of [refunds, instructions]) answer(server, `POST ${path}`, {});
   open();
-  expect(await propose(/^Settled in another way/)).toHaveTextContent('without a refund');
+  expect(await propose(/^The holder has it/)).toHaveTextContent('without a refund');
   await agree();
-  await screen.findByText('The claim is recorded as settled.');
+  await screen.findByText('The claim has ended.');
   for (const name of [/^Refund…/, 'Refund the ticket', /^Yes/]) await user.click(screen.getByRole('button', { name }));
   await screen.findByText('The refund has been requested.');
   expect(posted()).toEqual([

@@ -114,7 +114,7 @@ function TicketRefund(props: Props): ReactNode {
       {takesTicket && !endsOthers && (
         <p className={css.meta}>
           {sale.operatorRefunds
-            ? t`This undoes the resale: the ticket returns to the reseller, who is not paid for it. A refund cannot be undone.`
+            ? t`This undoes the resale, and the reseller is not paid for it. An unused ticket returns to the reseller. If the ticket was used, the reseller is left with neither ticket nor money. A refund cannot be undone.`
             : t`The buyer’s ticket stops being valid. A refund cannot be undone.`}
         </p>
       )}

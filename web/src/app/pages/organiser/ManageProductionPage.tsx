@@ -62,6 +62,7 @@ function Controls({ production }: { production: OwnProduction }): ReactNode {
   return (
     <>
       {status === 'draft' && <ApprovalNotice />}
+      {status === 'draft' && <Payouts />}
       <ProductionControls production={production} unsaved={unsaved} />
       <DateList production={production} to={({ id }) => `/shows/${id}/manage`} note={noteOn} />
       {status === 'draft' && may('edit') && (

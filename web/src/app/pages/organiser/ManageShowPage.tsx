@@ -72,6 +72,7 @@ function Controls({ show }: { show: Show }) {
         </Notice>
       )}
       {isDraft && <ApprovalNotice />}
+      {isDraft && <Payouts />}
       <StageControls show={show} unsaved={unsaved} />
       {isDraft && may('edit') && (
         <Section title={t`Seats`}>

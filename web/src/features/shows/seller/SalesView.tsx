@@ -9,7 +9,7 @@ import { useCurrency } from '@/lib/session';
 import { type Show, showKey, type ShowSales } from '../api';
 import css from '../shows.module.css';
 
-const countNames = () => ({ sold: t`Sold`, held: t`Held`, available: t`Available`, checkedIn: t`Checked in`, waiting: t`Waiting list` });
+const countNames = () => ({ sold: t`Sold`, held: t`In unpaid orders`, available: t`Available`, checkedIn: t`Checked in`, waiting: t`Waiting list` });
 
 const refresh_ms = 10_000;
 const bars_min = 20;
