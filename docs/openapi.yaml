@@ -5802,9 +5802,9 @@ components:
         startsAt: {type: string}
         startsAtUtc: {type: string}
         soldOut: {type: boolean}
-        lowestPrice: {type: number}
+        lowestPrice: {type: number, description: Of the categories that have places.}
         pending: {type: boolean, description: For members. It has yet to follow the latest change.}
-        problem: {type: string, description: For members. Why it could not follow the latest change.}
+        problem: {type: string, description: For members. Why a change for all dates does not apply to it.}
     Production:
       type: object
       description: The fields that are not required are for members.

@@ -15,6 +15,7 @@
 #include "http/routes/context.hpp"
 #include "http/routes/events/services.hpp"
 #include "http/routes/page.hpp"
+#include "http/routes/sessions.hpp"
 #include "http/views/delivery_view.hpp"
 #include "server/archive_options.hpp"
 #include "server/certificate.hpp"
@@ -216,7 +217,7 @@ http::FrontOptions Shop::front_settings() {
   settings.framing.may_upload = [this](const http::Headers& headers) {
     http::Request head;
     head.headers = headers;
-    return http::session_of(context_->options.auth, head, context_->market.now()).has_value();
+    return http::has_signed_credentials(*context_, head);
   };
   settings.on_refusal = [this](const http::Request& request, http::Response& response) {
     http::finish_refusal(*context_, request, response);

@@ -84,6 +84,12 @@ asio::awaitable<tl::expected<Session, Response>> signed_in(Context& context,
   co_return **std::move(session);
 }
 
+bool has_signed_credentials(const Context& context, const Request& request) {
+  const auto token = bearer_token(request);
+  return (token && was_issued_as_api_key(context.options.auth.key, *token)) ||
+         session_of(context.options.auth, request, context.market.now()).has_value();
+}
+
 asio::awaitable<tl::expected<Principal, Response>> user_or_key(Context& context,
                                                                const Request& request) {
   if (const auto token = bearer_token(request); token && is_api_key(*token)) {

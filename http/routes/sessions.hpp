@@ -21,7 +21,10 @@ namespace usher::http {
 [[nodiscard]] asio::awaitable<tl::expected<Session, Response>> signed_in(Context& context,
                                                                          const Request& request);
 
-// The same, or an organisation's API key.
+// Whether the shop has signed the request's session or API key. Either may have been revoked.
+[[nodiscard]] bool has_signed_credentials(const Context& context, const Request& request);
+
+// Like signed_in(), or an organisation's API key.
 [[nodiscard]] asio::awaitable<tl::expected<Principal, Response>> user_or_key(
     Context& context, const Request& request);
 // The same, or the operator.

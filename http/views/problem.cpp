@@ -137,7 +137,7 @@ ErrorAnswer answer_to(Rejection rejection) {
       return {409, code::organisation_limit, "The organisation has reached a limit"};
     case Rejection::last_owner:
       return {409, code::last_owner,
-              "An organisation needs an owner, and your own one always has you as an owner"};
+              "An organisation needs an owner who is not blocked, and you always own your own one"};
     case Rejection::invalid_invitation:
       return {400, code::invalid_link, "The invitation has expired, or was used or withdrawn"};
     case Rejection::seller_not_approved:

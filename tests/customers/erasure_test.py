@@ -112,7 +112,7 @@ class OneNode(ErasureCase):
         eventually("the failed mail", lambda: self.outbox()["failed"])
         [failed] = self.outbox()["failed"]
         self.assertEqual(failed["kind"], "resale_undone")
-        self.assertIn("Refund its order", failed["error"])
+        self.assertIn("stranded tickets", failed["error"])
 
     def test_an_erasure_that_a_crash_interrupts_ends_after_the_next_start(self):
         self.start()

@@ -64,6 +64,22 @@ TEST_CASE_FIXTURE(Theatre, "an owner's keys and invitations end with the role") 
   CHECK(state.invitations[0].by == ann);
 }
 
+TEST_CASE_FIXTURE(Theatre, "an owner with a blocked account does not count") {
+  admit(ben, MemberRole::owner);
+  const Org::Invite invite = invitation(ben, MemberRole::owner);
+  REQUIRE(run(invite) == "ok");
+  REQUIRE(run(Org::NoteBlock{ben, true}) == "ok");
+  CHECK_FALSE(state.is_blocked());
+  CHECK(run(Org::Join{UserId{"eve"}, invite.id}) == "invalid_invitation");
+  CHECK(run(Org::Remove{ann, ann}) == "last_owner");
+  CHECK(run(Org::SetRole{ann, ann, MemberRole::door}) == "last_owner");
+  REQUIRE(run(Org::NoteBlock{ann, true}) == "ok");
+  CHECK(state.is_blocked());
+  REQUIRE(run(Org::NoteBlock{ben, false}) == "ok");
+  CHECK_FALSE(state.is_blocked());
+  CHECK(run(Org::Remove{ben, ann}) == "ok");
+}
+
 TEST_CASE_FIXTURE(Theatre, "an invitation expires, and the state is the same after its erasure") {
   const Org::Invite first = invitation(ann);
   REQUIRE(run(first) == "ok");

@@ -66,6 +66,16 @@ class Members(SharedShop):
         self.assertIn(f"/sales?organisation={self.team.id}",
                       self.only_mail(self.seller, "Sold").text)
 
+    def test_a_key_imports_a_large_plan(self):
+        key = self.team.key("editor")
+        season = key.does("POST", "productions", title="A", venue="B", timeZone="UTC",
+                          dates=[SHOW["startsAt"]])["id"]
+        file = "row,seat,category,price\n" + "".join(
+            f"{seat // 50},{seat % 50},Stalls,20\n" for seat in range(20_000))
+        answer = self.node.call("PUT", f"/api/productions/{season}/seats", file.encode(),
+                                key.headers | {"Content-Type": "text/csv"}, expect=200)
+        self.assertEqual(answer.json["seats"], 20_000)
+
     def test_a_request_that_names_a_show_or_an_order_needs_no_header(self):
         self.team.add("manager", self.ben)
         show = self.team.owner.publish()
@@ -82,7 +92,8 @@ class Members(SharedShop):
         token = self.ann.does("POST", f"{path}/invitations", **invite)["path"].split("=")[1]
         self.ben.does("POST", "invitations/accept", token=token)
         self.assertEqual(self.ben.tries("PUT", f"shows/{show}", title="Ours"), "200")
-        self.assertEqual(self.ben.tries("DELETE", f"{path}/members/{self.ann.id}"), "409 last_owner")
+        self.assertEqual(self.ben.tries("DELETE", f"{path}/members/{self.ann.id}"),
+                         "409 last_owner")
 
     def test_an_account_can_own_twenty_organisations(self):
         results = [self.seller.tries("POST", "organisations", name="More") for _ in range(20)]
@@ -146,10 +157,18 @@ class BlocksAndClosings(SharedShop):
         self.unblock(self.seller)
         self.assertEqual(manager.tries("POST", f"shows/{self.show}/publish"), "200")
 
-    def test_blocking_one_of_two_owners_leaves_the_organisation_selling(self):
-        other = self.team.add("owner")
+    def test_the_organisation_sells_until_all_its_owners_are_blocked(self):
+        self.ann.book(self.show)
+        other, key = self.team.add("owner"), self.team.key("owner")
         self.block(self.seller)
-        self.assertEqual((self.status(), other.tries("GET", "shows/mine")), ("on_sale", "200"))
+        self.assertEqual((self.status(), other.tries("GET", "shows/mine"),
+                          key.tries("GET", "shows/mine"), self.close(other)),
+                         ("on_sale", "200", "401 not_authorized", "409 account_in_use"))
+        self.block(other)
+        self.assertEqual((self.status(), self.pay_out()), ("stopped", 0))
+        self.unblock(self.seller)
+        self.assertEqual((key.tries("POST", f"shows/{self.show}/publish"), self.pay_out()),
+                         ("200", 20))
 
     def test_an_owner_who_has_handed_over_can_close_the_account(self):
         self.assertEqual(self.close(self.seller), "409 account_in_use")
@@ -160,7 +179,8 @@ class BlocksAndClosings(SharedShop):
 
     def test_the_organisation_ends_with_its_last_owner_and_is_still_paid(self):
         self.ann.buy(self.team.owner.sell())
-        listing, key, editor = self.team.owner.sell(), self.team.key("owner"), self.team.add("editor")
+        listing = self.team.owner.sell()
+        key, editor = self.team.key("owner"), self.team.add("editor")
         self.team.owner.does("POST", f"shows/{self.show}/cancel")
         self.assertEqual(self.close(self.seller), "409 account_in_use")
         self.operator.does("POST", f"admin/accounts/{self.seller.id}/close", reason="by letter")
@@ -208,6 +228,20 @@ class Approval(SharedShop):
                          ["403 seller_not_approved"] * 2)
         team.owner.does("PUT", team.path, name="Royal Opera")
         self.assertEqual(self.tries_to_publish(team.owner), "403 seller_not_approved")
+
+    def test_a_production_cannot_give_a_date_on_sale_another_name(self):
+        team = Team(self, self.seller)
+        self.approve(team)
+        season = team.owner.does("POST", "productions", title="A", venue="B", timeZone="UTC",
+                                 dates=["2037-06-14T19:30", "2037-06-15T19:30"], categories=floor())
+        path = f"productions/{season['id']}"
+        first, second = [f"shows/{date['id']}" for date in season["dates"]]
+        team.owner.does("POST", f"{first}/publish")
+        team.owner.does("PUT", second, organizer="Royal Opera")
+        self.assertEqual([team.owner.tries("PUT", path, organizer="Royal Opera"),
+                          team.owner.tries("POST", f"{path}/publish")],
+                         ["403 seller_not_approved"] * 2)
+        self.assertEqual(self.visitor.does("GET", first)["organizer"], "Town Theatre")
 
 
 if __name__ == "__main__":

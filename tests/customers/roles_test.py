@@ -78,7 +78,7 @@ class Roles(SharedShop):
                                             {"title": "Box", "price": 5})),
             "withdrawTicket": (EDIT, lambda: ("DELETE", f"tickets/{owner.sell()}", None)),
             "capResale": (EDIT, lambda: ("PUT", f"tickets/{owner.sell()}/resale-cap",
-                                            {"price": 5})),
+                                         {"price": 5})),
             "createShow": (EDIT, fixed("POST", "shows", SHOW | {"categories": floor()})),
             "copyShow": (EDIT, fixed("POST", f"{show}/copy", {"startsAt": "2038-01-01T20:00"})),
             "listMyShows": (SEE, fixed("GET", "shows/mine")),
@@ -104,7 +104,8 @@ class Roles(SharedShop):
             "getSellerBalance": (MANAGE, fixed("GET", "seller/balance")),
             "getSellerStatements": (MANAGE, fixed("GET", "seller/statements")),
             "getSellerAccount": (SEE, fixed("GET", "seller/account")),
-            "startOnboarding": (OWN, fixed("POST", "seller/onboarding", {"returnUrl": self.origin})),
+            "startOnboarding": (OWN, fixed("POST", "seller/onboarding",
+                                           {"returnUrl": self.origin})),
             "createDashboardLink": (OWN, fixed("POST", "seller/dashboard")),
             "checkIn": (ADMIT, lambda: ("POST", "check-ins", {"code": self.sale()["code"]})),
             "undoCheckIn": (ADMIT, fixed("DELETE", f"check-ins/{self.paid['id']}")),
@@ -180,7 +181,8 @@ class Roles(SharedShop):
         def made(kind, **body):
             return f"{path}/{kind}/{self.owner.does('POST', f'{path}/{kind}', **body)['id']}"
 
-        invitation, key = {"email": "kim@example.com", "role": "door"}, {"label": "A", "role": "door"}
+        invitation = {"email": "kim@example.com", "role": "door"}
+        key = {"label": "A", "role": "door"}
         table = {
             "read": (MANAGE, lambda: ("GET", path, None)),
             "rename": (OWN, lambda: ("PUT", path, {"name": "Stage"})),

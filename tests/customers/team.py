@@ -32,4 +32,5 @@ class Team:
         return Person(self.owner.node, {"Authorization": f"Bearer {token}"})
 
     def members(self):
-        return [(each["email"], each["role"]) for each in self.owner.does("GET", self.path)["members"]]
+        return [(each["email"], each["role"])
+                for each in self.owner.does("GET", self.path)["members"]]

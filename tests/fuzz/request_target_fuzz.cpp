@@ -79,9 +79,10 @@ std::optional<Request> parsed(const std::string& target) {
 
 // In order of precedence: a literal segment wins over a parameter.
 constexpr std::string_view seats_route = "/api/shows/:id/seats";
-constexpr std::array<std::string_view, 6> routes = {
-    "/",         "/api/tickets",        "/api/tickets/mine", "/api/tickets/:id",
-    seats_route, "/api/:kind/:id/:part"};
+constexpr std::string_view model_route = "/api/productions/:id/seats";
+constexpr std::array<std::string_view, 7> routes = {
+    "/",         "/api/tickets", "/api/tickets/mine",   "/api/tickets/:id",
+    seats_route, model_route,    "/api/:kind/:id/:part"};
 
 Router make_router() {
   Router router;
@@ -112,8 +113,9 @@ std::optional<Pairs> matched(std::string_view route, const std::vector<std::stri
 void check_route(Request request) {
   static const Router router = make_router();
   const auto match = router.match(request);
-  // Only the upload route gets the larger limit on its body.
-  if (is_seat_upload(request.method, request.target)) demand(match.pattern == seats_route);
+  // Only the upload routes get the larger limit on their bodies.
+  if (is_seat_upload(request.method, request.target))
+    demand(match.pattern == seats_route || match.pattern == model_route);
   const auto given = segments(request.path);
   for (const auto route : routes)
     if (const auto parameters = matched(route, given))

@@ -170,7 +170,7 @@ class ClosedReseller(LedgerShop):
         self.assertEqual(self.holders(stranded), [])
         self.assertEqual(self.holders(reachable), [])
 
-    def test_the_operator_can_settle_the_claim_in_another_way(self):
+    def test_accepting_ends_the_claim_and_leaves_the_sale_as_it_is(self):
         stranded = self.undo_resale(closes=True)
         self.settles_at(lambda: len(self.holders(stranded)), 1)
         self.instruct(stranded, "accept")

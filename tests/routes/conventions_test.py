@@ -95,7 +95,8 @@ def other_requests(call):
         yield replace(call, body=(call.body or {}) | call.other)
     if call.args:
         first = call.args[0]
-        yield replace(call, args=call.other_args or (first[:-1] + "10"[first[-1] == "1"],))
+        yield replace(call, args=call.other_args or (first[:-1] + "10"[first[-1] == "1"],
+                                                     *call.args[1:]))
 
 
 def secrets_of(call, answer):

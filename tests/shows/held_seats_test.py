@@ -82,7 +82,8 @@ class HeldSeats(SharedShop):
 
     def test_a_sold_seat_that_is_held_for_all_dates_is_not_sold_again_after_its_refund(self):
         season = self.seller.does("POST", "productions", title="A", venue="B", timeZone="UTC",
-                                  dates=[SHOW["startsAt"]], categories=[{"name": "Floor", "price": 20}])
+                                  dates=[SHOW["startsAt"]],
+                                  categories=[{"name": "Floor", "price": 20}])
         path, self.show = f"productions/{season['id']}", season["dates"][0]["id"]
         self.path = f"shows/{self.show}"
         self.node.call("PUT", f"/api/{path}/seats", ROW,

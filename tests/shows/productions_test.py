@@ -7,8 +7,8 @@ from program import eventually
 from shared_shop import SharedShop
 
 NIGHTS = [f"2037-10-{day}T19:30" for day in range(20, 32)]  # the clocks go back on the 25th
-SEASON = {"title": "Hamlet", "venue": "Main Stage", "timeZone": "Europe/Berlin", "dates": NIGHTS[:3],
-          "categories": floor()}
+SEASON = {"title": "Hamlet", "venue": "Main Stage", "timeZone": "Europe/Berlin",
+          "dates": NIGHTS[:3], "categories": floor()}
 STALLS = [{"name": "Stalls", "price": 30}]
 
 
@@ -51,8 +51,8 @@ class Productions(Season):
             self.shows("status", "available", "doorsAt", "endsAt", "saleClosesAt"),
             [("on_sale", 9000, *(night[:11] + time for time in ("19:00", "22:00", "18:30")))
              for night in NIGHTS])
-        self.assertEqual([date["startsAt"] for date in self.visitor.does("GET", self.path)["dates"]],
-                         NIGHTS)
+        listed = self.visitor.does("GET", self.path)["dates"]
+        self.assertEqual([date["startsAt"] for date in listed], NIGHTS)
         self.assertGreater(len({date[8:12] for date in self.dates}), 6, "they share their slots")
         self.ann.pay(self.order(self.dates[0], "Stalls", 2))
         self.assertEqual(self.shows("available"), [8998] + [9000] * 11)
@@ -109,12 +109,23 @@ class Productions(Season):
         self.assertEqual([(count, [each["name"] for each in categories])
                           for count, categories in self.shows("seats", "categories")],
                          [(2, ["Stalls", "Box"]), (1, ["Box"]), (1, ["Box"])])
+        house = self.seller.does("GET", f"{self.path}/plan")["firstTicketId"]
+        self.seller.does("POST", f"{self.path}/holds", ticketIds=[house])
+        self.assertEqual(["another seating plan" in date.get("problem", "")
+                          for date in self.seller.does("GET", self.path)["dates"]],
+                         [True, False, False])
+
+    def test_the_lowest_price_is_that_of_a_category_with_places(self):
+        self.create(categories=STALLS + [{"name": "Gallery", "price": 5}], dates=NIGHTS[:1])
+        self.upload(self.path, seats(4))
+        self.assertEqual(self.seller.does("GET", self.path)["dates"][0]["lowestPrice"], 30)
 
     def test_a_bad_date_gets_an_error_at_its_field(self):
         for date, words in [("2037-02-30T19:30", "Date 2"), ("2037-03-29T02:30", "Date 2"),
                             (NIGHTS[0], "twice"), ("2020-01-01T19:30", "past"), (7, "Date 2"),
                             ("2300-01-01T19:30", "Date 2")]:
-            answer = self.seller.call("POST", "productions", **SEASON | {"dates": [NIGHTS[0], date]})
+            answer = self.seller.call("POST", "productions",
+                                      **SEASON | {"dates": [NIGHTS[0], date]})
             [error] = answer.json["errors"]
             self.assertEqual((answer.status, error["field"]), (400, "dates[1]"))
             self.assertIn(words, error["message"])
@@ -195,7 +206,8 @@ class CopiesAndNames(Season):
         self.assertEqual(self.order(date, "Stalls")["total"], 50)
 
     def test_a_published_category_cannot_vanish_into_another(self):
-        show = self.seller.publish(categories=floor() + [{"name": "Top", "price": 5, "capacity": 5}])
+        show = self.seller.publish(
+            categories=floor() + [{"name": "Top", "price": 5, "capacity": 5}])
         for categories in (floor(), [floor()[0] | {"formerName": "Top"}]):
             self.assertEqual(self.seller.tries("PUT", f"shows/{show}", categories=categories),
                              "400 invalid_show")

@@ -7,24 +7,21 @@
 namespace usher::activity {
 namespace {
 
-Step rule_on(Invocation call, Organisation::State organisation, Organisation::Ruling ruling,
-             SellerStep then) {
-  const Organisation::Command rule = Organisation::Rule{ruling};
-  const auto ruled = co_await change_organisation(call, organisation.seller, rule);
-  if (!ruled) co_return tl::unexpected{ruled.error()};
-  const bool stays_blocked =
-      ruling == Organisation::Ruling::unblock_with_owner && ruled->state->is_blocked();
-  if (organisation.is_personal || stays_blocked) co_return std::monostate{};
+// The user's own organisation has no shows apart from the user's.
+Step follow_up(Invocation call, Organisation::State organisation, SellerStep then) {
+  if (organisation.is_personal) co_return std::monostate{};
   co_return co_await then(call, organisation.seller);
 }
 
-Step rule_on_dependants(Invocation call, UserId user, Organisation::Ruling ruling,
-                        SellerStep then) {
+Step note_block(Invocation call, UserId user, bool is_blocked, SellerStep then) {
   const auto all = co_await organisations_of(call, user);
   if (!all) co_return tl::unexpected{all.error()};
+  const Organisation::Command note = Organisation::NoteBlock{user, is_blocked};
   for (const OrganisationRow& row : *all) {
-    if (!row.state.depends_on(user)) continue;
-    const auto done = co_await rule_on(call, row.state, ruling, then);
+    const auto noted = co_await change_organisation(call, row.state.seller, note);
+    if (!noted) co_return tl::unexpected{noted.error()};
+    if (!noted->state->depends_on(user) || noted->state->is_blocked() != is_blocked) continue;
+    const auto done = co_await follow_up(call, *noted->state, then);
     if (!done) co_return done;
   }
   co_return std::monostate{};
@@ -33,12 +30,11 @@ Step rule_on_dependants(Invocation call, UserId user, Organisation::Ruling rulin
 }  // namespace
 
 Step block_organisations(Invocation call, UserId user, SellerStep stop) {
-  return rule_on_dependants(call, std::move(user), Organisation::Ruling::block_with_owner, stop);
+  return note_block(call, std::move(user), /*is_blocked=*/true, stop);
 }
 
 Step unblock_organisations(Invocation call, UserId user, SellerStep resume) {
-  return rule_on_dependants(call, std::move(user), Organisation::Ruling::unblock_with_owner,
-                            resume);
+  return note_block(call, std::move(user), /*is_blocked=*/false, resume);
 }
 
 Step prepare_organisations_for_closing(Invocation call, UserId user, SellerStep prepare) {
@@ -67,10 +63,13 @@ Step prepare_organisations_for_closing(Invocation call, UserId user, SellerStep 
 Step leave_organisations(Invocation call, UserId user, SellerStep stop) {
   const auto all = co_await organisations_of(call, user);
   if (!all) co_return tl::unexpected{all.error()};
+  const Organisation::Command dissolve = Organisation::Rule{Organisation::Ruling::dissolve};
   const Organisation::Command leave = Organisation::Remove{user, user};
   for (const OrganisationRow& row : *all) {
     if (row.state.depends_on(user)) {
-      const auto done = co_await rule_on(call, row.state, Organisation::Ruling::dissolve, stop);
+      const auto ended = co_await change_organisation(call, row.state.seller, dissolve);
+      if (!ended) co_return tl::unexpected{ended.error()};
+      const auto done = co_await follow_up(call, row.state, stop);
       if (!done) co_return done;
     }
     const auto left = co_await change_organisation(call, row.state.seller, leave);

@@ -205,7 +205,7 @@ Task<Mail::Command> Mailer::attempt(MailRow mail) {
   if (recipient->email.empty() && facts->tickets.empty()) co_return finished(MailOutcome::obsolete);
   if (recipient->email.empty())
     co_return failed(MailOutcome::rejected,
-                     "The account is closed, so nobody has this ticket. Refund its order");
+                     "The account is closed, so nobody has this ticket. See the stranded tickets");
   const auto address = smtp_address(recipient->email);
   if (!address) co_return failed(MailOutcome::rejected, "The address cannot be used with SMTP");
   const Email& name = recipient->name;

@@ -14,7 +14,13 @@ namespace {
 
 constexpr std::string_view key_prefix = "usher_key_";
 constexpr std::size_t seller_digits = 2 * OrganisationId::size;
-constexpr std::size_t secret_digits = 64;
+constexpr std::size_t secret_digits = 48;
+constexpr std::size_t signature_digits = 16;
+constexpr std::size_t signed_size = key_prefix.size() + seller_digits + secret_digits;
+
+std::string with_signature(std::string_view key, const std::string& text) {
+  return text + to_hex(hmac_of(key_for_signing(key), text)).substr(0, signature_digits);
+}
 
 using Record = std::shared_ptr<const Organisation::State>;
 
@@ -60,8 +66,16 @@ tl::unexpected<Refusal> refusal_for(const Principal& caller, const UserId& selle
   return rejected_as(is_member ? Rejection::role_forbids : Rejection::not_owner);
 }
 
-std::string api_key_token(const UserId& seller, std::string_view secret) {
-  return std::string{membership::key_prefix} + seller.text + to_hex(secret);
+std::string api_key_token(std::string_view key, const UserId& seller, std::string_view secret) {
+  using namespace membership;
+  return with_signature(
+      key, std::string{key_prefix} + seller.text + to_hex(secret).substr(0, secret_digits));
+}
+
+bool was_issued_as_api_key(std::string_view key, std::string_view token) {
+  using namespace membership;
+  const std::string expected = with_signature(key, std::string{token.substr(0, signed_size)});
+  return is_api_key(token) && api_key_digest(token) == api_key_digest(expected);
 }
 
 std::string api_key_digest(std::string_view token) { return hmac_of("API key", token); }
@@ -70,15 +84,15 @@ bool is_api_key(std::string_view token) { return token.starts_with(membership::k
 
 Task<Principal> holder_of_api_key(Invocation call, std::string token) {
   using namespace membership;
-  if (token.size() != key_prefix.size() + seller_digits + secret_digits)
-    co_return rejected_as(Rejection::not_owner);
+  if (token.size() != signed_size + signature_digits) co_return rejected_as(Rejection::not_owner);
   const UserId seller{token.substr(key_prefix.size(), seller_digits)};
   const auto record = co_await record_of(call, seller);
   if (!record) co_return tl::unexpected{record.error()};
   if (!*record) co_return rejected_as(Rejection::not_owner);
   const std::string digest = api_key_digest(token);
   for (const Organisation::ApiKey& key : (*record)->keys)
-    if (key.digest == digest) co_return in_role({}, **record, key.role);
+    if (key.digest == digest && !(*record)->has_blocked(key.by))
+      co_return in_role({}, **record, key.role);
   co_return rejected_as(Rejection::not_owner);
 }
 

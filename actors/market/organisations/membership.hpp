@@ -18,7 +18,10 @@ Task<Principal> caller_at(Invocation call, UserId seller);
 Task<Principal> authorise(Invocation call, Action action, UserId seller);
 [[nodiscard]] tl::unexpected<Refusal> refusal_for(const Principal& caller, const UserId& seller);
 
-[[nodiscard]] std::string api_key_token(const UserId& seller, std::string_view secret);
+// `key` is JWT_KEY. Its signature only admits a large upload, before the organisation is read.
+[[nodiscard]] std::string api_key_token(std::string_view key, const UserId& seller,
+                                        std::string_view secret);
+[[nodiscard]] bool was_issued_as_api_key(std::string_view key, std::string_view token);
 [[nodiscard]] std::string api_key_digest(std::string_view token);
 [[nodiscard]] bool is_api_key(std::string_view token);  // by its form
 // Rejected as not_owner if the key is unknown or revoked.

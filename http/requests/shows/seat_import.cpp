@@ -9,15 +9,18 @@
 namespace usher::http {
 
 bool is_seat_upload(std::string_view method, std::string_view target) {
-  constexpr std::string_view prefix = "/api/shows/", suffix = "/seats";
+  constexpr std::string_view suffix = "/seats";
   constexpr std::size_t id_size = 2 * ShowId::size;
   if (method != "PUT") return false;
   std::string_view path = target.substr(0, target.find('?'));
   if (path.ends_with('/')) path.remove_suffix(1);
-  return path.size() == prefix.size() + id_size + suffix.size() &&
-         equal_without_case(path.substr(0, prefix.size()), prefix) &&
-         ShowId::parse(path.substr(prefix.size(), id_size)) &&
-         equal_without_case(path.substr(prefix.size() + id_size), suffix);
+  const auto is_under = [&](std::string_view prefix) {
+    return path.size() == prefix.size() + id_size + suffix.size() &&
+           equal_without_case(path.substr(0, prefix.size()), prefix) &&
+           ShowId::parse(path.substr(prefix.size(), id_size)) &&
+           equal_without_case(path.substr(prefix.size() + id_size), suffix);
+  };
+  return is_under("/api/shows/") || is_under("/api/productions/");
 }
 
 tl::expected<EncodedText, std::string> decode_seat_file(std::string bytes, std::string charset) {

@@ -59,7 +59,7 @@ asio::awaitable<Response> add_key(bool is_replay, Context& context, const Reques
   const auto attempt = co_await std::move(claiming);
   if (!attempt) co_return attempt.error();
   const ApiKeyId id{attempt->id};
-  const std::string token = api_key_token(asked->seller, attempt->secret);
+  const std::string token = api_key_token(context.options.auth.key, asked->seller, attempt->secret);
   const Organisation::Command command = Organisation::AddKey{
       {id, *role, asked->user, *label, api_key_digest(token), context.market.now()}};
   auto asking = is_replay ? owned_organisation(context, *asked)

@@ -1,5 +1,6 @@
 // Productions: create, read, list, edit, add dates, and publish, stop or cancel all dates.
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "actors/market/shows/allocation/allocation_service.hpp"
@@ -165,6 +166,20 @@ asio::awaitable<Response> post_production(Context& context, const Request& reque
   co_return response;
 }
 
+// A date can be published while its production is a draft.
+asio::awaitable<std::optional<Response>> refuse_common_organizer(Context& context, Found found,
+                                                                 std::string organizer) {
+  if (organizer == found.show().details.organizer) co_return std::nullopt;
+  auto reading = read_dates_of(context, found, /*is_recent=*/false);
+  const auto dates = co_await std::move(reading);
+  auto model = std::make_shared<Show::State>(found.show());
+  model->was_published |= std::ranges::any_of(
+      dates, [](const DateView& view) { return view.show && view.show->was_published; });
+  const FoundShow as_published{found.model().id, model};
+  auto checking = refuse_organizer(context, as_published, std::move(organizer));
+  co_return co_await std::move(checking);
+}
+
 // PUT /api/productions/:id  ->  200 | 400 | 401 | 403 | 404 | 412 | 503
 // The body is merged into the version that was read, so only that version may be replaced.
 asio::awaitable<Response> put_production(Context& context, const Request& request) {
@@ -177,7 +192,7 @@ asio::awaitable<Response> put_production(Context& context, const Request& reques
     const auto form = read_production_form(request.body, &found->show(), context.options.validation,
                                            context.market.now());
     if (!form) co_return problem(form.error());
-    auto checking = refuse_organizer(context, found->model(), form->details.organizer);
+    auto checking = refuse_common_organizer(context, *found, form->details.organizer);
     const auto refusal = co_await std::move(checking);
     if (refusal) co_return *refusal;
     const Production::Command edit = Production::Change{form->edit_by(found->show().seller)};
@@ -237,6 +252,24 @@ asio::awaitable<Response> post_dates(Context& context, const Request& request) {
   co_return co_await std::move(answering);
 }
 
+// Each draft needs the approval, also if it was added later or names an organizer of its own.
+asio::awaitable<std::optional<Response>> refuse_to_publish_all(Context& context, Found found) {
+  auto reading = read_dates_of(context, found, /*is_recent=*/false);
+  const auto dates = co_await std::move(reading);
+  std::map<std::string, FoundShow> drafts;
+  for (const DateView& view : dates)
+    if (view.show && view.show->stage == Show::Stage::draft &&
+        !found.production.state->is_behind(view.date))
+      drafts.try_emplace(view.show->details.organizer, FoundShow{view.date.show, view.show});
+  for (const auto& draft : drafts) {
+    auto checking = refuse_to_publish(context, draft.second);
+    auto refusal = co_await std::move(checking);
+    if (refusal) co_return refusal;
+  }
+  auto checking = refuse_to_publish(context, found.model());
+  co_return co_await std::move(checking);
+}
+
 // POST /api/productions/:id/{publish,stop,cancel}  ->  200 | 400 | 401 | 403 | 404 | 503
 asio::awaitable<Response> move_all(Show::Stage stage, Context& context, const Request& request) {
   const Action action = stage == Show::Stage::cancelled ? Action::cancel_show : Action::manage_show;
@@ -244,7 +277,7 @@ asio::awaitable<Response> move_all(Show::Stage stage, Context& context, const Re
   const auto found = co_await std::move(finding);
   if (!found) co_return found.error();
   if (stage == Show::Stage::published) {
-    auto checking = refuse_to_publish(context, found->model());
+    auto checking = refuse_to_publish_all(context, *found);
     const auto refusal = co_await std::move(checking);
     if (refusal) co_return *refusal;
   }

@@ -41,6 +41,26 @@ void write_terms(JsonWriter& json, const ProductionView& view) {
   write_categories(json, as_show);
 }
 
+std::optional<Money> lowest_price(const Show::State& show) {
+  std::optional<Money> lowest;
+  const auto quotas = show.quotas();
+  for (std::size_t i = 0; i < quotas.size(); ++i)
+    if (quotas[i].capacity > 0 && (!lowest || show.categories[i].price < *lowest))
+      lowest = show.categories[i].price;
+  return lowest;
+}
+
+std::string problem_of(const Production::State& production, const DateView& each) {
+  const Show::State* show = each.show.get();
+  if (!show || !show->origin) return {};
+  const bool misses_marks = production.show.marks && !production.is_behind(each.date) &&
+                            show->plan.digest != production.show.plan.digest &&
+                            show->stage != Show::Stage::cancelled;
+  if (!misses_marks || !show->origin->problem.empty()) return show->origin->problem;
+  return "This date has another seating plan than the production, so hold and mark its seats on "
+         "the date itself";
+}
+
 void write_date(JsonWriter& json, const ProductionView& view, const DateView& each) {
   const Show::State* show = each.show.get();
   json.begin_object().field("id", each.date.show.hex());
@@ -48,14 +68,12 @@ void write_date(JsonWriter& json, const ProductionView& view, const DateView& ea
   write_show_time(json, "startsAt", each.starts_at(),
                   (show ? *show : view.production.show).details.time_zone);
   json.field("soldOut", each.is_sold_out);
-  if (show && !show->categories.empty())
-    json.key("lowestPrice")
-        .raw(to_decimal(std::ranges::min(show->categories, {}, &Show::Category::price).price,
-                        view.currency));
+  if (const auto price = show ? lowest_price(*show) : std::nullopt)
+    json.key("lowestPrice").raw(to_decimal(*price, view.currency));
   if (view.is_for_member) {
     json.field("pending", view.production.is_behind(each.date));
-    if (show && show->origin && !show->origin->problem.empty())
-      json.field("problem", show->origin->problem);
+    if (const std::string problem = problem_of(view.production, each); !problem.empty())
+      json.field("problem", problem);
   }
   json.end_object();
 }

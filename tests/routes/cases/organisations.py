@@ -10,7 +10,8 @@ class Team:
         self.path = f"/api/organisations/{self.id}"
 
     def add(self, kind, **body):
-        return self.shop.node.post(f"{self.path}/{kind}", {"role": "door"} | body, self.session).json
+        return self.shop.node.post(f"{self.path}/{kind}", {"role": "door"} | body,
+                                   self.session).json
 
     def token(self):
         return {"token": self.add("invitations", email=longest_address())["path"].split("=")[1]}
@@ -47,7 +48,8 @@ def rename_organisation(shop):
     team = Team(shop)
     return team.write(200, body={"name": TITLE}, other={"name": "Another"}, resource=team.path,
                       wanted={"name": TITLE},
-                      undo=lambda: shop.node.call("PUT", team.path, {"name": "B"}, team.session, 200))
+                      undo=lambda: shop.node.call("PUT", team.path, {"name": "B"},
+                                                  team.session, 200))
 
 
 def invite_member(shop):

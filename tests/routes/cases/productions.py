@@ -43,7 +43,8 @@ def all_dates(**wanted):
 
 def create_production(shop):
     session, count = shop.user().session, shop.most(DATES)
-    return Call(shop, session, 201, body=FORM | {"dates": starts(count)}, other={"title": "Another"},
+    return Call(shop, session, 201, body=FORM | {"dates": starts(count)},
+                other={"title": "Another"},
                 read=shop.reader("/api/productions/mine", session), cpu_s=DATES_CPU_S,
                 wanted=[{"title": TITLE, "dateCount": count}])
 

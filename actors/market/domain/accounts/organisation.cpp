@@ -56,7 +56,7 @@ Org::Decision unchanged() { return Accepted<Org::Event, Org::Effect>{}; }
 
 std::optional<Rejection> why_not_managed(const Org::State& org, const UserId& by) {
   const Org::Member* member = org.member(by);
-  if (!member || org.standing.is_dissolved) return Rejection::not_owner;
+  if (!member || member->is_blocked || org.standing.is_dissolved) return Rejection::not_owner;
   if (org.is_blocked()) return Rejection::organisation_blocked;
   Principal caller{by};
   caller.membership = SellerRole{org.seller, member->role};
@@ -104,7 +104,8 @@ Org::Decision handle(const Org::State& org, const Org::Disinvite& ended, TimeMs 
 Org::Decision handle(const Org::State& org, const Org::Join& join, TimeMs now) {
   if (org.member(join.user)) return unchanged();
   const Org::Invitation* invitation = org.invitation(join.invitation);
-  if (!invitation || now >= invitation->until) return reject(Rejection::invalid_invitation);
+  if (!invitation || now >= invitation->until || org.has_blocked(invitation->by))
+    return reject(Rejection::invalid_invitation);
   if (org.is_blocked()) return reject(Rejection::organisation_blocked);
   return Change{org, now}
       .record(Org::MemberSet{{join.user, invitation->role, now}})
@@ -119,7 +120,7 @@ Org::Decision handle(const Org::State& org, const Org::SetRole& set, TimeMs now)
   if (member->role == set.role) return unchanged();
   if (org.depends_on(set.user)) return reject(Rejection::last_owner);  // G1
   return Change{org, now}
-      .record(Org::MemberSet{{set.user, set.role, member->since}})
+      .record(Org::MemberSet{{set.user, set.role, member->since, member->is_blocked}})
       .end_grants_of(set.user)
       .finish();
 }
@@ -154,8 +155,7 @@ Org::Standing standing_after(Org::Standing standing, Org::Ruling ruling) {
   using enum Org::Ruling;
   if (ruling == approve) standing.is_approved = true;
   if (ruling == block || ruling == unblock) standing.is_blocked = ruling == block;
-  if (ruling == block_with_owner) standing.is_owner_blocked = true;
-  if (ruling == unblock || ruling == unblock_with_owner) standing.is_owner_blocked = false;
+  if (ruling == unblock) standing.is_owner_blocked = false;
   if (ruling == dissolve) standing.is_dissolved = true;
   return standing;
 }
@@ -170,6 +170,18 @@ Org::Decision handle(const Org::State& org, const Org::Rule& rule, TimeMs now) {
     if (!org.depends_on(member.user)) change.record(Org::MemberRemoved{member.user});
     change.end_grants_of(member.user);
   }
+  return change.finish();
+}
+
+Org::Decision handle(const Org::State& org, const Org::NoteBlock& note, TimeMs now) {
+  const Org::Member* member = org.member(note.user);
+  if (!member) return unchanged();
+  Change change{org, now};
+  if (member->is_blocked != note.is_blocked)
+    change.record(Org::MemberSet{{note.user, member->role, member->since, note.is_blocked}});
+  Org::Standing standing = org.standing;
+  if (org.depends_on(note.user)) standing.is_owner_blocked = note.is_blocked;
+  if (standing != org.standing) change.record(Org::StandingChanged{standing});
   return change.finish();
 }
 
@@ -231,11 +243,18 @@ const Organisation::Invitation* Organisation::State::invitation(const Invitation
   return found == invitations.end() ? nullptr : &*found;
 }
 
+bool Organisation::State::has_blocked(const UserId& user) const {
+  const Member* found = member(user);
+  return found && found->is_blocked;
+}
+
 bool Organisation::State::depends_on(const UserId& user) const {
   if (is_personal) return user == seller;
   const Member* own = member(user);
   return own && own->role == MemberRole::owner &&
-         std::ranges::count(members, MemberRole::owner, &Member::role) == 1;
+         std::ranges::none_of(members, [&](const Member& other) {
+           return other.user != user && other.role == MemberRole::owner && !other.is_blocked;
+         });
 }
 
 Organisation::Decision Organisation::decide(const State* state, const Command& command,

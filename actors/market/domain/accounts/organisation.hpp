@@ -2,9 +2,10 @@
 // A user's own organisation has the user's id, and needs no record until it gets a name.
 // decide() keeps these invariants:
 //   G1  It has an owner until it is dissolved. A user is always an owner of their own one.
-//   G2  Invitations and API keys last only as long as the member who made them is an owner.
+//   G2  Invitations and API keys last only as long as the member who made them is an owner. They
+//       do not work while that member's account is blocked.
 //   G3  An invited address is stored only in erasable events, and only while the invitation is
-//   open.
+//       open.
 #pragma once
 
 #include <cstddef>
@@ -37,6 +38,7 @@ struct Organisation {
     UserId user;
     MemberRole role = MemberRole::door;
     TimeMs since = 0;
+    bool is_blocked = false;  // the account
     bool operator==(const Member&) const = default;
   };
   struct Invitation {
@@ -68,9 +70,7 @@ struct Organisation {
     approve = 1,
     block,
     unblock,
-    block_with_owner,
-    unblock_with_owner,
-    dissolve,  // removes every member but the one whom it depends on
+    dissolve,  // removes every member on whom it does not depend
   };
 
   struct Found {  // for a user's own organisation, `seller` is the founder
@@ -125,12 +125,17 @@ struct Organisation {
     Ruling ruling = Ruling::approve;
     bool operator==(const Rule&) const = default;
   };
+  struct NoteBlock {  // a member's account was blocked or unblocked
+    UserId user;
+    bool is_blocked = false;
+    bool operator==(const NoteBlock&) const = default;
+  };
   struct Remind {
     ReminderName name = ReminderName::invitation;
     bool operator==(const Remind&) const = default;
   };
   using Command = std::variant<Found, Rename, Invite, Disinvite, Join, SetRole, Remove, AddKey,
-                               RevokeKey, Rule, Remind>;
+                               RevokeKey, Rule, NoteBlock, Remind>;
 
   struct Founded {
     UserId seller;
@@ -198,7 +203,9 @@ struct Organisation {
 
     [[nodiscard]] const Member* member(const UserId& user) const;
     [[nodiscard]] const Invitation* invitation(const InvitationId& id) const;
-    // It is the user's own, or has no other owner. It is then blocked and closed with the account.
+    [[nodiscard]] bool has_blocked(const UserId& user) const;  // a member with a blocked account
+    // It is the user's own, or has no other owner whose account is not blocked. It is then blocked
+    // and closed with the account.
     [[nodiscard]] bool depends_on(const UserId& user) const;
     [[nodiscard]] bool is_blocked() const {
       return standing.is_blocked || standing.is_owner_blocked;

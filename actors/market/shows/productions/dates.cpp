@@ -21,16 +21,20 @@ struct Run {
   std::string plan_bytes = {};
 };
 
+Task<bool> is_approved_as(Invocation call, UserId seller, std::string organizer) {
+  const auto approved = co_await require_approval(call, std::move(seller), std::move(organizer));
+  if (!approved && !is(approved.error(), Rejection::seller_not_approved))
+    co_return tl::unexpected{approved.error()};
+  co_return approved.has_value();
+}
+
 // The seller may have been blocked since asking, and a date may name another organizer.
 Task<bool> may_publish(Invocation call, Show::State show) {
   const auto status = co_await status_of_seller(call, show.seller);
   if (!status) co_return tl::unexpected{status.error()};
   if (*status != SellerStatus::active || show.was_published)
     co_return *status == SellerStatus::active;
-  const auto approved = co_await require_approval(call, show.seller, show.details.organizer);
-  if (!approved && !is(approved.error(), Rejection::seller_not_approved))
-    co_return tl::unexpected{approved.error()};
-  co_return approved.has_value();
+  co_return co_await is_approved_as(call, show.seller, show.details.organizer);
 }
 
 Task<Seen<Show>> send_plan(Invocation call, Run& run, ShowId show) {
@@ -53,9 +57,19 @@ Task<Seen<Production>> update_date(Invocation call, Run& run, Production::Date d
   auto show = co_await change_show(call, date.show, create);
   if (!show) co_return tl::unexpected{show.error()};
   Show::Follow follow{state.revision, state.model(), date.move};
+  Show::State merged = *show->state;
+  std::string& organizer = follow.model.details.organizer;
+  const std::string former = merged.origin ? merged.origin->model.details.organizer : organizer;
+  if (merged.details.organizer == former && organizer != former) {
+    // The date may have been published by itself since the production was edited.
+    const auto approved = co_await is_approved_as(call, merged.seller, organizer);
+    if (!approved) co_return tl::unexpected{approved.error()};
+    if (!*approved && merged.was_published) organizer = former;
+    merged.details.organizer = organizer;
+  }
   if (follow.move && follow.move->stage == Show::Stage::published &&
       follow.move->revision > date.revision) {
-    const auto allowed = co_await may_publish(call, *show->state);
+    const auto allowed = co_await may_publish(call, merged);
     if (!allowed) co_return tl::unexpected{allowed.error()};
     if (!*allowed) follow.move.reset();
   }
