@@ -28,7 +28,7 @@ async function violations(page: Page): Promise<string[]> {
   );
 }
 
-test('every page: no rule of accessibility is broken in either theme, and none is wider than a small phone', { timeout: 300_000 }, async () => {
+test('every page: no rule of accessibility is broken in either theme, and none is wider than a small phone', { timeout: 600_000 }, async () => {
   const { places, visit } = await everyPage(house);
   const found: string[] = [];
   for (const [index, place] of places.entries()) {

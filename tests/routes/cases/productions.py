@@ -61,7 +61,8 @@ def get_production(shop):
 
 def edit_production(shop):
     made = production(shop)
-    return write(shop, made, all_dates(lowestPrice=20), body=SEATED, other={"title": "Another"},
+    body = {"categories": [{"name": category(0), "price": 20, "capacity": 10}]}
+    return write(shop, made, all_dates(lowestPrice=20), body=body, other={"title": "Another"},
                  resource=f"/api/productions/{made}")
 
 

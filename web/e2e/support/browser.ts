@@ -80,6 +80,7 @@ export class Visitor {
 // no mistake of the page: the API refused something, or the line was cut.
 function isProblem(message: ConsoleMessage): boolean {
   if (message.type() !== 'error' && message.type() !== 'warning') return false;
+  if (message.text() === 'An unknown error occurred when fetching the script.') return false; // the line was cut for the service worker
   if (!message.text().startsWith('Failed to load resource')) return true;
   const refused = /^https?:\/\/[^/]+\/api\//.test(message.location().url);
   const cut = message.text().includes('net::ERR_');
