@@ -151,11 +151,13 @@ asio::awaitable<Response> post_production(Context& context, const Request& reque
   const auto attempt = co_await std::move(claiming);
   if (!attempt) co_return attempt.error();
   const ProductionId id{aligned_show_id(attempt->id).bytes()};
-  auto reading = read_production(context, id);
-  const auto known = co_await std::move(reading);
   auto counting = refuse_over_show_quota(context, *seller, form->dates.size());
   const auto refusal = co_await std::move(counting);
-  if (refusal && !known) co_return *refusal;
+  if (refusal) {  // unless an earlier attempt has made these dates
+    auto reading = read_production(context, id);
+    const auto known = co_await std::move(reading);
+    if (!known) co_return *refusal;
+  }
   auto naming = name_organizer(context, *seller, form->details);
   co_await std::move(naming);
   const Production::Command create = Production::Create{{*seller, form->details, form->categories},

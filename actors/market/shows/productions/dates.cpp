@@ -29,12 +29,13 @@ Task<bool> is_approved_as(Invocation call, UserId seller, std::string organizer)
 }
 
 // The seller may have been blocked since asking, and a date may name another organizer.
-Task<bool> may_publish(Invocation call, Show::State show) {
+Task<bool> may_publish(Invocation call, Seen<Show> date, std::string organizer) {
+  const Show::State& show = *date.state;
   const auto status = co_await status_of_seller(call, show.seller);
   if (!status) co_return tl::unexpected{status.error()};
   if (*status != SellerStatus::active || show.was_published)
     co_return *status == SellerStatus::active;
-  co_return co_await is_approved_as(call, show.seller, show.details.organizer);
+  co_return co_await is_approved_as(call, show.seller, organizer);
 }
 
 Task<Seen<Show>> send_plan(Invocation call, Run& run, ShowId show) {
@@ -57,19 +58,19 @@ Task<Seen<Production>> update_date(Invocation call, Run& run, Production::Date d
   auto show = co_await change_show(call, date.show, create);
   if (!show) co_return tl::unexpected{show.error()};
   Show::Follow follow{state.revision, state.model(), date.move};
-  Show::State merged = *show->state;
-  std::string& organizer = follow.model.details.organizer;
-  const std::string former = merged.origin ? merged.origin->model.details.organizer : organizer;
-  if (merged.details.organizer == former && organizer != former) {
-    // The date may have been published by itself since the production was edited.
-    const auto approved = co_await is_approved_as(call, merged.seller, organizer);
+  const std::string own = show->state->details.organizer;
+  const auto& origin = show->state->origin;
+  const bool follows_name = origin && origin->model.details.organizer == own;
+  const std::string organizer = follows_name ? follow.model.details.organizer : own;
+  // The date may have been published by itself since the production was edited.
+  if (organizer != own && show->state->was_published) {
+    const auto approved = co_await is_approved_as(call, state.show.seller, organizer);
     if (!approved) co_return tl::unexpected{approved.error()};
-    if (!*approved && merged.was_published) organizer = former;
-    merged.details.organizer = organizer;
+    if (!*approved) follow.model.details.organizer = own;
   }
   if (follow.move && follow.move->stage == Show::Stage::published &&
       follow.move->revision > date.revision) {
-    const auto allowed = co_await may_publish(call, merged);
+    const auto allowed = co_await may_publish(call, *show, organizer);
     if (!allowed) co_return tl::unexpected{allowed.error()};
     if (!*allowed) follow.move.reset();
   }
