@@ -1,5 +1,5 @@
 // The organisations that have a name, which the operator can approve, block and unblock.
-import { useInfiniteQuery, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Button } from '@/components/Button';
 import { CommandForm, type Question } from '@/components/CommandForm';
@@ -7,14 +7,13 @@ import { type Disclosed, Disclosure } from '@/components/Disclosure';
 import { ErrorNotice } from '@/components/Notice';
 import { Section } from '@/components/Page';
 import { announce } from '@/lib/announce';
-import { send } from '@/lib/api';
 import type { components } from '@/lib/api-types';
 import { formatDateTime, isolated } from '@/lib/format';
 import { once } from '@/lib/intent';
 import { useConfig } from '@/lib/session';
 import css from './moderation.module.css';
 import { Row } from './Row';
-import { poll_ms } from './useAdmin';
+import { useAdminList } from './useAdmin';
 
 type Organisation = components['schemas']['OperatorOrganisation'];
 
@@ -32,14 +31,7 @@ const rulings = {
 };
 
 export function Organisations({ token }: { token: string }): ReactNode {
-  const list = useInfiniteQuery({
-    queryKey: ['admin', 'organisations'],
-    queryFn: ({ pageParam, signal }) => send<Organisation[]>('GET', pageParam, { bearer: token, fresh: true, signal }),
-    initialPageParam: '/api/admin/organisations?limit=10',
-    getNextPageParam: (page) => page.rest,
-    gcTime: 0,
-    refetchInterval: poll_ms,
-  });
+  const list = useAdminList<Organisation>('organisations', token, 10);
   const all = list.data?.pages.flatMap((page) => page.data);
   return (
     <Section title="Organisations">

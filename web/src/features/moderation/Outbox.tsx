@@ -1,5 +1,5 @@
 // Mail that waits to be sent, and failed mail, which the operator can send again.
-import { useInfiniteQuery, useMutation, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/Button';
 import { ErrorNotice, Notice } from '@/components/Notice';
@@ -10,7 +10,7 @@ import type { components } from '@/lib/api-types';
 import { formatCount, formatDateTime } from '@/lib/format';
 import css from './moderation.module.css';
 import { Row } from './Row';
-import { poll_ms, useAdmin } from './useAdmin';
+import { useAdmin, useAdminList } from './useAdmin';
 
 const transports = { smtp: 'Sent by SMTP.', folder: 'Written to a folder.', off: 'Mail is off.' };
 
@@ -49,14 +49,7 @@ export function Outbox({ token }: { token: string }): ReactNode {
 
 function FailedMail({ token }: { token: string }): ReactNode {
   const client = useQueryClient();
-  const list = useInfiniteQuery({
-    queryKey: ['admin', 'mail/failed'],
-    queryFn: ({ pageParam, signal }) => send<Mail[]>('GET', pageParam, { bearer: token, fresh: true, signal }),
-    initialPageParam: '/api/admin/mail/failed?limit=20',
-    getNextPageParam: (page) => page.rest,
-    gcTime: 0,
-    refetchInterval: poll_ms,
-  });
+  const list = useAdminList<Mail>('mail/failed', token, 20);
   const resend = useMutation({
     mutationFn: ({ id }: Mail) => send('POST', `/api/admin/mail/${id}/resend`, { bearer: token, own: false }),
     onSuccess: (_, mail) => announce(`Queued again: ${nameOf(mail)}`),
